@@ -14,8 +14,7 @@ export function KnownCause({
   readonly renderName?: ((name: string) => ReactNode) | undefined;
 }) {
   const { what, remedies } = cause.messages[useLanguage()](...captures);
-  // 'window' selects the remedies' wording for the UI instead of the CLI
-  const uiRemedies = selectMessages('window', remedies);
+  const uiRemedies = selectMessages('ui', remedies);
   const commands = cause.commands?.(...captures) ?? [];
   return (
     <div className="cause">

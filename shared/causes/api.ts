@@ -31,7 +31,7 @@ export const unknownAuthority: KnownCause = {
       remedies: [
         {
           cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
-          window: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
+          ui: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
         },
         'For a registry’s certificate, add its CA to the settings (`registry.ca`)',
       ],
@@ -41,7 +41,7 @@ export const unknownAuthority: KnownCause = {
       remedies: [
         {
           cli: '比较各 master 上的证书（`barque certs list`）：可能残留着先前集群的文件',
-          window: '在“证书”页面比较各 master 上的证书：可能残留着先前集群的文件',
+          ui: '在“证书”页面比较各 master 上的证书：可能残留着先前集群的文件',
         },
         '如果是镜像仓库的证书，在配置中填写其 CA（`registry.ca`）',
       ],
@@ -153,13 +153,13 @@ export const untoleratedNodeTaint: KnownCause = {
       remedies: [
         {
           cli: 'See why the nodes are not Ready: `barque status`',
-          window: 'See on the page “Nodes” why the nodes are not Ready',
+          ui: 'See on the page “Nodes” why the nodes are not Ready',
         },
       ],
     }),
     zh: (taint = '') => ({
       what: `Pod 在等待：没有节点可接收${taint && `（${taint}）`}`,
-      remedies: [{ cli: '查看节点未就绪的原因：`barque status`', window: '在“节点”页面查看节点未就绪的原因' }],
+      remedies: [{ cli: '查看节点未就绪的原因：`barque status`', ui: '在“节点”页面查看节点未就绪的原因' }],
     }),
   },
 };

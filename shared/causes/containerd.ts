@@ -176,7 +176,7 @@ export const imageMissing: KnownCause = {
       remedies: [
         {
           cli: 'Check whether the bundle has it (`barque doctor`), and resume the run, which reimports missing images',
-          window: 'Check whether the bundle has it, and resume the run, which reimports missing images',
+          ui: 'Check whether the bundle has it, and resume the run, which reimports missing images',
         },
         'If it comes from a registry, check that the node can reach it',
       ],
@@ -186,7 +186,7 @@ export const imageMissing: KnownCause = {
       remedies: [
         {
           cli: '检查离线包中是否包含它（`barque doctor`），然后继续运行，会重新导入缺少的镜像',
-          window: '检查离线包中是否包含它，然后继续运行，会重新导入缺少的镜像',
+          ui: '检查离线包中是否包含它，然后继续运行，会重新导入缺少的镜像',
         },
         '如果来自镜像仓库，检查节点能否访问该仓库',
       ],

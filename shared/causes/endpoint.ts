@@ -12,8 +12,7 @@ export const routerIdTaken: KnownCause = {
         'Change the ID of the other group: the cluster’s ID is fixed once its first master is deployed',
         {
           cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
-          window:
-            'If there is no data in the cluster yet, delete it, choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
+          ui: 'If there is no data in the cluster yet, delete it, choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
         },
       ],
     }),
@@ -23,7 +22,7 @@ export const routerIdTaken: KnownCause = {
         '让此网络中的其他设备改用别的 ID：从创建第一台 master 起，集群的 ID 就不能再更改',
         {
           cli: '如果集群中还没有数据，也可以卸载集群（`barque reset --all`），另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
-          window: '如果集群中还没有数据，也可以卸载集群，另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
+          ui: '如果集群中还没有数据，也可以卸载集群，另选一个此网络中无人使用的 `endpoint.virtualRouterId`，然后重新部署',
         },
       ],
     }),

@@ -12,14 +12,14 @@ export const etcdFull: KnownCause = {
     en: () => ({
       what: 'The etcd database has reached its quota and rejects writes',
       remedies: [
-        { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
+        { cli: 'Defragment etcd: barque etcd defrag', ui: 'Defragment etcd on the page “Overview”' },
         'Find out what fills it: often events, or objects that an operator keeps creating',
       ],
     }),
     zh: () => ({
       what: 'etcd 数据库已达到上限，拒绝写入',
       remedies: [
-        { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
+        { cli: '整理 etcd 碎片：barque etcd defrag', ui: '在“概览”页面整理 etcd 碎片' },
         '查明是什么写满了它：常见原因是事件，或某个 operator 不断创建的对象',
       ],
     }),
@@ -39,7 +39,7 @@ export const etcdDataDamaged: KnownCause = {
       remedies: [
         {
           cli: 'While the other members are healthy: run `barque repair`, which rebuilds this member',
-          window: 'While the other members are healthy: choose “Repair”, which rebuilds this member',
+          ui: 'While the other members are healthy: choose “Repair”, which rebuilds this member',
         },
         'If quorum is permanently lost, restore a snapshot. Do not wipe the data of more than one member',
       ],
@@ -49,7 +49,7 @@ export const etcdDataDamaged: KnownCause = {
       remedies: [
         {
           cli: '如果其他成员健康：执行 `barque repair`，从其他成员重建此成员',
-          window: '如果其他成员健康：选择“修复”，从其他成员重建此成员',
+          ui: '如果其他成员健康：选择“修复”，从其他成员重建此成员',
         },
         '如果多数成员已丢失：从快照恢复。不要清空一个以上成员的数据',
       ],
@@ -69,7 +69,7 @@ export const etcdDataGone: KnownCause = {
         'If its disk is just not mounted, mount it and resume the run',
         {
           cli: 'Otherwise run `barque repair`, which rebuilds the member from the others',
-          window: 'Otherwise choose “Repair”, which rebuilds the member from the others',
+          ui: 'Otherwise choose “Repair”, which rebuilds the member from the others',
         },
       ],
     }),
@@ -77,7 +77,7 @@ export const etcdDataGone: KnownCause = {
       what: '此 etcd 成员的数据已丢失，而集群仍记得它',
       remedies: [
         '如果只是磁盘未挂载：挂载后继续运行',
-        { cli: '否则执行 `barque repair`，从其他成员重建此成员', window: '否则选择“修复”，从其他成员重建此成员' },
+        { cli: '否则执行 `barque repair`，从其他成员重建此成员', ui: '否则选择“修复”，从其他成员重建此成员' },
       ],
     }),
   },
@@ -95,7 +95,7 @@ export const etcdClusterIdMismatch: KnownCause = {
       remedies: [
         {
           cli: 'One of the masters has data of another cluster: compare `barque status` of each',
-          window: 'One of the masters has data of another cluster: see the page “Overview”',
+          ui: 'One of the masters has data of another cluster: see the page “Overview”',
         },
         'Do not wipe any data until you know which cluster is in use',
       ],
@@ -105,7 +105,7 @@ export const etcdClusterIdMismatch: KnownCause = {
       remedies: [
         {
           cli: '某台 master 上有其他集群的数据：用 `barque status` 逐台比较',
-          window: '某台 master 上有其他集群的数据：请在“概览”页面查看',
+          ui: '某台 master 上有其他集群的数据：请在“概览”页面查看',
         },
         '在确定哪个集群正在使用之前，不要清空任何数据',
       ],
@@ -124,7 +124,7 @@ export const etcdMembersDiffer: KnownCause = {
       remedies: [
         {
           cli: 'Check the member list (`barque status`), and remove members that no longer exist',
-          window: 'Check the member list on the page “Overview”, and remove members that no longer exist',
+          ui: 'Check the member list on the page “Overview”, and remove members that no longer exist',
         },
         'Then resume the run: it rewrites the member’s configuration',
       ],
@@ -134,7 +134,7 @@ export const etcdMembersDiffer: KnownCause = {
       remedies: [
         {
           cli: '查看集群列出的成员（`barque status`），移除已不存在的成员',
-          window: '在“概览”页面查看成员，移除已不存在的成员',
+          ui: '在“概览”页面查看成员，移除已不存在的成员',
         },
         '然后继续运行：会重新告知该成员',
       ],
@@ -186,8 +186,7 @@ export const etcdCertificateRefused: KnownCause = {
       remedies: [
         {
           cli: 'Compare the certificates of the masters (`barque certs list`): all must be signed by the same CA and name the current addresses',
-          window:
-            'Compare the certificates of the masters on the page “Certificates”: all must be signed by the same CA and name the current addresses',
+          ui: 'Compare the certificates of the masters on the page “Certificates”: all must be signed by the same CA and name the current addresses',
         },
         'Check whether the clocks of the masters agree',
       ],
@@ -197,7 +196,7 @@ export const etcdCertificateRefused: KnownCause = {
       remedies: [
         {
           cli: '比较各 master 的证书（`barque certs list`）：应由同一 CA 签发，并包含当前地址',
-          window: '在“证书”页面比较各 master 的证书：应由同一 CA 签发，并包含当前地址',
+          ui: '在“证书”页面比较各 master 的证书：应由同一 CA 签发，并包含当前地址',
         },
         '检查各 master 的时钟是否一致',
       ],

@@ -380,13 +380,13 @@ export const certificateExpired: KnownCause = {
         'Check whether the clock of the host is right',
         {
           cli: 'Then renew the certificates: `barque certs renew`',
-          window: 'Then renew the certificates on the page “Certificates”',
+          ui: 'Then renew the certificates on the page “Certificates”',
         },
       ],
     }),
     zh: (day = '') => ({
       what: `证书已于 ${day} 过期`,
-      remedies: ['先检查主机时钟是否正确', { cli: '然后为证书续期：`barque certs renew`', window: '然后在“证书”页面为证书续期' }],
+      remedies: ['先检查主机时钟是否正确', { cli: '然后为证书续期：`barque certs renew`', ui: '然后在“证书”页面为证书续期' }],
     }),
   },
   commands: () => ['date --utc'],

@@ -5,8 +5,8 @@ import type { KnownCause } from './known-cause.ts';
 
 /** The remedy "run a repair", for node files that were deleted, or emptied by a full disk or a power cut. */
 const repairAdvice = {
-  en: (effect: string): FrontEndMessage => ({ cli: `Run \`barque repair\`: ${effect}`, window: `Press “Repair”: ${effect}` }),
-  zh: (effect: string): FrontEndMessage => ({ cli: `运行 \`barque repair\`：${effect}`, window: `点击“修复”：${effect}` }),
+  en: (effect: string): FrontEndMessage => ({ cli: `Run \`barque repair\`: ${effect}`, ui: `Press “Repair”: ${effect}` }),
+  zh: (effect: string): FrontEndMessage => ({ cli: `运行 \`barque repair\`：${effect}`, ui: `点击“修复”：${effect}` }),
 };
 
 /** Every kubelet logs this until kubeadm has run, so the line does not show whether the node has joined. */
@@ -75,7 +75,7 @@ export const clientCertificateExpired: KnownCause = {
         repairAdvice.en('the kubelet gets a new certificate'),
         {
           cli: 'If control plane certificates have also expired, run `barque certs renew`',
-          window: 'If control plane certificates have also expired, renew them on the page “Certificates”',
+          ui: 'If control plane certificates have also expired, renew them on the page “Certificates”',
         },
       ],
     }),
@@ -86,7 +86,7 @@ export const clientCertificateExpired: KnownCause = {
         repairAdvice.zh('为 kubelet 签发新证书'),
         {
           cli: '如果控制平面的证书也已过期，请运行 `barque certs renew`',
-          window: '如果控制平面的证书也已过期，请在“证书”页面续期',
+          ui: '如果控制平面的证书也已过期，请在“证书”页面续期',
         },
       ],
     }),

@@ -125,6 +125,6 @@ it.each(lostFiles)('recommends `barque repair` for %s', (log) => {
   const [{ cause, captures } = expect.unreachable()] = findCauses(log.split('\n'));
   const [en, zh] = [cause.messages.en(...captures), cause.messages.zh(...captures)];
   expect(selectMessages('cli', en.remedies).join()).toContain('`barque repair`');
-  expect(selectMessages('window', zh.remedies).join()).toContain('“修复”');
+  expect(selectMessages('ui', zh.remedies).join()).toContain('“修复”');
   expect(en.what).not.toContain('not joined');
 });

@@ -1,5 +1,5 @@
-/** The front end that shows a message: the CLI, or the UI (`window`). */
-export type FrontEnd = 'cli' | 'window';
+/** The front end that shows a message. */
+export type FrontEnd = 'cli' | 'ui';
 
 /** A message that differs by front end, for example naming a flag in the CLI and a page in the UI. */
 export type PerFrontEnd = Readonly<Record<FrontEnd, string>>;

@@ -2,7 +2,7 @@ import { hostsTemplates } from '../templates/hosts.ts';
 import { resolveNetwork, registryChoices, resolveRuntime } from '../components/chosen.ts';
 import { firewallPaths, firewallUnit } from '../components/firewall/resources.ts';
 import { layout, disabledLinePrefix } from '../model/layout.ts';
-import type { ClearedResource } from '../plan/resources/cleared.ts';
+import type { NoLeftoversResource } from '../plan/resources/no-leftovers.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import type { StepDraft } from './planner/step.ts';
 import { restoreOtherCnis } from './planner/other-cni.ts';
@@ -20,8 +20,8 @@ import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from 
 import type { FoundCluster } from './operation.ts';
 import { removalPhase } from '../plan/phases.ts';
 
-const cleared = (what: ClearedResource['what'], ...targets: string[]): ClearedResource => ({
-  kind: 'cleared',
+const cleared = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
+  kind: 'no-leftovers',
   what,
   of: targets,
 });
@@ -47,7 +47,7 @@ export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: re
   const step = { phase: removalPhase, node } as const;
   const backups: Resource[] = node.master
     ? [
-        { kind: 'moved', from: layout.backups, to: preservedBackupsPath(cluster) },
+        { kind: 'moved-path', from: layout.backups, to: preservedBackupsPath(cluster) },
         cleared('tree', preservedBackupsPath(cluster), '*.part'),
       ]
     : [];
@@ -104,7 +104,7 @@ const preservedBackupsPath = ({ cluster, record: { seen: lastObserved } }: Clean
 
 const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...['/etc/hosts', ...hostsTemplates.filter((path) => node.facts.present.includes(path))].map((path) => ({
-    ...{ kind: 'block' as const, path, block: 'barque', lines: [] },
+    ...{ kind: 'text-block' as const, path, block: 'barque', lines: [] },
   })),
   ...(spec.time.source === 'host' ? [] : resetChronyServers(node.facts)),
   ...restoreOtherCnis(spec, node),

@@ -82,12 +82,11 @@ export function ignoreDownNodesInChecks(
   const isUp = ({ name }: HealthCheckHost): boolean => !downNodes.some((one) => one.name === name);
   const ignoreDownNodes = (resource: Resource): Resource => {
     if (!isHealthCheck(resource)) return resource;
-    const { proof: check } = resource;
-    if (check.name === 'nodes-ready') return { ...resource, proof: { ...check, nodes: check.nodes.filter(isUp) } };
+    const { check } = resource;
+    if (check.name === 'nodes-ready') return { ...resource, check: { ...check, nodes: check.nodes.filter(isUp) } };
     if (check.name !== 'system-pods-ready') return resource;
-    // `away` lists the nodes whose pods the check ignores
-    const ignoredNodes = [...(check.away ?? []), ...downNodes.map(({ hostname }) => hostname)];
-    return { ...resource, proof: { ...check, away: ignoredNodes, hosts: (check.hosts ?? []).filter(isUp) } };
+    const ignoredNodes = [...(check.unreachableNodes ?? []), ...downNodes.map(({ hostname }) => hostname)];
+    return { ...resource, check: { ...check, unreachableNodes: ignoredNodes, hosts: (check.hosts ?? []).filter(isUp) } };
   };
   return steps.map((step) => (step.phase === 'verify' ? { ...step, resources: step.resources.map(ignoreDownNodes) } : step));
 }
@@ -117,9 +116,9 @@ function startsWithoutFile(
     component === consumer || (isEndpointDown && path.startsWith(layout.staticPods));
   const starts = (one: Resource): boolean =>
     one.kind === 'service' ? one.unit === consumer : one.kind === 'static-pods' && one.pods.some(isAwaited);
-  const checksVip = (one: Resource): boolean => isHealthCheck(one) && one.proof.name === 'single-vip';
+  const checksVip = (one: Resource): boolean => isHealthCheck(one) && one.check.name === 'single-vip';
   const isNeeded = changes.some(starts) || (isEndpointDown && path.startsWith(layout.staticPods) && changes.some(checksVip));
-  return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved' && one.to === path));
+  return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved-path' && one.to === path));
 }
 
 /** Whether the changes stop a static pod before they start the kubelet. A stopped kubelet would not restart that pod. */

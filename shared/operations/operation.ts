@@ -161,7 +161,7 @@ export interface Operation<Request> {
   readonly supersedesEarlierRuns?: true;
   /** A host that is lost during the run is waited for as long as a boot may take. */
   readonly rebootsHosts?: true;
-  /** It can stop before any irreversible or gated step when a maintenance window ends. */
+  /** It can stop before a step that is irreversible or needs the maintenance window, once that has ended. */
   readonly stopsAtWindowEnd?: true;
   /** The request's `cluster` must be the cluster's name, typed by the user. */
   readonly confirmByName?: {

@@ -18,7 +18,7 @@ export interface Step {
   readonly needs: readonly StepId[];
   readonly risk: Risk;
   /** If set, the step does not start once the maintenance window has ended. Irreversible steps are always treated that way. */
-  readonly gated?: true;
+  readonly needsMaintenanceWindow?: true;
   /** Whether a run may skip the step; its `StepKind` describes the consequences. */
   readonly skippable: boolean;
   readonly resources: readonly Resource[];

@@ -19,7 +19,7 @@ export interface StepDraft<Node extends Named = Named> {
   readonly needs?: readonly string[];
   readonly risk?: Risk;
   /** The step does not start after the maintenance window has ended. */
-  readonly gated?: true;
+  readonly needsMaintenanceWindow?: true;
   /** Whether a run may skip the step; by default its kind decides. */
   readonly skippable?: boolean;
   readonly resources: readonly Resource[];
@@ -50,7 +50,7 @@ export const step = ({ kind, node, target = node, ...draft }: StepDraft, priorit
   host: node.name,
   needs: draft.needs ?? [],
   risk: draft.risk ?? 'reversible',
-  ...(draft.gated && { gated: true }),
+  ...(draft.needsMaintenanceWindow && { needsMaintenanceWindow: true }),
   skippable: draft.skippable ?? kind.skipWarning !== undefined,
   resources: draft.resources,
   priority,

@@ -15,7 +15,7 @@ export const accessProblems = {
       found: `${p.workspace} lacks the Kubernetes CA or its key`,
       expected: 'the workspace of a cluster that was deployed, with its keys',
       remedies: [
-        { cli: 'Deploy the cluster first: barque apply', window: 'Deploy the cluster first' },
+        { cli: 'Deploy the cluster first: barque apply', ui: 'Deploy the cluster first' },
         'If the vault was handed over, ask its new owner',
       ],
     }),
@@ -23,7 +23,7 @@ export const accessProblems = {
       what: '此工作区没有可用于签发证书的 CA',
       found: `${p.workspace} 缺少 Kubernetes CA 或其私钥`,
       expected: '已部署集群的工作区，且保有其私钥',
-      remedies: [{ cli: '先部署集群：barque apply', window: '先部署集群' }, '如果凭据库已移交，请联系持有者'],
+      remedies: [{ cli: '先部署集群：barque apply', ui: '先部署集群' }, '如果凭据库已移交，请联系持有者'],
     }),
   }),
   'kubeconfig.name': kind<{ name: string }>({
@@ -47,13 +47,13 @@ export const accessProblems = {
       what: 'A kubeconfig cannot be valid for that long',
       found: `${p.days} days`,
       expected: `a whole number of days from 1 to ${p.longest}`,
-      remedies: [{ cli: 'Correct --days', window: 'Correct the number of days' }],
+      remedies: [{ cli: 'Correct --days', ui: 'Correct the number of days' }],
     }),
     zh: (p) => ({
       what: 'kubeconfig 的有效期不合法',
       found: `${p.days} 天`,
       expected: `1 到 ${p.longest} 的整数天`,
-      remedies: [{ cli: '更正 --days', window: '更正有效天数' }],
+      remedies: [{ cli: '更正 --days', ui: '更正有效天数' }],
     }),
   }),
   // the user would be in the group system:masters
@@ -66,7 +66,7 @@ export const accessProblems = {
       remedies: [
         {
           cli: 'Use it only to repair broken RBAC, with a small number of --days',
-          window: 'Use it only to repair broken RBAC, and for a few days',
+          ui: 'Use it only to repair broken RBAC, and for a few days',
         },
         'Delete the file afterwards',
       ],
@@ -76,7 +76,7 @@ export const accessProblems = {
       found: `${p.user} 将在 ${p.days} 天内属于该组`,
       expected: '受 RBAC 管理的组，例如 kubeadm:cluster-admins，其权限可以收回',
       remedies: [
-        { cli: '仅在修复 RBAC 故障时使用，并设置较短的 --days', window: '仅在修复 RBAC 故障时使用，并设置较短的有效期' },
+        { cli: '仅在修复 RBAC 故障时使用，并设置较短的 --days', ui: '仅在修复 RBAC 故障时使用，并设置较短的有效期' },
         '使用后删除该文件',
       ],
     }),
@@ -102,13 +102,13 @@ export const accessProblems = {
       what: `Failed to ${verbs[p.verb].en} join tokens`,
       found: 'kubeadm or kubectl failed on this master',
       expected: 'an API server that answers',
-      remedies: [{ cli: 'Check the cluster: barque status', window: 'Open the page “Overview”' }],
+      remedies: [{ cli: 'Check the cluster: barque status', ui: 'Open the page “Overview”' }],
     }),
     zh: (p) => ({
       what: `无法${verbs[p.verb].zh}加入令牌`,
       found: '该 master 上的 kubeadm 或 kubectl 执行失败',
       expected: 'API server 正常应答',
-      remedies: [{ cli: '查看集群状态：barque status', window: '打开“概览”页面' }],
+      remedies: [{ cli: '查看集群状态：barque status', ui: '打开“概览”页面' }],
     }),
   }),
   'token.unknown': kind<{ id: string }>({

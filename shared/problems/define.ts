@@ -8,7 +8,7 @@ export interface ProblemText {
   readonly remedies: readonly string[];
 }
 
-/** A problem's text as it is declared: parts of it may differ between the CLI (`cli`) and the UI (`window`). */
+/** A problem's text as it is declared: parts of it may differ between the CLI and the UI. */
 export interface ProblemMessages {
   readonly what: string | PerFrontEnd;
   readonly found: string;

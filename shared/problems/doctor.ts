@@ -8,7 +8,7 @@ const properties = {
 
 /**
  * Problems that `barque doctor` finds in a bundle besides missing parts: it would install, but the deployment would then hang.
- * An inventory is the file that a survey (a read-only probe of the hosts) writes. `cli` and `window` are the texts for the
+ * An inventory is the file that a survey (a read-only probe of the hosts) writes. `cli` and `ui` are the texts for the
  * command line and for the UI.
  */
 export const doctorProblems = {
@@ -17,22 +17,22 @@ export const doctorProblems = {
     en: (p) => ({
       what: 'The inventory cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: { cli: 'a file that a survey or `barque probe` has written', window: 'a file that a survey has written' },
+      expected: { cli: 'a file that a survey or `barque probe` has written', ui: 'a file that a survey has written' },
       remedies: [
         {
           cli: 'Write it again at the site: “Survey a site” in the wizard, or barque probe -f SPEC --to FILE',
-          window: 'Write it again at the site, with “Survey a site”',
+          ui: 'Write it again at the site, with “Survey a site”',
         },
       ],
     }),
     zh: (p) => ({
       what: '无法读取主机清单',
       found: `${p.path}：${describeReason(p.reason, 'zh')}`,
-      expected: { cli: '由勘察或 barque probe 写出的文件', window: '由现场勘察写出的文件' },
+      expected: { cli: '由勘察或 barque probe 写出的文件', ui: '由现场勘察写出的文件' },
       remedies: [
         {
           cli: '在现场重新生成：在向导中“勘察现场”，或执行 barque probe -f 配置 --to 文件',
-          window: '在现场通过“勘察现场”重新生成',
+          ui: '在现场通过“勘察现场”重新生成',
         },
       ],
     }),
@@ -47,7 +47,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Rebuild the bundle with --image ${wanted}`,
-          window: `Rebuild the bundle with the additional image ${wanted}`,
+          ui: `Rebuild the bundle with the additional image ${wanted}`,
         },
       ],
     }),
@@ -55,7 +55,7 @@ export const doctorProblems = {
       what: '离线包中镜像的标签与 Kubernetes 所要求的不同',
       found: `${bundled}（${arch}）`,
       expected: wanted,
-      remedies: [{ cli: `使用 --image ${wanted} 重新制作离线包`, window: `重新制作离线包，并加入镜像 ${wanted}` }],
+      remedies: [{ cli: `使用 --image ${wanted} 重新制作离线包`, ui: `重新制作离线包，并加入镜像 ${wanted}` }],
     }),
   }),
   'doctor.program-version': kind<{ program: string; held: string; wanted: string; arch: string }>({
@@ -67,7 +67,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Rebuild the bundle with --kubernetes ${wanted}`,
-          window: `Rebuild the bundle for Kubernetes ${wanted}`,
+          ui: `Rebuild the bundle for Kubernetes ${wanted}`,
         },
       ],
     }),
@@ -75,7 +75,7 @@ export const doctorProblems = {
       what: `${program} 与离线包的 Kubernetes 版本不一致`,
       found: `${program} ${bundled}（${arch}）`,
       expected: wanted,
-      remedies: [{ cli: `使用 --kubernetes ${wanted} 重新制作离线包`, window: `按 Kubernetes ${wanted} 重新制作离线包` }],
+      remedies: [{ cli: `使用 --kubernetes ${wanted} 重新制作离线包`, ui: `按 Kubernetes ${wanted} 重新制作离线包` }],
     }),
   }),
   'doctor.system-missing': kind<{ system: string; arch: string; held: readonly string[] }>({
@@ -87,7 +87,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Rebuild the bundle with ${system} among --os`,
-          window: `Rebuild the bundle with the system ${system}`,
+          ui: `Rebuild the bundle with the system ${system}`,
         },
       ],
     }),
@@ -95,7 +95,7 @@ export const doctorProblems = {
       what: '离线包含有其他系统的软件包，但没有该系统的',
       found: `${bundled.join('、')} 的软件包`,
       expected: `${system}（${arch}）的软件包`,
-      remedies: [{ cli: `重新制作离线包，并在 --os 中加入 ${system}`, window: `重新制作离线包，并加入系统 ${system}` }],
+      remedies: [{ cli: `重新制作离线包，并在 --os 中加入 ${system}`, ui: `重新制作离线包，并加入系统 ${system}` }],
     }),
   }),
   'doctor.package-missing': kind<{ package: string; system: string; arch: string; held: readonly string[] }>({
@@ -107,7 +107,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `Rebuild the bundle with --os ${system} --package ${packageName}`,
-          window: `Rebuild the bundle with the OS package ${packageName} for ${system}`,
+          ui: `Rebuild the bundle with the OS package ${packageName} for ${system}`,
         },
         'Or remove it from `packages` in the spec',
       ],
@@ -119,7 +119,7 @@ export const doctorProblems = {
       remedies: [
         {
           cli: `使用 --os ${system} --package ${packageName} 重新制作离线包`,
-          window: `重新制作离线包，并为 ${system} 加入软件包 ${packageName}`,
+          ui: `重新制作离线包，并为 ${system} 加入软件包 ${packageName}`,
         },
         '或者从配置的 packages 中去掉它',
       ],

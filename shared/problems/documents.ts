@@ -74,17 +74,14 @@ export const documentProblems = {
       expected: 'the path of a file, in an existing folder with free space that this user may write to',
       remedies: [
         'Give the path of a file, not of a folder, or create the folder first',
-        { cli: 'Choose another place (on the command line: --to)', window: 'Choose another place' },
+        { cli: 'Choose another place (on the command line: --to)', ui: 'Choose another place' },
       ],
     }),
     zh: (p) => ({
       what: '无法将文件写到该位置',
       found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '文件的路径，其所在文件夹已存在、有剩余空间，且当前用户可写',
-      remedies: [
-        '指定文件而不是文件夹，或先创建所在的文件夹',
-        { cli: '选择其他位置（命令行中为 --to）', window: '选择其他位置' },
-      ],
+      remedies: ['指定文件而不是文件夹，或先创建所在的文件夹', { cli: '选择其他位置（命令行中为 --to）', ui: '选择其他位置' }],
     }),
   }),
   'export.not-empty': kind<{ path: string }>({

@@ -85,7 +85,7 @@ export const pkiProblems = {
       remedies: [
         {
           cli: 'Check certificates.parent in the spec, and the secrets that it names: a key of several lines is given by --secrets FILE, such as YAML with the PEM as a block',
-          window: 'Check the certificate and the key under `parent`',
+          ui: 'Check the certificate and the key under `parent`',
         },
         "Ask the administrators of the company's CA for a subordinate CA for clusters",
       ],
@@ -97,7 +97,7 @@ export const pkiProblems = {
       remedies: [
         {
           cli: '检查配置中的 certificates.parent 及其引用的凭据：多行的私钥通过 --secrets 文件提供，例如以块文本写入 PEM 的 YAML',
-          window: '检查 `parent` 中的证书和私钥',
+          ui: '检查 `parent` 中的证书和私钥',
         },
         '向企业 CA 的管理员申请一个供集群使用的下级 CA',
       ],

@@ -46,7 +46,7 @@ function renderText(frontEnd: FrontEnd, { code, params }: Problem, language: Lan
 export const explain = (p: Problem, language: Language): ProblemText => renderText('cli', p, language);
 
 /** A problem's text for the UI, which names pages and buttons instead of commands and options. */
-export const explainForUi = (p: Problem, language: Language): ProblemText => renderText('window', p, language);
+export const explainForUi = (p: Problem, language: Language): ProblemText => renderText('ui', p, language);
 
 /** Whether trying again without any change may succeed. */
 export const mayRetry = (p: Problem): boolean => kindOf(p.code).retry;

@@ -103,7 +103,7 @@ export const recoverProblems = {
       remedies: [
         {
           cli: 'If you have a copy of the old vault.json, recover into a new folder with --vault FILE',
-          window: 'If you have a copy of the old vault.json, recover into a new folder with it',
+          ui: 'If you have a copy of the old vault.json, recover into a new folder with it',
         },
       ],
     }),
@@ -114,7 +114,7 @@ export const recoverProblems = {
       remedies: [
         {
           cli: '如果有原 vault.json 的副本，请用 --vault 文件 恢复到新的文件夹',
-          window: '如果有原 vault.json 的副本，请用它恢复到新的文件夹',
+          ui: '如果有原 vault.json 的副本，请用它恢复到新的文件夹',
         },
       ],
     }),

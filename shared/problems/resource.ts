@@ -194,7 +194,7 @@ export const resourceProblems = {
       found: `found on the host just before: ${p.found}`,
       expected: 'no trace of an existing cluster',
       remedies: [
-        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
+        { cli: 'Check its status: barque status', ui: 'Open the page “Overview”' },
         'This command would damage an existing cluster. If the cluster is no longer needed, delete its etcd data first',
       ],
     }),
@@ -203,7 +203,7 @@ export const resourceProblems = {
       found: `启动前在主机上发现：${p.found}`,
       expected: '没有已存在集群的痕迹',
       remedies: [
-        { cli: '查看现状：barque status', window: '打开“概览”页面' },
+        { cli: '查看现状：barque status', ui: '打开“概览”页面' },
         '如果已有集群，执行该命令会损害它；如果只是无人使用的残留，请先清空其 etcd',
       ],
     }),

@@ -1,7 +1,7 @@
 import { kind } from './define.ts';
 import { describeReason } from './failure-reasons.ts';
 
-/** Problems with running a plan and writing its journal. A remedy may differ between the CLI (`cli`) and the UI (`window`). */
+/** Problems with running a plan and writing its journal. A remedy may differ between the CLI and the UI. */
 export const runProblems = {
   // `unknown-need`: a step depends on a step that is not in the plan
   'run.plan-broken': kind<{ step: string; reason: 'cycle' | 'unknown-need' | 'duplicate'; others: readonly string[] }>({
@@ -17,7 +17,7 @@ export const runProblems = {
       remedies: [
         {
           cli: 'This is a defect of Barque: report it together with the output of `barque plan --json`',
-          window: 'This is a defect of Barque: report it with a support bundle',
+          ui: 'This is a defect of Barque: report it with a support bundle',
         },
       ],
     }),
@@ -32,7 +32,7 @@ export const runProblems = {
       remedies: [
         {
           cli: '这是 Barque 的缺陷：请附上 `barque plan --json` 的输出进行反馈',
-          window: '这是 Barque 的缺陷：请附上支持包进行反馈',
+          ui: '这是 Barque 的缺陷：请附上支持包进行反馈',
         },
       ],
     }),
@@ -46,7 +46,7 @@ export const runProblems = {
       remedies: [
         {
           cli: 'Bring the host back, then continue: barque resume',
-          window: 'Bring the host back, then continue the run',
+          ui: 'Bring the host back, then continue the run',
         },
       ],
     }),
@@ -54,7 +54,7 @@ export const runProblems = {
       what: '运行已停止，但未能在主机上完成清理',
       found: `步骤 ${p.step} 未完成`,
       expected: '运行停止后，主机上不留下临时内容',
-      remedies: [{ cli: '恢复该主机后继续：barque resume', window: '恢复该主机后继续运行' }],
+      remedies: [{ cli: '恢复该主机后继续：barque resume', ui: '恢复该主机后继续运行' }],
     }),
   }),
   'run.window-over': kind<{ steps: readonly string[] }>({
@@ -66,7 +66,7 @@ export const runProblems = {
       remedies: [
         {
           cli: 'Continue in the next maintenance window: barque resume',
-          window: 'Continue the run in the next maintenance window',
+          ui: 'Continue the run in the next maintenance window',
         },
       ],
     }),
@@ -74,7 +74,7 @@ export const runProblems = {
       what: '变更窗口已结束：运行在不可撤销的步骤之前停止',
       found: `尚未开始：${p.steps.join('、')}`,
       expected: '此类步骤在变更窗口内开始',
-      remedies: [{ cli: '在下一个变更窗口继续：barque resume', window: '在下一个变更窗口继续此次运行' }],
+      remedies: [{ cli: '在下一个变更窗口继续：barque resume', ui: '在下一个变更窗口继续此次运行' }],
     }),
   }),
   // verify found steps that still have changes to apply
@@ -85,8 +85,8 @@ export const runProblems = {
       found: `steps that would change something: ${p.steps.join(', ')}`,
       expected: 'a finished cluster with nothing left to change',
       remedies: [
-        { cli: 'See the differences: barque plan', window: 'See the differences on the page “Review changes”' },
-        { cli: 'Apply them: barque apply, or barque resume', window: 'Deploy from there' },
+        { cli: 'See the differences: barque plan', ui: 'See the differences on the page “Review changes”' },
+        { cli: 'Apply them: barque apply, or barque resume', ui: 'Deploy from there' },
       ],
     }),
     zh: (p) => ({
@@ -94,8 +94,8 @@ export const runProblems = {
       found: `需要更改的步骤：${p.steps.join('、')}`,
       expected: '已建成的集群，无需更改',
       remedies: [
-        { cli: '查看差异：barque plan', window: '在“审核变更”页面查看差异' },
-        { cli: '使其一致：barque apply 或 barque resume', window: '在该页面进行部署' },
+        { cli: '查看差异：barque plan', ui: '在“审核变更”页面查看差异' },
+        { cli: '使其一致：barque apply 或 barque resume', ui: '在该页面进行部署' },
       ],
     }),
   }),
@@ -130,7 +130,7 @@ export const runProblems = {
       found: `${p.step}: ${describeReason(p.reason, 'en')}`,
       expected: 'a step that succeeds or reports a known problem',
       remedies: [
-        { cli: 'Run `barque resume`: finished work is not repeated', window: 'Resume the run: finished work is not repeated' },
+        { cli: 'Run `barque resume`: finished work is not repeated', ui: 'Resume the run: finished work is not repeated' },
         'Report it with the journal of the run',
       ],
     }),
@@ -139,7 +139,7 @@ export const runProblems = {
       found: `${p.step}：${describeReason(p.reason, 'zh')}`,
       expected: '步骤成功，或给出明确的问题',
       remedies: [
-        { cli: '运行 `barque resume`：已完成的工作不会重做', window: '继续运行：已完成的工作不会重做' },
+        { cli: '运行 `barque resume`：已完成的工作不会重做', ui: '继续运行：已完成的工作不会重做' },
         '请附上本次运行的日志进行反馈',
       ],
     }),
@@ -154,7 +154,7 @@ export const runProblems = {
         'If a newer Barque wrote it, read it with that version',
         {
           cli: 'The cluster is not affected, and `barque resume` still works: it checks the hosts, not the journal',
-          window: 'The cluster is not affected, and the run can still be resumed: the hosts are checked, not the journal',
+          ui: 'The cluster is not affected, and the run can still be resumed: the hosts are checked, not the journal',
         },
       ],
     }),
@@ -166,7 +166,7 @@ export const runProblems = {
         '如果是更新版本的 Barque 写入的，请用该版本读取',
         {
           cli: '集群不受影响：日志只是历史，`barque resume` 以主机实际状态为准',
-          window: '集群不受影响，仍可继续运行：以主机实际状态为准，而不是日志',
+          ui: '集群不受影响，仍可继续运行：以主机实际状态为准，而不是日志',
         },
       ],
     }),
@@ -180,7 +180,7 @@ export const runProblems = {
       remedies: [
         {
           cli: 'Free some space or correct the permissions, then run `barque resume`',
-          window: 'Free some space or correct the permissions, then resume the run',
+          ui: 'Free some space or correct the permissions, then resume the run',
         },
       ],
     }),
@@ -188,7 +188,7 @@ export const runProblems = {
       what: '无法写入运行日志，运行已停止',
       found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '工作区所在磁盘有剩余空间，且当前用户可写',
-      remedies: [{ cli: '释放磁盘空间或修正权限，然后运行 `barque resume`', window: '释放磁盘空间或修正权限，然后继续运行' }],
+      remedies: [{ cli: '释放磁盘空间或修正权限，然后运行 `barque resume`', ui: '释放磁盘空间或修正权限，然后继续运行' }],
     }),
   }),
 };

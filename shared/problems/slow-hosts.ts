@@ -5,11 +5,11 @@ import type { FrontEndMessage } from '../model/front-end-message.ts';
 export const raiseTimeoutsRemedy: Readonly<Record<Language, FrontEndMessage>> = {
   en: {
     cli: 'If the hosts are only slow, raise the time limits: add --timeout-factor 3',
-    window: 'If the hosts are only slow, choose longer time limits before you resume',
+    ui: 'If the hosts are only slow, choose longer time limits before you resume',
   },
   zh: {
     cli: '如果只是主机较慢，可延长超时时间：加上 --timeout-factor 3',
-    window: '如果只是主机较慢，请先选择更长的超时时间再继续运行',
+    ui: '如果只是主机较慢，请先选择更长的超时时间再继续运行',
   },
 };
 

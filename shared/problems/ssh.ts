@@ -118,7 +118,7 @@ export const sshProblems = {
         'Compare the new key with the one that `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` prints on the host itself',
         {
           cli: "Only if they are the same, delete the host's line from known_hosts in the workspace; then try again",
-          window: 'Only if they are the same, accept the new key with “Compare the keys…”; then try again',
+          ui: 'Only if they are the same, accept the new key with “Compare the keys…”; then try again',
         },
       ],
     }),
@@ -131,7 +131,7 @@ export const sshProblems = {
         '与主机控制台上 `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` 的输出核对新密钥',
         {
           cli: '仅当两者一致时，才在工作区的 known_hosts 中删除该主机的行；然后重试',
-          window: '仅当两者一致时，才通过“比对密钥…”接受新密钥；然后重试',
+          ui: '仅当两者一致时，才通过“比对密钥…”接受新密钥；然后重试',
         },
       ],
     }),
@@ -290,7 +290,7 @@ export const sshProblems = {
         'Allow it in the bastion’s sshd_config (AllowTcpForwarding yes, PermitOpen)',
         {
           cli: 'Or run Barque on the first master itself, with --local',
-          window: 'Or run Barque on a machine that reaches the hosts directly',
+          ui: 'Or run Barque on a machine that reaches the hosts directly',
         },
       ],
     }),
@@ -300,7 +300,7 @@ export const sshProblems = {
       expected: '堡垒机允许到各主机的 TCP 转发（direct-tcpip）',
       remedies: [
         '在堡垒机的 sshd_config 中允许转发（AllowTcpForwarding yes、PermitOpen）',
-        { cli: '或者在第一台 master 上使用 --local 运行 Barque', window: '或者在能直接连接各主机的机器上运行 Barque' },
+        { cli: '或者在第一台 master 上使用 --local 运行 Barque', ui: '或者在能直接连接各主机的机器上运行 Barque' },
       ],
     }),
   }),

@@ -113,7 +113,7 @@ export const unmet = (kind: UnmetKind, detail: string | number = ''): string => 
 const isKind = (name: string): name is UnmetKind => Object.hasOwn(kinds, name);
 
 /** Translates a reason that `unmet` encoded. */
-export function describeUnmet(text: string, language: Language): string {
+export function describeUnmetCondition(text: string, language: Language): string {
   const separator = text.indexOf(': ');
   const kind = text.slice(0, separator);
   return separator > 0 && isKind(kind) ? kinds[kind][language](text.slice(separator + 2)) : text;

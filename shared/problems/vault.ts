@@ -11,7 +11,7 @@ export const vaultProblems = {
       expected: 'its passphrase',
       remedies: [
         { cli: 'Give it with --passphrase FILE (mode 0600) or --passphrase fd:N, or type it on a terminal' },
-        { cli: 'In the application, unlock the cluster', window: 'Unlock the vault, then try again' },
+        { cli: 'In the application, unlock the cluster', ui: 'Unlock the vault, then try again' },
       ],
     }),
     zh: (p) => ({
@@ -20,7 +20,7 @@ export const vaultProblems = {
       expected: '凭据库的口令',
       remedies: [
         { cli: '用 --passphrase 文件（权限 0600）或 --passphrase fd:N 提供，或在终端输入' },
-        { cli: '在应用程序中解锁该集群', window: '解锁凭据库后重试' },
+        { cli: '在应用程序中解锁该集群', ui: '解锁凭据库后重试' },
       ],
     }),
   }),
@@ -95,7 +95,7 @@ export const vaultProblems = {
       found: `passwords and private keys in plain text in ${p.workspace}, readable by its owner only`,
       expected: 'a vault with a passphrase',
       remedies: [
-        { cli: `Run: barque vault protect -w '${p.workspace}'`, window: 'Protect it with a passphrase on the page “Security”' },
+        { cli: `Run: barque vault protect -w '${p.workspace}'`, ui: 'Protect it with a passphrase on the page “Security”' },
         { cli: 'Or give --passphrase FILE to the command that creates the workspace' },
       ],
     }),
@@ -104,7 +104,7 @@ export const vaultProblems = {
       found: `${p.workspace} 中的密码和私钥是明文（仅所有者可读）`,
       expected: '受口令保护的凭据库',
       remedies: [
-        { cli: `运行：barque vault protect -w '${p.workspace}'`, window: '在“安全”页面用口令保护' },
+        { cli: `运行：barque vault protect -w '${p.workspace}'`, ui: '在“安全”页面用口令保护' },
         { cli: '或在创建工作区的命令中加上 --passphrase 文件' },
       ],
     }),
@@ -146,10 +146,10 @@ export const vaultProblems = {
       found: 'a wrong cluster name, or none',
       expected: p.name,
       remedies: [
-        { cli: `Type the cluster's name, or give --confirm ${p.name}`, window: "Type the cluster's name" },
+        { cli: `Type the cluster's name, or give --confirm ${p.name}`, ui: "Type the cluster's name" },
         {
           cli: 'Hand the keys over first (barque vault hand-over): an erasure cannot be undone',
-          window: 'Hand the keys over first: an erasure cannot be undone',
+          ui: 'Hand the keys over first: an erasure cannot be undone',
         },
       ],
     }),
@@ -158,8 +158,8 @@ export const vaultProblems = {
       found: '输入的不是该集群的名称，或没有输入',
       expected: p.name,
       remedies: [
-        { cli: `输入集群名称，或使用 --confirm ${p.name}`, window: '输入集群名称' },
-        { cli: '请先移交密钥（barque vault hand-over）：擦除无法撤销', window: '请先移交密钥：擦除无法撤销' },
+        { cli: `输入集群名称，或使用 --confirm ${p.name}`, ui: '输入集群名称' },
+        { cli: '请先移交密钥（barque vault hand-over）：擦除无法撤销', ui: '请先移交密钥：擦除无法撤销' },
       ],
     }),
   }),
@@ -173,7 +173,7 @@ export const vaultProblems = {
       remedies: [
         {
           cli: 'Use the workspace that was handed over, with its passphrase: barque … -w DIR --passphrase FILE',
-          window: 'Open the workspace that was handed over, with its passphrase',
+          ui: 'Open the workspace that was handed over, with its passphrase',
         },
       ],
     }),
@@ -182,7 +182,7 @@ export const vaultProblems = {
       found: `${erasedBy} 于 ${erasedAt} 擦除；${copies.length === 0 ? '此前未移交副本' : `此前已移交：${copies.join('、')}`}`,
       expected: '集群 CA 的私钥（本操作需要）',
       remedies: [
-        { cli: '使用已移交的工作区及其口令：barque … -w 目录 --passphrase 文件', window: '打开已移交的工作区，并使用其口令' },
+        { cli: '使用已移交的工作区及其口令：barque … -w 目录 --passphrase 文件', ui: '打开已移交的工作区，并使用其口令' },
       ],
     }),
   }),

@@ -35,7 +35,7 @@ export const workspaceProblems = {
       remedies: [
         {
           cli: 'Choose the folder that contains `cluster.json` (on the command line: `--workspace`)',
-          window: 'Choose the folder that contains `cluster.json`',
+          ui: 'Choose the folder that contains `cluster.json`',
         },
         'If there is no cluster yet, create a new one',
       ],
@@ -45,7 +45,7 @@ export const workspaceProblems = {
       found: `${p.path} 中没有 cluster.json`,
       expected: '创建集群时生成的文件夹',
       remedies: [
-        { cli: '指定包含 `cluster.json` 的文件夹；命令行中使用 `--workspace`', window: '选择包含 `cluster.json` 的文件夹' },
+        { cli: '指定包含 `cluster.json` 的文件夹；命令行中使用 `--workspace`', ui: '选择包含 `cluster.json` 的文件夹' },
         '如果集群尚未部署，请新建集群',
       ],
     }),
@@ -57,7 +57,7 @@ export const workspaceProblems = {
       found: `${p.path} exists already and is not empty`,
       expected: 'a new or an empty folder',
       remedies: [
-        { cli: 'Choose another folder with --workspace', window: 'Choose another folder' },
+        { cli: 'Choose another folder with --workspace', ui: 'Choose another folder' },
         'Open the workspace that is there instead',
       ],
     }),
@@ -65,7 +65,7 @@ export const workspaceProblems = {
       what: '无法在此创建工作区',
       found: `${p.path} 已存在且不为空`,
       expected: '该目录不存在或为空',
-      remedies: [{ cli: '用 --workspace 选择其他目录', window: '选择其他文件夹' }, '或直接使用已有的工作区'],
+      remedies: [{ cli: '用 --workspace 选择其他目录', ui: '选择其他文件夹' }, '或直接使用已有的工作区'],
     }),
   }),
   'workspace.broken': kind<{ path: string; reason: string }>({
@@ -106,14 +106,14 @@ export const workspaceProblems = {
       expected: 'a folder on a disk with space that this user may read and write',
       remedies: [
         'Free some space or correct the permissions',
-        { cli: 'Choose another folder with --workspace', window: 'Choose another folder' },
+        { cli: 'Choose another folder with --workspace', ui: 'Choose another folder' },
       ],
     }),
     zh: (p) => ({
       what: '无法读写工作区',
       found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '所在磁盘有剩余空间，且当前用户可读写的目录',
-      remedies: ['释放磁盘空间或修正权限', { cli: '用 --workspace 选择其他目录', window: '选择其他文件夹' }],
+      remedies: ['释放磁盘空间或修正权限', { cli: '用 --workspace 选择其他目录', ui: '选择其他文件夹' }],
     }),
   }),
   // another process holds the workspace's lease
@@ -166,11 +166,11 @@ export const workspaceProblems = {
     en: (p) => ({
       what: 'The value of a secret is missing',
       found: `no value for ${p.name}`,
-      expected: { cli: 'its value in the secrets file, in the vault, or typed at a terminal', window: 'its value in the vault' },
+      expected: { cli: 'its value in the secrets file, in the vault, or typed at a terminal', ui: 'its value in the vault' },
       remedies: [
         {
           cli: `Add a line "${p.name}: ..." to the file given with --secrets`,
-          window: 'Type it into its field on the page “Nodes” or “Cluster settings”',
+          ui: 'Type it into its field on the page “Nodes” or “Cluster settings”',
         },
         { cli: 'Or run the command in a terminal, where Barque asks for it' },
       ],
@@ -178,9 +178,9 @@ export const workspaceProblems = {
     zh: (p) => ({
       what: '缺少配置中引用的凭据',
       found: `${p.name} 没有值`,
-      expected: { cli: '在凭据文件或凭据库中给出，或在终端输入', window: '已存入凭据库' },
+      expected: { cli: '在凭据文件或凭据库中给出，或在终端输入', ui: '已存入凭据库' },
       remedies: [
-        { cli: `在 --secrets 指定的文件中加入 "${p.name}: ..." 一行`, window: '在“节点”或“集群配置”页面的相应输入框中输入' },
+        { cli: `在 --secrets 指定的文件中加入 "${p.name}: ..." 一行`, ui: '在“节点”或“集群配置”页面的相应输入框中输入' },
         { cli: '在终端中运行，Barque 会提示输入' },
       ],
     }),

@@ -62,7 +62,7 @@ export function findingRows(health: CurrentHealth, language: Language, reader: F
     const cause = formatObstacles(health.obstacles, language);
     return [{ severity: severities.unknown, host: '', cause, consequence: msg.unknownState, cure: msg.checkAgain }];
   }
-  const isForUi = reader === 'window';
+  const isForUi = reader === 'ui';
   const groups = new Map<string, { readonly first: HealthReport['findings'][number]; readonly hosts: string[] }>();
   for (const finding of listFaults(health.report)) {
     const { code, params, host } = finding.problem;

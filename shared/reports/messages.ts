@@ -20,7 +20,7 @@ interface ReportMessages {
   readonly part: string;
   readonly version: string;
   readonly certificates: string;
-  /** The note on the table of certificates. `window` is the wording for the UI. */
+  /** The note on the table of certificates. */
   readonly authoritiesNote: PerFrontEnd;
   readonly certificate: string;
   readonly subject: string;
@@ -83,8 +83,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     certificates: 'Certificates',
     authoritiesNote: {
       cli: 'The certificates in this workspace, sorted by expiry. For those on the nodes run `barque certs list`. To renew: `barque certs renew`.',
-      window:
-        'The certificates in this workspace, sorted by expiry. The page “Certificates” lists those on the nodes, and renews them.',
+      ui: 'The certificates in this workspace, sorted by expiry. The page “Certificates” lists those on the nodes, and renews them.',
     },
     certificate: 'Certificate',
     subject: 'Subject',
@@ -121,7 +120,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     skipped: 'Skipped steps',
     skippedNote: {
       cli: 'The cluster was finished without these steps. To do them now: `barque apply`.',
-      window: 'The cluster was finished without these steps. To do them now, deploy again from the page “Review changes”.',
+      ui: 'The cluster was finished without these steps. To do them now, deploy again from the page “Review changes”.',
     },
     cost: 'What is missing',
     noneAccepted: 'None.',
@@ -156,7 +155,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     certificates: '证书',
     authoritiesNote: {
       cli: '本工作区保存的证书，最早到期的排在最前。查看节点上当前的证书：`barque certs list`。续期：`barque certs renew`。',
-      window: '本工作区保存的证书，最早到期的排在最前。可在“证书”页面查看节点上当前的证书并续期。',
+      ui: '本工作区保存的证书，最早到期的排在最前。可在“证书”页面查看节点上当前的证书并续期。',
     },
     certificate: '证书',
     subject: '主体',
@@ -187,7 +186,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     skipped: '跳过的步骤',
     skippedNote: {
       cli: '建成集群的那次执行跳过了以下步骤。如需补做：`barque apply`。',
-      window: '建成集群的那次执行跳过了以下步骤。如需补做，请在“审核变更”页面再次部署。',
+      ui: '建成集群的那次执行跳过了以下步骤。如需补做，请在“审核变更”页面再次部署。',
     },
     cost: '影响',
     noneAccepted: '无。',

@@ -15,7 +15,7 @@ function hostsIgnoringVerification(version: string, kubeadm: Readonly<Record<str
     argv.some((word) => /^--ignore-preflight-errors=.*SystemVerification/.test(word));
   return planSite(site)
     .steps.filter(({ resources }) =>
-      resources.some((one) => one.kind === 'command' && [one, ...(one.again ?? [])].every(ignores)),
+      resources.some((one) => one.kind === 'command' && [one, ...(one.resumeWith ?? [])].every(ignores)),
     )
     .map(({ host }) => host)
     .sort();

@@ -78,11 +78,10 @@ const leafLines = (cluster: LeafCluster, node: NamedNode): string[] =>
 /** The shell lines that move the VIP to another master, and that allow it back. No-ops if the endpoint has no VIP. */
 function releaseVipLines({ endpoint }: ClusterSpec): readonly [release: string, allow: string] {
   const healthCheck = resolveEndpoint(endpoint).vipRelease?.healthCheck;
-  // `stands-aside` is the health check that releases the VIP; `until` is the file with the release deadline
-  if (healthCheck?.name !== 'stands-aside') return [':', ':'];
-  const markers = commandLine([healthCheck.until, healthCheck.marker]);
+  if (healthCheck?.name !== 'vip-released') return [':', ':'];
+  const markers = commandLine([healthCheck.deadlineFile, healthCheck.marker]);
   return [
-    `echo $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.until)}
+    `echo $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.deadlineFile)}
   touch ${quoted(healthCheck.marker)}
   within 60 without_address ${quoted(`${healthCheck.address}/32`)} || fail "the VIP did not move to another master"`,
     `rm -f ${markers}`,

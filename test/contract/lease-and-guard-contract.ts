@@ -56,8 +56,8 @@ export function describeLeaseAndGuard(name: string, openHost: () => Promise<Cont
       const answers = await node.request(
         [
           startGuarded({ absent: testPath('completed') }),
-          startGuarded({ absent: testPath('never'), silent: ['printf', '%s %s', 'a  key', '$(id)'] }),
-          startGuarded({ absent: testPath('never'), silent: ['no-such-program'] }),
+          startGuarded({ absent: testPath('never'), printsNothing: ['printf', '%s %s', 'a  key', '$(id)'] }),
+          startGuarded({ absent: testPath('never'), printsNothing: ['no-such-program'] }),
           queryCommand('contract-guarded'),
         ],
         signal,

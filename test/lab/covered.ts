@@ -16,7 +16,7 @@ const firewall = shared('components/firewall', 'operations/planner/firewall.ts',
 // with binary.ts, which decides where programs are stored on a host
 const cleaning = [
   ...shared('operations/clean-host.ts', 'operations/planner/owned-paths.ts'),
-  ...engine('node/helper/clean.sh', 'resources/cleared.ts', 'resources/binary.ts'),
+  ...engine('node/helper/clean.sh', 'resources/no-leftovers.ts', 'resources/binary.ts'),
 ];
 const renewal = [...shared('operations/renew', 'cluster/certificates'), ...engine('operations/renew')];
 const backup = [...shared('operations/backup', 'operations/restore'), ...engine('workspace/backups')];

@@ -23,7 +23,11 @@ const practices = vi.hoisted(() => new Map<string, Practice>());
 vi.mock('../../electron/engine/hosts/connection-context.ts', async (original) => {
   const real = await original<typeof Reach>();
   const openConnectionContext: typeof real.openConnectionContext = (workspace, operator, signal) =>
-    real.openConnectionContext(workspace, { ...operator, inProcess: practices.get(workspace.dir)?.hosts.transport }, signal);
+    real.openConnectionContext(
+      workspace,
+      { ...operator, simulatedTransport: practices.get(workspace.dir)?.hosts.transport },
+      signal,
+    );
   return { ...real, openConnectionContext };
 });
 

@@ -16,6 +16,7 @@ import { nothingMade } from './bundle-builds.ts';
 import { mockClusterStatus, nodeDetails, repairPlan, savedBackups } from './mock-status.ts';
 import { sleep, MockRun } from './mock-run.ts';
 import { failedDrill } from '../fixtures/drill.ts';
+import { releasedKindName } from '../../shared/plan/resources/released-names.ts';
 
 const created = '2026-11-22T08:00:00.000Z';
 
@@ -296,7 +297,7 @@ export function createMockEngine(options: MockEngineOptions): Engine {
           satisfied: false,
           changes: step.resources.map((resource) => ({
             what: nameOf(resource),
-            kind: resource.kind,
+            kind: releasedKindName(resource.kind),
             differences:
               resource.kind === 'file'
                 ? ['--- (absent)', '+++ new', '@@ -0,0 +1,2 @@', '+# made by Barque', '+net.ipv4.ip_forward = 1']

@@ -20,7 +20,7 @@ const lease: readonly Mutant[] = [
   {
     name: 'lease-taken-without-changes',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: 'const needsLease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));',
+    text: 'const needsLease = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));',
     replacement: 'const needsLease = true;',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
@@ -79,7 +79,7 @@ const init: readonly Mutant[] = [
   {
     name: 'init-guard-forgets-etcd',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),",
+    text: "...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(spec) }),",
     replacement: '',
     killers: ['shared/operations/planner/plan.test.ts'],
   },
@@ -114,7 +114,7 @@ const init: readonly Mutant[] = [
   {
     name: 'bootstrap-not-recorded-before-init',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: "      await store.save({ ...deployment.recording.atBegin, stage: 'founding' });\n",
+    text: "      await store.save({ ...deployment.recordTransition.atBegin, stage: 'founding' });\n",
     replacement: '      await Promise.resolve();\n',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },

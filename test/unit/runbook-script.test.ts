@@ -109,7 +109,7 @@ test('the runbook script writes files, managed blocks and secrets, backs up exis
       steps: samplePlan.steps.slice(0, 1).map((step) => ({
         ...step,
         resources: [
-          { kind: 'block', path: join(dir, 'hosts'), block: 'barque demo', lines: ['10.0.0.11 m1'] },
+          { kind: 'text-block', path: join(dir, 'hosts'), block: 'barque demo', lines: ['10.0.0.11 m1'] },
           {
             kind: 'file',
             path: join(dir, 'new/it\'s "$x"'),

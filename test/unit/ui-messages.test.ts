@@ -109,7 +109,7 @@ test('known causes of failures mention no CLI command in the UI, and contain no 
   const listTexts = (language: Language) =>
     knownCauses.flatMap(({ id, messages }) => {
       const { what, remedies } = messages[language]('x', 'x', 'x');
-      return [what, ...selectMessages('window', remedies)].map((text) => `${id}: ${text}`);
+      return [what, ...selectMessages('ui', remedies)].map((text) => `${id}: ${text}`);
     });
   expect([...listTexts('en'), ...listTexts('zh')].filter((text) => commandLine.test(text))).toEqual([]);
   expect(listTexts('zh').filter(isEnglish)).toEqual([]);
@@ -119,7 +119,7 @@ test('the report mentions no CLI command in the UI, and contains no English in t
   const skipped = events.map((event) => (event.type === 'step-finished' ? { ...event, outcome: 'skipped' as const } : event));
   const fullReport = { ...report, accepted: [], runs: [skipped.reduce(reduce, initialRunState)] };
   const listTexts = (language: Language) => [
-    ...reportText(fullReport, language, 'window').split('\n'),
+    ...reportText(fullReport, language, 'ui').split('\n'),
     ...Object.values({ ...checkMethods, ...testMethods }).flatMap((method) => method[language]),
   ];
   expect(listTexts('en')).toContain('## Skipped steps');
@@ -134,7 +134,7 @@ test('messages use standard terms such as VIP and NIC, and never call the bundle
   const texts = (['en', 'zh'] as const).flatMap((language) => [
     ...dictionaries.flatMap((dictionary) => listMessages(dictionary[language])),
     ...samples.flatMap((one) => listMessages(explainForUi(one, language))),
-    ...reportText(report, language, 'window').split('\n'),
+    ...reportText(report, language, 'ui').split('\n'),
   ]);
   expect(texts.filter((text) => avoided.test(text))).toEqual([]);
 });

@@ -9,6 +9,7 @@ import { formatPlan } from '../plan-text.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { type JsonLine, jsonLine } from '../json-lines.ts';
+import { toReleasedResource } from '../../../shared/plan/resources/released-names.ts';
 
 /**
  * `barque plan`: prints every phase and step with the content or diff of each file and the arguments of each command, or a
@@ -40,7 +41,7 @@ export function buildPlanLine({
     const step = stepsById.get(id);
     const diffs = diffsByStep.get(id)?.map(({ state, detail }) => ({ state, detail }));
     // `judgements` is the released JSON name of the resource diffs
-    return step ? [{ ...step, needs, skippable, priority, resources, judgements: diffs }] : [];
+    return step ? [{ ...step, needs, skippable, priority, resources: resources.map(toReleasedResource), judgements: diffs }] : [];
   });
   return { type: 'plan', cluster, kubernetes, steps: fullSteps };
 }

@@ -79,7 +79,7 @@ export async function runInTerminal(
       progress.note(msg.connecting(session.spec.nodes.length));
     },
     missing: (hosts, timeoutMs) => progress.note(msg.missing(hosts, Math.ceil(timeoutMs / 60_000))),
-    planned: ({ deployment, leftOut: excludedHostProblems = [], summary }) => {
+    planned: ({ deployment, excludedHostProblems = [], summary }) => {
       console.warnings(deployment.warnings);
       console.problems(excludedHostProblems);
       for (const line of summary(language)) progress.note(line);

@@ -22,11 +22,11 @@ export async function beginRun(
   // a run without its secrets would fail at once
   if ((await workspace.vault.state()) === 'locked') throw new ProblemError(problem('vault.locked', { path: workspace.dir }));
   // the simulated hosts of a cluster in practice mode
-  const inProcess = await practiceHosts.ensureRunning(workspace);
+  const simulatedTransport = await practiceHosts.ensureRunning(workspace);
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await settingsFile.settings();
   // wait for the latest plan preview, which may still be closing its connections
   await previews.get(workspace.dir);
-  const { run } = await runs.begin({ workspace, spec, request, inProcess, speed, language, ...options }, questions);
+  const { run } = await runs.begin({ workspace, spec, request, simulatedTransport, speed, language, ...options }, questions);
   return { run };
 }

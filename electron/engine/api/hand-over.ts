@@ -18,7 +18,7 @@ async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string
       // no secrets from a `--secrets` file
       given: new Map<string, string>(),
       local: undefined,
-      inProcess: await practiceHosts.ensureRunning(workspace),
+      simulatedTransport: await practiceHosts.ensureRunning(workspace),
     };
     return await healthForDocument(await currentCluster(workspace), access, signal);
   } catch (error) {

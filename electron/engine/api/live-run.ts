@@ -17,7 +17,7 @@ export interface LiveRunOptions {
   readonly spec: ClusterSpec;
   readonly request: NewRequest;
   /** Connects to simulated practice hosts in this process, without SSH. */
-  readonly inProcess: Operator['inProcess'];
+  readonly simulatedTransport: Operator['simulatedTransport'];
   /** Only in practice mode: the speed relative to real hosts. */
   readonly speed?: number | undefined;
   readonly timeoutFactor?: Operator['timeoutFactor'];
@@ -58,7 +58,7 @@ export class LiveRun {
 
   /** Resolves as soon as the run has the workspace's lease. @throws {ProblemError} `workspace.held` */
   async start(questions: Questions): Promise<void> {
-    const { workspace, spec, request: newRequest, inProcess, speed, timeoutFactor, language } = this.#options;
+    const { workspace, spec, request: newRequest, simulatedTransport, speed, timeoutFactor, language } = this.#options;
     const { signal } = this.#cancel;
     const show = (question: Question) => {
       this.#openQuestions.set(question.id, question);
@@ -72,7 +72,7 @@ export class LiveRun {
       this.#preparationStage = what;
       this.#notifyChange();
     };
-    const operator = { ...createUiOperator(questions, signal, { show, onClosed }, inProcess), timeoutFactor };
+    const operator = { ...createUiOperator(questions, signal, { show, onClosed }, simulatedTransport), timeoutFactor };
     const { run, request, ended, notified } = await startRun(
       {
         ...{ workspace, spec, speed, language },

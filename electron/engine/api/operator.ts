@@ -35,7 +35,7 @@ export function createUiOperator(
   questions: Questions,
   signal: AbortSignal,
   listeners: { readonly show: (question: Question) => void; readonly onClosed?: (question: Question) => void },
-  inProcess?: Operator['inProcess'],
+  simulatedTransport?: Operator['simulatedTransport'],
 ): Operator {
   const callbacks = { show: listeners.show, onClosed: listeners.onClosed ?? (() => undefined) };
   return {
@@ -43,7 +43,7 @@ export function createUiOperator(
     given: new Map(),
     askSecret: undefined,
     local: undefined,
-    inProcess,
+    simulatedTransport,
     onFirstContact: async (host, fingerprint, address) =>
       (await questions.ask({ host, ask: { kind: 'trust', address, fingerprint } }, callbacks, signal)) !== null,
     ask: async ({ host, instruction, prompts }, abort) => {

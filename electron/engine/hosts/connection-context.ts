@@ -6,7 +6,10 @@ import { type Ask, Secrets } from '../secrets/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** The prompts and settings that a front end provides for connecting to hosts. */
-export interface Operator extends Pick<ConnectOptions, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
+export interface Operator extends Pick<
+  ConnectOptions,
+  'ask' | 'onFirstContact' | 'local' | 'simulatedTransport' | 'timeoutFactor'
+> {
   /** Secrets that the operator supplied in addition to those in the vault. */
   readonly given: ReadonlyMap<string, string>;
   /** Prompts for a missing secret; undefined in a non-interactive session. */
@@ -32,13 +35,13 @@ export async function openConnectionContext(
   signal: AbortSignal,
 ): Promise<ConnectionContext> {
   const secrets = new Secrets(operator.given, workspace.vault, operator.askSecret, signal);
-  const { ask, onFirstContact, local, inProcess, timeoutFactor } = operator;
+  const { ask, onFirstContact, local, simulatedTransport, timeoutFactor } = operator;
   return {
     connectOptions: {
       secrets: secrets.get,
       hostKeys: await openHostKeys(workspace.knownHosts),
       local,
-      inProcess,
+      simulatedTransport,
       onFirstContact,
       ask,
       timeoutFactor,

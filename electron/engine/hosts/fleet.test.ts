@@ -73,7 +73,7 @@ async function buildOptions(inProcess: readonly string[] = []): Promise<{ connec
     close: () => Promise.resolve(void closed.push(host)),
   });
   const findInProcess = (host: string) => (inProcess.includes(host) ? transport(host) : undefined);
-  return { connectOptions: { ...deps, local: undefined, inProcess: findInProcess }, closed };
+  return { connectOptions: { ...deps, local: undefined, simulatedTransport: findInProcess }, closed };
 }
 const closeAfterTest = (fleet: Fleet): Fleet => {
   cleanup.push(fleet.close);

@@ -23,7 +23,7 @@ export interface ConnectOptions extends Pick<ConnectDeps, 'ask' | 'onFirstContac
   /** The operator's multiplier for all timeouts on the hosts. */
   readonly timeoutFactor?: number | undefined;
   /** Simulated hosts that are reached in memory, by their names in the spec. Used if there are too many for SSH handshakes. */
-  readonly inProcess?: ((host: string) => Transport | undefined) | undefined;
+  readonly simulatedTransport?: ((host: string) => Transport | undefined) | undefined;
 }
 
 /** Every connected host of a spec with the node helper ready, by its name in the spec. */
@@ -100,7 +100,7 @@ export function createHostConnector(spec: Pick<ClusterSpec, 'access' | 'storage'
     /** @throws {ProblemError} `ssh.*` and `root.*` */
     open: async (nodeSpec: NodeSpec, signal: AbortSignal): Promise<Node> => {
       const { name, address, port, access, layout } = resolveNode(spec, nodeSpec);
-      const localTransport = name === options.local ? openLocal(name, access.become, deps) : options.inProcess?.(name);
+      const localTransport = name === options.local ? openLocal(name, access.become, deps) : options.simulatedTransport?.(name);
       const transport =
         localTransport ?? (await openReconnecting((abort) => connect({ name, address, port, access }, deps, abort), signal));
       const node = openNode(transport, undefined, new HostSpeed(options.timeoutFactor), layout);

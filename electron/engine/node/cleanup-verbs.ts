@@ -1,4 +1,4 @@
-import type { Leftovers } from '../../../shared/plan/resources/cleared.ts';
+import type { Leftovers } from '../../../shared/plan/resources/no-leftovers.ts';
 import { requireSuccess, type NodeRequest } from './request.ts';
 
 /** Includes the grace period of containers. */

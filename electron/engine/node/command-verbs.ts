@@ -37,7 +37,7 @@ const startResult = z
  * already running, and nothing was started. The guard is checked in the same request, and nothing is started if it fails.
  */
 export const startCommand = (unit: string, cluster: string, argv: readonly string[], guard?: Guard): NodeRequest<StartResult> => {
-  const { absent = '-', silent: guardCommand = [] } = guard ?? {};
+  const { absent = '-', printsNothing: guardCommand = [] } = guard ?? {};
   return {
     verb: 'start',
     args: [unitPart.parse(unit), identifier.parse(cluster), absent, String(guardCommand.length), ...guardCommand, ...argv],

@@ -132,12 +132,12 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   );
   // the record when the run starts, and after it has succeeded
   const atBegin = intent.recordAtStart?.(record) ?? record;
-  const recording: RecordTransition = {
-    ...{ found: record, atBegin },
+  const recordTransition: RecordTransition = {
+    ...{ stored: record, atBegin },
     atEnd: ({ seen: uidAndRevision }) =>
       deletedRecord ? undefined : intent.recordOnSuccess({ ...atBegin, ...(uidAndRevision && { seen: uidAndRevision }) }),
   };
-  refuseUnsafeRecordChange(recording, [], observed);
+  refuseUnsafeRecordChange(recordTransition, [], observed);
   const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
   const backup = backupFirst(cluster, {
     policy: changes.length > 0 ? policy : 'none',
@@ -149,7 +149,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const plan = buildPlan(site, runAfter(backup.steps, intent.steps));
   const warnings = [...intent.warnings, ...backup.warnings, ...(await listDeletionWarnings(desired, fleet, signal))];
   const deployment: Deployment = {
-    ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
+    ...{ workspace, spec, fleet, site, state, contextOf, plan, recordTransition },
     diffs: new Map([...(await diffSteps(backup.steps)), ...desired.diffs]),
     // aborts the run if the cluster's state has changed since planning
     confirm: (latest) => {
@@ -163,7 +163,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     // practice hosts have no network
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
-    salvage: (result, abort) => saveUntestedBackup(plan.steps, result, fleet.nodes, snapshotStore, abort),
+    saveUntestedBackup: (result, abort) => saveUntestedBackup(plan.steps, result, fleet.nodes, snapshotStore, abort),
     finish: async () => {
       const remaining = new Set((intent.recordOnSuccess(record) ?? record).nodes.map(({ name }) => name));
       const removed = record.nodes.map(({ name }) => name).filter((name) => !remaining.has(name));

@@ -15,7 +15,7 @@ import type { Node } from '../node/node.ts';
 /** The cluster record (node identities and last applied spec) before a run, at its start, and after its success. */
 export interface RecordTransition {
   /** The record before the run. */
-  readonly found: ClusterRecord | undefined;
+  readonly stored: ClusterRecord | undefined;
   readonly atBegin: ClusterRecord;
   /**
    * The record after a successful run; undefined if the run deleted the cluster. `seen` is the cluster's uid and etcd revision,
@@ -25,8 +25,8 @@ export interface RecordTransition {
 }
 
 /** Whether a run that omits these steps will change the record. */
-export const changesRecord = ({ found, atBegin, atEnd }: RecordTransition, omittedSteps: string[]): boolean =>
-  recordsDiffer(found, atBegin) || recordsDiffer(found, atEnd({ seen: atBegin.seen, left: omittedSteps }));
+export const changesRecord = ({ stored, atBegin, atEnd }: RecordTransition, omittedSteps: string[]): boolean =>
+  recordsDiffer(stored, atBegin) || recordsDiffer(stored, atEnd({ seen: atBegin.seen, left: omittedSteps }));
 
 /**
  * Compares the workspace's record with the masters' replicas.
@@ -47,9 +47,9 @@ export async function refuseStaleRecord(
  * Refuses a run that would change the record with an incomplete view of the cluster.
  * @throws {ProblemError} `cluster.added-elsewhere`, `cluster.masters-unreached`
  */
-export function refuseUnsafeRecordChange(recording: RecordTransition, omittedSteps: string[], observed: Observed): void {
-  if (isDeployed(recording.found) && changesRecord(recording, omittedSteps))
-    throwAll(checkSafeToChange(recording.found, observed));
+export function refuseUnsafeRecordChange(recordTransition: RecordTransition, omittedSteps: string[], observed: Observed): void {
+  if (isDeployed(recordTransition.stored) && changesRecord(recordTransition, omittedSteps))
+    throwAll(checkSafeToChange(recordTransition.stored, observed));
 }
 
 /** @throws {ProblemError} `workspace.stale` if the master holds a generation of the record that `record` does not descend from */

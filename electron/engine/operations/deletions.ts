@@ -22,14 +22,14 @@ export async function listDeletionWarnings(
       .filter((step) => step.host === host)
       .flatMap(({ id }) => diffs.get(id) ?? [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
-    // the `cleared` resources of kind `tree` delete directories; `of` is the path with its patterns
+    // the `no-leftovers` resources of kind `tree` delete directories; `of` is the path with its patterns
     const queries = pending.flatMap((resource) =>
-      resource.kind === 'cleared' && resource.what === 'tree' ? [queryLeftovers('tree', resource.of)] : [],
+      resource.kind === 'no-leftovers' && resource.what === 'tree' ? [queryLeftovers('tree', resource.of)] : [],
     );
     const listed = queries.length === 0 ? [] : ((await nodes.get(host)?.request(queries, signal)) ?? []);
     const paths = listed.filter(({ length }) => length > 0).map(formatBraceList);
     const keptBackups = pending.flatMap((resource) =>
-      resource.kind === 'moved' && resource.from === barqueFiles.backups ? [resource.to] : [],
+      resource.kind === 'moved-path' && resource.from === barqueFiles.backups ? [resource.to] : [],
     );
     return [
       ...(paths.length > 0 ? [problem('clean.deletes', { paths: paths.sort() }, { host })] : []),

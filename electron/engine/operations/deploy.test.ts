@@ -46,7 +46,7 @@ async function startRun(
       secrets: () => Promise.resolve(hosts.credentials.password),
       hostKeys: await openHostKeys(workspace.knownHosts),
       local: undefined,
-      inProcess: hosts.transport,
+      simulatedTransport: hosts.transport,
       onFirstContact: () => true,
       ask: () => Promise.reject(new Error('nobody to ask')),
     },

@@ -164,8 +164,8 @@ describe('planning an apply to an existing cluster', () => {
 describe("a step compared with its host's state", () => {
   const file: Resource = { kind: 'file', path: '/etc/x', mode: 0o644, content: '' };
   const healthCheck: Resource = {
-    kind: 'proof',
-    proof: { name: 'etcd-quorum', members: 1, pki: { ca: '', certificate: '', key: '' } },
+    kind: 'health-check',
+    check: { name: 'etcd-quorum', members: 1, pki: { ca: '', certificate: '', key: '' } },
     timeoutSeconds: 1,
   };
   const buildStep = (title: Step['title'], phase: Step['phase'], resources: readonly Resource[]): Step => ({

@@ -52,7 +52,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   /** The observed state of the cluster. */
   readonly state: ClusterState;
   /** How the run changes the cluster record. */
-  readonly recording: RecordTransition;
+  readonly recordTransition: RecordTransition;
   readonly plan: Plan;
   /** Findings that do not prevent the deployment: warnings, and accepted blockers. */
   readonly warnings: readonly Finding[];
@@ -67,11 +67,11 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   /** The steps that run after a failure or cancellation. */
   readonly cleanup?: readonly CleanupStep[];
   /** Whether to record a missing baseline (a node's file digests, for drift detection) even if the run changes nothing. */
-  readonly adoptsFiles?: boolean;
+  readonly recordsMissingBaselines?: boolean;
   readonly monitoring?: Monitoring | undefined;
   readonly extension?: RunExtension;
   /** Saves an untested backup after a failure or cancellation, before the clean-up steps. Returns problems to report. */
-  readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
+  readonly saveUntestedBackup?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
   readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;

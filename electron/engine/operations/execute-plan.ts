@@ -69,15 +69,14 @@ const limits = { perHost: 3, overall: 64, uploads: 4 };
  * of the result
  */
 export async function executePlan(deployment: Deployment, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
-  const { workspace, fleet, site, plan, bundle, recording, extension } = deployment;
+  const { workspace, fleet, site, plan, bundle, recordTransition, extension } = deployment;
   const changes = listChangingSteps(deployment);
   const blobs = neededBlobs(deployment);
   if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
 
-  // `recording` holds the cluster record as it was loaded (`found`), and as it is saved when the run begins and ends
   const nodes = [...fleet.nodes.values()];
-  const needsLease = changes.length > 0 || changesRecord(recording, deferredForUnreachable(site));
-  const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recording.found);
+  const needsLease = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));
+  const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recordTransition.stored);
   const acquireLease = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
   const releaseLeases = () =>
     Promise.allSettled(
@@ -88,11 +87,11 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     if (needsLease) {
       await concurrently(nodes, nodes.length, (node) => acquireLease(node, signal));
       const latest = await observeCluster(site.spec, fleet, signal);
-      await refuseStaleRecord(workspace, recording.found, fleet, latest.observed, signal);
+      await refuseStaleRecord(workspace, recordTransition.stored, fleet, latest.observed, signal);
       await deployment.confirm(latest);
-      refuseUnsafeRecordChange(recording, deferredForUnreachable(site), latest.observed);
+      refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), latest.observed);
       await savePreviousRecord(workspace, options.run);
-      await store.save(recording.atBegin);
+      await store.save(recordTransition.atBegin);
       throwAll(await store.replicate(signal));
     }
     journal = await openJournal(workspace.journalOf(options.run), options.maskSecrets);
@@ -116,7 +115,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   };
   const reconnector = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.reconnectPolicy);
   const baselines = new Baselines(site, fleet);
-  let supply: BlobDistributor | undefined;
+  let distributor: BlobDistributor | undefined;
   let monitor: Monitor | undefined;
   try {
     const { run, speed } = options;
@@ -129,21 +128,27 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       ...(speed !== undefined && { speed }),
     });
     const runSignal = AbortSignal.any([signal, journal.broken]);
-    // baselines are the file digests for drift detection; `adoptsFiles` records missing ones even if nothing changes
-    if (needsLease || deployment.adoptsFiles)
+    // baselines are the file digests for drift detection
+    if (needsLease || deployment.recordsMissingBaselines)
       await baselines
-        .begin(recording.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
+        .begin(recordTransition.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
         .catch(unlessCancelled(runSignal));
-    supply = needsLease ? await startBlobSupply(deployment, runSignal) : undefined;
+    distributor = needsLease ? await startBlobSupply(deployment, runSignal) : undefined;
     monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
-    const concurrency = supply ? { ...limits, uploads: limits.overall } : limits;
-    const perform = createStepRunner(deployment, options, emit, reconnector, { supply, handlers: extension?.handlers }, store);
+    const concurrency = distributor ? { ...limits, uploads: limits.overall } : limits;
+    const perform = createStepRunner(
+      deployment,
+      options,
+      emit,
+      reconnector,
+      { blobDeliveries: distributor, handlers: extension?.handlers },
+      store,
+    );
     const stepsPastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
       monitor?.onStepStart(step);
-      // a gated step may only start within the maintenance window
-      const isGated = step.gated === true || step.risk === 'irreversible';
-      if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
+      const needsWindow = step.needsMaintenanceWindow === true || step.risk === 'irreversible';
+      if (Date.now() < (options.until ?? Infinity) || !needsWindow || !changes.includes(step)) return perform(step, abort);
       stepsPastWindow.push(step.id);
       return Promise.resolve('cancelled');
     };
@@ -159,8 +164,8 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
             await deployment.finish(runSignal);
             // the record's `seen` is the cluster's uid and etcd revision; `left` lists the steps that are still to do
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-            const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recording.atBegin.seen;
-            const record = recording.atEnd({ seen: uidAndRevision, left: omittedSteps });
+            const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
+            const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
             await (record === undefined ? retireRecord(workspace, options.run) : store.save(record));
             // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
             return { problems: needsLease && record ? await store.replicate(new AbortController().signal) : [] };
@@ -185,8 +190,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       };
       const problems = [...result.problems];
       try {
-        // `salvage` saves an etcd backup that was taken but not yet tested
-        problems.push(...((await deployment.salvage?.(result, signal)) ?? []));
+        problems.push(...((await deployment.saveUntestedBackup?.(result, signal)) ?? []));
       } finally {
         // without a lease the run has changed nothing
         if (needsLease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
@@ -207,7 +211,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   } finally {
     monitor?.stop();
     extension?.stop();
-    await supply?.close();
+    await distributor?.close();
     if (needsLease) await releaseLeases();
     await journal.close();
   }
@@ -242,7 +246,7 @@ function createStepRunner(
   options: ExecutionOptions,
   emit: (body: RunEventBody) => void,
   reconnector: Reconnector,
-  contextExtras: Pick<ResourceContext, 'supply' | 'handlers'>,
+  contextExtras: Pick<ResourceContext, 'blobDeliveries' | 'handlers'>,
   store: RecordStore,
 ) {
   const { diffs, contextOf } = deployment;
@@ -261,7 +265,7 @@ function createStepRunner(
     }
     // the cluster may hold data from here on, so record that (stage `founding`) before kubeadm starts
     if (step.title === launchInit.title || step.title === init.title) {
-      await store.save({ ...deployment.recording.atBegin, stage: 'founding' });
+      await store.save({ ...deployment.recordTransition.atBegin, stage: 'founding' });
       await store.replicate(signal);
     }
     const output = limitStepOutput((event) => emit({ ...event, step: step.id }));

@@ -95,7 +95,7 @@ export async function buildHandoverSummary(
     files: await listFiles(workspace.exports),
     owner: report.owner ?? '',
     project: report.project ?? { customer: '', project: '' },
-    report: health ? reportText(report, language, 'window') : '',
+    report: health ? reportText(report, language, 'ui') : '',
   };
 }
 

@@ -104,9 +104,9 @@ export function withHealthGate(
     return {
       ...context,
       runHealthCheck: (resource, checkContext) =>
-        // `proof` is the health check to run; it does not wait for faults on the `excused` hosts
-        resource.proof.name === 'cluster-healthy'
-          ? waitUntilHealthy(resource.proof.excused, resource.timeoutSeconds, checkContext)
+        // the check does not wait for faults on the `excused` hosts
+        resource.check.name === 'cluster-healthy'
+          ? waitUntilHealthy(resource.check.excused, resource.timeoutSeconds, checkContext)
           : context.runHealthCheck(resource, checkContext),
     };
   };

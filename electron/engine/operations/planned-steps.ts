@@ -5,6 +5,7 @@ import { type Deployment, isSatisfied } from './deployment.ts';
 import type { ResourceDiff, ResourceContext } from '../resources/context.ts';
 import { kindOf } from '../resources/kind-of.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
+import { releasedKindName } from '../../../shared/plan/resources/released-names.ts';
 
 /** The differences between a resource and its host: one line each, and the diff of a file's content. */
 async function describeDifferences(resourceDiff: ResourceDiff, context: ResourceContext): Promise<string[]> {
@@ -31,7 +32,7 @@ async function describeStep(deployment: Deployment, step: Step, signal: AbortSig
       const { resource } = resourceDiff;
       return {
         what: nameOf(resource),
-        kind: resource.kind,
+        kind: releasedKindName(resource.kind),
         differences: await describeDifferences(resourceDiff, context),
         ...('argv' in resource ? { argv: [...resource.argv] } : {}),
       };

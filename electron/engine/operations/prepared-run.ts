@@ -37,7 +37,7 @@ export interface PreparedRun {
   /** The operation's notes on its plan. The summary begins with them. */
   readonly notes?: readonly LocalizedText[];
   /** Why hosts are left out, where a warning is not enough. */
-  readonly leftOut?: readonly Problem[];
+  readonly excludedHostProblems?: readonly Problem[];
   /** Whether the pod network test runs even if nothing was changed. */
   readonly forcePodNetworkTest?: true;
   /** Changes the workspace once it is certain that the run starts. */

@@ -1,9 +1,9 @@
 import type { BackupResource } from '../../../shared/plan/resources/backup.ts';
-import { differs, type SlowKind } from './kind.ts';
+import { differs, type SequentialHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
 /** Copies an etcd snapshot from a host into the workspace; satisfied once the host's file is gone. */
-export const backup: SlowKind<BackupResource> = {
+export const backup: SequentialHandler<BackupResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: ({ path }, current) => differs('type', observedPath(current, path).type, 'missing'),
   reconcile: async (resource, { saveBackup, node, signal }, { progress }) => {

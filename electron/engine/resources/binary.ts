@@ -4,7 +4,7 @@ import { uploadBlob, install, unpack } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';
 import { classifyOwnership } from './documents.ts';
-import { differs, type DiffInput, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type BatchedHandler } from './kind.ts';
 import { diffFileAttributes, observedPath } from './path-state.ts';
 import type { Progress } from './progress.ts';
 
@@ -14,7 +14,7 @@ const storeOf = ({ path, store }: BinaryResource): string | undefined =>
   store ?? (path.startsWith('/opt/') ? layout.programStore : undefined);
 
 /** Installs an executable from the host's content-addressed blob store. `installed` is the digest of the uncompressed file. */
-export const binary: QuickKind<BinaryResource> = {
+export const binary: BatchedHandler<BinaryResource> = {
   probes: (resource) => ({
     paths: [resource.path, storePath(resource.installed, storeOf(resource))].concat(resource.unlessInstalledAt ?? []),
   }),

@@ -18,7 +18,7 @@ describe('a command', () => {
     kind: 'command',
     unit: 'kubeadm',
     argv: ['kubeadm', 'join'],
-    again: [{ when: ['is-ready'], argv: ['kubeadm', 'join', '--rest'] }, { argv: ['kubeadm', 'join', '--again'] }],
+    resumeWith: [{ when: ['is-ready'], argv: ['kubeadm', 'join', '--rest'] }, { argv: ['kubeadm', 'join', '--again'] }],
     done: ['kubectl', 'get'],
     donePrints: 'node/m1',
     inputs: [{ kind: 'file', path: '/etc/barque/join.conf', mode: 0o600, content: [secret('join')] }],
@@ -89,7 +89,7 @@ describe('a command', () => {
 
   it('is checked again after a health check, which may have taken long', async () => {
     const runHealthCheck = () => Promise.resolve(void (joined = true));
-    const healthCheck = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
+    const healthCheck = { kind: 'health-check', check: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
     expect(await reconcile([healthCheck, command], { ...context, runHealthCheck })).toBe('satisfied');
     expect(node.commands.size).toBe(0);
   });
@@ -127,7 +127,7 @@ describe('a command', () => {
   });
 
   describe('with a precondition', () => {
-    const guarded: CommandResource = { ...command, guard: { absent: '/var/completed', silent: ['etcdctl', 'get'] } };
+    const guarded: CommandResource = { ...command, guard: { absent: '/var/completed', printsNothing: ['etcdctl', 'get'] } };
     const setGuardResult = (guard: { status: number; output: string }) => {
       node.run = (argv) => (argv[0] === 'etcdctl' ? guard : { status: 0, output: joined ? 'node/m1\n' : '' });
     };
@@ -233,7 +233,7 @@ describe('a command', () => {
         const output = outputs[attemptCount++];
         return output === undefined ? succeeding : { output, status: 1 };
       };
-      const end = await reconcile([{ ...command, passing: transient }], context).catch((error: unknown) =>
+      const end = await reconcile([{ ...command, retryOn: transient }], context).catch((error: unknown) =>
         error instanceof ProblemError ? error.problems[0].code : error,
       );
       return [attemptCount, end];
@@ -260,7 +260,7 @@ describe('a command', () => {
           ? { status: 127, output: '' }
           : before(argv);
     const evidence = ['not healthy', '$ journalctl --unit kubelet', 'swap is on'];
-    expect(await firstProblemOf(reconcile([{ ...command, tells: diagnostics }], context))).toMatchObject({
+    expect(await firstProblemOf(reconcile([{ ...command, diagnostics }], context))).toMatchObject({
       code: 'command.failed',
       evidence,
     });

@@ -13,7 +13,7 @@ import { Deadline } from '../node/deadline.ts';
 import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { classifyOwnership, render } from './documents.ts';
-import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch as observe } from './observe-batch.ts';
 import { OutputLines } from './output-lines.ts';
 import { queryKey, type ResourceQuery } from './probes.ts';
@@ -39,7 +39,7 @@ function isDone({ done, donePrints: expectedLine }: CommandResource, { observed 
  * A supervised command on a host, such as `kubeadm join`. It is satisfied once its `done` check passes. `probes` lists what is
  * observed: the command's state (`commands`), read-only commands (`runs`) and files (`paths`).
  */
-export const command: SlowKind<CommandResource> = {
+export const command: SequentialHandler<CommandResource> = {
   probes: (resource) => ({
     commands: [resource.unit],
     runs: [doneQuery(resource)],
@@ -167,7 +167,7 @@ async function waitForEarlierCommand(
 
 /** Selects the first resume command whose condition holds after an interrupted attempt. */
 async function selectResumeCommand(
-  { again: resumeCommands = [] }: CommandResource,
+  { resumeWith: resumeCommands = [] }: CommandResource,
   { node, signal }: ResourceContext,
 ): Promise<ResumeCommand | undefined> {
   const answers = await node.request(
@@ -184,7 +184,7 @@ async function waitWithRetries(
   first: ResumeCommand | undefined,
   context: ResourceContext,
 ): Promise<void> {
-  const { passing: transient, unit } = resource;
+  const { retryOn: transient, unit } = resource;
   let retriesLeft = transient?.times ?? 0;
   let hasSwitchedCommand = false;
   for (let resume = first; ;) {
@@ -229,7 +229,7 @@ const outputIncludes = (error: unknown, text: string): boolean =>
   });
 
 async function waitForExit(resource: CommandResource, context: ResourceContext): Promise<void> {
-  const { unit, tells: diagnostics, timeoutSeconds } = resource;
+  const { unit, diagnostics, timeoutSeconds } = resource;
   const { node, signal, emit } = context;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
   const deadline = new Deadline(timeoutSeconds, node);

@@ -48,7 +48,7 @@ export interface ResourceContext {
   readonly resolve: (part: DeferredValue) => Promise<string | Buffer>;
   readonly blobs: Blobs;
   /** Blobs that other hosts deliver; absent unless hosts relay blobs to each other. */
-  readonly supply?: BlobDeliveries | undefined;
+  readonly blobDeliveries?: BlobDeliveries | undefined;
   /** The cluster's uid. */
   readonly cluster: string;
   readonly emit: (event: ResourceEvent) => void;

@@ -8,17 +8,17 @@ export const storePath = (digest: string, store = `${barqueFiles.state}/blobs`):
 
 /**
  * Waits for other hosts to relay these blobs into this host's blob store. False if they must be uploaded from the operator's
- * machine instead: relaying is off (no `supply`), or it failed for this host, in which case the step's output says why.
+ * machine instead: relaying is off (no `blobDeliveries`), or it failed for this host, in which case the step's output says why.
  */
 export async function isDelivered(
   digests: readonly string[],
-  { supply, blobs, node, emit, signal }: Pick<ResourceContext, 'supply' | 'blobs' | 'node' | 'emit' | 'signal'>,
+  { blobDeliveries, blobs, node, emit, signal }: Pick<ResourceContext, 'blobDeliveries' | 'blobs' | 'node' | 'emit' | 'signal'>,
   progress: Progress,
 ): Promise<boolean> {
-  if (!supply) return false;
+  if (!blobDeliveries) return false;
   const size = [...new Set(digests)].reduce((sum, digest) => sum + blobs.size(digest), 0);
   let reportProgress: ((bytes: number) => void) | undefined;
-  const source = await supply.waitForBlobs(node.host, digests, signal, (bytes) =>
+  const source = await blobDeliveries.waitForBlobs(node.host, digests, signal, (bytes) =>
     (reportProgress ??= progress.transfer(size))(bytes),
   );
   if (source.from === 'store') return true;

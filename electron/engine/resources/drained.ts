@@ -20,7 +20,7 @@ import { type Problem, problem, ProblemError } from '../../../shared/problems/pr
 import { dnsMoveCommands, drainCommand, outOfServiceCommand } from '../../../shared/plan/resources/drained.ts';
 import { run, type CommandResult } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
-import { type DiffInput, differs, type ReconcileState, type SlowKind } from './kind.ts';
+import { type DiffInput, differs, type ReconcileState, type SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
 import { OutputLines } from './output-lines.ts';
 import { type Probes, queryKey } from './probes.ts';
@@ -61,8 +61,8 @@ function parseEvictionState(
   return analyzeEviction(pods?.output ?? '', budgets?.output ?? '', podUids);
 }
 
-/** Drains a node. As a `SlowKind`, its resources are reconciled one at a time, not in a batch. */
-export const drained: SlowKind<DrainedResource> = {
+/** Drains a node. As a `SequentialHandler`, its resources are reconciled one at a time, not in a batch. */
+export const drained: SequentialHandler<DrainedResource> = {
   probes: probesFor,
   differences: (resource, current) => {
     const names = parseEvictionState(resource, current)?.evictablePods.map(({ name }) => name);

@@ -19,7 +19,7 @@ import { Deadline } from '../node/deadline.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
-import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
 import { type ResourceQuery, queryKey, type Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
@@ -32,8 +32,8 @@ const listQuery = ({ pki }: EtcdMemberResource, layout: HostLayout): ResourceQue
 /** What to read from the host: `runs` are the commands to run. */
 const probesFor = (resource: EtcdMemberResource, layout: HostLayout): Probes => ({ runs: [listQuery(resource, layout)] });
 
-/** Reconciles one entry of etcd's member list. Like every `SlowKind`, it is not batched with other resources. */
-export const etcdMember: SlowKind<EtcdMemberResource> = {
+/** Reconciles one entry of etcd's member list. Like every `SequentialHandler`, it is not batched with other resources. */
+export const etcdMember: SequentialHandler<EtcdMemberResource> = {
   probes: probesFor,
   differences: (resource, { layout, observed }) => {
     const members = parseEtcdMembers(observed.runs.get(queryKey(listQuery(resource, layout).argv))?.output ?? '');

@@ -2,7 +2,7 @@ import { containsSecret } from '../../../shared/model/content.ts';
 import type { FileResource } from '../../../shared/plan/resources/file.ts';
 import { put } from '../node/verbs.ts';
 import { classifyOwnership, render, sha256 } from './documents.ts';
-import type { DiffInput, QuickKind } from './kind.ts';
+import type { DiffInput, BatchedHandler } from './kind.ts';
 import { lineDiff, readDisplayText } from './line-diff.ts';
 import { diffFileAttributes, observedPath } from './path-state.ts';
 
@@ -13,7 +13,7 @@ const contentOf = (resource: FileResource, { contents }: DiffInput): Buffer => {
 };
 
 /** Compares a file on a host with its desired content and mode, and rewrites it if they differ. */
-export const file: QuickKind<FileResource> = {
+export const file: BatchedHandler<FileResource> = {
   probes: ({ path }) => ({ paths: [path] }),
   differences: (resource, current) => {
     const state = observedPath(current, resource.path);

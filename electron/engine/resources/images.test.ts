@@ -60,8 +60,8 @@ describe('images', () => {
   it('that were relayed to the host pass a shared layer to containerd only once', async () => {
     const images = [image('r/a:1', ['base', 'a']), image('r/b:1', ['base', 'b'])];
     simulateImport(images);
-    const supply = { waitForBlobs: () => Promise.resolve({ from: 'store' } as const) };
-    expect(await reconcile([{ kind: 'images', images }], { ...context, supply })).toBe('changed');
+    const blobDeliveries = { waitForBlobs: () => Promise.resolve({ from: 'store' } as const) };
+    expect(await reconcile([{ kind: 'images', images }], { ...context, blobDeliveries })).toBe('changed');
     const entry = `blobs/${sha256('base').replace(':', '/')}`;
     expect(node.imported.map((archive) => archive.includes(entry))).toEqual([true, false]);
   });

@@ -3,7 +3,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { queryContentStore, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered } from './delivery.ts';
-import type { ReconcileState, SlowKind } from './kind.ts';
+import type { ReconcileState, SequentialHandler } from './kind.ts';
 import { blobsOf, ociArchive, segmentedOciArchive } from './oci-archive.ts';
 import { repositoryOf } from '../../../shared/bundle/find.ts';
 
@@ -30,7 +30,7 @@ const findSuperseded = ({ images, supersedes = [] }: ImagesResource, present: re
     .map(({ name }) => name);
 
 /** Reconciles the images in a host's containerd. `probes` lists what to read from the host before comparing. */
-export const images: SlowKind<ImagesResource> = {
+export const images: SequentialHandler<ImagesResource> = {
   probes: (_, layout) => ({ images: [layout.containerdSocket] }),
   differences: (resource, { layout, observed }) => {
     const present = observed.images.get(layout.containerdSocket) ?? [];

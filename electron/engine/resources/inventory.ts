@@ -1,10 +1,10 @@
 import { inventoryIndexPath, type InventoryResource } from '../../../shared/plan/resources/inventory.ts';
 import { takeInventory } from '../node/cleanup-verbs.ts';
-import { differs, type QuickKind } from './kind.ts';
+import { differs, type BatchedHandler } from './kind.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
 /** Records which files `directories` held before the deployment, so that a reset preserves those files. */
-export const inventory: QuickKind<InventoryResource> = {
+export const inventory: BatchedHandler<InventoryResource> = {
   probes: () => ({ files: [inventoryIndexPath, barqueFiles.clusterMarker] }),
   differences: ({ directories }, { observed: { files } }) => {
     const recorded = files.get(inventoryIndexPath)?.toString('utf8').split('\n');

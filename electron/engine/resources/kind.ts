@@ -27,7 +27,7 @@ interface Diffable<R> {
 }
 
 /** A resource kind that is applied in batches: each resource needs only a few requests, so several share a round trip. */
-export interface QuickKind<R> extends Diffable<R> {
+export interface BatchedHandler<R> extends Diffable<R> {
   readonly changes: (resource: R, current: DiffInput) => NodeRequest<void>[];
   /** The content that must be uploaded to the host's store first. */
   readonly upload?: (resource: R, current: DiffInput) => Upload | undefined;
@@ -40,7 +40,7 @@ export interface Upload {
 }
 
 /** A resource kind that takes time to apply, so its resources are reconciled one after the other. */
-export interface SlowKind<R> extends Diffable<R> {
+export interface SequentialHandler<R> extends Diffable<R> {
   /** Whether earlier resources of its step can invalidate it, so that it is observed again even if it was satisfied. */
   readonly dependsOnEarlier?: (resource: R) => boolean;
   /** Applies the resource. Returns what was observed afterwards; if it returns undefined, the resource is observed again. */
@@ -55,13 +55,13 @@ export interface ReconcileState {
 }
 
 /** A kind that checks something and makes no lasting change. */
-export interface HealthCheckKind<R> extends Diffable<R> {
+export interface HealthCheckHandler<R> extends Diffable<R> {
   /** Set if the check is disruptive: its step then counts as changed. */
   readonly isDisruptive?: true;
   readonly runCheck: (resource: R, context: ResourceContext) => Promise<void>;
 }
 
-export type Kind<R> = QuickKind<R> | SlowKind<R> | HealthCheckKind<R>;
+export type Kind<R> = BatchedHandler<R> | SequentialHandler<R> | HealthCheckHandler<R>;
 
 /** Returns a list with the difference, or an empty list if the values are equal. */
 export const differs = (aspect: string, found: string, wanted: string): Difference[] =>

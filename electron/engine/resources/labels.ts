@@ -4,7 +4,7 @@ import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 import { run } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
-import { differs, type DiffInput, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type BatchedHandler } from './kind.ts';
 import { queryKey, type ResourceQuery } from './probes.ts';
 
 const nodeQuery = ({ node }: LabelsResource, layout: HostLayout): ResourceQuery => ({
@@ -43,7 +43,7 @@ function diffLabels(resource: LabelsResource, current: DiffInput): Difference[] 
 }
 
 /** Sets and removes a Node's labels and taints. `probes` lists the read-only commands (`runs`) that observe them. */
-export const labels: QuickKind<LabelsResource> = {
+export const labels: BatchedHandler<LabelsResource> = {
   probes: (resource, layout) => ({ runs: [nodeQuery(resource, layout)] }),
   differences: diffLabels,
   changes: (resource, current) => {

@@ -6,11 +6,11 @@ import {
 } from '../../../shared/plan/resources/machine-id.ts';
 import { oneLine } from '../../../shared/cluster/facts/sections.ts';
 import { runMutatingCommand, put } from '../node/verbs.ts';
-import { differs, type QuickKind } from './kind.ts';
+import { differs, type BatchedHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
 /** Replaces a cloned host's duplicate /etc/machine-id, and D-Bus's copy if that is a regular file. */
-export const machineId: QuickKind<MachineIdResource> = {
+export const machineId: BatchedHandler<MachineIdResource> = {
   probes: () => ({ files: [machineIdFile], paths: [dbusIdFile] }),
   differences: ({ id }, { observed }) => differs(machineIdFile, oneLine(observed.files.get(machineIdFile)?.toString()), id),
   changes: ({ id }, current) => {

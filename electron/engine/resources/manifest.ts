@@ -11,7 +11,7 @@ import { extractEvidence } from '../ssh/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { classifyOwnership, sha256 } from './documents.ts';
 import { queryExistingObjects } from './existing-objects.ts';
-import { differs, type DiffInput, type ReconcileState, type SlowKind } from './kind.ts';
+import { differs, type DiffInput, type ReconcileState, type SequentialHandler } from './kind.ts';
 import { lineDiff } from './line-diff.ts';
 import { observeBatch } from './observe-batch.ts';
 import { observedPath } from './path-state.ts';
@@ -42,7 +42,7 @@ const digestQuery = ({ path }: ManifestResource, layout: HostLayout): ResourceQu
 });
 
 /** Reconciles a Kubernetes manifest. `probes` reads its file on the master, and `runs` kubectl to get its objects' digests. */
-export const manifest: SlowKind<ManifestResource> = {
+export const manifest: SequentialHandler<ManifestResource> = {
   probes: (resource, layout) => ({ paths: [resource.path], runs: [digestQuery(resource, layout)] }),
   differences: (resource, current): Difference[] => {
     const { text, count } = annotate(resource.content);

@@ -1,9 +1,9 @@
 import type { ModuleResource } from '../../../shared/plan/resources/module.ts';
 import { modprobe } from '../node/verbs.ts';
-import { differs, type QuickKind } from './kind.ts';
+import { differs, type BatchedHandler } from './kind.ts';
 
-/** Loads a kernel module. `probes` names the host state to read. A `QuickKind` shares a round trip with other resources. */
-export const module: QuickKind<ModuleResource> = {
+/** Loads a kernel module. `probes` names the host state to read. A `BatchedHandler` shares a round trip with other resources. */
+export const module: BatchedHandler<ModuleResource> = {
   probes: ({ name }) => ({ modules: [name] }),
   differences: ({ name }, { observed }) =>
     observed.modules.get(name) === 'missing' ? differs('state', 'missing', 'loaded') : [],

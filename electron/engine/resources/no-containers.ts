@@ -5,7 +5,7 @@ import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { run } from '../node/verbs.ts';
 import { type StopPolicy, parseStopPolicy } from './stop-policy.ts';
 import type { ResourceContext } from './context.ts';
-import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
 import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
 import { type ResourceQuery, queryKey, type Probes } from './probes.ts';
@@ -30,8 +30,8 @@ function listUnwanted({ but: excluded }: NoContainersResource, { layout, observe
   return all.filter((id) => !excludedIds.flat().includes(id));
 }
 
-/** Stops all Kubernetes containers on a host, except those that `but` selects. A `SlowKind` has its own reconcile loop. */
-export const noContainers: SlowKind<NoContainersResource> = {
+/** Stops all Kubernetes containers on a host, except those that `but` selects. A `SequentialHandler` has its own reconcile loop. */
+export const noContainers: SequentialHandler<NoContainersResource> = {
   probes: probesFor,
   differences: (resource, current) => {
     const running = listUnwanted(resource, current);

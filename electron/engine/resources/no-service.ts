@@ -1,11 +1,11 @@
 import { unitPath } from '../../../shared/model/layout.ts';
 import type { NoServiceResource } from '../../../shared/plan/resources/no-service.ts';
 import { removeService } from '../node/verbs.ts';
-import { differs, type QuickKind } from './kind.ts';
+import { differs, type BatchedHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
-/** Ensures that a systemd unit is stopped and its file is removed. As a `QuickKind`, it is batched with other resources. */
-export const noService: QuickKind<NoServiceResource> = {
+/** Ensures that a systemd unit is stopped and its file is removed. As a `BatchedHandler`, it is batched with other resources. */
+export const noService: BatchedHandler<NoServiceResource> = {
   probes: ({ unit }) => ({ units: [unit], paths: [unitPath(unit)] }),
   differences: ({ unit }, current) => {
     const active = current.observed.units.get(unit)?.active ?? 'inactive';

@@ -5,7 +5,7 @@ import { uploadBlob, statPaths, put, run, type CommandResult } from '../node/ver
 import { reconcileCommand } from './command.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { isDelivered, storePath } from './delivery.ts';
-import type { ReconcileState, SlowKind } from './kind.ts';
+import type { ReconcileState, SequentialHandler } from './kind.ts';
 import { uploadInParallel } from './parallel-upload.ts';
 import { queryKey, type ResourceQuery } from './probes.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
@@ -63,7 +63,7 @@ function parseInstalled(result: CommandResult | undefined): ReadonlySet<string> 
 }
 
 /** Installs OS packages from the bundle. `probes` lists the read-only commands (`runs`) that show which are installed. */
-export const packages: SlowKind<PackagesResource> = {
+export const packages: SequentialHandler<PackagesResource> = {
   probes: (resource) => ({ runs: [statusQuery(resource)] }),
   differences: (resource, { observed }) => {
     const installed = parseInstalled(observed.runs.get(queryKey(statusQuery(resource).argv)));

@@ -1,5 +1,5 @@
 import type { CommandState } from '../node/command-verbs.ts';
-import type { ClearedResource } from '../../../shared/plan/resources/cleared.ts';
+import type { NoLeftoversResource } from '../../../shared/plan/resources/no-leftovers.ts';
 import { queryCommand } from '../node/command-verbs.ts';
 import type { NodeRequest } from '../node/request.ts';
 import { queryLeftovers } from '../node/cleanup-verbs.ts';
@@ -41,7 +41,7 @@ export interface Probes {
 }
 
 /** `what` is the kind of leftover, and `of` its arguments, such as a directory. */
-export type LeftoverQuery = Pick<ClearedResource, 'what' | 'of'>;
+export type LeftoverQuery = Pick<NoLeftoversResource, 'what' | 'of'>;
 
 /** What was observed on a host in one round trip. */
 export interface ObservedState {

@@ -5,7 +5,7 @@ import { Deadline } from '../node/deadline.ts';
 import { statPaths, put, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
-import { differs, type SlowKind } from './kind.ts';
+import { differs, type SequentialHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
 /** How long a host may take to end its sessions, in seconds. */
@@ -13,9 +13,9 @@ const shutdownSeconds = 300;
 
 /**
  * Reboots a host once. Both paths are marker files: `requested` survives the reboot, and `pending` does not. Like every
- * `SlowKind`, it is reconciled on its own, not batched with other resources.
+ * `SequentialHandler`, it is reconciled on its own, not batched with other resources.
  */
-export const rebooted: SlowKind<RebootedResource> = {
+export const rebooted: SequentialHandler<RebootedResource> = {
   probes: ({ requested, pending }) => ({ paths: [requested, pending] }),
   differences: ({ requested, pending }, current) => {
     const isDone = observedPath(current, requested).type !== 'missing' && observedPath(current, pending).type === 'missing';

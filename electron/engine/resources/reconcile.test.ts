@@ -26,7 +26,7 @@ describe('reconciling a host', () => {
   const allResources = (binary: { digest: string; installed: string; size: number }): Resource[] => [
     { kind: 'directory', path: '/etc/etcd/pki', mode: 0o755 },
     { kind: 'file', path: '/etc/x.conf', mode: 0o600, content: ['key: ', secret('k')] },
-    { kind: 'block', path: '/etc/hosts', block: 'barque', lines: ['10.0.0.1 m1'] },
+    { kind: 'text-block', path: '/etc/hosts', block: 'barque', lines: ['10.0.0.1 m1'] },
     { kind: 'swap-off' },
     { kind: 'hostname', hostname: 'm1' },
     { kind: 'module', name: 'br_netfilter' },
@@ -149,8 +149,8 @@ describe('reconciling a host', () => {
 
   it('runs a health check each time, and does not count it as a change', async () => {
     const healthCheck: Resource = {
-      kind: 'proof',
-      proof: { name: 'system-pods-ready', namespaces: ['kube-system'] },
+      kind: 'health-check',
+      check: { name: 'system-pods-ready', namespaces: ['kube-system'] },
       timeoutSeconds: 1,
     };
     expect(await reconcile([healthCheck], context)).toBe('satisfied');

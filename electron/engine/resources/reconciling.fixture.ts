@@ -37,8 +37,8 @@ export function createReconcileFixture(): ReconcileFixture {
     },
     cluster: 'cluster-1',
     emit: (event) => events.push(event),
-    runHealthCheck: ({ proof }) => {
-      healthChecksRun.push(proof.name);
+    runHealthCheck: ({ check }) => {
+      healthChecksRun.push(check.name);
       return Promise.resolve();
     },
     signal: new AbortController().signal,

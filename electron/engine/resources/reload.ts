@@ -6,7 +6,7 @@ import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
 import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
-import { differs, type SlowKind } from './kind.ts';
+import { differs, type SequentialHandler } from './kind.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
 import { ctr } from '../../../shared/model/host-layout.ts';
@@ -27,10 +27,10 @@ function diffRevision(resource: ReloadResource, activeRevision: string | undefin
 }
 
 /**
- * Reloads a container's configuration. `noted` is the file in which the container records its active revision. As a `SlowKind`,
+ * Reloads a container's configuration. `noted` is the file in which the container records its active revision. As a `SequentialHandler`,
  * it is applied on its own instead of being batched with other resources.
  */
-export const reload: SlowKind<ReloadResource> = {
+export const reload: SequentialHandler<ReloadResource> = {
   probes: ({ noted: revisionFile }) => ({ files: [revisionFile] }),
   differences: (resource, { observed }) => diffRevision(resource, parseRevision(observed.files.get(resource.noted))),
   reconcile,

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RestartedResource } from '../../../shared/plan/resources/restarted.ts';
 import { run } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
-import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
 import { observedPath } from './path-state.ts';
 import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
@@ -31,8 +31,8 @@ function listOutdated({ containers, watch }: RestartedResource, current: DiffInp
   );
 }
 
-/** Restarts the containers that started before the file `watch` was changed. As a `SlowKind`, it is reconciled on its own. */
-export const restarted: SlowKind<RestartedResource> = {
+/** Restarts the containers that started before the file `watch` was changed. As a `SequentialHandler`, it is reconciled on its own. */
+export const restarted: SequentialHandler<RestartedResource> = {
   probes: probesFor,
   differences: (resource, current) =>
     listOutdated(resource, current).length === 0 ? [] : [{ aspect: 'containers', found: 'older', wanted: 'newer' }],

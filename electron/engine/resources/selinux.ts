@@ -1,6 +1,6 @@
 import type { SelinuxResource } from '../../../shared/plan/resources/selinux.ts';
 import { runMutatingCommand, put } from '../node/verbs.ts';
-import type { DiffInput, QuickKind } from './kind.ts';
+import type { DiffInput, BatchedHandler } from './kind.ts';
 
 const enforce = '/sys/fs/selinux/enforce';
 const config = '/etc/selinux/config';
@@ -13,7 +13,7 @@ function parseMode({ observed: { files } }: DiffInput) {
 }
 
 /** Switches SELinux from enforcing to permissive, both now and in the boot configuration. */
-export const selinux: QuickKind<SelinuxResource> = {
+export const selinux: BatchedHandler<SelinuxResource> = {
   probes: () => ({ files: [enforce, config] }),
   differences: (_, current) => {
     const { isEnforcing, isEnforcingAtBoot } = parseMode(current);

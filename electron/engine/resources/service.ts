@@ -9,7 +9,7 @@ import { run, service as startService } from '../node/verbs.ts';
 import { diagnosticLines } from '../../../shared/causes/diagnostic-lines.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import type { ResourceContext } from './context.ts';
-import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
 import { withResourceName } from './with-resource-name.ts';
 import { queryKey } from './probes.ts';
@@ -45,8 +45,8 @@ const PEER_INTERVAL_MS = 2000;
 /** The timeout for probing a peer on another host. */
 const PEER_TIMEOUT_SECONDS = 5;
 
-/** Reconciles a systemd unit. As a `SlowKind`, it is applied on its own instead of in a batch with other resources. */
-export const service: SlowKind<ServiceResource> = {
+/** Reconciles a systemd unit. As a `SequentialHandler`, it is applied on its own instead of in a batch with other resources. */
+export const service: SequentialHandler<ServiceResource> = {
   probes: serviceProbes,
   differences: diffService,
   watches: ({ started, watch }) => (started ? watch : []),

@@ -158,14 +158,14 @@ describe('static pods', () => {
     });
   });
 
-  test('are not signalled if the kubelet replaces them itself within `kubeletSeconds`', async () => {
+  test('are not signalled if the kubelet replaces them itself within `replaceTimeoutSeconds`', async () => {
     const { run } = node;
     let polls = 0;
     node.run = (argv) => {
       if (argv[0] === 'find' && ++polls === 2) pods.set('kube-apiserver', { id: id('c'), started: after });
       return run(argv);
     };
-    expect(await reconcile([{ ...resource, kubeletSeconds: 60 }], context)).toBe('changed');
+    expect(await reconcile([{ ...resource, replaceTimeoutSeconds: 60 }], context)).toBe('changed');
     expect(signals).toEqual([]);
   });
 

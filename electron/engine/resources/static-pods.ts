@@ -6,7 +6,7 @@ import { waitingFor } from '../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../node/deadline.ts';
 import { run, runMutatingCommand, type CommandResult } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
-import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
+import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import {
@@ -93,7 +93,7 @@ const toDifferences = (mismatches: readonly Mismatch[]): Difference[] =>
   mismatches.map(({ component, found, wanted }) => ({ aspect: component, found, wanted }));
 
 /** Keeps static pods running with their current files and flags. `probes` lists the commands (`runs`) and paths to observe. */
-export const staticPods: SlowKind<StaticPodsResource> = {
+export const staticPods: SequentialHandler<StaticPodsResource> = {
   probes: (resource, layout) => ({ runs: buildQueries(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
   differences: (resource, current) =>
     toDifferences(
@@ -159,8 +159,8 @@ async function reconcile(
 ): Promise<undefined> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  // `kubeletSeconds` is the time that the kubelet gets to replace a container by itself
-  const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
+  // `replaceTimeoutSeconds` is the time that the kubelet gets to replace a container by itself
+  const { graceSeconds, replaceTimeoutSeconds: replaceTimeoutSeconds = 0, timeoutSeconds } = resource;
   const isReplaceable = ({ component, watch }: Pod): boolean =>
     watch.includes(manifestPath(layout, component)) && observedPath(current, manifestPath(layout, component)).type !== 'missing';
   const replaceable = resource.pods.filter(isReplaceable);
@@ -184,7 +184,7 @@ async function reconcile(
   const nextKills = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
   const nextSignal = (id: string): 'SIGTERM' | 'SIGKILL' | undefined => {
     const now = performance.now();
-    const { at, signalName } = nextKills.get(id) ?? { at: now + kubeletSeconds * 1000, signalName: 'SIGTERM' };
+    const { at, signalName } = nextKills.get(id) ?? { at: now + replaceTimeoutSeconds * 1000, signalName: 'SIGTERM' };
     if (now < at) {
       nextKills.set(id, { at, signalName });
       return undefined;

@@ -2,7 +2,7 @@ import type { SwapResource } from '../../../shared/plan/resources/swap-off.ts';
 import { disabledLinePrefix, unitPath } from '../../../shared/model/layout.ts';
 import { type CommandResult, link, put as writeFile, swapoff } from '../node/verbs.ts';
 import { classifyOwnership, sha256 } from './documents.ts';
-import { differs, type DiffInput, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type BatchedHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 import { queryKey, type ResourceQuery } from './probes.ts';
 
@@ -37,9 +37,9 @@ const swapUnits = ({ observed }: DiffInput): string[] => parseSwapUnits(observed
 
 /**
  * Turns swap off, also across reboots: comments out the swap lines of /etc/fstab, and masks swap units as `systemctl mask` does.
- * As a `QuickKind`, it shares a round trip with other resources. `probes` lists the files to read and the commands to run.
+ * As a `BatchedHandler`, it shares a round trip with other resources. `probes` lists the files to read and the commands to run.
  */
-export const swapOff: QuickKind<SwapResource> = {
+export const swapOff: BatchedHandler<SwapResource> = {
   probes: () => ({ paths: [fstab], files: [fstab, swaps], runs: [swapUnitsQuery] }),
   differences: (_, current) => {
     const { files } = current.observed;

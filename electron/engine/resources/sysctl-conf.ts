@@ -2,7 +2,7 @@ import { disabledLinePrefix } from '../../../shared/model/layout.ts';
 import { assignmentPattern, type SysctlConfResource } from '../../../shared/plan/resources/sysctl-conf.ts';
 import { put as writeFile } from '../node/verbs.ts';
 import { classifyOwnership, sha256 } from './documents.ts';
-import { differs, type DiffInput, type QuickKind } from './kind.ts';
+import { differs, type DiffInput, type BatchedHandler } from './kind.ts';
 import { observedPath } from './path-state.ts';
 
 /** Whether a line sets one of the required sysctls to another value. */
@@ -16,8 +16,8 @@ const conflicts = ({ settings }: SysctlConfResource, line: string): boolean =>
 const readLines = ({ path }: SysctlConfResource, current: DiffInput): string[] =>
   observedPath(current, path).type === 'file' ? (current.observed.files.get(path)?.toString('latin1').split('\n') ?? []) : [];
 
-/** Comments out the conflicting lines of a sysctl file. As a `QuickKind`, its write is batched with other resources. */
-export const sysctlConf: QuickKind<SysctlConfResource> = {
+/** Comments out the conflicting lines of a sysctl file. As a `BatchedHandler`, its write is batched with other resources. */
+export const sysctlConf: BatchedHandler<SysctlConfResource> = {
   probes: ({ path }) => ({ paths: [path], files: [path] }),
   differences: (resource, current) => {
     const found = readLines(resource, current).filter((line) => conflicts(resource, line));

@@ -83,8 +83,16 @@ export class Practice {
   async connectOptions(): Promise<ConnectOptions> {
     const hostKeys = await openHostKeys(this.workspace.knownHosts);
     const ask = () => Promise.reject(new Error('nobody to ask'));
-    const inProcess = this.transport === 'memory' ? this.hosts.transport : undefined;
-    return { secrets: this.#secrets, hostKeys, local: undefined, onFirstContact: () => true, ask, inProcess, ...this.operator };
+    const simulatedTransport = this.transport === 'memory' ? this.hosts.transport : undefined;
+    return {
+      secrets: this.#secrets,
+      hostKeys,
+      local: undefined,
+      onFirstContact: () => true,
+      ask,
+      simulatedTransport,
+      ...this.operator,
+    };
   }
 
   async connect(spec = this.spec): Promise<Fleet> {

@@ -16,11 +16,11 @@ export async function copyWorkspace(practice: Practice): Promise<Practice> {
 
 /** Makes SSH fail to the hosts that are in this set at the time, while they go on running. */
 export function blockSsh(practice: Practice, blocked: ReadonlySet<string>): void {
-  const inProcess = (host: string) => {
+  const simulatedTransport = (host: string) => {
     if (!blocked.has(host)) return practice.hosts.transport(host);
     throw new ProblemError(problem('ssh.unreachable', { address: host, port: 22, reason: 'timeout' }, { host }));
   };
-  practice.operator = { ...practice.operator, inProcess };
+  practice.operator = { ...practice.operator, simulatedTransport };
 }
 
 /** The codes of the problems that an attempt was refused with; undefined if it was not. */

@@ -28,7 +28,7 @@ export async function clusterStatus(
 }
 
 /** The connection settings and secrets that the operator supplied in advance. */
-export type NonInteractiveAccess = Pick<Operator, 'given' | 'local' | 'inProcess' | 'timeoutFactor'>;
+export type NonInteractiveAccess = Pick<Operator, 'given' | 'local' | 'simulatedTransport' | 'timeoutFactor'>;
 
 /**
  * Runs the health check for a report or handover document. It never prompts, trusts no new host key, and has a time limit. A

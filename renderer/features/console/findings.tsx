@@ -51,8 +51,7 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
   const { what, found, expected, remedies } = explainForUi(problem, language);
   const [recognised] = useCauses(problem);
   const cause = recognised?.cause.messages[language](...recognised.captures);
-  // 'window' selects the remedies' wording for the UI instead of the CLI
-  const causeRemedies = selectMessages('window', cause?.remedies ?? []);
+  const causeRemedies = selectMessages('ui', cause?.remedies ?? []);
   // etcd's problems state the consequence in `found`
   const [observed, consequence] = problem.code.startsWith('etcd.') ? ['', found] : [found, expected];
   return (

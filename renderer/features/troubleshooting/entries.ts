@@ -33,8 +33,7 @@ export const listEntries = (language: Language): readonly Entry[] => [
       id,
       title,
       source: 'third-party',
-      // 'window' selects the remedies' wording for the UI instead of the CLI
-      remedies: selectMessages('window', remedies),
+      remedies: selectMessages('ui', remedies),
       commands: commands?.(placeholder, placeholder, placeholder) ?? [],
     };
   }),

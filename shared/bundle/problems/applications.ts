@@ -8,12 +8,12 @@ const addImages = {
   en: [
     {
       cli: 'Build again with --image NAME:TAG for each one that is needed',
-      window: 'Add each one that is needed under “Additional images”',
+      ui: 'Add each one that is needed under “Additional images”',
     },
     'If the manifest or chart does not have exactly that name, also list it in the `images` of the application in the spec',
   ],
   zh: [
-    { cli: '用 --image 名称:标签 指定需要的镜像，重新制作', window: '把需要的镜像填入“更多镜像”，重新制作' },
+    { cli: '用 --image 名称:标签 指定需要的镜像，重新制作', ui: '把需要的镜像填入“更多镜像”，重新制作' },
     '如果清单或 chart 中没有完全相同的名称，还要写在配置中该应用的 `images` 里',
   ],
 };
@@ -133,7 +133,7 @@ export const bundleApplicationProblems = {
       expected: 'helm in the PATH',
       remedies: [
         'Install Helm and build again',
-        { cli: 'Or name its images with --image', window: 'Or add its images under “Additional images”' },
+        { cli: 'Or name its images with --image', ui: 'Or add its images under “Additional images”' },
         'Images that you add yourself also belong in the `images` of the chart in the spec',
       ],
     }),
@@ -143,7 +143,7 @@ export const bundleApplicationProblems = {
       expected: 'PATH 中有 helm',
       remedies: [
         '安装 Helm 后重新制作',
-        { cli: '或用 --image 指定其镜像', window: '或把其镜像填入“更多镜像”' },
+        { cli: '或用 --image 指定其镜像', ui: '或把其镜像填入“更多镜像”' },
         '自行添加的镜像还要写在配置中该 chart 的 `images` 里',
       ],
     }),

@@ -6,11 +6,11 @@ import { repositoryProblems } from './repositories.ts';
 const mirrorRemedy = {
   en: {
     cli: 'If you use a mirror, add a rule: --mirror HOST=MIRROR/PATH',
-    window: 'If you use a mirror, add or correct its rule under “Mirrors”: HOST=MIRROR/PATH',
+    ui: 'If you use a mirror, add or correct its rule under “Mirrors”: HOST=MIRROR/PATH',
   },
   zh: {
     cli: '如需经由镜像站，请添加规则：--mirror 主机=镜像站/路径',
-    window: '如需经由镜像站，请在“镜像站规则”中添加或更正：主机=镜像站/路径',
+    ui: '如需经由镜像站，请在“镜像站规则”中添加或更正：主机=镜像站/路径',
   },
 };
 
@@ -53,7 +53,7 @@ export const bundleBuildProblems = {
       found: p.proxy,
       expected: 'http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT',
       remedies: [
-        { cli: 'Correct HTTPS_PROXY, HTTP_PROXY or ALL_PROXY', window: "Correct the proxy's address" },
+        { cli: 'Correct HTTPS_PROXY, HTTP_PROXY or ALL_PROXY', ui: "Correct the proxy's address" },
         'In a password, write characters such as # and / as %23 and %2F',
       ],
     }),
@@ -61,10 +61,7 @@ export const bundleBuildProblems = {
       what: '代理地址无效，或不支持其协议',
       found: p.proxy,
       expected: 'http://主机:端口、https://主机:端口 或 socks5://主机:端口',
-      remedies: [
-        { cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY', window: '更正代理地址' },
-        '密码中的 #、/ 等字符请写成 %23、%2F',
-      ],
+      remedies: [{ cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY', ui: '更正代理地址' }, '密码中的 #、/ 等字符请写成 %23、%2F'],
     }),
   }),
   // a binary from a plain HTTP mirror has no trusted checksum
@@ -78,7 +75,7 @@ export const bundleBuildProblems = {
         'Use the mirror over HTTPS',
         {
           cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and pass the sum or file with --program-sha256`,
-          window: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and enter the sum or the file under “Checksums of programs”`,
+          ui: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and enter the sum or the file under “Checksums of programs”`,
         },
       ],
     }),
@@ -90,7 +87,7 @@ export const bundleBuildProblems = {
         '通过 HTTPS 使用该镜像站',
         {
           cli: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，用 --program-sha256 指定校验值或该文件`,
-          window: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，把校验值或该文件填入“程序校验值”`,
+          ui: `或在能访问外网的机器上获取 ${p.checksum ?? '官方校验值'}，把校验值或该文件填入“程序校验值”`,
         },
       ],
     }),
@@ -106,8 +103,7 @@ export const bundleBuildProblems = {
         'No action is needed if you trust these servers',
         {
           cli: 'Otherwise give the upstream checksums with --program-sha256: a program that matches is no longer listed',
-          window:
-            'Otherwise enter the upstream checksums under “Checksums of programs”: a program that matches is no longer listed',
+          ui: 'Otherwise enter the upstream checksums under “Checksums of programs”: a program that matches is no longer listed',
         },
       ],
     }),
@@ -119,7 +115,7 @@ export const bundleBuildProblems = {
         '如果信任这些服务器，无需处理',
         {
           cli: '否则请用 --program-sha256 指定官方公布的校验值：相符的程序不再列出',
-          window: '否则请把官方公布的校验值填入“程序校验值”：相符的程序不再列出',
+          ui: '否则请把官方公布的校验值填入“程序校验值”：相符的程序不再列出',
         },
       ],
     }),
@@ -164,8 +160,8 @@ export const bundleBuildProblems = {
       expected: 'a stable connection',
       remedies: [
         'Start again: the download continues where it stopped',
-        { cli: 'Set HTTPS_PROXY if you use a proxy', window: 'If you use a proxy, enter it under “Downloads”' },
-        { cli: 'In mainland China: --mirror china', window: 'In mainland China, choose “Add mirrors for mainland China”' },
+        { cli: 'Set HTTPS_PROXY if you use a proxy', ui: 'If you use a proxy, enter it under “Downloads”' },
+        { cli: 'In mainland China: --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' },
         mirrorRemedy.en,
       ],
     }),
@@ -175,8 +171,8 @@ export const bundleBuildProblems = {
       expected: '稳定的网络连接',
       remedies: [
         '再次执行即可：已下载的部分会保留，从中断处继续',
-        { cli: '如有代理，请设置 HTTPS_PROXY', window: '如有代理，请在“获取方式”中填写' },
-        { cli: '在中国大陆可使用：--mirror china', window: '在中国大陆可点击“添加国内镜像站”' },
+        { cli: '如有代理，请设置 HTTPS_PROXY', ui: '如有代理，请在“获取方式”中填写' },
+        { cli: '在中国大陆可使用：--mirror china', ui: '在中国大陆可点击“添加国内镜像站”' },
         mirrorRemedy.zh,
       ],
     }),
@@ -209,7 +205,7 @@ export const bundleBuildProblems = {
         'Try again later: snapshot.debian.org limits downloads, and finished downloads stay in the cache',
         {
           cli: 'Allow snapshot.debian.org in the proxy or firewall, or add a rule: --mirror snapshot.debian.org=MIRROR/PATH',
-          window: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
+          ui: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
         },
         'Or use a newer Barque, which pins newer packages',
       ],
@@ -222,7 +218,7 @@ export const bundleBuildProblems = {
         '稍后重试：snapshot.debian.org 会限流，已下载的内容会保留',
         {
           cli: '在代理或防火墙中放行 snapshot.debian.org，或添加规则：--mirror snapshot.debian.org=镜像站/路径',
-          window: '在代理或防火墙中放行 snapshot.debian.org，或在“镜像站规则”中添加或更正它的规则',
+          ui: '在代理或防火墙中放行 snapshot.debian.org，或在“镜像站规则”中添加或更正它的规则',
         },
         '或使用新版 Barque，它使用较新的软件包',
       ],
@@ -301,7 +297,7 @@ export const bundleBuildProblems = {
       remedies: [
         {
           cli: `Put it into a file of mode 0600, {"${host}": {"user": "…", "password": "…"}}, and give it with --credentials FILE`,
-          window: `Enter it under “Logins” for ${host}`,
+          ui: `Enter it under “Logins” for ${host}`,
         },
       ],
     }),
@@ -312,7 +308,7 @@ export const bundleBuildProblems = {
       remedies: [
         {
           cli: `写入权限为 0600 的文件，{"${host}": {"user": "…", "password": "…"}}，并用 --credentials 文件 指定`,
-          window: `在“登录信息”中为 ${host} 填写`,
+          ui: `在“登录信息”中为 ${host} 填写`,
         },
       ],
     }),

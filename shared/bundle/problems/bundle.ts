@@ -31,7 +31,7 @@ export const bundleProblems = {
       found: describeNoBundle(p, 'en'),
       expected: 'a .barque file, its first part (.001), or a directory with oci-layout, index.json, barque.json and blobs/sha256',
       remedies: [
-        { cli: 'Choose the right file or directory (on the command line: --bundle)', window: 'Choose the right file or folder' },
+        { cli: 'Choose the right file or directory (on the command line: --bundle)', ui: 'Choose the right file or folder' },
         copyAgain.en,
       ],
     }),
@@ -39,7 +39,7 @@ export const bundleProblems = {
       what: '这不是离线包',
       found: describeNoBundle(p, 'zh'),
       expected: '.barque 文件、其第一个分卷（.001），或内含 oci-layout、index.json、barque.json 和 blobs/sha256 的目录',
-      remedies: [{ cli: '选择带入现场的文件或目录（命令行中为 --bundle）', window: '选择带入现场的文件或文件夹' }, copyAgain.zh],
+      remedies: [{ cli: '选择带入现场的文件或目录（命令行中为 --bundle）', ui: '选择带入现场的文件或文件夹' }, copyAgain.zh],
     }),
   }),
   // `lies`: some entries of `folder`; `others`: the number of entries that are not listed
@@ -52,7 +52,7 @@ export const bundleProblems = {
       remedies: [
         {
           cli: 'Choose it again, or correct the path (on the command line: --bundle)',
-          window: 'Choose it again, or correct the path',
+          ui: 'Choose it again, or correct the path',
         },
         'If it is on a removable medium, check that it is connected and mounted',
       ],
@@ -62,7 +62,7 @@ export const bundleProblems = {
       found: `没有 ${path}；${folder} 中${entries.length === 0 ? '没有内容' : `有 ${list(entries, '、')}${omittedCount > 0 ? `，另有 ${omittedCount} 项` : ''}`}`,
       expected: '.barque 文件、其第一个分卷（.001）或文件夹',
       remedies: [
-        { cli: '重新选择，或更正路径（命令行中为 --bundle）', window: '重新选择，或更正路径' },
+        { cli: '重新选择，或更正路径（命令行中为 --bundle）', ui: '重新选择，或更正路径' },
         '如果位于存储介质上，确认介质已连接并已挂载',
       ],
     }),
@@ -150,10 +150,10 @@ export const bundleProblems = {
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a directory that this user may write to, with enough space',
       remedies: [
-        { cli: 'Free some space, or choose another place with -o', window: 'Free some space, or choose another file' },
+        { cli: 'Free some space, or choose another place with -o', ui: 'Free some space, or choose another file' },
         {
           cli: 'On a FAT32 medium, split it: barque bundle split --size 4000M',
-          window: 'For a FAT32 medium, choose parts of 4000 MiB',
+          ui: 'For a FAT32 medium, choose parts of 4000 MiB',
         },
       ],
     }),
@@ -162,8 +162,8 @@ export const bundleProblems = {
       found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '当前用户可写、空间足够的目录',
       remedies: [
-        { cli: '腾出空间，或用 -o 指定其他位置', window: '腾出空间，或选择其他位置' },
-        { cli: 'FAT32 介质请分卷：barque bundle split --size 4000M', window: 'FAT32 介质请选择每卷 4000 MiB' },
+        { cli: '腾出空间，或用 -o 指定其他位置', ui: '腾出空间，或选择其他位置' },
+        { cli: 'FAT32 介质请分卷：barque bundle split --size 4000M', ui: 'FAT32 介质请选择每卷 4000 MiB' },
       ],
     }),
   }),
@@ -192,7 +192,7 @@ export const bundleProblems = {
         'Make a new plan with this bundle',
         {
           cli: 'Use the bundle that the plan was made with (--bundle)',
-          window: 'Choose the bundle that the plan was made with',
+          ui: 'Choose the bundle that the plan was made with',
         },
       ],
     }),
@@ -200,10 +200,7 @@ export const bundleProblems = {
       what: '计划需要的文件不在该离线包中',
       found: `${p.path} 中没有列出 ${p.digest}`,
       expected: '制作计划时使用的离线包',
-      remedies: [
-        '使用该离线包重新生成计划',
-        { cli: '将 --bundle 指向制作计划时使用的离线包', window: '选择制作计划时使用的离线包' },
-      ],
+      remedies: ['使用该离线包重新生成计划', { cli: '将 --bundle 指向制作计划时使用的离线包', ui: '选择制作计划时使用的离线包' }],
     }),
   }),
   'bundle.blob-size': kind<{ path: string; part: string; expected: number; found: number }>({

@@ -10,17 +10,17 @@ export const repositoryProblems = {
       found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: {
         cli: 'current metadata (or rpm packages) signed by a key in --repository-keys, and files with the digests listed there',
-        window: 'current metadata (or rpm packages) signed by one of its keys, and files with the digests listed there',
+        ui: 'current metadata (or rpm packages) signed by one of its keys, and files with the digests listed there',
       },
       remedies: [
         {
           cli: "Give the repository's public keys: --repository-keys SYSTEM=FILE",
-          window: "Choose the file with the repository's public keys, under its system",
+          ui: "Choose the file with the repository's public keys, under its system",
         },
         'Check that the mirror is complete and up to date, and the date of this machine',
         {
           cli: 'Or take the packages from the installation DVD: --repository SYSTEM=FILE.iso --iso-sha256 SUM',
-          window: 'Or enter the ISO image of the installation DVD as the repository, with its checksum',
+          ui: 'Or enter the ISO image of the installation DVD as the repository, with its checksum',
         },
       ],
     }),
@@ -29,14 +29,14 @@ export const repositoryProblems = {
       found: `${p.url}：${describeReason(p.reason, 'zh')}`,
       expected: {
         cli: '元数据未过期，且元数据或 rpm 软件包由 --repository-keys 中的密钥签名，内容与其摘要一致',
-        window: '元数据未过期，且元数据或 rpm 软件包由其密钥签名，内容与其摘要一致',
+        ui: '元数据未过期，且元数据或 rpm 软件包由其密钥签名，内容与其摘要一致',
       },
       remedies: [
-        { cli: '提供仓库的公钥：--repository-keys 系统=文件', window: '在相应系统下选择仓库的公钥文件' },
+        { cli: '提供仓库的公钥：--repository-keys 系统=文件', ui: '在相应系统下选择仓库的公钥文件' },
         '确认镜像站完整且为最新，并检查本机日期',
         {
           cli: '或从安装 DVD 获取软件包：--repository 系统=文件.iso --iso-sha256 校验值',
-          window: '或将安装 DVD 的 ISO 映像填为软件仓库，并提供其校验值',
+          ui: '或将安装 DVD 的 ISO 映像填为软件仓库，并提供其校验值',
         },
       ],
     }),
@@ -66,7 +66,7 @@ export const repositoryProblems = {
       remedies: [
         {
           cli: 'Give the checksum, or the published list: --iso-sha256 SUM, --iso-sha256 SHA256SUMS',
-          window: 'Enter the checksum, or choose the published list, under its system',
+          ui: 'Enter the checksum, or choose the published list, under its system',
         },
       ],
     }),
@@ -77,7 +77,7 @@ export const repositoryProblems = {
       remedies: [
         {
           cli: '提供校验值或公布的列表：--iso-sha256 校验值，--iso-sha256 SHA256SUMS',
-          window: '在相应系统下填写校验值，或选择公布的列表',
+          ui: '在相应系统下填写校验值，或选择公布的列表',
         },
       ],
     }),
@@ -123,7 +123,7 @@ export const repositoryProblems = {
       remedies: [
         {
           cli: 'Add the other images of the set: --repository SYSTEM=FILE.iso',
-          window: 'Add the other images of the set to its repositories',
+          ui: 'Add the other images of the set to its repositories',
         },
         'Download or copy the image again',
       ],
@@ -133,7 +133,7 @@ export const repositoryProblems = {
       found: `${p.path} 中没有 ${p.file}`,
       expected: '完整的映像',
       remedies: [
-        { cli: '添加该套介质的其他映像：--repository 系统=文件.iso', window: '在软件仓库中添加该套介质的其他映像' },
+        { cli: '添加该套介质的其他映像：--repository 系统=文件.iso', ui: '在软件仓库中添加该套介质的其他映像' },
         '重新下载或拷贝该映像',
       ],
     }),
@@ -146,14 +146,14 @@ export const repositoryProblems = {
       expected: 'every named package and its dependencies',
       remedies: [
         'Check the names',
-        { cli: 'Add the repository that has them: --repository SYSTEM=…', window: 'Add the repository that has them' },
+        { cli: 'Add the repository that has them: --repository SYSTEM=…', ui: 'Add the repository that has them' },
       ],
     }),
     zh: (p) => ({
       what: '软件仓库中缺少软件包',
       found: `${p.os} 没有 ${p.missing.join('、')}`,
       expected: '指定的每个软件包及其依赖',
-      remedies: ['检查名称', { cli: '添加包含它们的仓库：--repository 系统=…', window: '添加包含它们的仓库' }],
+      remedies: ['检查名称', { cli: '添加包含它们的仓库：--repository 系统=…', ui: '添加包含它们的仓库' }],
     }),
   }),
 };

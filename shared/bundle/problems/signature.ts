@@ -27,11 +27,11 @@ export const bundleSignatureProblems = {
       remedies: [
         {
           cli: `Sign it where it was made: barque bundle sign ${p.path} --key FILE.key`,
-          window: 'Rebuild it with a signing key',
+          ui: 'Rebuild it with a signing key',
         },
         {
           cli: 'If you know where it comes from, use it with --allow-unsigned',
-          window: 'If you know where it comes from, accept this finding under your name',
+          ui: 'If you know where it comes from, accept this finding under your name',
         },
       ],
     }),
@@ -40,8 +40,8 @@ export const bundleSignatureProblems = {
       found: `${p.path} 没有签名`,
       expected: '由您信任的人签名的离线包',
       remedies: [
-        { cli: `在制作处为它签名：barque bundle sign ${p.path} --key 文件.key`, window: '使用签名密钥重新制作' },
-        { cli: '如果清楚其来源，可加 --allow-unsigned 使用', window: '如果清楚其来源，可填写姓名并接受此项' },
+        { cli: `在制作处为它签名：barque bundle sign ${p.path} --key 文件.key`, ui: '使用签名密钥重新制作' },
+        { cli: '如果清楚其来源，可加 --allow-unsigned 使用', ui: '如果清楚其来源，可填写姓名并接受此项' },
       ],
     }),
   }),
@@ -55,12 +55,11 @@ export const bundleSignatureProblems = {
       remedies: [
         {
           cli: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
-          window:
-            'Get the public key from the person who made the bundle, compare it with the one above, and trust it on the page “Bundle”',
+          ui: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it on the page “Bundle”',
         },
         {
           cli: 'If you know where the bundle comes from, use it with --allow-unsigned',
-          window: 'If you know where the bundle comes from, accept this finding under your name',
+          ui: 'If you know where the bundle comes from, accept this finding under your name',
         },
       ],
     }),
@@ -71,9 +70,9 @@ export const bundleSignatureProblems = {
       remedies: [
         {
           cli: '请制作者将公钥交给您，与上面的密钥比对后信任它：barque bundle trust 文件.pub',
-          window: '请制作者将公钥交给您，与上面的密钥比对后，在“离线包”页面信任它',
+          ui: '请制作者将公钥交给您，与上面的密钥比对后，在“离线包”页面信任它',
         },
-        { cli: '如果清楚离线包的来源，可加 --allow-unsigned 使用', window: '如果清楚离线包的来源，可填写姓名并接受此项' },
+        { cli: '如果清楚离线包的来源，可加 --allow-unsigned 使用', ui: '如果清楚离线包的来源，可填写姓名并接受此项' },
       ],
     }),
   }),

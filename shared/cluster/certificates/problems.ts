@@ -10,13 +10,13 @@ export const certificateProblems = {
       found: `one that was started at ${p.begun}`,
       expected:
         'no unfinished renewal: it replaces certificates one master at a time, and an apply would replace them on all at once',
-      remedies: [{ cli: 'Finish it: barque certs renew', window: 'Resume the renewal on the page “Certificates”' }],
+      remedies: [{ cli: 'Finish it: barque certs renew', ui: 'Resume the renewal on the page “Certificates”' }],
     }),
     zh: (p) => ({
       what: '证书续期尚未完成',
       found: `有一次续期开始于 ${p.begun}`,
       expected: '没有未完成的续期：续期逐台 master 进行，而部署会同时更换所有 master 的证书',
-      remedies: [{ cli: '继续完成续期：barque certs renew', window: '在“证书”页面继续续期' }],
+      remedies: [{ cli: '继续完成续期：barque certs renew', ui: '在“证书”页面继续续期' }],
     }),
   }),
   'certificates.unknown-node': kind<{ nodes: readonly string[]; known: readonly string[] }>({
@@ -41,10 +41,10 @@ export const certificateProblems = {
       found: `no certificate in the workspace ${p.path}`,
       expected: 'a cluster that was deployed from this workspace',
       remedies: [
-        { cli: 'Deploy the cluster first: barque apply', window: 'Deploy the cluster first' },
+        { cli: 'Deploy the cluster first: barque apply', ui: 'Deploy the cluster first' },
         {
           cli: 'If it was deployed from another workspace, use that one: -w WORKSPACE',
-          window: 'If it was deployed from another workspace, open that one',
+          ui: 'If it was deployed from another workspace, open that one',
         },
       ],
     }),
@@ -53,8 +53,8 @@ export const certificateProblems = {
       found: `工作区 ${p.path} 中没有证书`,
       expected: '由此工作区部署的集群',
       remedies: [
-        { cli: '请先部署集群：barque apply', window: '请先部署集群' },
-        { cli: '如果集群由其他工作区部署，请指定该工作区：-w 工作区', window: '如果集群由其他工作区部署，请打开该工作区' },
+        { cli: '请先部署集群：barque apply', ui: '请先部署集群' },
+        { cli: '如果集群由其他工作区部署，请指定该工作区：-w 工作区', ui: '如果集群由其他工作区部署，请打开该工作区' },
       ],
     }),
   }),

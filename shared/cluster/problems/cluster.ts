@@ -7,7 +7,7 @@ const formatEvidence = ({ said: lines }: Evidence, separator: string): string =>
 
 /**
  * The problems that block a change to an existing cluster. Their codes and parameter names are stored, so they cannot change. A
- * remedy may have one text for the CLI and another for the UI (`window`).
+ * remedy may have one text for the CLI and another for the UI.
  */
 export const clusterProblems = {
   // The cluster is unresponsive.
@@ -20,7 +20,7 @@ export const clusterProblems = {
       remedies: [
         {
           cli: 'If it was shut down, start it: barque start',
-          window: 'If it was shut down, start it on the page “Overview”',
+          ui: 'If it was shut down, start it on the page “Overview”',
         },
         'Start any powered-off masters, check barque-etcd, containerd and the kubelet there, and try again',
         'Barque does not deploy now, because the cluster may only be slow and a second kubeadm init could destroy its data',
@@ -32,7 +32,7 @@ export const clusterProblems = {
       found: formatEvidence(p, '；'),
       expected: '有 API server 应答，且多数 etcd 成员可用',
       remedies: [
-        { cli: '如果集群已停机，请启动：barque start', window: '如果集群已停机，请在“概览”页面启动' },
+        { cli: '如果集群已停机，请启动：barque start', ui: '如果集群已停机，请在“概览”页面启动' },
         '启动已关机的 master，检查其上的 barque-etcd、containerd 和 kubelet，然后重试',
         'Barque 现在不会部署：集群可能只是响应缓慢，再次执行 kubeadm init 可能毁掉其数据',
         '如果多数 master 已永久丢失，需要从快照恢复 etcd',
@@ -49,7 +49,7 @@ export const clusterProblems = {
       remedies: [
         {
           cli: 'If they have expired, renew the certificates first (barque certs renew)',
-          window: 'If they have expired, renew the certificates first, on the page “Certificates”',
+          ui: 'If they have expired, renew the certificates first, on the page “Certificates”',
         },
         "Check that the hosts' clocks are correct",
       ],
@@ -59,7 +59,7 @@ export const clusterProblems = {
       found: formatEvidence(p, '；'),
       expected: '证书在有效期内',
       remedies: [
-        { cli: '如果证书已过期，请先更换证书（barque certs renew）', window: '如果证书已过期，请先在“证书”页面续期' },
+        { cli: '如果证书已过期，请先更换证书（barque certs renew）', ui: '如果证书已过期，请先在“证书”页面续期' },
         '核对各主机的时钟',
       ],
     }),
@@ -105,7 +105,7 @@ export const clusterProblems = {
       found: 'no cluster-record.json',
       expected: 'the record of how the cluster was deployed, to compare the spec with it',
       remedies: [
-        { cli: 'Fetch it from the masters: barque workspace sync', window: 'Sync the workspace, to fetch it from the masters' },
+        { cli: 'Fetch it from the masters: barque workspace sync', ui: 'Sync the workspace, to fetch it from the masters' },
         'Or restore cluster-record.json from a backup of the workspace',
         'Nothing is deployed, because without the comparison running services could be restarted',
       ],
@@ -115,7 +115,7 @@ export const clusterProblems = {
       found: '没有 cluster-record.json',
       expected: '有该集群的记录，以便与配置比对',
       remedies: [
-        { cli: '从 master 取回记录：barque workspace sync', window: '同步工作区，从 master 取回记录' },
+        { cli: '从 master 取回记录：barque workspace sync', ui: '同步工作区，从 master 取回记录' },
         '或从工作区的副本恢复 cluster-record.json',
         '不会进行部署：未经比对就执行可能重启正在运行的组件',
       ],
@@ -132,8 +132,7 @@ export const clusterProblems = {
         'If a disk is not mounted, mount it and check again',
         {
           cli: 'Otherwise replace the node: barque node replace. An apply does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
-          window:
-            'Otherwise replace the node on the page “Nodes”. A deployment does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
+          ui: 'Otherwise replace the node on the page “Nodes”. A deployment does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
         },
       ],
     }),
@@ -145,7 +144,7 @@ export const clusterProblems = {
         '如果是磁盘未挂载，请挂载后重新检查',
         {
           cli: '否则需要替换该节点：barque node replace。apply 不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
-          window: '否则请在“节点”页面替换该节点。部署不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
+          ui: '否则请在“节点”页面替换该节点。部署不会这样做，因为丢失数据的 etcd 成员直接回归可能丢失已确认的写入',
         },
       ],
     }),
@@ -227,7 +226,7 @@ export const clusterProblems = {
       found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected: 'a deployed cluster, and a quorum of masters that respond or reject only expired certificates',
       remedies: [
-        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
+        { cli: 'Check its status: barque status', ui: 'Open the page “Overview”' },
         'Finish the deployment first, or recover the unavailable masters',
       ],
     }),
@@ -235,7 +234,7 @@ export const clusterProblems = {
       what: '只能为已建成的集群续期证书',
       found: `当前状态：${clusterStateLabels.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且多数 master 有应答（或仅因证书过期而拒绝）',
-      remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
+      remedies: [{ cli: '查看现状：barque status', ui: '打开“概览”页面' }, '先完成部署，或恢复缺失的 master'],
     }),
   }),
   // A master is unresponsive during a certificate renewal.
@@ -247,7 +246,7 @@ export const clusterProblems = {
       expected: 'all masters available: each restarts briefly, and the others must serve meanwhile',
       remedies: [
         'If the master has just started, try again in a minute',
-        { cli: 'See which master it is: barque status', window: 'See which master it is on the page “Overview”' },
+        { cli: 'See which master it is: barque status', ui: 'See which master it is on the page “Overview”' },
       ],
     }),
     zh: () => ({
@@ -256,7 +255,7 @@ export const clusterProblems = {
       expected: '所有 master 都有应答：每台都会短暂停止服务，其间须由其他 master 承担',
       remedies: [
         '如果该 master 刚刚启动，请一分钟后重试',
-        { cli: '查看是哪台 master：barque status', window: '在“概览”页面查看是哪台 master' },
+        { cli: '查看是哪台 master：barque status', ui: '在“概览”页面查看是哪台 master' },
       ],
     }),
   }),
@@ -268,7 +267,7 @@ export const clusterProblems = {
       found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected: 'a deployed cluster with enough running nodes',
       remedies: [
-        { cli: 'Check its status: barque status', window: 'Open the page “Overview”' },
+        { cli: 'Check its status: barque status', ui: 'Open the page “Overview”' },
         'Finish the deployment, or recover the unavailable nodes',
       ],
     }),
@@ -276,7 +275,7 @@ export const clusterProblems = {
       what: `集群当前的状态不允许此操作：${p.zh ?? legacyOperationLabels.zh[p.operation] ?? p.operation}`,
       found: `当前状态：${clusterStateLabels.zh[p.state] ?? p.state}`,
       expected: '集群已部署完成，且有足够的成员可用',
-      remedies: [{ cli: '查看现状：barque status', window: '打开“概览”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
+      remedies: [{ cli: '查看现状：barque status', ui: '打开“概览”页面' }, '先完成已开始的操作，或恢复缺失的节点'],
     }),
   }),
   'cluster.identity-unknown': kind<{ address: string }>({

@@ -1,7 +1,7 @@
 import type { Language } from '../../model/language.ts';
 import type { FrontEndMessage } from '../../model/front-end-message.ts';
 import { formatBinarySize, formatSize } from '../../model/text/size.ts';
-import { describeUnmet } from '../../problems/unmet.ts';
+import { describeUnmetCondition } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 
 /** The desired state of an etcd member; `listed` is any state but `absent`. */
@@ -12,8 +12,8 @@ const changeLabels: Readonly<Record<Language, Readonly<Record<MemberState, strin
 };
 
 const defragment: Readonly<Record<Language, FrontEndMessage>> = {
-  en: { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
-  zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
+  en: { cli: 'Defragment etcd: barque etcd defrag', ui: 'Defragment etcd on the page “Overview”' },
+  zh: { cli: '整理 etcd 碎片：barque etcd defrag', ui: '在“概览”页面整理 etcd 碎片' },
 };
 const freeSpace: Readonly<Record<Language, string>> = {
   en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete objects (often events, or the objects of an operator)',
@@ -158,7 +158,7 @@ export const etcdProblems = {
     retry: true,
     en: ({ amiss: unmetConditions, ...p }) => ({
       what: `The etcd member ${p.member} could not be ${changeLabels.en[p.wanted]}`,
-      found: `after ${p.seconds} s: ${list(unmetConditions.map((one) => describeUnmet(one, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(unmetConditions.map((one) => describeUnmetCondition(one, 'en')))}`,
       expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
       remedies: [
         'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
@@ -168,7 +168,7 @@ export const etcdProblems = {
     zh: ({ amiss: unmetConditions, ...p }) => ({
       what: `etcd 成员 ${p.member} 未能${changeLabels.zh[p.wanted]}`,
       found: `${p.seconds} 秒后：${list(
-        unmetConditions.map((one) => describeUnmet(one, 'zh')),
+        unmetConditions.map((one) => describeUnmetCondition(one, 'zh')),
         '、',
       )}`,
       expected: '所有投票成员均有应答，且没有其他成员正在加入：这样更改才不会使 etcd 失去多数成员',

@@ -1,4 +1,4 @@
-import { describeUnmet } from '../../problems/unmet.ts';
+import { describeUnmetCondition } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 import { raiseTimeoutsRemedy } from '../../problems/slow-hosts.ts';
 
@@ -23,29 +23,29 @@ export const healthCheckProblems = {
     retry: true,
     en: ({ proof: check, amiss: unmetConditions, ...p }) => ({
       what: `Verification failed: ${check}`,
-      found: `after ${p.seconds} s still failing: ${list(unmetConditions.map((one) => describeUnmet(one, 'en')))}`,
+      found: `after ${p.seconds} s still failing: ${list(unmetConditions.map((one) => describeUnmetCondition(one, 'en')))}`,
       expected: 'no problems',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
         {
           cli: 'Check the hosts named above (barque status)',
-          window: 'Check the hosts named above on the page “Nodes”',
+          ui: 'Check the hosts named above on the page “Nodes”',
         },
-        { cli: 'Then run barque verify again; the deployment itself is kept', window: 'Then try again; finished steps are kept' },
+        { cli: 'Then run barque verify again; the deployment itself is kept', ui: 'Then try again; finished steps are kept' },
         raiseTimeoutsRemedy.en,
       ],
     }),
     zh: ({ proof: check, amiss: unmetConditions, ...p }) => ({
       what: `验证“${check}”未通过`,
       found: `${p.seconds} 秒后仍异常：${list(
-        unmetConditions.map((one) => describeUnmet(one, 'zh')),
+        unmetConditions.map((one) => describeUnmetCondition(one, 'zh')),
         '、',
       )}`,
       expected: '没有异常',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.zh(p.vxlanPort)),
-        { cli: '查看所列主机的状态（barque status）', window: '在“节点”页面查看所列主机' },
-        { cli: '然后再次运行 barque verify；没有任何内容被撤销', window: '然后重试；已完成的步骤会保留' },
+        { cli: '查看所列主机的状态（barque status）', ui: '在“节点”页面查看所列主机' },
+        { cli: '然后再次运行 barque verify；没有任何内容被撤销', ui: '然后重试；已完成的步骤会保留' },
         raiseTimeoutsRemedy.zh,
       ],
     }),

@@ -14,7 +14,7 @@ export const membershipProblems = {
         `Add ${p.node} to the spec again`,
         {
           cli: `To remove the node from the cluster: barque node remove ${p.node}. This drains it and cleans the host`,
-          window: `To remove ${p.node} from the cluster, open the page “Nodes”. This drains it and cleans the host`,
+          ui: `To remove ${p.node} from the cluster, open the page “Nodes”. This drains it and cleans the host`,
         },
         'If you have only renamed the node in the spec, restore its old name',
       ],
@@ -27,7 +27,7 @@ export const membershipProblems = {
         `恢复 ${p.node} 这一行`,
         {
           cli: `如需将节点移出集群：barque node remove ${p.node}，会迁移 Pod 并清理主机`,
-          window: `如需将 ${p.node} 移出集群，请打开“节点”页面；会迁移 Pod 并清理主机`,
+          ui: `如需将 ${p.node} 移出集群，请打开“节点”页面；会迁移 Pod 并清理主机`,
         },
         '如果只是改了名称，请改回集群中原有的名称',
       ],
@@ -42,7 +42,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: 'If another copy of this workspace has added them: barque workspace sync',
-          window: 'If another copy of this workspace has added them, sync the workspace',
+          ui: 'If another copy of this workspace has added them, sync the workspace',
         },
         'If they were added by hand, remove them from etcd and from Kubernetes, and add them with Barque',
       ],
@@ -54,7 +54,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: '如果它们由本工作区的另一份副本加入：barque workspace sync',
-          window: '如果它们由本工作区的另一份副本加入，请同步工作区',
+          ui: '如果它们由本工作区的另一份副本加入，请同步工作区',
         },
         '如果是手工加入的，请先将其从 etcd 和 Kubernetes 中移除，再用 Barque 加入',
       ],
@@ -70,7 +70,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: 'Clean it, then apply again: barque reset --node NAME -f SPEC',
-          window: 'Clean the host (“Clean …” on the page “Review changes”), then deploy again',
+          ui: 'Clean the host (“Clean …” on the page “Review changes”), then deploy again',
         },
       ],
     }),
@@ -81,7 +81,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: '先清理主机再重新应用：barque reset --node 节点名 -f 配置',
-          window: '请先在“审核变更”页面点击按钮清理该主机，再重新部署',
+          ui: '请先在“审核变更”页面点击按钮清理该主机，再重新部署',
         },
       ],
     }),
@@ -130,7 +130,7 @@ export const membershipProblems = {
         ].join('; '),
         expected: `the record of this workspace, generation ${p.own}; nothing was changed`,
         remedies: [
-          { cli: 'Bring it up to date, then try again: barque workspace sync', window: 'Sync the workspace, then try again' },
+          { cli: 'Bring it up to date, then try again: barque workspace sync', ui: 'Sync the workspace, then try again' },
         ],
       }),
       zh: (p) => ({
@@ -141,7 +141,7 @@ export const membershipProblems = {
           ...(p.settings.length > 0 ? [`不同的设置：${list(p.settings, '、')}`] : []),
         ].join('；'),
         expected: `与本工作区的记录（第 ${p.own} 代）一致；未做任何更改`,
-        remedies: [{ cli: '请先同步再重试：barque workspace sync', window: '请先同步工作区再重试' }],
+        remedies: [{ cli: '请先同步再重试：barque workspace sync', ui: '请先同步工作区再重试' }],
       }),
     },
   ),

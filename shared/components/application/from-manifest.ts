@@ -18,10 +18,10 @@ export const applyObjects = (file: string, ...objects: readonly object[]): Resou
   content: yaml(...objects),
 });
 
-/** A health check (resource kind `proof`) that waits until the pods of these workloads are Ready. */
+/** A health check that waits until the pods of these workloads are Ready. */
 export const waitForPods = (namespace: string, workloads: readonly string[]): Resource => ({
-  kind: 'proof',
-  proof: { name: 'system-pods-ready', namespaces: [namespace], of: workloads },
+  kind: 'health-check',
+  check: { name: 'system-pods-ready', namespaces: [namespace], workloads },
   timeoutSeconds: readyTimeoutSeconds,
 });
 

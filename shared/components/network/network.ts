@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { ClearedResource } from '../../plan/resources/cleared.ts';
+import type { NoLeftoversResource } from '../../plan/resources/no-leftovers.ts';
 import * as core from '../../plan/steps/core.ts';
 import { type StepDraft, stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
@@ -43,9 +43,9 @@ export interface NetworkPart {
   /**
    * What the plugin leaves on a host, in addition to what all pod networks leave. It is removed when the host leaves the cluster.
    */
-  readonly traces: readonly ClearedResource[];
+  readonly traces: readonly NoLeftoversResource[];
   /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */
-  readonly podCidrState?: readonly ClearedResource[];
+  readonly podCidrState?: readonly NoLeftoversResource[];
 }
 
 /** Defines a pod network. */

@@ -2,21 +2,20 @@ import { formatMissingComponents, clusterStateLabels } from '../../cluster/probl
 import { list } from '../../problems/define.ts';
 import { finding, repairRemedy } from './define.ts';
 
-// A remedy with `cli` and `window` is worded separately for the CLI and the UI.
 const stateRemedies = {
   en: {
-    'shut-down': { cli: 'Switch the hosts on, and run `barque start`', window: 'Switch the hosts on, and start the cluster' },
-    'locked-out': { cli: 'Run `barque certs renew`', window: 'Renew the certificates on the page “Certificates”' },
+    'shut-down': { cli: 'Switch the hosts on, and run `barque start`', ui: 'Switch the hosts on, and start the cluster' },
+    'locked-out': { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the page “Certificates”' },
     split: 'Change nothing until it is certain which masters have the right data',
     foreign: 'Open the workspace of the cluster that these hosts belong to',
-    'upgrade-paused': { cli: 'Continue the upgrade: `barque resume`', window: 'Resume the upgrade' },
+    'upgrade-paused': { cli: 'Continue the upgrade: `barque resume`', ui: 'Resume the upgrade' },
   },
   zh: {
-    'shut-down': { cli: '为主机开机，然后执行 `barque start`', window: '为主机开机，然后启动集群' },
-    'locked-out': { cli: '执行 `barque certs renew`', window: '在“证书”页面续期' },
+    'shut-down': { cli: '为主机开机，然后执行 `barque start`', ui: '为主机开机，然后启动集群' },
+    'locked-out': { cli: '执行 `barque certs renew`', ui: '在“证书”页面续期' },
     split: '在确定哪些 master 的数据正确之前，不要做任何更改',
     foreign: '打开这些主机所属集群的工作区',
-    'upgrade-paused': { cli: '继续升级：`barque resume`', window: '请继续升级' },
+    'upgrade-paused': { cli: '继续升级：`barque resume`', ui: '请继续升级' },
   },
 } as const;
 
@@ -287,13 +286,13 @@ export const clusterHealthProblems = {
       'Barque cannot check the external load balancer’s pool',
       p.address,
       'The redundancy result assumes that the pool has every master, with health checks.',
-      { cli: 'Test it with `barque drill`', window: 'Test it with a failover drill' },
+      { cli: 'Test it with `barque drill`', ui: 'Test it with a failover drill' },
     ],
     (p) => [
       'Barque 无法查看外部负载均衡的后端',
       p.address,
       '关于 master 故障的结论，以其后端包含全部 master 且配置了健康检查为前提。',
-      { cli: '用 `barque drill` 验证', window: '请通过故障切换测试验证' },
+      { cli: '用 `barque drill` 验证', ui: '请通过故障切换测试验证' },
     ],
   ),
   'health.backups-off': finding(

@@ -18,28 +18,28 @@ export const finding = <P extends ProblemParams = Record<string, never>>(
 ): ProblemKind<P> =>
   kind<P>({ retry: false, isNotice: true, en: (p) => toProblemTexts(en(p)), zh: (p) => toProblemTexts(zh(p)) });
 
-// Remedies that several findings share, worded for the command line (`cli`) and for the UI (`window`).
+// Remedies that several findings share, worded for the command line and for the UI.
 
 export const repairRemedy = {
-  en: { cli: 'Run `barque repair`', window: 'Choose “Repair” on the page “Overview”' },
-  zh: { cli: '执行 `barque repair`', window: '在“概览”页面选择“修复”' },
+  en: { cli: 'Run `barque repair`', ui: 'Choose “Repair” on the page “Overview”' },
+  zh: { cli: '执行 `barque repair`', ui: '在“概览”页面选择“修复”' },
 } as const;
 
 export const discardEditsRemedy = {
   en: {
     cli: 'To undo the edit, run `barque repair --discard-edits`',
-    window: 'To undo the edit, choose “Repair” on the page “Overview”, and discard the manual edits',
+    ui: 'To undo the edit, choose “Repair” on the page “Overview”, and discard the manual edits',
   },
   zh: {
     cli: '如需撤销该修改，执行 `barque repair --discard-edits`',
-    window: '如需撤销该修改，在“概览”页面选择“修复”，并放弃手工修改',
+    ui: '如需撤销该修改，在“概览”页面选择“修复”，并放弃手工修改',
   },
 } as const;
 
 export const replaceNodeRemedy = {
   en: {
     cli: 'If the host is permanently lost, run `barque node replace`',
-    window: 'If the host is permanently lost, replace it on the page “Nodes”',
+    ui: 'If the host is permanently lost, replace it on the page “Nodes”',
   },
-  zh: { cli: '如果主机已永久失效，执行 `barque node replace`', window: '如果主机已永久失效，在“节点”页面替换它' },
+  zh: { cli: '如果主机已永久失效，执行 `barque node replace`', ui: '如果主机已永久失效，在“节点”页面替换它' },
 } as const;

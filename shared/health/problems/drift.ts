@@ -92,14 +92,14 @@ export const driftProblems = {
       'Barque detects missing and empty files there, but not manual edits.',
       {
         cli: 'Run `barque repair` once: it records the present files',
-        window: 'Choose “Repair” once: it records the present files',
+        ui: 'Choose “Repair” once: it records the present files',
       },
     ],
     (p) => [
       '节点上没有文件基线',
       list(p.hosts, '、'),
       '可以发现缺失或为空的文件，但无法发现手工修改。',
-      { cli: '执行一次 `barque repair`，以记录当前文件', window: '选择一次“修复”，以记录当前文件' },
+      { cli: '执行一次 `barque repair`，以记录当前文件', ui: '选择一次“修复”，以记录当前文件' },
     ],
   ),
   'drift.edit-overwritten': kind<{ path: string }>({
@@ -112,7 +112,7 @@ export const driftProblems = {
         'Move the setting into the spec (`merge`), so that the new file has it',
         {
           cli: 'Then discard the edit: add `--discard-edits`, or run `barque repair --discard-edits` first',
-          window: 'Then discard the edit: choose “Repair” on the page “Overview”, and discard the manual edits',
+          ui: 'Then discard the edit: choose “Repair” on the page “Overview”, and discard the manual edits',
         },
       ],
     }),
@@ -124,7 +124,7 @@ export const driftProblems = {
         '将该设置写入集群配置（`merge`），使新文件包含它',
         {
           cli: '然后放弃该修改：加上 `--discard-edits`，或先执行 `barque repair --discard-edits`',
-          window: '然后放弃该修改：在“概览”页面选择“修复”，并放弃手工修改',
+          ui: '然后放弃该修改：在“概览”页面选择“修复”，并放弃手工修改',
         },
       ],
     }),
@@ -175,7 +175,7 @@ export const driftProblems = {
       'These items are skipped without it.',
       {
         cli: `Repair again with the bundle of Kubernetes ${p.version}: \`barque repair -b BUNDLE\``,
-        window: `Choose the bundle of Kubernetes ${p.version} in the settings, then repair again`,
+        ui: `Choose the bundle of Kubernetes ${p.version} in the settings, then repair again`,
       },
     ],
     (p) => [
@@ -184,7 +184,7 @@ export const driftProblems = {
       '没有离线包，这些内容保持现状。',
       {
         cli: `使用 Kubernetes ${p.version} 的离线包重新修复：\`barque repair -b 离线包\``,
-        window: `在设置中选择 Kubernetes ${p.version} 的离线包，再重新修复`,
+        ui: `在设置中选择 Kubernetes ${p.version} 的离线包，再重新修复`,
       },
     ],
   ),
@@ -193,13 +193,13 @@ export const driftProblems = {
       'A restore is not finished',
       'It has stopped the control plane of this master.',
       'A repair would start members with different data.',
-      { cli: 'Continue the restore: `barque resume`', window: 'Resume the restore' },
+      { cli: 'Continue the restore: `barque resume`', ui: 'Resume the restore' },
     ],
     () => [
       '恢复尚未完成',
       '该恢复已停止此 master 的控制平面。',
       '修复会启动数据不一致的成员。',
-      { cli: '继续恢复：`barque resume`', window: '请继续该恢复' },
+      { cli: '继续恢复：`barque resume`', ui: '请继续该恢复' },
     ],
   ),
   'repair.keeps-etcd-data': finding<{ path: string }>(

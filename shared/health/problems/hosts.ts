@@ -69,14 +69,14 @@ export const hostHealthProblems = {
       'Its disk was replaced, or its system was reinstalled.',
       'It is no longer a working node.',
       'If a disk is just unmounted, mount it',
-      { cli: 'Otherwise run `barque node replace`', window: 'Otherwise replace it on the page “Nodes”' },
+      { cli: 'Otherwise run `barque node replace`', ui: 'Otherwise replace it on the page “Nodes”' },
     ],
     () => [
       '主机上没有集群的任何痕迹',
       '其磁盘被更换，或系统被重装。',
       '它已不再是可用的节点。',
       '如果只是磁盘未挂载，请挂载',
-      { cli: '否则执行 `barque node replace`', window: '否则在“节点”页面替换它' },
+      { cli: '否则执行 `barque node replace`', ui: '否则在“节点”页面替换它' },
     ],
   ),
   'health.not-joined': finding(
@@ -309,13 +309,13 @@ export const hostHealthProblems = {
       p.count === 1 ? 'A certificate expires soon' : `${p.count} certificates expire soon`,
       `${p.path} is valid until ${p.until}.`,
       'After that, new connections that use it are refused.',
-      { cli: 'Run `barque certs renew`', window: 'Renew the certificates on the page “Certificates”' },
+      { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the page “Certificates”' },
     ],
     (p) => [
       `${p.count} 张证书即将过期`,
       `${p.path} 的有效期至 ${p.until}。`,
       '过期后，使用该证书的新连接会被拒绝。',
-      { cli: '执行 `barque certs renew`', window: '在“证书”页面续期' },
+      { cli: '执行 `barque certs renew`', ui: '在“证书”页面续期' },
     ],
   ),
   'health.authority-expiring': finding<{ path: string; until: string }>(
@@ -353,14 +353,14 @@ export const hostHealthProblems = {
       'No pod is scheduled on it.',
       {
         cli: 'Remove the node with `barque node remove`, then add it again',
-        window: 'Remove the node on the page “Nodes”, then add it again',
+        ui: 'Remove the node on the page “Nodes”, then add it again',
       },
     ],
     (p) => [
       'Kubernetes 中没有此主机的 Node 对象',
       `节点 ${p.node} 已被删除，或其 kubelet 尚未注册。`,
       '不会有 Pod 调度到该主机。',
-      { cli: '用 `barque node remove` 移除该节点，再重新添加', window: '在“节点”页面移除该节点，再重新添加' },
+      { cli: '用 `barque node remove` 移除该节点，再重新添加', ui: '在“节点”页面移除该节点，再重新添加' },
     ],
   ),
   'health.node-address': finding<{ reported: string; expected: string }>(

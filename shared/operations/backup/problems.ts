@@ -1,7 +1,7 @@
 import { formatSize } from '../../model/text/size.ts';
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
-/** Errors and warnings about etcd backups. A remedy may have one text for the CLI and one for the UI (`window`). */
+/** Errors and warnings about etcd backups. A remedy may have one text for the CLI and one for the UI. */
 export const backupProblems = {
   'backup.no-member': kind<Record<string, never>>({
     retry: true,
@@ -13,7 +13,7 @@ export const backupProblems = {
         'Start the masters that are off, and barque-etcd on them',
         {
           cli: 'Only if the data of etcd is lost, restore from an earlier backup: barque restore',
-          window: 'Only if the data of etcd is lost, restore from an earlier backup',
+          ui: 'Only if the data of etcd is lost, restore from an earlier backup',
         },
       ],
     }),
@@ -25,7 +25,7 @@ export const backupProblems = {
         '启动已关机的 master 及其上的 barque-etcd',
         {
           cli: '仅当 etcd 数据已丢失时，才从更早的备份恢复：barque restore',
-          window: '仅当 etcd 数据已丢失时，才从更早的备份恢复',
+          ui: '仅当 etcd 数据已丢失时，才从更早的备份恢复',
         },
       ],
     }),
@@ -37,7 +37,7 @@ export const backupProblems = {
       found: 'no snapshot in /var/lib/barque/backups on any reachable master',
       expected: 'one snapshot',
       remedies: [
-        { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
+        { cli: 'Make a backup now: barque backup', ui: 'Make a backup now' },
         'Enable scheduled backups: set `backup.interval` and apply',
       ],
     }),
@@ -45,7 +45,7 @@ export const backupProblems = {
       what: 'master 尚未自动生成过备份',
       found: '已连接的 master 上，/var/lib/barque/backups 中没有快照',
       expected: '至少一个快照',
-      remedies: [{ cli: '立即备份：barque backup', window: '立即备份' }, '启用自动备份：设置 `backup.interval` 并重新应用'],
+      remedies: [{ cli: '立即备份：barque backup', ui: '立即备份' }, '启用自动备份：设置 `backup.interval` 并重新应用'],
     }),
   }),
   'backup.scheduled-old': kind<{ name: string; hours: number; interval: number }>({
@@ -55,7 +55,7 @@ export const backupProblems = {
       found: `${p.name}, made ${p.hours < 48 ? `${p.hours} hours` : `${Math.floor(p.hours / 24)} days`} ago`,
       expected: `one every ${p.interval} h`,
       remedies: [
-        { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
+        { cli: 'Make a backup now: barque backup', ui: 'Make a backup now' },
         'Check `backup.interval`, and `journalctl -u barque-backup` on the masters',
       ],
     }),
@@ -64,7 +64,7 @@ export const backupProblems = {
       found: `${p.name}，生成于 ${p.hours < 48 ? `${p.hours} 小时` : `${Math.floor(p.hours / 24)} 天`}前`,
       expected: `每 ${p.interval} 小时一次`,
       remedies: [
-        { cli: '立即备份：barque backup', window: '立即备份' },
+        { cli: '立即备份：barque backup', ui: '立即备份' },
         '检查 `backup.interval`，并在 master 上查看 `journalctl -u barque-backup`',
       ],
     }),
@@ -141,7 +141,7 @@ export const backupProblems = {
         'Fix the backup failure, and try again',
         {
           cli: 'Or accept the risk: add --skip-backup to the command',
-          window: 'Or accept the risk, and continue without a backup',
+          ui: 'Or accept the risk, and continue without a backup',
         },
       ],
     }),
@@ -149,10 +149,7 @@ export const backupProblems = {
       what: '此操作不可撤销，但目前无法先做备份',
       found: p.latest === '' ? '工作区中没有任何备份' : `工作区中最新的备份是 ${p.latest}`,
       expected: 'etcd 当前状态的备份；未做任何更改',
-      remedies: [
-        '排除无法备份的原因后重试',
-        { cli: '或接受风险：在命令后加上 --skip-backup', window: '或接受风险，不备份直接继续' },
-      ],
+      remedies: ['排除无法备份的原因后重试', { cli: '或接受风险：在命令后加上 --skip-backup', ui: '或接受风险，不备份直接继续' }],
     }),
   }),
   'backup.skipped': kind<{ latest: string }>({
@@ -180,7 +177,7 @@ export const backupProblems = {
         'Free disk space and memory on the master, and back up again',
         {
           cli: 'To continue an operation without a tested backup: barque resume --skip-backup',
-          window: 'To continue an operation without a tested backup, skip the test',
+          ui: 'To continue an operation without a tested backup, skip the test',
         },
       ],
     }),
@@ -192,7 +189,7 @@ export const backupProblems = {
         '释放 master 的磁盘空间和内存后重新备份',
         {
           cli: '如需在没有已验证备份的情况下继续操作：barque resume --skip-backup',
-          window: '如需在没有已验证备份的情况下继续操作，请跳过该验证',
+          ui: '如需在没有已验证备份的情况下继续操作，请跳过该验证',
         },
       ],
     }),

@@ -55,7 +55,7 @@ describe('a defragmentation', () => {
         ?.timeoutSeconds;
     expect([timeoutFor(5e6), timeoutFor(8e9)]).toEqual([121, 1720]);
     const [disarmCheck] = findResources('disarm-etcd/m1', buildFoundCluster(spec, member('m2', { quota: 2 ** 33 })));
-    expect(disarmCheck).toMatchObject({ proof: { quota: 2 ** 31 } });
+    expect(disarmCheck).toMatchObject({ check: { quota: 2 ** 31 } });
   });
 
   const smallDisk = { mounts: [{ path: '/', type: 'ext4', sizeBytes: 1e11, freeBytes: 1e9 }] };

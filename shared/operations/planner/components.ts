@@ -22,7 +22,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import { componentContext } from './component-context.ts';
-import { kubeletSeconds } from './reconfigure/kubeadm-manifests.ts';
+import { replaceTimeoutSeconds } from './reconfigure/kubeadm-manifests.ts';
 import { staticPods } from './restart.ts';
 import type { StepDraft } from './step.ts';
 
@@ -68,7 +68,7 @@ function runningEndpointResources({ spec, bundle }: Site, node: SiteNode, resour
     ...resources,
     ...(pod === undefined
       ? []
-      : [{ ...staticPods(node, [{ component: pod, watch: [manifestPath(layout, pod)] }]), kubeletSeconds }]),
+      : [{ ...staticPods(node, [{ component: pod, watch: [manifestPath(layout, pod)] }]), replaceTimeoutSeconds }]),
   ];
 }
 

@@ -42,7 +42,7 @@ const kubeletConf = '/etc/kubernetes/kubelet.conf';
  * kubeadm only reports that the kubelet or a component did not answer in time. The reason is in the kubelet's log and in the exit
  * status of containers.
  */
-export const diagnostics: NonNullable<CommandResource['tells']> = [
+export const diagnostics: NonNullable<CommandResource['diagnostics']> = [
   ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
   [`${layout.bin}/crictl`, '--config', `${layout.config}/crictl.yaml`, 'ps', '--all'],
   // the tail of every control plane container log written in the last ten minutes
@@ -133,7 +133,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
     unit: 'kubeadm',
     argv,
     // runs instead of `argv` after an interrupted attempt
-    again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
+    resumeWith: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
     // `done` succeeds once the command has completed: init installs the add-ons last
     done: kubectl(
       layout.adminConf,
@@ -142,11 +142,10 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
     guard: {
       absent: layout.completed,
       // with stacked etcd kubeadm itself refuses a data directory that is not empty
-      // `silent` is a command that must print nothing
-      ...(spec.etcd.topology === 'external' && { silent: etcdHoldsCluster(spec) }),
+      ...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(spec) }),
     },
     // commands whose output explains a failure
-    tells: diagnostics,
+    diagnostics: diagnostics,
     timeoutSeconds: 600,
     undo: 'irreversible',
   };
@@ -249,11 +248,11 @@ function startControlPlane(site: Site, node: SiteNode): CommandResource {
     kind: 'command',
     unit: startUnit,
     argv,
-    again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, node)}`] }],
+    resumeWith: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, node)}`] }],
     inputs: [{ kind: 'file', path, mode: 0o600, content }],
     done: ['test', '-f', layout.kubeletConfig],
     guard: { absent: layout.completed },
-    tells: diagnostics,
+    diagnostics,
     timeoutSeconds: 600,
     undo: 'none-needed',
   };
@@ -261,14 +260,14 @@ function startControlPlane(site: Site, node: SiteNode): CommandResource {
 
 /**
  * External etcd: removes the bootstrap marker, because the member has its data by now and must never start without it again.
- * Stacked etcd: waits until etcd can accept a member (`asked` is the master to query), because kubeadm fails and leaves a learner
+ * Stacked etcd: waits until etcd can accept a member, because kubeadm fails and leaves a learner
  * behind if another member is unreachable.
  */
 const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
     ? { kind: 'absent', path: layout.etcdFounding }
     : healthCheck(
-        { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPki(spec, layout) },
+        { name: 'etcd-accepts-member', queriedMaster: first.name, member: memberName(node), pki: etcdClientPki(spec, layout) },
         60,
       );
 
@@ -348,7 +347,7 @@ function joinCommand(site: Site, node: SiteNode, kind: KubeadmAttempt): Omit<Com
     kind: 'command',
     unit: 'kubeadm',
     argv,
-    again: [
+    resumeWith: [
       // kubeadm refuses to join a node that is already Ready (join/kubelet.go), so the steps after the kubelet's start are done
       // here
       { when: isReady(node), argv: [...retryArgv, `--skip-phases=${kubeletPhases(site.spec)}`] },
@@ -356,10 +355,10 @@ function joinCommand(site: Site, node: SiteNode, kind: KubeadmAttempt): Omit<Com
     ],
     inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
     // commands whose output explains a failure
-    tells: diagnostics,
+    diagnostics: diagnostics,
     // A load balancer may route to an API server that has just started, which denies everything until it has loaded the RBAC
     // roles, so this failure is retried
-    passing: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },
+    retryOn: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },
     timeoutSeconds: 600,
     undo: 'irreversible',
   };

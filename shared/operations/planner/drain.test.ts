@@ -182,7 +182,7 @@ describe('a pod that is not Ready before the run', () => {
     ].join('\n');
     const waitedFor = steps
       .flatMap(({ resources }) => resources)
-      .flatMap((one) => (one.kind === 'proof' && one.proof.name === 'system-pods-ready' ? [one.proof.except] : []))
+      .flatMap((one) => (one.kind === 'health-check' && one.check.name === 'system-pods-ready' ? [one.check.except] : []))
       .map((except) => podsNotReady(podsAfterDrain, [], undefined, except).join());
     expect(new Set(waitedFor)).toEqual(new Set(['audit-5d9c-ddddd,logs-eeeee']));
   });

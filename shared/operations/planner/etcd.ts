@@ -37,9 +37,8 @@ export function etcd(site: Site): StepDraft[] {
       risk: 'read-only',
       resources: [
         {
-          // `proof` is the stored name of a health check
-          kind: 'proof',
-          proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPki(site.spec, site.first.layout) },
+          kind: 'health-check',
+          check: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPki(site.spec, site.first.layout) },
           timeoutSeconds: 60,
         },
       ],

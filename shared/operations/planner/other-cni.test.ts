@@ -9,7 +9,7 @@ test("disables podman's CNI configuration during the deployment, and restores it
       buildTestSite({ facts: { w1: { cniConfigurations: [existingFile, 'calico-kubeconfig', '99-a;b.conf'] } } }),
     );
     const moves = steps.flatMap(({ id, resources }) =>
-      resources.flatMap((one) => (one.kind === 'moved' ? [[id, one.from, one.to]] : [])),
+      resources.flatMap((one) => (one.kind === 'moved-path' ? [[id, one.from, one.to]] : [])),
     );
     const [original, disabled] = [`/etc/cni/net.d/${podman}`, `/etc/cni/net.d/${podman}.until-deployed`];
     expect(moves).toEqual([

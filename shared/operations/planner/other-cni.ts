@@ -1,5 +1,5 @@
 import { resolveNetwork } from '../../components/chosen.ts';
-import type { MovedResource } from '../../plan/resources/moved.ts';
+import type { MovedPathResource } from '../../plan/resources/moved-path.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 
@@ -19,16 +19,16 @@ function otherCniConfigs({ network }: ClusterSpec, { facts: { cniConfigurations 
   return names.filter((name) => configFileName.test(name) && name > ownFileName);
 }
 
-export const disableOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
+export const disableOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedPathResource[] =>
   otherCniConfigs(spec, node).map((name) => ({
-    kind: 'moved',
+    kind: 'moved-path',
     from: `${directory}/${name}`,
     to: `${directory}/${name}${suffix}`,
   }));
 
-export const restoreOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
+export const restoreOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedPathResource[] =>
   otherCniConfigs(spec, node).map((name) => ({
-    kind: 'moved',
+    kind: 'moved-path',
     from: `${directory}/${name}${suffix}`,
     to: `${directory}/${name}`,
   }));

@@ -147,7 +147,7 @@ describe('the plan of a cluster', () => {
   test('runs kubeadm init only if the host has not completed a deployment and an external etcd is empty', () => {
     const guardOf = (p: Plan) => resources(p, 'm1', 'command').find(({ argv }) => argv.includes('init'))?.guard;
     expect(guardOf(plan({ topology: 'stacked' }))).toEqual({ absent: layout.completed });
-    const { absent, silent } = guardOf(plan()) ?? {};
+    const { absent, printsNothing: silent } = guardOf(plan()) ?? {};
     expect(absent).toBe(layout.completed);
     expect(silent?.[0]).toBe(`${layout.bin}/etcdctl`);
     expect(silent?.slice(-5)).toEqual(['get', '/registry/', '--prefix', '--keys-only', '--limit=1']);

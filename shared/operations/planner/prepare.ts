@@ -96,7 +96,7 @@ export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
 
 const etcHostsBlocks = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
   ['/etc/hosts', ...hostsTemplates.filter((path) => facts.present.includes(path))].map((path) => ({
-    ...{ kind: 'block', path, block: 'barque', lines },
+    ...{ kind: 'text-block', path, block: 'barque', lines },
   }));
 
 const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id: string | undefined): Resource[] => [
@@ -106,7 +106,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
   // saves the original values of the sysctls
-  { kind: 'noted', settings: changedSysctls },
+  { kind: 'saved-sysctls', settings: changedSysctls },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
     ? []

@@ -12,10 +12,10 @@ export type RestartSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'u
 
 export const nodeCertificates = (leaves: readonly Leaf[], node: SiteNode, ...groups: LeafGroup[]): Leaf[] =>
   leaves.filter((leaf) => leaf.on?.host === node.name && groups.includes(leaf.group));
-/** Builds a health check resource; `proof` is the stored name of its kind. */
-export const healthCheck = (check: HealthCheckResource['proof'], timeoutSeconds: number): HealthCheckResource => ({
-  kind: 'proof',
-  proof: check,
+/** Builds a health check resource. */
+export const healthCheck = (check: HealthCheckResource['check'], timeoutSeconds: number): HealthCheckResource => ({
+  kind: 'health-check',
+  check,
   timeoutSeconds,
 });
 export const apiServerUrl = ({ spec }: RestartSite, { nodeAddress }: SiteNode): string =>

@@ -14,7 +14,7 @@ const drain = { losesPods: false, timeoutSeconds: 300 };
 const restart: NodeUpdate = {
   releasesVip: true,
   etcdChanges: [{ kind: 'absent', path: '/change' }],
-  healthChecks: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces: [] }, timeoutSeconds: 1 }],
+  healthChecks: [{ kind: 'health-check', check: { name: 'rolled-out', namespaces: [] }, timeoutSeconds: 1 }],
 };
 
 const planUpdate = (nodeUpdate: NodeUpdate): Step[] =>
@@ -25,8 +25,8 @@ const planUpdate = (nodeUpdate: NodeUpdate): Step[] =>
     () => nodeUpdate,
   ).map((draft) => step(draft, 1));
 const resourceName = (resource: Resource): string =>
-  resource.kind === 'proof'
-    ? resource.proof.name
+  resource.kind === 'health-check'
+    ? resource.check.name
     : resource.kind === 'command'
       ? resource.unit.replace(/-.*/, '')
       : resource.kind;
@@ -36,7 +36,7 @@ const formatStep = ({ id, host, needs, resources }: Step): string =>
 test('drains a node before its change and uncordons it once it is Ready, with VIP and etcd steps only for masters', () => {
   expect(planUpdate(restart).map(formatStep)).toEqual([
     'drain/m2 on m2 after start: cordon drained',
-    'renew/m2 on m2 after drain/m2: api-servers-ready stands-aside etcd-quorum follows absent etcd-quorum',
+    'renew/m2 on m2 after drain/m2: api-servers-ready vip-released etcd-quorum etcd-follower absent etcd-quorum',
     'take-part/m2 on m2 after renew/m2: absent absent api-servers-ready nodes-ready uncordon rolled-out',
     'await-workloads/m2 on m2 after take-part/m2: workloads-available forget',
     'drain/w1 on m1 after await-workloads/m2: cordon drained',

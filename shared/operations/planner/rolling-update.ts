@@ -31,7 +31,7 @@ export interface RollingUpdate {
   /** The risk of the step that changes a node. */
   readonly risk?: Risk;
   /** If set, a node's update may only begin within the maintenance window. */
-  readonly gated?: true;
+  readonly needsMaintenanceWindow?: true;
   /** Lets the update proceed under etcd's NOSPACE alarm, when no API server may be ready and no master takes the VIP. */
   readonly despiteNospace?: true;
 }
@@ -107,7 +107,7 @@ function splitIntoBatches(nodes: readonly SiteNode[], size: number): SiteNode[][
 }
 
 function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nodeUpdate: NodeUpdate): StepDraft[] {
-  const { phase, kind, returnStep, needs, drain, risk, gated, despiteNospace } = update;
+  const { phase, kind, returnStep, needs, drain, risk, needsMaintenanceWindow, despiteNospace } = update;
   const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = nodeUpdate;
   const { vipRelease } = resolveEndpoint(site.spec.endpoint);
   // only masters have credentials for kubectl and etcdctl
@@ -128,8 +128,8 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
     hasPeers && releasesVip
       ? [ready(others), ...(vipRelease ? [{ ...healthCheck(vipRelease.healthCheck, 60), ...skipUnderNospace }] : [])]
       : [];
-  // the check `follows` transfers the leadership if this member has it
-  const moveLeader = hasPeers ? [healthCheck({ name: 'follows', pki }, 60)] : [];
+  // the check transfers the leadership if this member has it
+  const moveLeader = hasPeers ? [healthCheck({ name: 'etcd-follower', pki }, 60)] : [];
   const changeEtcd =
     node.master && etcdChanges.length > 0
       ? [quorum(despiteNospace ? 120 : 60), ...moveLeader, ...etcdChanges, quorum(120)]
@@ -171,7 +171,9 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   ];
   return steps.map((step, i) => {
     const previous = steps[i - 1];
-    return previous ? { ...step, needs: [stepId(previous.kind, node)] } : { ...step, needs, ...(gated && { gated }) };
+    return previous
+      ? { ...step, needs: [stepId(previous.kind, node)] }
+      : { ...step, needs, ...(needsMaintenanceWindow && { needsMaintenanceWindow }) };
   });
 }
 

@@ -5,13 +5,13 @@ import type { HostLayout } from '../../model/host-layout.ts';
 // Go accepts a certificate that is itself in the trust store (crypto/x509, Certificate.Verify). If a client trusts only one leaf
 // certificate and no CA, a successful connection shows that exactly this certificate is served, without openssl on the host.
 
-type ServedCertificateCheck = Extract<HealthCheck, { name: 'serves' }>;
+type ServedCertificateCheck = Extract<HealthCheck, { name: 'certificate-served' }>;
 
 /** Builds a health check that the API server at the URL `server` presents the certificate that is on its node's disk. */
 export function apiServerServes(layout: HostLayout, server: string): ServedCertificateCheck {
   const certificate = `${layout.kubernetesPki}/apiserver.crt`;
   return {
-    name: 'serves',
+    name: 'certificate-served',
     certificate,
     query: [
       layout.kubectl,
@@ -23,7 +23,7 @@ export function apiServerServes(layout: HostLayout, server: string): ServedCerti
 
 /** Builds a health check that the host's etcd member presents `certificate`, and accepts the client certificate. */
 export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): ServedCertificateCheck => ({
-  name: 'serves',
+  name: 'certificate-served',
   certificate,
   query: [layout.etcdctl, ...etcdctl({ ...pki, ca: certificate }), 'endpoint', 'health'],
 });
@@ -35,7 +35,7 @@ export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: 
 export function kubeletServes(layout: HostLayout, address: string): ServedCertificateCheck {
   const certificate = `${layout.kubeletPki}/kubelet.crt`;
   return {
-    name: 'serves',
+    name: 'certificate-served',
     certificate,
     query: [
       layout.kubectl,

@@ -4,6 +4,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { type Site, assembleSite } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
 import { trust, trustPaths } from './trust.ts';
+import { releasedKindName } from '../../plan/resources/released-names.ts';
 
 const spec = buildTestSpec({ masters: 3, workers: 1 });
 const facts = (present: readonly string[] = []) =>
@@ -20,8 +21,8 @@ const site = (change: Partial<Site> = {}, present: readonly string[] = []): Site
 const keys = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 KEY${name}`]));
 const text = (resource: Resource): string =>
   'lines' in resource
-    ? `${resource.kind} ${resource.path}\n${resource.lines.map((line) => `    ${line}\n`).join('')}`
-    : `${resource.kind} ${'path' in resource ? resource.path : ''}\n`;
+    ? `${releasedKindName(resource.kind)} ${resource.path}\n${resource.lines.map((line) => `    ${line}\n`).join('')}`
+    : `${releasedKindName(resource.kind)} ${'path' in resource ? resource.path : ''}\n`;
 
 test('with SSH trust, every node receives its own key and all public keys after it is prepared', async () => {
   const steps = trust(site({ trust: keys }));
@@ -44,7 +45,7 @@ test('disabling SSH trust removes it from the nodes that have it, the private ke
   expect(steps).toHaveLength(4);
   const { authorizedKeys, knownHosts, config, key } = trustPaths;
   expect(steps[0]?.resources).toEqual([
-    ...[authorizedKeys, knownHosts, config].map((path) => ({ kind: 'block', path, block: 'barque', lines: [] })),
+    ...[authorizedKeys, knownHosts, config].map((path) => ({ kind: 'text-block', path, block: 'barque', lines: [] })),
     { kind: 'absent', path: key },
   ]);
 });

@@ -50,7 +50,7 @@ const privateKeyResources = ({ name }: SiteNode): Resource[] => [
 /** The managed blocks in authorized_keys, known_hosts and the SSH config: the same on every node, and empty if trust is off. */
 function sshConfigBlocks({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
   const block = (path: string, lines: readonly string[]): Resource => ({
-    kind: 'block',
+    kind: 'text-block',
     path,
     block: 'barque',
     lines: trust === undefined ? [] : lines,

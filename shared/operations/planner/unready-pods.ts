@@ -46,19 +46,19 @@ export function findUnreadyPods(
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
   const ignoreUnreadyPods = (resource: Resource): Resource | [] => {
     if (!isHealthCheck(resource)) return resource;
-    const { proof: check } = resource;
+    const { check } = resource;
     if (check.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
     // an application's own check (`of` names its workloads) covers what this run installs, so it stays strict
-    if (check.name !== 'rolled-out' && (check.name !== 'system-pods-ready' || check.of)) return resource;
+    if (check.name !== 'rolled-out' && (check.name !== 'system-pods-ready' || check.workloads)) return resource;
     const podsInScope = pods.filter(({ namespace }) => check.namespaces.includes(namespace));
     // `except`: the pods to ignore; without `only`, all workloads in kube-system are checked
     if (check.name === 'system-pods-ready')
       return answer.status === 0
-        ? { ...resource, proof: { ...check, except: podsInScope.map(toPodPattern), only: undefined } }
+        ? { ...resource, check: { ...check, except: podsInScope.map(toPodPattern), only: undefined } }
         : resource;
     if (podsInScope.length === 0) return resource;
     const except = podsInScope.flatMap((pod) => (pod.owner?.kind === 'DaemonSet' && !isNetwork(pod) ? [pod.owner.name] : []));
-    return { ...resource, proof: { ...check, except } };
+    return { ...resource, check: { ...check, except } };
   };
   const descriptions = pods
     .filter(({ state }) => state !== 'Terminating')

@@ -35,8 +35,7 @@ export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' 
   namespaces: ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces],
   only: systemWorkloads(spec),
   hosts: healthCheckHosts(nodes),
-  // `away`: the nodes whose pods are ignored
-  ...(unreachable.length > 0 && { away: unreachable.map(({ hostname }) => hostname) }),
+  ...(unreachable.length > 0 && { unreachableNodes: unreachable.map(({ hostname }) => hostname) }),
 });
 
 /** The certificate files on the nodes, with their expected validity. */

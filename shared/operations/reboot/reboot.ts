@@ -74,7 +74,7 @@ export const reboot: Planner<RebootRequest> = {
       kind: kinds.prepareReboot,
       returnStep: returnToService,
       needs: [],
-      gated: true, // no node's reboot starts after the maintenance window has ended
+      needsMaintenanceWindow: true, // no node's reboot starts after the maintenance window has ended
       ...(drain && { drain }),
     } as const;
     const nodeSteps = rollingUpdate(cluster, nodesInOrder, update, (node) =>

@@ -73,7 +73,7 @@ export function removeMasterSteps(
               healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => apiServerUrl(site, one)) }, 120),
               ...(vipRelease ? [healthCheck(vipRelease.healthCheck, 60)] : []),
               // transfers the etcd leadership if this member has it
-              healthCheck({ name: 'follows', pki }, 60),
+              healthCheck({ name: 'etcd-follower', pki }, 60),
             ],
           },
         ];

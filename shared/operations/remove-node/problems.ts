@@ -44,7 +44,7 @@ export const removeNodeProblems = {
         'Start the host again, then remove the node',
         {
           cli: 'If it is lost permanently: barque node remove --gone removes the node without contacting its host',
-          window: 'If it is lost permanently, remove the node while the page “Nodes” shows it as Unreachable',
+          ui: 'If it is lost permanently, remove the node while the page “Nodes” shows it as Unreachable',
         },
       ],
     }),
@@ -56,7 +56,7 @@ export const removeNodeProblems = {
         '恢复主机后再移除节点',
         {
           cli: '如果主机不会再恢复：barque node remove --gone 会在不访问该主机的情况下移除节点',
-          window: '如果主机不会再恢复：在“节点”页面显示其“不可达”时移除该节点',
+          ui: '如果主机不会再恢复：在“节点”页面显示其“不可达”时移除该节点',
         },
       ],
     }),
@@ -71,7 +71,7 @@ export const removeNodeProblems = {
       remedies: [
         {
           cli: 'To remove the node: barque node remove without --gone. This drains the node and cleans its host',
-          window: 'To remove the node, check the status again first: the node is then drained, and its host cleaned',
+          ui: 'To remove the node, check the status again first: the node is then drained, and its host cleaned',
         },
         'To replace it: switch the old machine off, or remove the node first',
       ],
@@ -83,7 +83,7 @@ export const removeNodeProblems = {
       remedies: [
         {
           cli: '如需移除：去掉 --gone 执行 barque node remove，Pod 会有序迁移，主机也会被清理',
-          window: '如需移除：请先重新查看状态，Pod 会有序迁移，主机也会被清理',
+          ui: '如需移除：请先重新查看状态，Pod 会有序迁移，主机也会被清理',
         },
         '如需替换：先关闭旧主机，或先移除该节点',
       ],
@@ -115,8 +115,7 @@ export const removeNodeProblems = {
         'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
         {
           cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its row in the spec',
-          window:
-            'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Review changes” then offers to clean it',
+          ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Review changes” then offers to clean it',
         },
       ],
     }),
@@ -128,7 +127,7 @@ export const removeNodeProblems = {
         '请确认主机已关机：如果它仍在运行，其 Pod 的存储卷可能被同时写入',
         {
           cli: '如果主机恢复，请先断开其网络再清理：barque reset --node 节点名 -f 配置（配置中须有该节点）',
-          window: '如果主机恢复，请先断开其网络，重装后再使用；也可重新添加该节点，“审核变更”页面会提供清理按钮',
+          ui: '如果主机恢复，请先断开其网络，重装后再使用；也可重新添加该节点，“审核变更”页面会提供清理按钮',
         },
       ],
     }),
@@ -144,7 +143,7 @@ export const removeNodeProblems = {
         'Fix the problems above, or choose another host, and replace the node again',
         {
           cli: 'Or remove the lost node now (barque node remove --gone), finish any upgrade, and add the host with barque apply',
-          window: 'Or remove the lost node now, finish any upgrade, and add the host then',
+          ui: 'Or remove the lost node now, finish any upgrade, and add the host then',
         },
       ],
     }),
@@ -156,7 +155,7 @@ export const removeNodeProblems = {
         '请解决上述问题或改用其他主机，然后重新替换',
         {
           cli: '或先移除失效节点（barque node remove --gone），完成未结束的升级，再用 barque apply 添加主机',
-          window: '或先移除失效节点，完成未结束的升级，再添加主机',
+          ui: '或先移除失效节点，完成未结束的升级，再添加主机',
         },
       ],
     }),
@@ -173,7 +172,7 @@ export const removeNodeProblems = {
         'Recover the missing masters, or add one first',
         {
           cli: 'To delete the whole cluster: barque reset --all',
-          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
+          ui: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
         },
       ],
     }),
@@ -184,7 +183,7 @@ export const removeNodeProblems = {
       remedies: [
         '每次只移除一台 master，并确保其他 master 均可用',
         '先恢复缺失的 master，或先增加一台',
-        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
+        { cli: '如需卸载整个集群：barque reset --all', ui: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
       ],
     }),
   }),
@@ -228,7 +227,7 @@ export const removeNodeProblems = {
       remedies: [
         {
           cli: 'Check the API servers with barque status, and try again',
-          window: 'Check the API servers on the page “Overview”, and try again',
+          ui: 'Check the API servers on the page “Overview”, and try again',
         },
       ],
     }),
@@ -236,7 +235,7 @@ export const removeNodeProblems = {
       what: '无法确定移除该节点会丢失什么',
       found: `API server 未能列出 ${list(p.kinds, '、')}`,
       expected: '该节点的 Pod、PodDisruptionBudget 和存储卷；未做任何更改',
-      remedies: [{ cli: '用 barque status 检查 API server 后重试', window: '在“概览”页面检查 API server 后重试' }],
+      remedies: [{ cli: '用 barque status 检查 API server 后重试', ui: '在“概览”页面检查 API server 后重试' }],
     }),
   }),
 };

@@ -6,6 +6,7 @@ import type { Plan, Step } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { assembleSite, type Site } from '../../cluster/site.ts';
 import { planRenewal, renewedLeaves } from './renew.ts';
+import { releasedCheckName } from '../../plan/resources/health-check.ts';
 
 function buildSite(options: FixtureOptions = {}): Site {
   const spec = buildTestSpec(options);
@@ -25,14 +26,19 @@ const findStep = ({ steps }: Plan, id: string): Step => {
   return found;
 };
 const resourceName = (resource: Resource): string =>
-  resource.kind === 'proof' ? resource.proof.name : 'path' in resource ? resource.path : resource.kind;
+  resource.kind === 'health-check' ? resource.check.name : 'path' in resource ? resource.path : resource.kind;
+const releasedName = (resource: Resource): string =>
+  resource.kind === 'health-check' ? releasedCheckName(resource.check) : resourceName(resource);
 const resourceNames = (step: Step): string[] => step.resources.map(resourceName);
 
 describe('the plan of a certificate renewal', () => {
   test.each(['external', 'stacked'] as const)('has steps that match the snapshot (%s etcd)', async (topology) => {
     const text = plan({ topology })
       .steps.map((step) =>
-        [`${step.id} after ${step.needs.join(', ') || 'nothing'}`, ...resourceNames(step).map((name) => `  ${name}`)].join('\n'),
+        [
+          `${step.id} after ${step.needs.join(', ') || 'nothing'}`,
+          ...step.resources.map(releasedName).map((name) => `  ${name}`),
+        ].join('\n'),
       )
       .join('\n');
     await expect(`${text}\n`).toMatchFileSnapshot(`golden/renew-${topology}.txt`);
@@ -59,13 +65,13 @@ describe('the plan of a certificate renewal', () => {
   test('changes no file on a master until the others are ready and it has released the VIP and the etcd leadership', () => {
     const order = resourceNames(findStep(plan(), 'renew/m2'));
     const first = order.findIndex((name) => name.startsWith('/'));
-    expect(order.slice(0, first)).toEqual(['api-servers-ready', 'stands-aside', 'etcd-quorum', 'follows']);
+    expect(order.slice(0, first)).toEqual(['api-servers-ready', 'vip-released', 'etcd-quorum', 'etcd-follower']);
   });
 
   test('verifies that a restarted component serves the new certificate before the master returns to service', () => {
     const order = resourceNames(findStep(plan(), 'renew/m2'));
-    expect(order.at(-1)).toBe('serves');
-    expect(order.indexOf('serves')).toBeGreaterThan(order.indexOf('service'));
+    expect(order.at(-1)).toBe('certificate-served');
+    expect(order.indexOf('certificate-served')).toBeGreaterThan(order.indexOf('service'));
     expect(resourceNames(findStep(plan(), 'take-part/m2'))).toEqual([
       '/run/barque/keepalived/aside',
       '/etc/barque/keepalived/aside',
@@ -96,7 +102,7 @@ describe('the plan of a certificate renewal', () => {
 
   test('neither moves the VIP nor restarts the API server when only kubeconfigs are renewed', () => {
     const order = resourceNames(findStep(plan({}, { groups: ['kubeconfigs'] }), 'renew/m1'));
-    expect(order).not.toContain('stands-aside');
+    expect(order).not.toContain('vip-released');
     const pods = findStep(plan({}, { groups: ['kubeconfigs'] }), 'renew/m1').resources.find((r) => r.kind === 'static-pods');
     expect(pods?.pods.map((pod) => pod.component)).toEqual(['kube-controller-manager', 'kube-scheduler']);
   });
@@ -126,6 +132,6 @@ describe('the plan of a certificate renewal', () => {
 
   test('does not move the VIP or the etcd leadership with a single master', () => {
     const order = resourceNames(findStep(plan({ masters: 1, workers: 0 }), 'renew/m1'));
-    for (const name of ['stands-aside', 'follows']) expect(order).not.toContain(name);
+    for (const name of ['vip-released', 'etcd-follower']) expect(order).not.toContain(name);
   });
 });

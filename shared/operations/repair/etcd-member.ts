@@ -31,7 +31,9 @@ export const withJoinSettings = (settings: string, members: string): string =>
 
 /** Moves a stacked member's manifest aside: started without its data, the member would bootstrap a new cluster. */
 export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
-  spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: stateMarkerFiles.repair }] : [];
+  spec.etcd.topology === 'stacked'
+    ? [{ kind: 'moved-path', from: etcdSettingsPath(spec, layout), to: stateMarkerFiles.repair }]
+    : [];
 
 /** Builds the member's configuration for rejoining; undefined if the file is missing and restoring it needs a bundle. */
 function buildJoinSettings({ site, source: restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
@@ -110,7 +112,7 @@ export function planMemberRebuild(
         ...disableStackedMember(target),
         { kind: 'absent', path },
         // waits until the static pod has stopped
-        healthCheck({ name: 'ended', node: node.hostname, components: ['etcd'] }, 180),
+        healthCheck({ name: 'static-pods-stopped', node: node.hostname, components: ['etcd'] }, 180),
       ];
   const startResources: Resource[] = isExternal
     ? [
@@ -127,11 +129,11 @@ export function planMemberRebuild(
       ...{ ...onTarget, kind: kinds.retireMember },
       resources: [
         // waits until the donor reports that etcd can accept a new member
-        healthCheck({ name: 'etcd-takes-member', asked: donor.name, member, pki }, 120),
+        healthCheck({ name: 'etcd-accepts-member', queriedMaster: donor.name, member, pki }, 120),
         // a healthy member first transfers the leadership, if it has it
-        ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'follows', pki }, 60)] : []),
+        ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
         ...stopResources,
-        { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
+        { kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
       ],
     },
     // removes the old member, and adds it again as a learner

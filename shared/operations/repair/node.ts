@@ -12,7 +12,7 @@ import type { ServiceResource } from '../../plan/resources/service.ts';
 import { hostLines } from '../../templates/hosts.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { kubeletHealthProbe } from '../planner/kubelet.ts';
-import { kubeletSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
+import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { staticPods } from '../planner/restart.ts';
 import { type FileSource, workDirectory } from './sources.ts';
 
@@ -131,7 +131,7 @@ export function planNodeFixes(
     ...dedupe(restored),
     ...dedupe(services),
     ...(isApiHanging && restartsKubelet ? restartApiServer(context, node, `${markerName}-api`) : []),
-    ...(pods.length > 0 ? [{ ...staticPods(node, pods), kubeletSeconds }] : []),
+    ...(pods.length > 0 ? [{ ...staticPods(node, pods), replaceTimeoutSeconds }] : []),
   ];
 }
 
@@ -162,10 +162,16 @@ function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
   const { site, requestedAt } = context;
   const directory = { kind: 'directory', path: `${layout.state}/discarded/${requestedAt}`, mode: 0o700 } as const;
   if (fix.kind === 'host') return fix.resources;
-  if (fix.kind === 'manifest-copy') return [directory, { kind: 'moved', from: fix.path, to: editBackupPath(context, fix.path) }];
+  if (fix.kind === 'manifest-copy')
+    return [directory, { kind: 'moved-path', from: fix.path, to: editBackupPath(context, fix.path) }];
   if (fix.kind === 'hosts-entry')
     return [
-      { kind: 'block', path: '/etc/hosts', block: 'barque', lines: hostLines(site.spec, [...site.nodes, ...site.unreachable]) },
+      {
+        kind: 'text-block',
+        path: '/etc/hosts',
+        block: 'barque',
+        lines: hostLines(site.spec, [...site.nodes, ...site.unreachable]),
+      },
     ];
   if (fix.kind !== 'file' || fix.reason !== 'edited') return [];
   const [from, to] = [fix.file.path, editBackupPath(context, fix.file.path)];

@@ -11,11 +11,11 @@ export const resetProblems = {
       remedies: [
         {
           cli: 'Remove the node: barque node remove. This drains it and cleans the host',
-          window: 'Remove the node on the page “Nodes”. This drains it and cleans the host',
+          ui: 'Remove the node on the page “Nodes”. This drains it and cleans the host',
         },
         {
           cli: 'To delete the whole cluster: barque reset --all',
-          window: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
+          ui: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
         },
       ],
     }),
@@ -24,8 +24,8 @@ export const resetProblems = {
       found: '集群的节点',
       expected: '集群不再需要的主机',
       remedies: [
-        { cli: '移除节点：barque node remove，会迁移 Pod 并清理主机', window: '在“节点”页面移除节点，会迁移 Pod 并清理主机' },
-        { cli: '如需卸载整个集群：barque reset --all', window: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
+        { cli: '移除节点：barque node remove，会迁移 Pod 并清理主机', ui: '在“节点”页面移除节点，会迁移 Pod 并清理主机' },
+        { cli: '如需卸载整个集群：barque reset --all', ui: '如需卸载整个集群：在“概览”页面点击“卸载集群”' },
       ],
     }),
   }),
@@ -39,7 +39,7 @@ export const resetProblems = {
       remedies: [
         {
           cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
-          window: 'Type the cluster’s name exactly',
+          ui: 'Type the cluster’s name exactly',
         },
         'Make a backup first: deleted data cannot be recovered',
       ],
@@ -49,7 +49,7 @@ export const resetProblems = {
       found: p.typed === '' ? '未输入名称' : p.typed,
       expected: p.name,
       remedies: [
-        { cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', window: '请准确输入集群名称' },
+        { cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', ui: '请准确输入集群名称' },
         '请先备份：删除后无法恢复',
       ],
     }),

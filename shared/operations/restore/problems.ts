@@ -27,7 +27,7 @@ export const restoreProblems = {
       remedies: [
         {
           cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
-          window: 'Type the cluster’s name exactly',
+          ui: 'Type the cluster’s name exactly',
         },
       ],
     }),
@@ -35,7 +35,7 @@ export const restoreProblems = {
       what: '备份之后进入集群的全部内容将会丢失，但未确认集群名称',
       found: p.typed === '' ? '未输入名称' : p.typed,
       expected: p.name,
-      remedies: [{ cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', window: '请准确输入集群名称' }],
+      remedies: [{ cli: '请准确输入集群名称，或在命令后加上 --confirm 名称', ui: '请准确输入集群名称' }],
     }),
   }),
   'restore.other-cluster': kind<{ found: string; expected: string }>({
@@ -94,7 +94,7 @@ export const restoreProblems = {
         'Choose a backup from after the upgrade',
         {
           cli: `To roll back, add the bundle of ${p.backup} too: barque restore ${p.name} -b BUNDLE`,
-          window: `To roll back to ${p.backup}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
+          ui: `To roll back to ${p.backup}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
         },
       ],
     }),
@@ -106,7 +106,7 @@ export const restoreProblems = {
         '请选择升级之后的备份',
         {
           cli: `如需回退，请同时指定 ${p.backup} 的离线包：barque restore ${p.name} -b 离线包`,
-          window: `如需回退到 ${p.backup}：卸载集群，用该版本的离线包重新部署，再恢复此备份`,
+          ui: `如需回退到 ${p.backup}：卸载集群，用该版本的离线包重新部署，再恢复此备份`,
         },
       ],
     }),
@@ -158,7 +158,7 @@ export const restoreProblems = {
         'Afterwards run the upgrade again with its bundle: it skips finished steps',
         {
           cli: 'To roll back to an earlier minor version instead, add -b with its bundle',
-          window: 'To roll back to an earlier minor version instead, see “Upgrade” in the handbook',
+          ui: 'To roll back to an earlier minor version instead, see “Upgrade” in the handbook',
         },
       ],
     }),
@@ -168,7 +168,7 @@ export const restoreProblems = {
       expected: 'kube-proxy、CoreDNS 和附加组件将回到备份中的版本',
       remedies: [
         '恢复之后，请用升级所用的离线包再次升级，补齐缺少的部分',
-        { cli: '如需回退到之前的次版本，请加 -b 指定该版本的离线包', window: '如需回退到之前的次版本，请参阅手册“升级”一节' },
+        { cli: '如需回退到之前的次版本，请加 -b 指定该版本的离线包', ui: '如需回退到之前的次版本，请参阅手册“升级”一节' },
       ],
     }),
   }),
@@ -287,7 +287,7 @@ export const restoreProblems = {
     en: (p) => ({
       what: {
         cli: `Everything in Kubernetes returns to its state at ${p.made}`,
-        window: 'Everything in Kubernetes returns to its state in the backup',
+        ui: 'Everything in Kubernetes returns to its state in the backup',
       },
       found:
         'Objects created or changed since then are lost, pods started since then are stopped, and deleted objects come back. Data in volumes is not changed' +
@@ -297,7 +297,7 @@ export const restoreProblems = {
       remedies: [`The current data is kept on each master, to be removed by hand: ${list(p.kept)}`],
     }),
     zh: (p) => ({
-      what: { cli: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`, window: 'Kubernetes 中的全部内容将回到备份时的状态' },
+      what: { cli: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`, ui: 'Kubernetes 中的全部内容将回到备份时的状态' },
       found:
         '此后创建或更改的内容会丢失，此后启动的 Pod 会终止，此后删除的对象会重新出现；存储卷中的数据保持不变' +
         (p.joined.length === 0 ? '' : `；此后加入并将重新注册的节点：${list(p.joined, '、')}`) +

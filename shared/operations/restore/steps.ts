@@ -75,7 +75,9 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
   ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
 
   const startPods = (node: SiteNode, components: readonly string[]): Resource[] => [
-    ...components.map((pod) => ({ kind: 'moved', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }) as const),
+    ...components.map(
+      (pod) => ({ kind: 'moved-path', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }) as const,
+    ),
     staticPods(
       node,
       components.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
@@ -90,9 +92,9 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
     ...stepsOn(steps.stopControlPlane, pending.length > 0 ? masters : [], stepIds(steps.sendSnapshot, pending), (node) => [
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
-      ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const),
+      ...pods.map((pod) => ({ kind: 'moved-path', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const),
       // waits until the static pods have stopped
-      healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
+      healthCheck({ name: 'static-pods-stopped', node: node.hostname, components: pods }, 180),
     ]),
     ...stepsOn(steps.clearPodCidr, nodesWithStalePodCidr, stepIds(steps.stopControlPlane, masters), () => podCidrCleanup),
     ...stepsOn(
@@ -101,7 +103,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
       [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.clearPodCidr, nodesWithStalePodCidr)],
       (node) => [
         ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
-        { kind: 'moved', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
+        { kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
         restoreMemberCommand({
           node,
           members: masters,
@@ -120,7 +122,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
       ...clearNospaceAlarm(coordinator.layout, pki, masters.length, size),
       healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, snapshotTimeoutSeconds(size, 120)),
       // all members have the same data hash
-      healthCheck({ name: 'etcd-agrees', pki }, snapshotTimeoutSeconds(size, 60)),
+      healthCheck({ name: 'etcd-hashes-match', pki }, snapshotTimeoutSeconds(size, 60)),
     ]),
     ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
       // masters that were off still have the old data when they come back

@@ -1,5 +1,5 @@
 import type { Language } from '../../model/language.ts';
-import { describeUnmet } from '../../problems/unmet.ts';
+import { describeUnmetCondition } from '../../problems/unmet.ts';
 
 /** Formats a step's first unmet conditions for its `step-waiting` event, one per line. */
 export const waitingFor = (unmet: readonly string[]): string => unmet.slice(0, 5).join('\n');
@@ -10,5 +10,5 @@ const separator = { en: ', ', zh: '、' } as const;
 export const describeWaiting = (what: string, language: Language): string =>
   what
     .split('\n')
-    .map((line) => describeUnmet(line, language))
+    .map((line) => describeUnmetCondition(line, language))
     .join(separator[language]);

@@ -12,7 +12,7 @@ export const shutdownProblems = {
         'If it is off, there is nothing to do',
         {
           cli: 'If it is on, connect it and run barque shutdown again, or stop it by hand: see shutdown.en.md in the workspace',
-          window: 'If it is on, connect it and shut down again, or stop it by hand: see shutdown.en.md among the exported files',
+          ui: 'If it is on, connect it and shut down again, or stop it by hand: see shutdown.en.md among the exported files',
         },
       ],
     }),
@@ -24,7 +24,7 @@ export const shutdownProblems = {
         '如果主机已关机，无需处理',
         {
           cli: '如果主机仍在运行，请恢复连接后重新执行 barque shutdown，或按工作区中的 shutdown.zh.md 手动停止',
-          window: '如果主机仍在运行，请恢复连接后重新停机，或按导出文件中的 shutdown.zh.md 手动停止',
+          ui: '如果主机仍在运行，请恢复连接后重新停机，或按导出文件中的 shutdown.zh.md 手动停止',
         },
       ],
     }),

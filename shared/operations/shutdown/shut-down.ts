@@ -63,7 +63,7 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
   const etcdConsistencyCheck = hasAllEtcdMembers(cluster)
     ? stepsOn(power.checkEtcdConsistency, [first], systemPods, ({ layout }) => [
         // all members have the same data hash
-        healthCheck({ name: 'etcd-agrees', pki: etcdClientPki(spec, layout) }, 60),
+        healthCheck({ name: 'etcd-hashes-match', pki: etcdClientPki(spec, layout) }, 60),
       ]).map((step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }))
     : [];
   const etcdStops = stepsOn(power.stopEtcd, masters, [...systemPods, ...etcdConsistencyCheck], ({ layout }) => [

@@ -12,7 +12,7 @@ export const startProblems = {
         'Switch it on: its services start automatically',
         {
           cli: 'Then run barque start again, which tests the whole cluster',
-          window: 'Then start the cluster again, which tests all of it',
+          ui: 'Then start the cluster again, which tests all of it',
         },
       ],
     }),
@@ -22,7 +22,7 @@ export const startProblems = {
       expected: '主机已开机',
       remedies: [
         '为主机开机：其上原有的组件会自动启动',
-        { cli: '然后重新执行 barque start，验证整个集群', window: '然后重新启动集群，验证整个集群' },
+        { cli: '然后重新执行 barque start，验证整个集群', ui: '然后重新启动集群，验证整个集群' },
       ],
     }),
   }),

@@ -16,7 +16,7 @@ import type { CleanupStep } from '../operation.ts';
 import { hardeningFiles } from '../planner/hardening.ts';
 import {
   controlPlaneConfigPath,
-  kubeletSeconds,
+  replaceTimeoutSeconds,
   patchDirectoryResource,
   manifestCommandUnit,
 } from '../planner/reconfigure/kubeadm-manifests.ts';
@@ -64,7 +64,7 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
     kind: kinds.upgradeControlPlane,
     returnStep: returnToService,
     needs: [],
-    gated: true, // no master's upgrade begins after the maintenance window has ended
+    needsMaintenanceWindow: true, // no master's upgrade begins after the maintenance window has ended
   } as const;
   const steps = rollingUpdate(site, outdatedMasters, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
     releasesVip: true,
@@ -88,7 +88,7 @@ const awaitControlPlane = (site: Site, node: SiteNode): Resource[] => [
       node,
       controlPlanePods.map((pod) => ({ component: pod, watch: [manifestPath(layout, pod)] })),
     ),
-    kubeletSeconds,
+    replaceTimeoutSeconds: replaceTimeoutSeconds,
   },
   healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 120),
 ];

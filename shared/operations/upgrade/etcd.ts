@@ -11,7 +11,7 @@ import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { withClusterSettings } from '../../templates/kubeadm.ts';
 import { etcdService, etcdSettings } from '../planner/etcd.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
-import { kubeletSeconds, manifestCommandUnit, regenerateManifest } from '../planner/reconfigure/kubeadm-manifests.ts';
+import { replaceTimeoutSeconds, manifestCommandUnit, regenerateManifest } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { etcdQuorum, healthCheck, staticPods } from '../planner/restart.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
@@ -42,8 +42,14 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
   const failed = masters.filter(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === version).map(({ node }) => node);
   const outdated = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
   const changesMinor = outdated.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
-  // `gated`: no member's upgrade begins after the maintenance window has ended
-  const update = { phase: 'etcd', kind: kinds.upgradeEtcd, returnStep: returnToService, needs: [], gated: true } as const;
+  // no member's upgrade begins after the maintenance window has ended
+  const update = {
+    phase: 'etcd',
+    kind: kinds.upgradeEtcd,
+    returnStep: returnToService,
+    needs: [],
+    needsMaintenanceWindow: true,
+  } as const;
   const nodes = [...failed, ...outdated.map(({ node }) => node)];
   const isExternal = site.spec.etcd.topology === 'external';
   const steps = rollingUpdate(site, nodes, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => {
@@ -75,7 +81,7 @@ const etcdImageTag = (site: Site, node: SiteNode, version: string): string =>
 
 const awaitEtcdPod = (node: SiteNode): Resource => ({
   ...staticPods(node, [{ component: 'etcd', watch: [manifestPath(layout, 'etcd')] }]),
-  kubeletSeconds,
+  replaceTimeoutSeconds: replaceTimeoutSeconds,
 });
 
 /** Restores the previous manifest of a stacked member whose upgrade has failed. */
@@ -104,7 +110,7 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
  */
 const stoppedManifest = `${workDirectory}/stopped.yaml`;
 export const restoreApiServerManifest: Resource = {
-  kind: 'moved',
+  kind: 'moved-path',
   from: stoppedManifest,
   to: manifestPath(layout, 'kube-apiserver'),
 };
@@ -132,9 +138,9 @@ function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRet
   const argv = [kubeadmPath(kubeadm), 'init', 'phase', 'etcd', 'local', '--config', documents.path];
   return [
     documents,
-    { kind: 'moved', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
+    { kind: 'moved-path', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
     // waits until the API server has stopped
-    healthCheck({ name: 'ended', node: node.hostname, components: ['kube-apiserver'] }, 180),
+    healthCheck({ name: 'static-pods-stopped', node: node.hostname, components: ['kube-apiserver'] }, 180),
     isRetry ? { ...regenerateManifest('etcd', [], documents.path), argv } : replaceManifest('etcd', imageTag, argv),
     awaitEtcdPod(node),
     // the host's tools read the snapshots of this member

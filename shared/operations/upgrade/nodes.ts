@@ -42,7 +42,7 @@ export function nodesStage(site: Site, all: readonly Installed[], drain: Drain |
     kind: kinds.upgradeNode,
     returnStep: returnToService,
     needs: [],
-    gated: true, // no node's upgrade starts after the maintenance window has ended
+    needsMaintenanceWindow: true, // no node's upgrade starts after the maintenance window has ended
     batch,
   } as const;
   const steps = rollingUpdate(

@@ -371,7 +371,7 @@ describe('after a failure', () => {
   test('a member that failed to start with its new version is retried first, without waiting for a quorum', () => {
     const [firstStep] = etcdStage(stacked, masters({ m2: { etcd: '3.7.0', isEtcdUnresponsive: true } }), '3.7.0').steps;
     const quorums = firstStep?.resources.flatMap((one, index) =>
-      one.kind === 'proof' && one.proof.name === 'etcd-quorum' ? [index + 1] : [],
+      one.kind === 'health-check' && one.check.name === 'etcd-quorum' ? [index + 1] : [],
     );
     expect([firstStep?.node.name, quorums]).toEqual(['m2', [firstStep?.resources.length]]);
   });

@@ -9,8 +9,8 @@ export interface CommandResource {
   readonly unit: string;
   readonly argv: readonly string[];
   /** After an interrupted attempt, the first matching entry runs instead of `argv`. */
-  readonly again?: readonly ResumeCommand[];
-  /** The `unit` of an earlier command that does part of this work. If that ran, this command waits for it, then uses `again`. */
+  readonly resumeWith?: readonly ResumeCommand[];
+  /** The `unit` of an earlier command that does part of this work. If that ran, this command waits for it, then uses `resumeWith`. */
   readonly continues?: string;
   /**
    * Splits the command over two steps, so that other steps can follow its start. `launch` is satisfied once the command runs;
@@ -26,9 +26,9 @@ export interface CommandResource {
   /** Files that are written before the command runs and removed once it succeeds. They are not needed if `done` passes. */
   readonly inputs?: readonly FileResource[];
   /** Read-only commands that collect diagnostics after a failure, since the cause is often logged elsewhere. */
-  readonly tells?: readonly (readonly string[])[];
+  readonly diagnostics?: readonly (readonly string[])[];
   /** Recognises a transient failure, which is retried. */
-  readonly passing?: TransientFailure;
+  readonly retryOn?: TransientFailure;
   readonly timeoutSeconds: number;
   /** An `irreversible` command that succeeded never runs again, even if `done` keeps failing. */
   readonly undo: 'irreversible' | 'none-needed';
@@ -43,11 +43,11 @@ export interface TransientFailure {
 
 /**
  * Preconditions that the host checks in the same request that starts the command. The command does not start if the path
- * `absent` exists or, on the first attempt, if the read-only command `silent` prints anything or fails.
+ * `absent` exists or, on the first attempt, if the read-only command `printsNothing` prints anything or fails.
  */
 export interface Guard {
   readonly absent: string;
-  readonly silent?: readonly string[];
+  readonly printsNothing?: readonly string[];
 }
 
 /**

@@ -4,31 +4,32 @@ import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A cluster health check; `proof` is its stored name. It has to pass while its step runs, and is not a persistent state. It is
- * read-only, except for `pod-network`, which runs temporary pods, and `stands-aside` (releases the VIP), `follows` (moves the
- * etcd leadership away), `dns-spread`, `etcd-compacted` and `etcd-disarmed`, which bring about the state that they check.
+ * A cluster health check. It has to pass while its step runs, and is not a persistent state. It is
+ * read-only, except for `pod-network`, which runs temporary pods, and `vip-released`, `etcd-follower`,
+ * `dns-spread`, `etcd-compacted` and `etcd-disarmed`, which bring about the state that they check.
  */
 export interface HealthCheckResource {
-  readonly kind: 'proof';
-  readonly proof: HealthCheck;
+  readonly kind: 'health-check';
+  readonly check: HealthCheck;
   readonly timeoutSeconds: number;
   /** The check is skipped while the etcd member reached with these credentials reports NOSPACE. */
   readonly unlessNospace?: EtcdClientPki;
 }
 
-export const isHealthCheck = (resource: { readonly kind: string }): resource is HealthCheckResource => resource.kind === 'proof';
+export const isHealthCheck = (resource: { readonly kind: string }): resource is HealthCheckResource =>
+  resource.kind === 'health-check';
 
-/** The condition that a health check waits for. Each `name` is stored in journals, so it cannot change. */
+/** The condition that a health check waits for. Its name is stored in journals: see `releasedCheckName`. */
 export type HealthCheck =
   | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki; readonly despiteNospace?: true }
   /** Every member is compacted to the current revision. */
   | { readonly name: 'etcd-compacted'; readonly pki: EtcdClientPki; readonly onlyIfNospace?: true }
   /** etcd has no alarm. NOSPACE is disarmed if every database fits the quota, in bytes, or if that is unknown. */
   | { readonly name: 'etcd-disarmed'; readonly pki: EtcdClientPki; readonly quota?: number }
-  /** etcd can accept this member: all voting members are up, and no other is joining. `asked` is the master to query. */
+  /** etcd can accept this member: all voting members are up, and no other is joining. `queriedMaster` is the master to query. */
   | {
-      readonly name: 'etcd-takes-member';
-      readonly asked: string;
+      readonly name: 'etcd-accepts-member';
+      readonly queriedMaster: string;
       readonly member: EtcdMemberName;
       readonly pki: EtcdClientPki;
     }
@@ -38,9 +39,9 @@ export type HealthCheck =
       readonly name: 'system-pods-ready';
       readonly namespaces: readonly string[];
       /** Host names of unreachable nodes, whose pods are ignored. */
-      readonly away?: readonly string[];
+      readonly unreachableNodes?: readonly string[];
       /** If set, only the pods of these workloads (Deployments and the like) are checked. */
-      readonly of?: readonly string[];
+      readonly workloads?: readonly string[];
       /** On these hosts, a pod counts as Ready only if the containers that its status names still run. */
       readonly hosts?: readonly HealthCheckHost[];
       readonly except?: readonly UnreadyPod[];
@@ -86,26 +87,26 @@ export type HealthCheck =
   /** The kubelet at this URL reports these static pods as Ready. */
   | { readonly name: 'static-pods-ready'; readonly kubelet: string; readonly pods: readonly string[] }
   /**
-   * This master has released the VIP. Keepalived's check script fails until the time in the file `until`, which is set `seconds`
+   * This master has released the VIP. Keepalived's check script fails until the time in `deadlineFile`, which is set `seconds`
    * ahead. In a cluster created by an earlier Barque version, the script fails while the file `marker` exists.
    */
   | {
-      readonly name: 'stands-aside';
-      readonly until: string;
+      readonly name: 'vip-released';
+      readonly deadlineFile: string;
       readonly seconds: number;
       readonly marker: string;
       readonly address: string;
     }
   /** These static pods of the Kubernetes node `node` have stopped on this host. */
-  | { readonly name: 'ended'; readonly node: string; readonly components: readonly string[] }
+  | { readonly name: 'static-pods-stopped'; readonly node: string; readonly components: readonly string[] }
   /** All etcd members have the same data. */
-  | { readonly name: 'etcd-agrees'; readonly pki: EtcdClientPki }
+  | { readonly name: 'etcd-hashes-match'; readonly pki: EtcdClientPki }
   /**
    * A temporary etcd member, started on this host with these options at port 22379 for the duration of the check, serves the
    * kube-system namespace with the expected uid.
    */
   | {
-      readonly name: 'snapshot-serves';
+      readonly name: 'snapshot-restorable';
       /** The pod of a stacked member. Its etcd binary is used, because the host has none. */
       readonly pod?: string;
       readonly options: readonly string[];
@@ -115,11 +116,11 @@ export type HealthCheck =
       readonly seconds: number;
     }
   /** This master's etcd member is a follower. */
-  | { readonly name: 'follows'; readonly pki: EtcdClientPki }
+  | { readonly name: 'etcd-follower'; readonly pki: EtcdClientPki }
   /** Every certificate on these hosts is valid for as long as the spec says. */
   | { readonly name: 'certificate-validity'; readonly places: readonly CertificatePlace[] }
   /** A server presents exactly this certificate, the only one that the read-only `query` trusts. */
-  | { readonly name: 'serves'; readonly certificate: string; readonly query: readonly string[] }
+  | { readonly name: 'certificate-served'; readonly certificate: string; readonly query: readonly string[] }
   | {
       readonly name: 'pod-network';
       readonly nodes: readonly string[];
@@ -172,6 +173,19 @@ const kubectl = `kubectl --kubeconfig ${layout.adminConf}`;
 export const etcdctl = ({ ca, certificate, key }: EtcdClientPki): string =>
   `etcdctl --endpoints https://127.0.0.1:2379 ${commandLine(['--cacert', ca, '--cert', certificate, '--key', key])}`;
 
+const releasedCheckNames: Readonly<Partial<Record<HealthCheck['name'], string>>> = {
+  'vip-released': 'stands-aside',
+  'etcd-follower': 'follows',
+  'static-pods-stopped': 'ended',
+  'certificate-served': 'serves',
+  'etcd-hashes-match': 'etcd-agrees',
+  'etcd-accepts-member': 'etcd-takes-member',
+  'snapshot-restorable': 'snapshot-serves',
+};
+
+/** A check's name in journals, problems and `--json`, where it cannot change. */
+export const releasedCheckName = ({ name }: HealthCheck): string => releasedCheckNames[name] ?? name;
+
 /** The command that performs a health check manually, for the runbook. */
 function manualCommand(healthCheck: HealthCheck): string {
   switch (healthCheck.name) {
@@ -197,30 +211,30 @@ function manualCommand(healthCheck: HealthCheck): string {
       return healthCheck.servers.map((server) => `${kubectl} --server ${quoted(server)} get --raw /readyz`).join('\n');
     case 'components-healthy':
       return healthCheck.servers.map((server) => `curl -k ${quoted(`${server}/healthz`)}`).join('\n');
-    case 'stands-aside':
-      return `mkdir -p ${quoted(healthCheck.until.slice(0, healthCheck.until.lastIndexOf('/')))}\necho $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.until)}\ntouch ${quoted(healthCheck.marker)}\nip -o addr show to ${quoted(`${healthCheck.address}/32`)}`;
-    case 'ended':
+    case 'vip-released':
+      return `mkdir -p ${quoted(healthCheck.deadlineFile.slice(0, healthCheck.deadlineFile.lastIndexOf('/')))}\necho $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.deadlineFile)}\ntouch ${quoted(healthCheck.marker)}\nip -o addr show to ${quoted(`${healthCheck.address}/32`)}`;
+    case 'static-pods-stopped':
       return healthCheck.components.map((one) => `crictl ps --quiet --name ${quoted(one)}`).join('\n');
-    case 'etcd-agrees':
+    case 'etcd-hashes-match':
       return `${etcdctl(healthCheck.pki)} endpoint hashkv --cluster`;
     case 'etcd-disarmed':
       return `${etcdctl(healthCheck.pki)} alarm disarm`;
     case 'etcd-compacted':
-    case 'follows':
+    case 'etcd-follower':
       return `${etcdctl(healthCheck.pki)} endpoint status --cluster`;
-    case 'serves':
+    case 'certificate-served':
       return commandLine(healthCheck.query);
     default:
-      return `say ${quoted(`barque verify: ${healthCheck.name}`)}`;
+      return `say ${quoted(`barque verify: ${releasedCheckName(healthCheck)}`)}`;
   }
 }
 
 export const healthCheck: ResourceKind<HealthCheckResource> = {
-  subject: (resource) => resource.proof.name,
+  subject: (resource) => releasedCheckName(resource.check),
   label: { en: 'check', zh: '验证' },
   // the step's title says what is verified
   action: { en: () => 'verifies that it works', zh: () => '验证可用' },
   isTest: true,
   chineseTerms: { check: '验证', 'not run yet': '本次运行尚未验证', passed: '通过' },
-  shell: (resource) => manualCommand(resource.proof),
+  shell: (resource) => manualCommand(resource.check),
 };

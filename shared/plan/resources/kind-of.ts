@@ -1,19 +1,22 @@
 import * as all from './kinds.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import type { KindName, Resource, ResourceOf } from './resource.ts';
+import { releasedKindName } from './released-names.ts';
 
 /** All kinds of plan resource (file, service, command, ...), by name. */
 export const kinds: { readonly [K in KindName]: ResourceKind<ResourceOf<K>> } = all;
 
 export const kindOf = <K extends KindName>(resource: ResourceOf<K>): ResourceKind<ResourceOf<K>> => kinds[resource.kind];
 
-const isKind = (name: string): name is KindName => Object.hasOwn(kinds, name);
-/** Looks up a kind by name, for messages that need no resource. Returns undefined if this version does not know it. */
-export const findResourceKind = (name: string): ResourceKind<never> | undefined => (isKind(name) ? kinds[name] : undefined);
+const kindsByReleasedName: ReadonlyMap<string, ResourceKind<never>> = new Map(
+  Object.entries(kinds).map(([name, kind]) => [releasedKindName(name), kind]),
+);
+/** Looks up a kind by the name that a planned step gives it. Returns undefined if this version does not know it. */
+export const findResourceKind = (name: string): ResourceKind<never> | undefined => kindsByReleasedName.get(name);
 
 /** The short name of a resource, for events and problems: `file /etc/hosts`. */
 export function nameOf(resource: Resource): string {
-  const { namePrefix = resource.kind, subject } = kindOf(resource);
+  const { namePrefix = releasedKindName(resource.kind), subject } = kindOf(resource);
   return subject ? `${namePrefix} ${subject(resource)}` : namePrefix;
 }
 

@@ -1,16 +1,14 @@
-// All resource kinds, each exported under the stored name in a resource's `kind` field. `proof` is a health check, `noted` saves
-// the original sysctls, and `cleared` removes a cluster's leftovers from a host.
+// All resource kinds, each exported under the name in a resource's `kind` field.
 export { absent } from './absent.ts';
 export { backup } from './backup.ts';
 export { binary } from './binary.ts';
-export { block } from './block.ts';
-export { cleared } from './cleared.ts';
 export { command } from './command.ts';
 export { directory } from './directory.ts';
 export { drained } from './drained.ts';
 export { etcdMember as 'etcd-member' } from './etcd-member.ts';
 export { fault } from './fault.ts';
 export { file } from './file.ts';
+export { healthCheck as 'health-check' } from './health-check.ts';
 export { hostname } from './hostname.ts';
 export { images } from './images.ts';
 export { inventory } from './inventory.ts';
@@ -19,16 +17,16 @@ export { link } from './link.ts';
 export { machineId as 'machine-id' } from './machine-id.ts';
 export { manifest } from './manifest.ts';
 export { module } from './module.ts';
-export { moved } from './moved.ts';
+export { movedPath as 'moved-path' } from './moved-path.ts';
 export { noCommand as 'no-command' } from './no-command.ts';
 export { noContainers as 'no-containers' } from './no-containers.ts';
+export { noLeftovers as 'no-leftovers' } from './no-leftovers.ts';
 export { noService as 'no-service' } from './no-service.ts';
-export { noted } from './noted.ts';
 export { packages } from './packages.ts';
-export { healthCheck as proof } from './health-check.ts';
 export { rebooted } from './rebooted.ts';
 export { reload } from './reload.ts';
 export { restarted } from './restarted.ts';
+export { savedSysctls as 'saved-sysctls' } from './saved-sysctls.ts';
 export { selinux } from './selinux.ts';
 export { service } from './service.ts';
 export { staticPods as 'static-pods' } from './static-pods.ts';
@@ -36,3 +34,4 @@ export { stopped } from './stopped.ts';
 export { swapOff as 'swap-off' } from './swap-off.ts';
 export { sysctl } from './sysctl.ts';
 export { sysctlConf as 'sysctl-conf' } from './sysctl-conf.ts';
+export { textBlock as 'text-block' } from './text-block.ts';

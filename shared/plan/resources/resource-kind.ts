@@ -2,7 +2,7 @@ import type { Language, LocalizedText } from '../../model/language.ts';
 
 /** The host-independent part of a resource kind. Observing and reconciling are in electron/engine/resources. */
 export interface ResourceKind<R extends { readonly kind: string }> {
-  /** The prefix of a resource's name (`file` in `file /etc/hosts`); defaults to the kind. Stored in journals: never change it. */
+  /** The prefix of a resource's name (`file` in `file /etc/hosts`); defaults to `releasedKindName`. Stored in journals. */
   readonly namePrefix?: string;
   /** The rest of a resource's name: `/etc/hosts` in `file /etc/hosts`. */
   readonly subject?: (resource: R) => string;

@@ -4,7 +4,7 @@ import type { ResourceKind } from './resource-kind.ts';
 /**
  * Control plane static pods on their node. Each must have started since the files in `watch` last changed, and run with `flags`.
  * A container with stale files is stopped, and the kubelet restarts it. If the manifest itself changed, the kubelet gets
- * `kubeletSeconds` to replace the pod, because a container stopped earlier would restart with the old manifest.
+ * `replaceTimeoutSeconds` to replace the pod, because a container stopped earlier would restart with the old manifest.
  */
 export interface StaticPodsResource {
   readonly kind: 'static-pods';
@@ -12,7 +12,7 @@ export interface StaticPodsResource {
   readonly node: string;
   /** Such as `kube-apiserver`: the pod is called `COMPONENT-NODE`. */
   readonly pods: readonly { readonly component: string; readonly watch: readonly string[]; readonly flags?: readonly string[] }[];
-  readonly kubeletSeconds?: number;
+  readonly replaceTimeoutSeconds?: number;
   /** The grace period for a container to exit. An API server would wait a minute for its open watches. */
   readonly graceSeconds: number;
   readonly timeoutSeconds: number;

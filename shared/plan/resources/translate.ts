@@ -1,5 +1,6 @@
 import type { Language, LocalizedText } from '../../model/language.ts';
 import { kinds } from './kind-of.ts';
+import { releasedKindName } from './released-names.ts';
 
 // Translates the resource names and differences that a plan shows.
 
@@ -39,7 +40,7 @@ const hasKey = <T extends object>(object: T, key: string): key is keyof T & stri
 
 /** Translates the name of a resource (`file /etc/hosts`); names from other versions of Barque are returned unchanged. */
 export function translateResourceName(name: string, language: Language): string {
-  for (const [kind, { namePrefix = kind, label }] of Object.entries(kinds)) {
+  for (const [kind, { namePrefix = releasedKindName(kind), label }] of Object.entries(kinds)) {
     if (name !== namePrefix && !name.startsWith(`${namePrefix} `)) continue;
     const rest = name.slice(namePrefix.length);
     return `${label[language]}${language === 'zh' ? rest.replace(/^ \((\d+)\)$/, '（$1 个）') : rest}`;

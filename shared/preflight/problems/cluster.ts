@@ -105,7 +105,7 @@ export const clusterChangeProblems = {
       remedies: [
         {
           cli: '`barque certs renew` replaces them, one master after the other',
-          window: 'Renew the certificates on the page “Certificates”: that replaces them, one master after the other',
+          ui: 'Renew the certificates on the page “Certificates”: that replaces them, one master after the other',
         },
       ],
     }),
@@ -113,7 +113,7 @@ export const clusterChangeProblems = {
       what: '新的有效期只用于今后签发的证书',
       found: `${p.days} 天；现有证书不变`,
       expected: '如果现有证书也要采用，请续期',
-      remedies: [{ cli: '`barque certs renew` 会逐台 master 更换证书', window: '在“证书”页面续期证书：会逐台 master 更换' }],
+      remedies: [{ cli: '`barque certs renew` 会逐台 master 更换证书', ui: '在“证书”页面续期证书：会逐台 master 更换' }],
     }),
   }),
   // drift: required sysctls were disabled, or swap was enabled again

@@ -26,8 +26,7 @@ export const connectionProblems = {
       remedies: [
         {
           cli: 'Ask the network administrator to allow it: `barque ports` lists all connections that the cluster needs',
-          window:
-            'Ask the network administrator to allow it: the page “Cluster settings” lists all connections that the cluster needs',
+          ui: 'Ask the network administrator to allow it: the page “Cluster settings” lists all connections that the cluster needs',
         },
       ],
     }),
@@ -38,7 +37,7 @@ export const connectionProblems = {
       remedies: [
         {
           cli: '请网络管理人员放行：`barque ports` 可列出集群所需的全部连接',
-          window: '请网络管理人员放行：“集群配置”页面可列出集群所需的全部连接',
+          ui: '请网络管理人员放行：“集群配置”页面可列出集群所需的全部连接',
         },
       ],
     }),

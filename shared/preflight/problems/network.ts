@@ -180,7 +180,7 @@ export const networkProblems = {
       remedies: [
         {
           cli: 'Open the ports that `barque ports` lists',
-          window: 'Open the ports that the page “Cluster settings” lists',
+          ui: 'Open the ports that the page “Cluster settings” lists',
         },
         'Or let Barque open it, for these connections only: `firewall: manage`',
       ],
@@ -192,7 +192,7 @@ export const networkProblems = {
       remedies: [
         {
           cli: '请相关人员放行：`barque ports` 可列出所需的端口',
-          window: '请相关人员放行：“集群配置”页面可列出所需的端口',
+          ui: '请相关人员放行：“集群配置”页面可列出所需的端口',
         },
         '或由 Barque 放行，且仅限这些连接：`firewall: manage`',
       ],

@@ -53,7 +53,7 @@ export const securityProblems = {
         "Ask the agent's administrator for these exceptions",
         {
           cli: 'For a list with processes and digests: barque allowlist',
-          window: 'The page “Cluster settings” saves a list with processes and digests',
+          ui: 'The page “Cluster settings” saves a list with processes and digests',
         },
         'Verify the cluster again half an hour after the deployment',
       ],
@@ -64,7 +64,7 @@ export const securityProblems = {
       expected: `将 ${list(p.directories, '、')} 加入白名单`,
       remedies: [
         '请安全软件的管理员添加这些白名单',
-        { cli: '含进程和摘要的完整清单：barque allowlist', window: '可在“集群配置”页面保存含进程和摘要的完整白名单' },
+        { cli: '含进程和摘要的完整清单：barque allowlist', ui: '可在“集群配置”页面保存含进程和摘要的完整白名单' },
         '部署完成半小时后再次验证集群',
       ],
     }),

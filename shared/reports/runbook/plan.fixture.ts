@@ -2,6 +2,7 @@ import type { PlannedStep } from '../../contract/plans.ts';
 import { certificate, document, secret } from '../../model/content.ts';
 import type { Plan, Step } from '../../plan/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
+import { releasedKindName } from '../../plan/resources/released-names.ts';
 
 const digest = `sha256:${'a'.repeat(64)}`;
 const step = (id: Step['id'], phase: Step['phase'], title: Step['title'], rest: Partial<Step>): Step => ({
@@ -26,7 +27,7 @@ export const samplePlan: Plan = {
       resources: [
         { kind: 'directory', path: '/etc/barque', mode: 0o755 },
         { kind: 'hostname', hostname: 'm1' },
-        { kind: 'block', path: '/etc/hosts', block: 'barque demo', lines: ['10.0.0.11 m1', "10.0.0.5 it's.api"] },
+        { kind: 'text-block', path: '/etc/hosts', block: 'barque demo', lines: ['10.0.0.11 m1', "10.0.0.5 it's.api"] },
         { kind: 'swap-off' },
         { kind: 'module', name: 'br_netfilter' },
         { kind: 'sysctl', key: 'net.ipv4.ip_forward', value: '1' },
@@ -94,8 +95,8 @@ export const samplePlan: Plan = {
       risk: 'read-only',
       resources: [
         {
-          kind: 'proof',
-          proof: { name: 'nodes-ready', nodes: ['m1', 'w1'].map((name) => ({ name, hostname: name })) },
+          kind: 'health-check',
+          check: { name: 'nodes-ready', nodes: ['m1', 'w1'].map((name) => ({ name, hostname: name })) },
           timeoutSeconds: 60,
         },
       ],
@@ -114,8 +115,8 @@ export const diffAgainstEmptyHosts = ({ steps }: Plan): PlannedStep[] =>
     satisfied: false,
     changes: resources.map((resource) => ({
       what: nameOf(resource),
-      kind: resource.kind,
-      differences: resource.kind === 'block' ? ['-10.0.0.11 old', '+```', '+10.0.0.11 m1 \u001b[31m'] : [],
+      kind: releasedKindName(resource.kind),
+      differences: resource.kind === 'text-block' ? ['-10.0.0.11 old', '+```', '+10.0.0.11 m1 \u001b[31m'] : [],
       ...(resource.kind === 'command' ? { argv: [...resource.argv] } : {}),
     })),
   }));

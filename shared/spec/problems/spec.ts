@@ -10,7 +10,7 @@ const inPathZh = (path: string) => (path === '' ? '配置' : path);
 
 /**
  * Problems with the spec, found before any host is contacted. `path` is a field path such as `nodes[2].address`, and `found` is
- * the truncated value. `cli` and `window` are the texts for the command line and for the UI.
+ * the truncated value. `cli` and `ui` are the texts for the command line and for the UI.
  */
 export const specProblems = {
   'spec.unreadable': kind<{ path: string; reason: string }>({
@@ -113,13 +113,13 @@ export const specProblems = {
       what: 'A required value is missing in the spec',
       found: `no ${p.path}`,
       expected: p.allowed.length > 0 ? `one of ${p.allowed.join(', ')}` : formatsEn[p.format],
-      remedies: [{ cli: `Add ${p.path}; \`barque spec example\` prints an example`, window: `Fill in \`${p.path}\`` }],
+      remedies: [{ cli: `Add ${p.path}; \`barque spec example\` prints an example`, ui: `Fill in \`${p.path}\`` }],
     }),
     zh: (p) => ({
       what: '配置不完整',
       found: `缺少 ${p.path}`,
       expected: p.allowed.length > 0 ? `以下之一：${p.allowed.join('、')}` : formatsZh[p.format],
-      remedies: [{ cli: `补充 ${p.path}；\`barque spec example\` 可打印一份示例配置`, window: `填写 \`${p.path}\`` }],
+      remedies: [{ cli: `补充 ${p.path}；\`barque spec example\` 可打印一份示例配置`, ui: `填写 \`${p.path}\`` }],
     }),
   }),
   'spec.value': kind<{ path: string; found: string; format: Format }>({
@@ -162,7 +162,7 @@ export const specProblems = {
         `Remove ${p.path} from the file, and change the secret if others have seen the file`,
         {
           cli: 'Name a secret instead, such as `auth: { kind: password, secret: ssh }`, and give its value when asked or by `--secrets`',
-          window: 'Type the password into its own field: it goes into the vault',
+          ui: 'Type the password into its own field: it goes into the vault',
         },
       ],
     }),
@@ -174,7 +174,7 @@ export const specProblems = {
         `从文件中删除 ${p.path}；若他人看过该文件，请更换该凭据`,
         {
           cli: '改为引用凭据的名称，例如 `auth: { kind: password, secret: ssh }`，其值在询问时输入，或用 `--secrets` 提供',
-          window: '在密码输入框中输入：会存入凭据库',
+          ui: '在密码输入框中输入：会存入凭据库',
         },
       ],
     }),

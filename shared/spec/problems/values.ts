@@ -12,7 +12,7 @@ const unfitReasons = {
 
 /**
  * Problems with spec values that are well-formed but unusable. `path` is the setting's path, such as `storage.etcd`. A text may
- * have one variant for the CLI and another for the UI (`window`).
+ * have one variant for the CLI and another for the UI.
  */
 export const specValueProblems = {
   'spec.address-reserved': kind<{ path: string; address: string }>({
@@ -82,20 +82,20 @@ export const specValueProblems = {
     en: ({ kind }) => ({
       what: 'This file is not a spec of Barque',
       found: fileKinds[kind].name.en,
-      expected: { cli: 'a spec: `barque spec example` prints one to begin with', window: 'a spec of Barque' },
+      expected: { cli: 'a spec: `barque spec example` prints one to begin with', ui: 'a spec of Barque' },
       remedies: [
         fileKinds[kind].remedy === undefined
-          ? { cli: 'Build a spec from it: barque spec new FILE', window: 'Under “Nodes”, choose “Import”' }
+          ? { cli: 'Build a spec from it: barque spec new FILE', ui: 'Under “Nodes”, choose “Import”' }
           : 'Give the spec of the cluster',
       ],
     }),
     zh: ({ kind }) => ({
       what: '该文件不是 Barque 的集群配置',
       found: fileKinds[kind].name.zh,
-      expected: { cli: '集群配置：`barque spec example` 可打印一份示例', window: 'Barque 的集群配置' },
+      expected: { cli: '集群配置：`barque spec example` 可打印一份示例', ui: 'Barque 的集群配置' },
       remedies: [
         fileKinds[kind].remedy === undefined
-          ? { cli: '用其中的主机生成配置：barque spec new 文件', window: '在“节点”页面选择“导入”' }
+          ? { cli: '用其中的主机生成配置：barque spec new 文件', ui: '在“节点”页面选择“导入”' }
           : '请使用集群的配置文件',
       ],
     }),

@@ -13,7 +13,11 @@ const hosts = (...names: readonly string[]) => names.map((name) => ({ name, host
 
 /** Runs a health check with a zero timeout and returns its problem. */
 const runToFailure = (healthCheck: HealthCheck): Promise<Problem> =>
-  runHealthCheck({ kind: 'proof', proof: healthCheck, timeoutSeconds: 0 }, host.context, new Map([['w1', host.node]])).then(
+  runHealthCheck(
+    { kind: 'health-check', check: healthCheck, timeoutSeconds: 0 },
+    host.context,
+    new Map([['w1', host.node]]),
+  ).then(
     () => Promise.reject(new Error('the health check passed')),
     (error: unknown) => {
       if (error instanceof ProblemError) return error.problems[0];

@@ -21,7 +21,10 @@ export const etcdQuorum =
 
 /** Checks that etcd can accept a new member: every voting member is reachable, and no other member is joining. */
 export const etcdAcceptsMember =
-  (nodes: Nodes, { asked: masterName, member, pki }: Extract<HealthCheck, { name: 'etcd-takes-member' }>): HealthProbe =>
+  (
+    nodes: Nodes,
+    { queriedMaster: masterName, member, pki }: Extract<HealthCheck, { name: 'etcd-accepts-member' }>,
+  ): HealthProbe =>
   async (signal) => {
     const master = nodes.get(masterName);
     const membership = master && (await queryEtcdMembership(master, pki, signal));
@@ -31,7 +34,7 @@ export const etcdAcceptsMember =
 
 /** Checks that all etcd members have the same data. */
 export const etcdHashesMatch =
-  (node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-agrees' }>): HealthProbe =>
+  (node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-hashes-match' }>): HealthProbe =>
   async (signal) => {
     const [answer] = await node.request([run(30, [node.layout.etcdctl, ...etcdHashQuery(pki)])], signal);
     return checkEtcdHashes(answer.output);

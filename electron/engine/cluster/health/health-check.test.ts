@@ -28,7 +28,7 @@ async function waitForPods(readyAfter: (minutes: number) => number, factor = 1) 
   };
   const healthCheck = { name: 'system-pods-ready', namespaces: ['kube-system'] } as const;
   const end = await firstProblemOf(
-    runHealthCheck({ kind: 'proof', proof: healthCheck, timeoutSeconds: 240 }, context, new Map()),
+    runHealthCheck({ kind: 'health-check', check: healthCheck, timeoutSeconds: 240 }, context, new Map()),
   );
   return { end, minutes, events };
 }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import type { HealthCheck, HealthCheckResource } from '../../../../shared/plan/resources/health-check.ts';
+import { type HealthCheck, type HealthCheckResource, releasedCheckName } from '../../../../shared/plan/resources/health-check.ts';
 import { waitingFor } from '../../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../../node/deadline.ts';
 import type { Node } from '../../node/node.ts';
@@ -31,7 +31,7 @@ interface HealthCheckRunner {
   readonly cleanUp?: (signal: AbortSignal) => Promise<void>;
 }
 
-/** Creates the implementation of a health check that runs on `node`. The checks' names are stored in journals. */
+/** Creates the implementation of a health check that runs on `node`. */
 export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, nodes: Nodes): HealthCheckRunner {
   switch (healthCheck.name) {
     case 'etcd-quorum':
@@ -40,8 +40,7 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
       return { probe: etcdCompacted(node, healthCheck) };
     case 'etcd-disarmed':
       return { probe: etcdDisarmed(node, healthCheck) };
-    // etcd can accept a new member
-    case 'etcd-takes-member':
+    case 'etcd-accepts-member':
       return { probe: etcdAcceptsMember(nodes, healthCheck) };
     case 'nodes-ready':
       return { probe: nodesReady(node, healthCheck, nodes), diagnose: diagnoseNodes(node, nodes) };
@@ -68,22 +67,17 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
       return serversReady(node, healthCheck);
     case 'static-pods-ready':
       return staticPodsReady(node, healthCheck);
-    // the master has released the VIP
-    case 'stands-aside':
+    case 'vip-released':
       return { probe: vipReleased(node, healthCheck) };
-    // the etcd member is not the leader
-    case 'follows':
+    case 'etcd-follower':
       return { probe: isEtcdFollower(node, healthCheck) };
-    // the static pods have stopped
-    case 'ended':
+    case 'static-pods-stopped':
       return { probe: podsStopped(node, healthCheck) };
-    // all members have the same data
-    case 'etcd-agrees':
+    case 'etcd-hashes-match':
       return { probe: etcdHashesMatch(node, healthCheck) };
-    case 'snapshot-serves':
+    case 'snapshot-restorable':
       return snapshotServes(node, healthCheck);
-    // a server presents the expected certificate
-    case 'serves':
+    case 'certificate-served':
       return { probe: servesCertificate(node, healthCheck) };
     case 'certificate-validity':
       return { probe: certificateValidity(nodes, healthCheck) };
@@ -97,8 +91,8 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
  * @throws {ProblemError} `proof.failed` with the remaining reasons after the timeout
  */
 export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
-  // `proof` is the stored name for a health check; a problem's `amiss` lists the unmet conditions
-  const { proof: check, timeoutSeconds, unlessNospace } = resource;
+  // a problem's `amiss` lists the unmet conditions
+  const { check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
   const { probe, diagnose, cleanUp } = createHealthCheckRunner(check, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
@@ -123,7 +117,12 @@ export async function runHealthCheck(resource: HealthCheckResource, context: Res
           const params = { node: check.node, amiss: unmet, seconds: deadline.seconds };
           throw new ProblemError(problem('node.workloads-unavailable', params, { host: node.host, evidence }));
         }
-        const params = { proof: check.name, amiss: unmet, seconds: deadline.seconds, ...suspectedVxlan(check, unmet) };
+        const params = {
+          proof: releasedCheckName(check),
+          amiss: unmet,
+          seconds: deadline.seconds,
+          ...suspectedVxlan(check, unmet),
+        };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
       await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });

@@ -12,7 +12,11 @@ async function waitTargets(pods: Readonly<Record<string, string>>, unreachable: 
     if (argv.includes('wait')) waits.push(argv.slice(argv.indexOf('pod')).join(' '));
     return { status: 0, output: pods[argv[argv.indexOf('-n') + 1] ?? ''] ?? '' };
   };
-  const probe = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away: unreachable }, new Map());
+  const probe = systemPodsReady(
+    node,
+    { name: 'system-pods-ready', namespaces: Object.keys(pods), unreachableNodes: unreachable },
+    new Map(),
+  );
   await probe(signal);
   expect(waits).toEqual([]);
   await probe(signal);

@@ -63,7 +63,7 @@ export function systemPodsReady(
   healthCheck: Extract<HealthCheck, { name: 'system-pods-ready' }>,
   connected: Nodes,
 ): HealthProbe {
-  const { namespaces, away: unreachableNodes, of: workloads, hosts = [], except = [], only } = healthCheck;
+  const { namespaces, unreachableNodes, workloads, hosts = [], except = [], only } = healthCheck;
   const exceptIn = (namespace = '') => except.filter((pod) => pod.namespace === namespace);
   // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
   let watchRequests: ReturnType<typeof watchPod> = [];

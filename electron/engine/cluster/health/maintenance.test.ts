@@ -34,8 +34,8 @@ describe('the api-servers-ready check', () => {
 
 describe('releasing the VIP from a master', () => {
   const healthCheck = {
-    name: 'stands-aside',
-    until: '/run/barque/keepalived/aside',
+    name: 'vip-released',
+    deadlineFile: '/run/barque/keepalived/aside',
     seconds: 600,
     marker: '/etc/barque/keepalived/aside',
     address: '10.0.0.5',
@@ -52,11 +52,11 @@ describe('releasing the VIP from a master', () => {
 
   test("writes a release file that expires by the host's clock, and succeeds once the VIP has moved", async () => {
     expect(await runProbe(healthCheck)).toEqual(['still-held: 10.0.0.5']);
-    expect(node.text(healthCheck.until)).toBe('1600\n');
+    expect(node.text(healthCheck.deadlineFile)).toBe('1600\n');
     holdsVip = false;
     clock = '1001\n';
     expect(await runProbe(healthCheck)).toEqual([]);
-    expect(node.text(healthCheck.until)).toBe('1601\n');
+    expect(node.text(healthCheck.deadlineFile)).toBe('1601\n');
   });
 
   test("also writes the release file that earlier versions of Keepalived's check script read", async () => {
@@ -71,7 +71,7 @@ describe('releasing the VIP from a master', () => {
 });
 
 describe("etcd's leadership", () => {
-  const healthCheck = { name: 'follows', pki: { ca: 'ca', certificate: 'c', key: 'k' } } as const;
+  const healthCheck = { name: 'etcd-follower', pki: { ca: 'ca', certificate: 'c', key: 'k' } } as const;
   // two ids that are the same when they are rounded to a double
   const [own, other] = ['10276657743932975437', '10276657743932975438'];
   const state = (member: string, leader: string) =>

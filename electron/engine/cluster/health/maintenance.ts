@@ -14,7 +14,7 @@ import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
 
-// Health checks for the maintenance of a master. Their names (`stands-aside`, `follows`, `serves`) are stored ids.
+// Health checks for the maintenance of a master.
 
 /** Checks that all of these servers report ready. */
 export function serversReady(
@@ -39,8 +39,8 @@ export function serversReady(
 const epochSeconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
 
 /** Releases the VIP from a master: writes a marker that fails Keepalived's check script, and passes once the VIP has moved. */
-export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'stands-aside' }>): HealthProbe {
-  const { until: expiryFile, marker, address } = healthCheck;
+export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'vip-released' }>): HealthProbe {
+  const { deadlineFile: expiryFile, marker, address } = healthCheck;
   const addressQuery = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
   return async (signal) => {
     const [clock] = await node.request([run(5, ['date', '+%s'])], signal);
@@ -58,7 +58,7 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
 }
 
 /** Checks that this host's etcd member is not the leader; if it is, moves the leadership to another member. */
-export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'follows' }>): HealthProbe {
+export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-follower' }>): HealthProbe {
   const etcdctl = node.layout.etcdctl;
   return async (signal) => {
     const [ownStatus, clusterStatus] = await node.request(
@@ -81,7 +81,7 @@ const authErrorPattern = /You must be logged in to the server|Unauthorized|Forbi
 
 /** Checks that a server presents the expected certificate: `query` is a kubectl command that trusts only that certificate. */
 export const servesCertificate =
-  (node: Node, { certificate, query }: Extract<HealthCheck, { name: 'serves' }>): HealthProbe =>
+  (node: Node, { certificate, query }: Extract<HealthCheck, { name: 'certificate-served' }>): HealthProbe =>
   async (signal) => {
     const [{ status, errors }] = await node.request([run(10, query)], signal);
     if (status === 0 || authErrorPattern.test(errors)) return [];

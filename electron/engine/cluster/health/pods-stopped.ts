@@ -5,9 +5,9 @@ import { run } from '../../node/verbs.ts';
 import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from '../../resources/running-containers.ts';
 import type { HealthProbe } from './probe.ts';
 
-/** Checks that the static pods in `components` no longer run on the node. `ended` is the check's stored name. */
+/** Checks that the static pods in `components` no longer run on the node. */
 export const podsStopped =
-  (node: Node, { node: name, components }: Extract<HealthCheck, { name: 'ended' }>): HealthProbe =>
+  (node: Node, { node: name, components }: Extract<HealthCheck, { name: 'static-pods-stopped' }>): HealthProbe =>
   async (signal) => {
     const ids = components.map((component) =>
       containerIdsQuery(node.layout, { namespace: 'kube-system', pod: `${component}-${name}`, container: component }),

@@ -18,7 +18,7 @@ const unit = 'etcd-aside'; // the systemd unit of the temporary member
 /** Starts a temporary etcd member from the snapshot, checks that it serves this cluster's data, and stops it. */
 export function snapshotServes(
   node: Node,
-  { pod, options, pki, kubeSystem, seconds }: Extract<HealthCheck, { name: 'snapshot-serves' }>,
+  { pod, options, pki, kubeSystem, seconds }: Extract<HealthCheck, { name: 'snapshot-restorable' }>,
 ): { probe: HealthProbe; cleanUp: (signal: AbortSignal) => Promise<void> } {
   const etcdctlGet = [node.layout.etcdctl, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
   const readUid = run(10, [...etcdctlGet, '/registry/namespaces/kube-system', '--print-value-only']);

@@ -182,8 +182,12 @@ export async function prepareDeployment(
     ...recordAtBegin(site, storedRecord),
     ...(scope.kind === 'reconcile' && latestUidAndRevision(observation, storedRecord)),
   };
-  const recording: RecordTransition = { found: storedRecord, atBegin, atEnd: (outcome) => recordAtEnd(site, atBegin, outcome) };
-  refuseUnsafeRecordChange(recording, deferredForUnreachable(site), observation.observed);
+  const recordTransition: RecordTransition = {
+    stored: storedRecord,
+    atBegin,
+    atEnd: (outcome) => recordAtEnd(site, atBegin, outcome),
+  };
+  refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), observation.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await readEncryptionKey(site, fleet, signal) : undefined;
   const materialOptions = { workspace, site, secrets: options.secrets, keyInUse, keys };
@@ -251,7 +255,7 @@ export async function prepareDeployment(
     );
   };
   const needsBaselines = health === undefined || !hasBaselines(site, health);
-  const changesNothing = needsHealthGate && !needsBaselines && !changesRecord(recording, deferredForUnreachable(site));
+  const changesNothing = needsHealthGate && !needsBaselines && !changesRecord(recordTransition, deferredForUnreachable(site));
   // a recorded `condition`, such as "shut down", may be outdated, and only a new status query corrects it
   const isSettled = changesNothing && status?.health?.verdict === 'healthy' && status.condition === undefined;
   return {
@@ -260,14 +264,14 @@ export async function prepareDeployment(
     accepted,
     site,
     state,
-    recording,
+    recordTransition,
     plan,
     warnings,
     diffs,
     confirm,
     finish,
     contextOf,
-    adoptsFiles: !options.onlyTests && needsBaselines,
+    recordsMissingBaselines: !options.onlyTests && needsBaselines,
     idleStatus: isSettled ? status : undefined,
   };
 }

@@ -36,7 +36,7 @@ const setup: DrillSetup = {
   etcd: { pki: { ca: 'ca', certificate: 'crt', key: 'key' }, isStacked: false },
   ...{ sshPorts: [22], podSubnet: '10.244.0.0/16', namespace: 'drill', probes: [] },
 };
-const healthCheck = { kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 1 } as const;
+const healthCheck = { kind: 'health-check', check: { name: 'dns-settled' }, timeoutSeconds: 1 } as const;
 
 const heldBySuccessor: (msSinceFault: number) => string[] = () => ['d1'];
 

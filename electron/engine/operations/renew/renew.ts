@@ -91,8 +91,8 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     site,
     state,
     // the cluster record before the run, at its start, and after its success
-    recording: {
-      found: record,
+    recordTransition: {
+      stored: record,
       atBegin: { ...record, renewedAt: Date.now() },
       atEnd: ({ seen: uidAndRevision }) => ({
         ...record,
@@ -126,7 +126,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     deployment,
     start: leaves.length > 0 ? 'if-confirmed' : 'never',
     summary: (language) => renewalSummary(outline, language),
-    leftOut: fleet.unreachable,
+    excludedHostProblems: fleet.unreachable,
     beforeStart: async () => {
       if (!isIssued) {
         const started = {

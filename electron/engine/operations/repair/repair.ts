@@ -168,7 +168,7 @@ export async function buildRepairDeployment(
     accepted,
     site,
     state: status.state,
-    recording: { found: record, atBegin: record, atEnd: () => record },
+    recordTransition: { stored: record, atBegin: record, atEnd: () => record },
     plan,
     diffs: await diffPlan(plan, (host) => contextOf(host, () => undefined, signal)),
     // without repair steps, the final health check reports the faults
@@ -179,7 +179,7 @@ export async function buildRepairDeployment(
     // hosts are expected to change in the meantime, and every step observes its host again
     confirm: () => saveClusterPki(workspace, pki, storedPki),
     finish: () => Promise.resolve(),
-    adoptsFiles: true, // record a missing baseline even if the run changes nothing
+    recordsMissingBaselines: true, // record a missing baseline even if the run changes nothing
     contextOf,
   };
 }

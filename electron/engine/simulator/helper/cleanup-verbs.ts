@@ -1,4 +1,4 @@
-import type { Leftovers } from '../../../../shared/plan/resources/cleared.ts';
+import type { Leftovers } from '../../../../shared/plan/resources/no-leftovers.ts';
 import { reconcileEtcd } from '../etcd/members.ts';
 import { swapSize } from '../machine/debian.ts';
 import { listStaticPodNames, findContainer } from '../machine/containers.ts';

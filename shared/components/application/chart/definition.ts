@@ -75,7 +75,7 @@ export const chart = application({
           ],
           donePrints: release,
           // diagnostics for a failure
-          tells: [
+          diagnostics: [
             [...kubectl, 'pods', '-o', 'wide'],
             [...kubectl, 'events', '--field-selector', 'type=Warning'],
           ],

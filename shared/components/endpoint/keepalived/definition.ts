@@ -144,11 +144,11 @@ export const keepalived = endpoint({
       backendResources: (masters, node) => balancerConfigResources(settings, masters, node),
     }),
     vipRelease: {
-      // the check `stands-aside` (a stored name) writes the release deadline to the file `until`, then waits until the VIP
+      // the check writes the release deadline to `deadlineFile`, then waits until the VIP
       // has left this master
       healthCheck: {
-        name: 'stands-aside',
-        until: keepalivedPaths.vipRelease,
+        name: 'vip-released',
+        deadlineFile: keepalivedPaths.vipRelease,
         seconds: vipReleaseSeconds,
         marker: keepalivedPaths.legacyVipRelease,
         address: settings.address,

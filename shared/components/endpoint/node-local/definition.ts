@@ -79,8 +79,7 @@ export const nodeLocal = endpoint({
           ...configResources,
           { kind: 'directory', path: layout.staticPods, mode: 0o755 },
           { kind: 'file', path: podFile, mode: 0o600, content: pod },
-          // `proof` is the stored name for a health check
-          { kind: 'proof', proof: apiHealthCheck(settings.port), timeoutSeconds: 60 },
+          { kind: 'health-check', check: apiHealthCheck(settings.port), timeoutSeconds: 60 },
           // restart the kubelet: it joined directly through a master, and would stay connected to that master
           { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [podFile] },
         ],
@@ -96,7 +95,7 @@ const apiHealthCheck = (port: number): HealthCheck => {
   const certificate = `${layout.kubernetesPki}/ca.crt`;
   const serverFlags = ['--server', `https://127.0.0.1:${port}`, '--certificate-authority', certificate];
   const query = [`${layout.bin}/kubectl`, '--request-timeout=5s', '--token=none', ...serverFlags, 'get', '--raw', '/readyz'];
-  return { name: 'serves', certificate, query };
+  return { name: 'certificate-served', certificate, query };
 };
 
 /** HAProxy's configuration on a worker, and the reload that applies it (`noted`: the file with the running revision). */

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import { setting } from '../../../model/setting.ts';
-import type { ClearedResource } from '../../../plan/resources/cleared.ts';
+import type { NoLeftoversResource } from '../../../plan/resources/no-leftovers.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentContext } from '../../component.ts';
 import { prependObject, type ManifestChange, withContainer } from '../../bundled-manifest.ts';
@@ -79,8 +79,8 @@ export const calico = network({
     apiWatchers: ['calico-node', 'calico-kube-controllers'],
     // removed from a host that leaves the cluster: NICs (`cards`) and files (`tree`)
     traces: [
-      { kind: 'cleared', what: 'cards', of: ['vxlan.calico'] },
-      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration, 'calico-kubeconfig'] },
+      { kind: 'no-leftovers', what: 'cards', of: ['vxlan.calico'] },
+      { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', configuration, 'calico-kubeconfig'] },
       ...calicoCleanupResources,
     ],
     ...fromBundle(podNetwork, {
@@ -111,17 +111,17 @@ export const keepCniPlugins = (daemonSet: string): ManifestChange =>
  * What calico-node leaves on a host, to be removed when the host leaves the cluster. In clusters of earlier Barque releases,
  * Calico's installer has also replaced common CNI plugins.
  */
-export const calicoCleanupResources: readonly ClearedResource[] = [
+export const calicoCleanupResources: readonly NoLeftoversResource[] = [
   // Calico's iptables chains, and its commented rules in other chains
-  { kind: 'cleared', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
+  { kind: 'no-leftovers', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
   {
-    kind: 'cleared',
+    kind: 'no-leftovers',
     what: 'tree',
     of: [layout.cniBin, ...['bandwidth', 'calico', 'calico-ipam', 'flannel', 'host-local', 'loopback', 'portmap', 'tuning']],
   },
-  { kind: 'cleared', what: 'mounts', of: ['/run/calico'] },
+  { kind: 'no-leftovers', what: 'mounts', of: ['/run/calico'] },
   ...['/var/lib/calico', '/var/log/calico', '/run/calico', '/run/nodeagent'].map(
-    (path) => ({ kind: 'cleared', what: 'tree', of: [path] }) as const,
+    (path) => ({ kind: 'no-leftovers', what: 'tree', of: [path] }) as const,
   ),
 ];
 

@@ -46,10 +46,10 @@ export const canal = network({
     apiWatchers: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     traces: [
-      { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
-      { kind: 'cleared', what: 'cards', of: ['flannel.1'] },
-      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'] },
-      { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
+      { kind: 'no-leftovers', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
+      { kind: 'no-leftovers', what: 'cards', of: ['flannel.1'] },
+      { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'] },
+      { kind: 'no-leftovers', what: 'tree', of: ['/run/flannel'] },
       ...calicoCleanupResources,
     ],
     ...fromBundle(podNetwork, {

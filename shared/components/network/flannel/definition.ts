@@ -67,16 +67,16 @@ export const flannel = network({
     daemonSet: 'kube-flannel-ds',
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     traces: [
-      { kind: 'cleared', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
-      { kind: 'cleared', what: 'cards', of: ['flannel.1', 'cni0'] },
-      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile] },
-      { kind: 'cleared', what: 'tree', of: [layout.cniBin, 'flannel'] },
-      { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
+      { kind: 'no-leftovers', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
+      { kind: 'no-leftovers', what: 'cards', of: ['flannel.1', 'cni0'] },
+      { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile] },
+      { kind: 'no-leftovers', what: 'tree', of: [layout.cniBin, 'flannel'] },
+      { kind: 'no-leftovers', what: 'tree', of: ['/run/flannel'] },
     ],
     // removed before a restore gives the host another pod CIDR
     podCidrState: [
-      { kind: 'cleared', what: 'cards', of: ['cni0'] },
-      { kind: 'cleared', what: 'tree', of: ['/run/flannel'] },
+      { kind: 'no-leftovers', what: 'cards', of: ['cni0'] },
+      { kind: 'no-leftovers', what: 'tree', of: ['/run/flannel'] },
     ],
     steps: (context) =>
       applyCniManifest(

@@ -79,11 +79,11 @@ export const manifest = network({
     configuration,
     // removed from a host that leaves the cluster: NICs (`cards`) and files (`tree`)
     traces: [
-      { kind: 'cleared', what: 'cards', of: knownNics },
-      { kind: 'cleared', what: 'tree', of: ['/etc/cni/net.d', configuration] },
+      { kind: 'no-leftovers', what: 'cards', of: knownNics },
+      { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', configuration] },
     ],
     // removed before a restore gives the host another pod CIDR
-    podCidrState: [{ kind: 'cleared', what: 'cards', of: ['cni0'] }],
+    podCidrState: [{ kind: 'no-leftovers', what: 'cards', of: ['cni0'] }],
     ...fromBundle(podNetwork, { file, changes: () => [] }),
   }),
 });

@@ -93,7 +93,7 @@ function chronyServers({ path, unit, options }: Chrony, servers: readonly string
   return [
     path === chronySources
       ? { kind: 'file', path, mode: 0o644, content: lines.map((line) => `${line}\n`).join('') }
-      : { kind: 'block', path, block: 'barque', lines },
+      : { kind: 'text-block', path, block: 'barque', lines },
     { kind: 'service', unit, started: true, watch: [path] },
   ];
 }

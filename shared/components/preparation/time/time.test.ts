@@ -73,7 +73,7 @@ describe("Debian's and Ubuntu's chrony", () => {
 
   test('gets the servers in chrony.conf if that does not read sources.d', () => {
     expect(plannedResources({ present, chronyWithoutSources: true })).toMatchObject([
-      { kind: 'block', path: present[1] },
+      { kind: 'text-block', path: present[1] },
       { unit: 'chrony.service' },
     ]);
   });

@@ -146,10 +146,10 @@ const service = (port: number, node: ComponentNode): Resource => ({
   serves: { argv: registryGetCommand(port, node, ''), restart: true, timeoutSeconds: 60 },
 });
 
-/** A health check (resource kind `proof`): the registry on a master uses the certificate on the host and serves a path. */
+/** A health check: the registry on a master uses the certificate on the host and serves a path. */
 const registryHealthCheck = (port: number, node: ComponentNode, path: string): Resource => ({
-  kind: 'proof',
-  proof: { name: 'serves', certificate: certificatePath, query: registryGetCommand(port, node, path) },
+  kind: 'health-check',
+  check: { name: 'certificate-served', certificate: certificatePath, query: registryGetCommand(port, node, path) },
   timeoutSeconds: 60,
 });
 

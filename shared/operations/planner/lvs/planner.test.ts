@@ -57,7 +57,7 @@ describe('the plan for a new cluster with LVS', () => {
   });
 
   test("records a director's existing files before anything is transferred to it", () => {
-    expect(onDirectors(steps)[0]?.resources.map(({ kind }) => kind)).toEqual(['inventory', 'file', 'noted']);
+    expect(onDirectors(steps)[0]?.resources.map(({ kind }) => kind)).toEqual(['inventory', 'file', 'saved-sysctls']);
   });
 
   test('writes LVS configuration and firewall rules on a director that match director.golden', async () => {

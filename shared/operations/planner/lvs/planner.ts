@@ -115,7 +115,7 @@ const markerResources = (cluster: string): Resource[] => [
   { kind: 'inventory', directories: directorOwnedPaths.map(([directory]) => directory) },
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${cluster}\n` },
   // saves the original values of the sysctls
-  { kind: 'noted', settings: directorSysctls },
+  { kind: 'saved-sysctls', settings: directorSysctls },
 ];
 
 function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
@@ -188,8 +188,8 @@ function firewallRules(
 /** Stops a director, and removes its firewall rules, sysctls and files. */
 const cleanupResources: readonly Resource[] = [
   { kind: 'no-service', unit: directorUnit },
-  { kind: 'cleared', what: 'firewall', of: [firewallPaths.script] },
+  { kind: 'no-leftovers', what: 'firewall', of: [firewallPaths.script] },
   { kind: 'no-service', unit: firewallUnit },
-  { kind: 'cleared', what: 'settings', of: [] },
-  ...[...directorOwnedPaths, ...statePaths].map((ownedPath): Resource => ({ kind: 'cleared', what: 'tree', of: ownedPath })),
+  { kind: 'no-leftovers', what: 'settings', of: [] },
+  ...[...directorOwnedPaths, ...statePaths].map((ownedPath): Resource => ({ kind: 'no-leftovers', what: 'tree', of: ownedPath })),
 ];

@@ -17,14 +17,14 @@ export const drainProblems = {
       expected: 'pods of a Deployment, StatefulSet, Job or the like',
       remedies: [
         'Save their data, and delete them',
-        { cli: 'Or accept their loss with --lose-pods', window: 'Or accept their loss' },
+        { cli: 'Or accept their loss with --lose-pods', ui: 'Or accept their loss' },
       ],
     }),
     zh: (p) => ({
       what: '节点上有 Pod 会丢失：没有控制器会重新创建它们',
       found: truncatedList(p.pods, '、'),
       expected: '由 Deployment、StatefulSet、Job 等管理的 Pod',
-      remedies: ['保存其中的数据后删除这些 Pod', { cli: '或加 --lose-pods 允许丢失', window: '或允许丢失' }],
+      remedies: ['保存其中的数据后删除这些 Pod', { cli: '或加 --lose-pods 允许丢失', ui: '或允许丢失' }],
     }),
   }),
   // emptyDir data is lost

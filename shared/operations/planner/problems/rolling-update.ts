@@ -1,6 +1,6 @@
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { raiseTimeoutsRemedy } from '../../../problems/slow-hosts.ts';
-import { describeUnmet } from '../../../problems/unmet.ts';
+import { describeUnmetCondition } from '../../../problems/unmet.ts';
 
 /** Cordons, reboots and rolling updates. */
 export const maintenanceProblems = {
@@ -39,7 +39,7 @@ export const maintenanceProblems = {
     retry: true,
     en: (p) => ({
       what: `Workloads that were evicted from ${p.node} are less available than before, so no further node is drained`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((workload) => describeUnmet(workload, 'en')))}`,
+      found: `after ${p.seconds} s: ${list(p.amiss.map((workload) => describeUnmetCondition(workload, 'en')))}`,
       expected: 'as many Ready pods as before the drain',
       remedies: [
         'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
@@ -50,7 +50,7 @@ export const maintenanceProblems = {
     zh: (p) => ({
       what: `从 ${p.node} 驱逐的工作负载尚未恢复到之前的可用程度，因此不再排空其他节点`,
       found: `${p.seconds} 秒后：${list(
-        p.amiss.map((workload) => describeUnmet(workload, 'zh')),
+        p.amiss.map((workload) => describeUnmetCondition(workload, 'zh')),
         '、',
       )}`,
       expected: '就绪的 Pod 数量与排空前相同',
@@ -83,7 +83,7 @@ export const maintenanceProblems = {
       found: 'a node that is unreachable or unhealthy',
       expected: 'a healthy node that answers over SSH; nothing was changed',
       remedies: [
-        { cli: 'Start its host, or run `barque repair`', window: 'Start its host, or click Repair' },
+        { cli: 'Start its host, or run `barque repair`', ui: 'Start its host, or click Repair' },
         'If it is lost, remove it from the cluster',
       ],
     }),
@@ -92,7 +92,7 @@ export const maintenanceProblems = {
       found: '节点无法连接或状态异常',
       expected: '节点健康且可通过 SSH 连接；未做任何更改',
       remedies: [
-        { cli: '请为其主机开机，或执行 `barque repair`', window: '请为其主机开机，或点击“修复”' },
+        { cli: '请为其主机开机，或执行 `barque repair`', ui: '请为其主机开机，或点击“修复”' },
         '若已永久失效，请将其移出集群',
       ],
     }),

@@ -16,7 +16,12 @@ import { systemPodsReady } from '../verify.ts';
 import { withTransitionalEncryption } from './encryption.ts';
 import { etcdFlags } from './etcd.ts';
 import { certificatesToReissue } from './reissued-certificates.ts';
-import { controlPlaneConfigPath, kubeletSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
+import {
+  controlPlaneConfigPath,
+  replaceTimeoutSeconds,
+  patchDirectoryResource,
+  regenerateManifest,
+} from './kubeadm-manifests.ts';
 import { layout } from '../../../model/layout.ts';
 import { manifestPath } from '../../../model/host-layout.ts';
 
@@ -126,6 +131,6 @@ function restartComponents(
     patchDirectoryResource,
     { kind: 'file', path: controlPlaneConfigPath, mode: 0o600, content: controlPlaneDocuments(site, node) },
     ...changed.map(({ pod, phase }) => regenerateManifest(pod, ['control-plane', phase])),
-    { ...staticPods(node, pods), kubeletSeconds },
+    { ...staticPods(node, pods), replaceTimeoutSeconds: replaceTimeoutSeconds },
   ];
 }

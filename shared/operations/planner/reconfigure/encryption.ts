@@ -37,7 +37,7 @@ export const rewriteSecretsCommand: CommandResource = {
   donePrints: markerFile,
   watch: [controlPlaneConfigPath],
   // a transient failure, which is retried: a Secret was deleted meanwhile
-  passing: { text: '(NotFound)', times: 5, pauseSeconds: 1 },
+  retryOn: { text: '(NotFound)', times: 5, pauseSeconds: 1 },
   timeoutSeconds: 7200,
   undo: 'none-needed',
 };

@@ -14,7 +14,7 @@ import { etcdService, etcdSettings } from '../etcd.ts';
 import { disarmStep, etcdRollingUpdate } from '../etcd-maintenance.ts';
 import { staticPods } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
-import { kubeletSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
+import { replaceTimeoutSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
 
 const etcdConfigPath = `${layout.config}/etcd.yaml`;
 
@@ -33,7 +33,10 @@ export function etcdFlags(site: Site, node: SiteNode): Resource[] {
     patchDirectoryResource,
     stackedEtcdDocuments(site, node),
     regenerateManifest('etcd', ['etcd', 'local'], etcdConfigPath),
-    { ...staticPods(node, [{ component: 'etcd', watch: [etcdConfigPath, manifestPath(layout, 'etcd')] }]), kubeletSeconds },
+    {
+      ...staticPods(node, [{ component: 'etcd', watch: [etcdConfigPath, manifestPath(layout, 'etcd')] }]),
+      replaceTimeoutSeconds: replaceTimeoutSeconds,
+    },
   ];
 }
 

@@ -14,7 +14,7 @@ export const patchDirectoryResource: Resource = { kind: 'directory', path: patch
 export const manifestCommandUnit = (pod: string): string => `settings-${pod.replace('kube-', '')}`;
 
 /** How long the kubelet may take to stop a pod whose manifest has changed, in seconds. */
-export const kubeletSeconds = 10;
+export const replaceTimeoutSeconds = 10;
 
 /** Regenerates a static pod's manifest with a phase of `kubeadm init`. The kubelet then starts the new pod. */
 export const regenerateManifest = (

@@ -75,7 +75,7 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
                   name: 'system-pods-ready',
                   namespaces: ['kube-system'],
                   // the nodes whose pods are ignored
-                  away: otherHostnames(site, node),
+                  unreachableNodes: otherHostnames(site, node),
                   only: systemWorkloads(spec),
                 },
                 240,

@@ -36,7 +36,7 @@ const ids = (plan: Plan) => changeSteps(plan).map(({ id }) => id);
 const stepOf = ({ steps }: Plan, id: string): Step => steps.find((step) => step.id === id) ?? expect.unreachable(id);
 const resourceNames = ({ resources }: Step) =>
   resources.map((resource) => {
-    if (resource.kind === 'proof') return resource.proof.name;
+    if (resource.kind === 'health-check') return resource.check.name;
     return 'path' in resource ? resource.path.replace(/^.*\//, '') : resource.kind;
   });
 
@@ -62,7 +62,7 @@ describe('a change of control plane settings', () => {
       ['take-part/m3', ['change-control-plane/m3']],
     ]);
     expect(resourceNames(stepOf(plan, 'change-control-plane/m2'))).toEqual([
-      ...['api-servers-ready', 'stands-aside', 'patches', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
+      ...['api-servers-ready', 'vip-released', 'patches', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
     ]);
     expect(resourceNames(stepOf(plan, 'take-part/m2')).slice(-2)).toEqual(['api-servers-ready', 'system-pods-ready']);
     expect(stepOf(plan, 'nodes-ready/m1').needs).toContain('take-part/m3');

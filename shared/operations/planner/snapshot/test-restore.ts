@@ -44,7 +44,7 @@ export const testRestore = (
     // starts the temporary member with these flags, and reads the uid from it
     healthCheck(
       {
-        name: 'snapshot-serves',
+        name: 'snapshot-restorable',
         pki,
         seconds,
         ...(spec.etcd.topology === 'stacked' && { pod: `etcd-${node.hostname}` }),

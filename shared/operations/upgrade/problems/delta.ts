@@ -12,7 +12,7 @@ export const deltaBundleProblems = {
       remedies: [
         {
           cli: 'Join it with its base first: barque bundle join DELTA --base EARLIER -o WHOLE',
-          window: 'Join it with its base first, as the handbook describes under “Upgrade”',
+          ui: 'Join it with its base first, as the handbook describes under “Upgrade”',
         },
       ],
     }),
@@ -21,7 +21,7 @@ export const deltaBundleProblems = {
       found: p.path,
       expected: '完整的离线包',
       remedies: [
-        { cli: '请先合并：barque bundle join 增量包 --base 旧离线包 -o 完整离线包', window: '请先按手册“升级”一节将两者合并' },
+        { cli: '请先合并：barque bundle join 增量包 --base 旧离线包 -o 完整离线包', ui: '请先按手册“升级”一节将两者合并' },
       ],
     }),
   }),

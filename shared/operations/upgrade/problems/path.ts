@@ -14,7 +14,7 @@ export const upgradePathProblems = {
         'Choose a newer bundle',
         {
           cli: 'To roll back to a pre-upgrade backup: barque restore BACKUP -b EARLIER',
-          window: 'To roll back, reset the cluster, deploy the earlier bundle and restore a pre-upgrade backup',
+          ui: 'To roll back, reset the cluster, deploy the earlier bundle and restore a pre-upgrade backup',
         },
       ],
     }),
@@ -26,7 +26,7 @@ export const upgradePathProblems = {
         '请选择更新的离线包',
         {
           cli: '如需回退到升级前的备份：barque restore 备份 -b 旧离线包',
-          window: '如需回退，请重置集群，用原来的离线包重新部署，再恢复升级前的备份',
+          ui: '如需回退，请重置集群，用原来的离线包重新部署，再恢复升级前的备份',
         },
       ],
     }),
@@ -72,7 +72,7 @@ export const upgradePathProblems = {
       remedies: [
         {
           cli: `Build one: barque bundle build --from ${p.from} --kubernetes ${p.to}`,
-          window: `Build one of ${p.to}, with “Upgrade from” set to ${p.from}`,
+          ui: `Build one of ${p.to}, with “Upgrade from” set to ${p.from}`,
         },
       ],
     }),
@@ -83,7 +83,7 @@ export const upgradePathProblems = {
       remedies: [
         {
           cli: `请制作：barque bundle build --from ${p.from} --kubernetes ${p.to}`,
-          window: `请制作 ${p.to} 的离线包，并将“升级起点”设为 ${p.from}`,
+          ui: `请制作 ${p.to} 的离线包，并将“升级起点”设为 ${p.from}`,
         },
       ],
     }),

@@ -3,7 +3,7 @@ import { truncatedList } from './truncated-list.ts';
 
 const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 
-/** Findings of the upgrade's preflight about nodes and workloads. A remedy's `window` text is for the UI. */
+/** Findings of the upgrade's preflight about nodes and workloads. */
 export const upgradePreflightProblems = {
   'upgrade.unmanaged-nodes': kind<{ nodes: readonly string[]; images: readonly string[] }>({
     retry: false,
@@ -14,7 +14,7 @@ export const upgradePreflightProblems = {
       remedies: [
         {
           cli: 'Import the images there and add --allow-unmanaged. Upgrade their kubelets yourself afterwards',
-          window: 'Import the images there and accept these nodes. Upgrade their kubelets yourself afterwards',
+          ui: 'Import the images there and accept these nodes. Upgrade their kubelets yourself afterwards',
         },
         'Or drain and delete these Nodes, and join them again after the upgrade',
       ],
@@ -26,7 +26,7 @@ export const upgradePreflightProblems = {
       remedies: [
         {
           cli: '请在这些节点上导入镜像，并加上 --allow-unmanaged；之后自行升级其 kubelet',
-          window: '请在这些节点上导入镜像，并确认继续；之后自行升级其 kubelet',
+          ui: '请在这些节点上导入镜像，并确认继续；之后自行升级其 kubelet',
         },
         '或排空并删除这些节点，升级后再重新加入',
       ],

@@ -137,7 +137,7 @@ export const upgradeSettingsProblems = {
       expected: 'manifests as kubeadm wrote them',
       remedies: [
         'Move the changes into merge.kubeadm.cluster of the spec, and apply that with the current bundle',
-        { cli: 'Or discard the edits with --discard-edits', window: 'Or discard the edits' },
+        { cli: 'Or discard the edits with --discard-edits', ui: 'Or discard the edits' },
       ],
     }),
     zh: (p) => ({
@@ -146,7 +146,7 @@ export const upgradeSettingsProblems = {
       expected: 'kubeadm 生成的原始清单',
       remedies: [
         '请将修改写入配置的 merge.kubeadm.cluster，并用当前的离线包执行 apply',
-        { cli: '或加 --discard-edits 放弃这些修改', window: '或放弃这些修改' },
+        { cli: '或加 --discard-edits 放弃这些修改', ui: '或放弃这些修改' },
       ],
     }),
   }),

@@ -1,10 +1,10 @@
-import type { NotedResource } from '../../../shared/plan/resources/noted.ts';
-import { savedSysctlsPath } from '../../../shared/plan/resources/noted.ts';
+import type { SavedSysctlsResource } from '../../../shared/plan/resources/saved-sysctls.ts';
+import { savedSysctlsPath } from '../../../shared/plan/resources/saved-sysctls.ts';
 import { saveOriginalSysctls, sysctlPath } from '../node/verbs.ts';
-import { differs, type QuickKind } from './kind.ts';
+import { differs, type BatchedHandler } from './kind.ts';
 
 /** The resource kind `noted` (a stored name): saves a host's original sysctl values, so that they can be restored. */
-export const noted: QuickKind<NotedResource> = {
+export const savedSysctls: BatchedHandler<SavedSysctlsResource> = {
   probes: () => ({ files: [savedSysctlsPath] }),
   differences: ({ settings }, { observed }) => {
     const lines = (observed.files.get(savedSysctlsPath)?.toString('latin1') ?? '').split('\n');

@@ -3,11 +3,10 @@ import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * The original values of sysctls, saved on the host before Barque first changes them, so that they can be restored. `noted` is
- * the stored name of this resource kind.
+ * The original values of sysctls, saved on the host before Barque first changes them, so that they can be restored.
  */
-export interface NotedResource {
-  readonly kind: 'noted';
+export interface SavedSysctlsResource {
+  readonly kind: 'saved-sysctls';
   /** The names, as in sysctl(8). */
   readonly settings: readonly string[];
 }
@@ -15,7 +14,7 @@ export interface NotedResource {
 /** The file with the saved sysctls, one per line: `net/ipv4/ip_forward 0`. */
 export const savedSysctlsPath = `${barqueFiles.state}/before/settings`;
 
-export const noted: ResourceKind<NotedResource> = {
+export const savedSysctls: ResourceKind<SavedSysctlsResource> = {
   label: { en: 'saved kernel settings', zh: '内核参数备注' },
   format: ({ settings }) => `saved values of ${settings.length} kernel settings`,
   action: { en: 'saves the current kernel settings', zh: '记录内核参数的现值' },

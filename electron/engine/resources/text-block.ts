@@ -1,8 +1,8 @@
-import type { BlockResource } from '../../../shared/plan/resources/block.ts';
+import type { TextBlockResource } from '../../../shared/plan/resources/text-block.ts';
 import { put } from '../node/verbs.ts';
 import { readBlockLines, withBlock } from './block-text.ts';
 import { classifyOwnership, sha256 } from './documents.ts';
-import type { QuickKind } from './kind.ts';
+import type { BatchedHandler } from './kind.ts';
 import { lineDiff, readDisplayText } from './line-diff.ts';
 import { observedPath } from './path-state.ts';
 
@@ -10,7 +10,7 @@ import { observedPath } from './path-state.ts';
 const decode = (content: Buffer | undefined): string => content?.toString('latin1') ?? '';
 
 /** Manages a block of lines between markers in a file that others also write, such as /etc/hosts. */
-export const block: QuickKind<BlockResource> = {
+export const textBlock: BatchedHandler<TextBlockResource> = {
   // what to read from the host before comparing: the file's attributes and its content
   probes: ({ path }) => ({ paths: [path], files: [path] }),
   differences: (resource, { observed }) => {

@@ -1,13 +1,13 @@
-import type { ClearedResource } from '../../../shared/plan/resources/cleared.ts';
+import type { NoLeftoversResource } from '../../../shared/plan/resources/no-leftovers.ts';
 import { removeLeftovers, queryLeftovers } from '../node/cleanup-verbs.ts';
-import { differs, type SlowKind } from './kind.ts';
+import { differs, type SequentialHandler } from './kind.ts';
 import { leftoverKey } from './probes.ts';
 
 /**
- * Removes a cluster's leftovers from a host. As a `SlowKind`, these resources are applied one by one in plan order, because
+ * Removes a cluster's leftovers from a host. As a `SequentialHandler`, these resources are applied one by one in plan order, because
  * something that is still in use cannot be removed.
  */
-export const cleared: SlowKind<ClearedResource> = {
+export const noLeftovers: SequentialHandler<NoLeftoversResource> = {
   // a directory can be removed only after its contents
   dependsOnEarlier: ({ what: leftoverKind }) => leftoverKind === 'tree',
   probes: (resource) => ({ leftovers: [resource] }),

@@ -9,9 +9,9 @@ import type { ResourceKind } from './resource-kind.ts';
 export type Leftovers =
   'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
-/** Leftovers of a cluster that must be removed from a host. `cleared` and the `Leftovers` values are stored names. */
-export interface ClearedResource {
-  readonly kind: 'cleared';
+/** Leftovers of a cluster that must be removed from a host. The `Leftovers` values are stored names. */
+export interface NoLeftoversResource {
+  readonly kind: 'no-leftovers';
   readonly what: Leftovers;
   /** The arguments, such as the parent directory of mounts or the names of NICs. */
   readonly of: readonly string[];
@@ -43,7 +43,7 @@ const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) =>
     files.map((file) => `[ ! -f ${quoted(file)} ] || sed -i ${commandLine([`s/^${marker}//`, file])}`).join('\n'),
 };
 
-export const cleared: ResourceKind<ClearedResource> = {
+export const noLeftovers: ResourceKind<NoLeftoversResource> = {
   subject: ({ what, of: targets }) => [what, ...targets].join(' ').slice(0, 100),
   label: { en: 'removal of', zh: '清除' },
   format: ({ what, of: targets }) => `nothing left of ${[what, ...targets].join(' ')}`,

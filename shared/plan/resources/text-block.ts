@@ -5,14 +5,14 @@ import type { ResourceKind } from './resource-kind.ts';
  * A block of lines between markers in a shared file, such as /etc/hosts. The rest of the file is untouched. Empty `lines` remove
  * the block.
  */
-export interface BlockResource {
-  readonly kind: 'block';
+export interface TextBlockResource {
+  readonly kind: 'text-block';
   readonly path: string;
   readonly block: string;
   readonly lines: readonly string[];
 }
 
-export const block: ResourceKind<BlockResource> = {
+export const textBlock: ResourceKind<TextBlockResource> = {
   subject: ({ path }) => path,
   label: { en: 'lines in', zh: '文件内容' },
   format: (resource) => `block ${resource.block} of ${resource.path}`,

@@ -2,13 +2,13 @@ import { commandLine, quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** Moves `from` to `to` within one file system. It does nothing if `from` is missing or `to` exists. */
-export interface MovedResource {
-  readonly kind: 'moved';
+export interface MovedPathResource {
+  readonly kind: 'moved-path';
   readonly from: string;
   readonly to: string;
 }
 
-export const moved: ResourceKind<MovedResource> = {
+export const movedPath: ResourceKind<MovedPathResource> = {
   subject: ({ to }) => to,
   label: { en: 'move to', zh: '移动到' },
   format: ({ from, to }) => `moved ${from} -> ${to}`,

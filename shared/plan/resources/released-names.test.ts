@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { findResourceKind, kindOf, nameOf } from './kind-of.ts';
+import { toReleasedResource } from './released-names.ts';
+import type { Resource } from './resource.ts';
+
+test('a health check keeps its released kind, name and fields', () => {
+  const resource: Resource = {
+    kind: 'health-check',
+    check: { name: 'vip-released', deadlineFile: '/a', seconds: 1, marker: '/b', address: '10.0.0.5' },
+    timeoutSeconds: 2,
+  };
+  expect(nameOf(resource)).toBe('proof stands-aside');
+  expect(findResourceKind('proof')).toBe(kindOf(resource));
+  expect(JSON.stringify(toReleasedResource(resource))).toBe(
+    '{"kind":"proof","proof":{"name":"stands-aside","until":"/a","seconds":1,"marker":"/b","address":"10.0.0.5"},"timeoutSeconds":2}',
+  );
+});
+
+test('a command keeps its released fields', () => {
+  const common = { kind: 'command', unit: 'u', argv: ['a'], done: ['d'], timeoutSeconds: 1, undo: 'none-needed' } as const;
+  const retryOn = { text: 't', times: 1, pauseSeconds: 1 };
+  const guard = { absent: '/a', printsNothing: ['s'] };
+  expect(toReleasedResource({ ...common, resumeWith: [], diagnostics: [], retryOn, guard })).toStrictEqual({
+    ...common,
+    again: [],
+    tells: [],
+    passing: retryOn,
+    guard: { absent: '/a', silent: ['s'] },
+  });
+});

@@ -1,0 +1,45 @@
+import { releasedCheckName } from './health-check.ts';
+import type { KindName, Resource } from './resource.ts';
+
+// Journals, the contract and `--json` keep the names that were released. The rest of the code uses the names on the left.
+
+const kindNames: Readonly<Partial<Record<string, string>>> = {
+  'health-check': 'proof',
+  'saved-sysctls': 'noted',
+  'no-leftovers': 'cleared',
+  'moved-path': 'moved',
+  'text-block': 'block',
+} satisfies Partial<Record<KindName, string>>;
+
+const fieldNames = {
+  command: { resumeWith: 'again', diagnostics: 'tells', retryOn: 'passing' },
+  guard: { printsNothing: 'silent' },
+  staticPods: { replaceTimeoutSeconds: 'kubeletSeconds' },
+  healthCheck: { check: 'proof' },
+  check: { unreachableNodes: 'away', workloads: 'of', queriedMaster: 'asked', deadlineFile: 'until' },
+};
+
+/** A kind's name in resource names, planned steps and `--json`. */
+export const releasedKindName = (kind: string): string => kindNames[kind] ?? kind;
+
+const renameKeys = (object: object, names: Readonly<Record<string, string>>): object =>
+  Object.fromEntries(Object.entries(object).map(([key, value]: [string, unknown]) => [names[key] ?? key, value]));
+
+function releasedFields(resource: Resource): object {
+  if (resource.kind === 'static-pods') return renameKeys(resource, fieldNames.staticPods);
+  if (resource.kind === 'command') {
+    const guard = resource.guard && { guard: renameKeys(resource.guard, fieldNames.guard) };
+    return renameKeys({ ...resource, ...guard }, fieldNames.command);
+  }
+  if (resource.kind === 'health-check') {
+    const check = renameKeys({ ...resource.check, name: releasedCheckName(resource.check) }, fieldNames.check);
+    return renameKeys({ ...resource, check }, fieldNames.healthCheck);
+  }
+  return resource;
+}
+
+/** A resource as `barque plan --json` prints it. */
+export const toReleasedResource = (resource: Resource): { kind: string } => ({
+  ...releasedFields(resource),
+  kind: releasedKindName(resource.kind),
+});
