@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -28,6 +28,14 @@ async function barque(...args: string[]) {
   const text = printed.join('');
   return { code, text, contains: (words: string) => text.includes(words) };
 }
+
+it('does not replace a key file that it cannot open', async () => {
+  const keys = join(dir, 'ours');
+  // such as a link to a key on a drive that is not mounted
+  await symlink(join(dir, 'drive', 'ours.key'), `${keys}.key`);
+  expect((await barque('keygen', keys)).text).toContain('bundle.key-unusable');
+  expect(await readlink(`${keys}.key`)).toBe(join(dir, 'drive', 'ours.key'));
+});
 
 it('packs, signs, trusts, verifies and splits a bundle', async () => {
   const [layout, file, keys] = [join(dir, 'layout'), join(dir, 'site.barque'), join(dir, 'ours')];

@@ -215,13 +215,13 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
   ];
   return [
     {
-      ...{ ...onNode, kind: core.startControlPlane },
+      ...{ ...onNode, kind: core.launchControlPlane },
       needs: [stepId(core.launchInit, first), ...prerequisites(core.controlPlaneImages)],
       resources: [...files, startControlPlane(site, node)],
     },
     {
       ...{ ...onNode, kind: core.join },
-      needs: [predecessor, stepId(core.startControlPlane, node), stepId(core.images, node)],
+      needs: [predecessor, stepId(core.launchControlPlane, node), stepId(core.images, node)],
       resources: [{ ...join, argv: remainingPhases }],
     },
   ];

@@ -91,14 +91,14 @@ describe('the plan of a cluster', () => {
     const p = plan();
     const irreversible = p.steps.filter((s) => s.risk === 'irreversible').map((s) => s.id);
     expect(irreversible.sort()).toEqual([
-      ...['init/m1', 'join/m2', 'join/m3', 'join/w1', 'launch-init/m1'],
-      ...['start-control-plane/m2', 'start-control-plane/m3'],
+      ...['init/m1', 'join/m2', 'join/m3', 'join/w1'],
+      ...['launch-control-plane/m2', 'launch-control-plane/m3', 'launch-init/m1'],
     ]);
     expect(dependenciesOf(p, 'launch-init/m1')).toContain('endpoint/m1');
   });
 
   test('with external etcd: the other control planes start once init has passed its guard, and do not wait for its end', () => {
-    const needs = dependenciesOf(plan(), 'start-control-plane/m2');
+    const needs = dependenciesOf(plan(), 'launch-control-plane/m2');
     expect(needs).toContain('launch-init/m1');
     expect(needs).not.toContain('init/m1');
     expect(stepOf(plan(), 'launch-init/m1').resources.at(-1)).toMatchObject({
@@ -116,7 +116,7 @@ describe('the plan of a cluster', () => {
     ['a version before 1.34', { kubernetes: { version: '1.33.4' } }],
   ])('with %s: the other masters start their control planes in their joins', (_, settings) => {
     const titles = buildTestPlan(clusterSpec.parse({ ...buildTestSpec(), ...settings })).steps.map(({ title }) => title);
-    expect(titles).not.toContain('start-control-plane');
+    expect(titles).not.toContain('launch-control-plane');
     expect(titles).not.toContain('launch-init');
   });
 

@@ -106,8 +106,8 @@ export const launchInit: StepKind = {
   typicalMs: 600,
 };
 
-export const startControlPlane: StepKind = {
-  title: 'start-control-plane',
+export const launchControlPlane: StepKind = {
+  title: 'launch-control-plane',
   label: { en: 'start the control plane', zh: '启动控制平面' },
   typicalMs: 3_000,
 };

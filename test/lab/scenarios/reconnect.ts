@@ -46,7 +46,7 @@ const disruptions: readonly Disruption[] = [
     node: 'm3',
     what: 'the logins of a master ended while its control plane starts',
     triggers: (event) =>
-      event.type === 'resource-changing' && event.step === 'start-control-plane/m3' && event.what.startsWith('command '),
+      event.type === 'resource-changing' && event.step === 'launch-control-plane/m3' && event.what.startsWith('command '),
     inject: ({ lab }) => onNode(lab, 'm3', killSessions),
     breaks: true,
   },
