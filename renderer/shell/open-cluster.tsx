@@ -113,13 +113,13 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   const saving = useCluster((state) => state.saving);
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
   const isPending = useCluster(hasPending);
-  const flow = useCluster((state) => state.flow); // the open operation dialog
+  const operationDialog = useCluster((state) => state.flow);
   const markVisited = useCluster((state) => state.visit);
   useEffect(() => step && markVisited(step), [step, markVisited]);
-  const isLive = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
-  const live = useStatusPolling(dir, isLive && hasDeploymentStarted(summary));
+  const showsLiveStatus = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
+  const live = useStatusPolling(dir, showsLiveStatus && hasDeploymentStarted(summary));
   const Page = step === undefined ? OverviewPage : screens[step];
-  const practice = (
+  const simulatorControls = (
     <>
       <PracticeExercises />
       <PracticeFaults />
@@ -128,19 +128,19 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   return (
     <LiveStatusContext value={live}>
       <Frame
-        cluster={{ summary, saving, isDeployed: isClusterDeployed(summary), isPending, practice }}
+        cluster={{ summary, saving, isDeployed: isClusterDeployed(summary), isPending, practice: simulatorControls }}
         sidebar={<Sidebar dir={dir} current={run === undefined ? step : 'history'} />}
       >
         {saving.state === 'failed' && <ProblemList problems={saving.problems} />}
         {/* the Security page has its own unlock button, and status pages report a locked vault themselves */}
-        {step !== 'security' && !(isLive && hasDeploymentStarted(summary)) && (
+        {step !== 'security' && !(showsLiveStatus && hasDeploymentStarted(summary)) && (
           <VaultLocked dir={dir} screen={step ?? run ?? ''} />
         )}
         {isPending && summary.stage !== 'running' && step !== 'confirm' && <PendingBar />}
         {run === undefined ? <Page /> : <RunPage key={run} dir={dir} run={run} />}
-        {flow !== undefined && (
+        {operationDialog !== undefined && (
           <Suspense>
-            <FlowDialog flow={flow} />
+            <FlowDialog flow={operationDialog} />
           </Suspense>
         )}
         <Questions />

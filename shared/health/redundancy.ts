@@ -55,8 +55,8 @@ export const assessMasterLosses = (plane: ControlPlane): MasterLoss[] =>
   plane.masters.map(({ host }) => {
     const parts = componentsWithout(plane, [host]);
     const survives = allOf(Object.values(parts));
-    // `lacks`: the components that would be lost, or whose state is unknown
-    return { host, survives, lacks: survives === 'yes' ? [] : controlPlaneParts.filter((part) => parts[part] === survives) };
+    const lostOrUnknownComponents = survives === 'yes' ? [] : controlPlaneParts.filter((part) => parts[part] === survives);
+    return { host, survives, lacks: lostOrUnknownComponents };
   });
 
 /** The maximum number of simultaneous losses that is checked, to bound the combinations. */
@@ -68,7 +68,7 @@ export function countTolerableLosses(plane: ControlPlane): number {
   const survives = (lost: readonly string[], from: number, remainingLosses: number): boolean =>
     remainingLosses === 0
       ? allOf(Object.values(componentsWithout(plane, lost))) === 'yes'
-      : hosts.slice(from).every((host, at) => survives([...lost, host], from + at + 1, remainingLosses - 1));
+      : hosts.slice(from).every((host, index) => survives([...lost, host], from + index + 1, remainingLosses - 1));
   let count = 0;
   while (count < Math.min(maxLosses, hosts.length - 1) && survives([], 0, count + 1)) count++;
   return count;

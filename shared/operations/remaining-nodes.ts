@@ -32,17 +32,17 @@ export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) 
     cluster.masters.filter(remains),
     cluster.unreachable.filter(remains),
   ];
-  const first = remains(cluster.first) ? cluster.first : masters[0];
+  const firstMaster = remains(cluster.first) ? cluster.first : masters[0];
   const scope = { kind: 'create', initStarted: true, healthyMasters: new Set<string>() } as const;
   return (
-    first && {
+    firstMaster && {
       ...{
         ...cluster,
         nodes,
         masters,
         unreachable,
-        first,
-        bootstrapMaster: first,
+        first: firstMaster,
+        bootstrapMaster: firstMaster,
         scope,
         bundle: placeholderManifest(cluster.spec),
       },
@@ -86,9 +86,9 @@ const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { 
 
 /** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
 export function updateRemainingNodes(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
-  const { nodes, unreachable, trust: keys, spec } = site;
+  const { nodes, unreachable, trust: nodeSshKeys, spec, first: firstMaster } = site;
   // SSH trust between nodes is not updated while some are unreachable, because their keys would be dropped
-  const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
+  const trustSteps = nodeSshKeys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: removalPhase,
     kind: lifecycle.updateNodeLists,
@@ -101,7 +101,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
         // there is no bundle, and the running pods already have their images
         .filter(({ kind }) => kind !== 'images'),
       ...trustSteps.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),
-      ...(removesMasters && spec.time.source === 'first-master' && site.first.facts.present.includes(chronyd)
+      ...(removesMasters && spec.time.source === 'first-master' && firstMaster.facts.present.includes(chronyd)
         ? time.resources(spec.time, componentContext(site), node)
         : []),
     ],
@@ -112,13 +112,13 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
 
 /** The ids of the steps that unreachable nodes have missed. The next apply runs them. */
 export function listStepsMissedByUnreachableNodes(site: Site, removesMasters: boolean): StepId[] {
-  const { unreachable, nodes, trust: keys } = site;
+  const { unreachable, nodes, trust: nodeSshKeys } = site;
   if (unreachable.length === 0) return [];
   const drafts = stepsListingNodes(site, removesMasters);
   const missed = unreachable.flatMap((node) => {
     const kinds = drafts.filter((draft) => draft.node.master === node.master).map(({ kind }) => kind);
     return [core.prepare, ...kinds].map((kind) => stepId(kind, node));
   });
-  const trustStepIds = keys === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node));
+  const trustStepIds = nodeSshKeys === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node));
   return [...new Set([...missed, ...trustStepIds])];
 }

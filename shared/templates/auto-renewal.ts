@@ -32,7 +32,7 @@ export const autoRenewal = {
 } as const;
 
 /**
- * The owner and run id (`turn`) with which a renewal holds its node's lease, the lock against concurrent changes
+ * The owner and run id with which a renewal holds its node's lease, the lock against concurrent changes
  * (node/helper/lease.sh). Scripts of earlier versions take no lease and use another directory; while their unit runs, the helper
  * reports a lease with another run id.
  */

@@ -20,13 +20,13 @@ export interface BundleInvocation {
 const messages = {
   en: {
     keys: (files: readonly string[]) =>
-      `${files.join(', ')}: keep the first one secret, it signs bundles; give the second one to those who should trust them.`,
+      `${files.join(', ')}: keep the private key (the first file) secret, it signs bundles; give the public key to those who verify the bundles.`,
     trusted: (keys: number, file: string) => `${keys} keys added to ${file}`,
     signed: (key: string) => `signed by ${key}`,
     unsigned: 'not signed',
     intact: (blobs: number, megabytes: string) => `All ${blobs} blobs are correct (${megabytes} MB).`,
-    programs: 'Every image is complete, and every decompressed program matches the manifest.',
-    programsTrusted:
+    binariesVerified: 'Every image is complete, and every decompressed program matches the manifest.',
+    binariesSkipped:
       'Every image is complete. Programs were not decompressed, because a trusted key signed the bundle (--programs checks them anyway).',
     hashing: 'verifying',
     writing: 'writing',
@@ -37,8 +37,8 @@ const messages = {
     signed: (key: string) => `签名密钥 ${key}`,
     unsigned: '没有签名',
     intact: (blobs: number, megabytes: string) => `全部 ${blobs} 项数据均正确（${megabytes} MB）。`,
-    programs: '每个镜像均完整，每个程序解压后均与清单一致。',
-    programsTrusted: '每个镜像均完整。未解压程序：您信任的密钥已为其签名（如仍要解压，使用 --programs）。',
+    binariesVerified: '每个镜像均完整，每个程序解压后均与清单一致。',
+    binariesSkipped: '每个镜像均完整。未解压程序：您信任的密钥已为其签名（如仍要解压，使用 --programs）。',
     hashing: '正在校验',
     writing: '正在写入',
   },
@@ -83,7 +83,7 @@ export const bundleCommands = {
     const { path, blobs, bytes, programs, signers } = bundle;
     if (args.json) console.print(jsonLine({ type: 'verified', path, blobs, bytes, programs, signers }));
     else {
-      console.print(`${msg.intact(blobs, (bytes / 1e6).toFixed(0))}\n${programs ? msg.programs : msg.programsTrusted}\n`);
+      console.print(`${msg.intact(blobs, (bytes / 1e6).toFixed(0))}\n${programs ? msg.binariesVerified : msg.binariesSkipped}\n`);
       printSigners(bundle, console);
     }
     return exit.success;

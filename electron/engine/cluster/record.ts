@@ -21,6 +21,9 @@ import { newMachineIds } from '../../../shared/preflight/clones.ts';
 import { unreachableRemovedEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
 import { endpointHostAddresses } from '../../../shared/spec/endpoint-hosts.ts';
 
+/** The stored values of a record's `stage`. */
+const stages = { beforeInit: 'preparing', initStarted: 'founding', deployed: 'standing' } as const;
+
 /**
  * Loads the workspace's record of its cluster. Workspaces from earlier versions have none: it is then derived from the last
  * applied spec, with node names from Kubernetes and the workspace's certificates. For an existing cluster, the name that a host
@@ -37,21 +40,20 @@ export async function loadOrDeriveRecord(
   const isDeployed = await hasSucceeded(workspace);
   const problems: Problem[] = [];
   const nodes: NodeIdentity[] = [];
-  for (const row of spec.nodes) {
-    const reportedName = isDeployed ? undefined : facts.get(row.name)?.hostname.trim().toLowerCase();
-    const name = (await findNodeName(workspace, row, observed)) ?? reportedName;
+  for (const nodeSpec of spec.nodes) {
+    const reportedName = isDeployed ? undefined : facts.get(nodeSpec.name)?.hostname.trim().toLowerCase();
+    const name = (await findNodeName(workspace, nodeSpec, observed)) ?? reportedName;
     if (name === undefined)
-      problems.push(problem('cluster.identity-unknown', { address: nodeAddressOf(row) }, { host: row.name }));
-    else nodes.push(buildNodeIdentity(spec, row, name, isDeployed, observed));
+      problems.push(problem('cluster.identity-unknown', { address: nodeAddressOf(nodeSpec) }, { host: nodeSpec.name }));
+    else nodes.push(buildNodeIdentity(spec, nodeSpec, name, isDeployed, observed));
   }
   throwAll(problems);
-  const firstMaster = nodes.find((node) => node.master)?.name ?? '';
+  const bootstrapMaster = nodes.find((node) => node.master)?.name ?? '';
   const skippedSteps = [...(await listSkippedSteps(workspace))];
-  // stored names: `standing` is fully deployed, `founding` after kubeadm init has started; `founder` is the master that runs init
   return {
     schema: recordSchema,
-    stage: isDeployed ? 'standing' : 'founding',
-    founder: firstMaster,
+    stage: isDeployed ? stages.deployed : stages.initStarted,
+    founder: bootstrapMaster,
     nodes,
     spec,
     left: skippedSteps,
@@ -67,16 +69,16 @@ async function hasSucceeded(workspace: Workspace): Promise<boolean> {
   return false;
 }
 
-export const nodeAddressOf = (row: NodeSpec): string => row.nodeAddress ?? row.address;
+export const nodeAddressOf = (nodeSpec: NodeSpec): string => nodeSpec.nodeAddress ?? nodeSpec.address;
 
-const findNodeName = async (workspace: Workspace, row: NodeSpec, observed: Observed): Promise<string | undefined> =>
-  row.hostname ?? findNodeObject(row, observed)?.name ?? (await readNameFromCertificate(workspace, row.name));
+const findNodeName = async (workspace: Workspace, nodeSpec: NodeSpec, observed: Observed): Promise<string | undefined> =>
+  nodeSpec.hostname ?? findNodeObject(nodeSpec, observed)?.name ?? (await readNameFromCertificate(workspace, nodeSpec.name));
 
 /** Finds the Node object for a node of the spec by its address, among those that any answering API server lists. */
-export const findNodeObject = (row: NodeSpec, { hosts }: Observed): KubeNode | undefined =>
+export const findNodeObject = (nodeSpec: NodeSpec, { hosts }: Observed): KubeNode | undefined =>
   hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
-    .find(({ address, name }) => address === nodeAddressOf(row) && hostname.safeParse(name).success);
+    .find(({ address, name }) => address === nodeAddressOf(nodeSpec) && hostname.safeParse(name).success);
 
 /**
  * Reads a node's name from a certificate that the workspace issued for it: its kubelet's client certificate, or its etcd
@@ -95,14 +97,14 @@ async function readNameFromCertificate(workspace: Workspace, node: string): Prom
 
 export function buildNodeIdentity(
   spec: ClusterSpec,
-  row: NodeSpec,
+  nodeSpec: NodeSpec,
   name: string,
   joined: boolean,
   observed: Observed,
 ): NodeIdentity {
-  const { nodeAddress, master, storage } = resolveNode(spec, row);
-  const machineId = observed.hosts.find(({ host }) => host === row.name)?.machineId;
-  return { name: row.name, hostname: name, nodeAddress, master, storage, ...(machineId !== undefined && { machineId }), joined };
+  const { nodeAddress, master, storage } = resolveNode(spec, nodeSpec);
+  const machineId = observed.hosts.find(({ host }) => host === nodeSpec.name)?.machineId;
+  return { name: nodeSpec.name, hostname: name, nodeAddress, master, storage, ...(machineId !== undefined && { machineId }), joined };
 }
 
 const identityBuilder =
@@ -123,21 +125,21 @@ const identityBuilder =
  */
 export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
   // the scope is `create` for a new cluster (`initStarted` once kubeadm init has started), `reconcile` for an existing one
-  const { scope, spec, nodes, first } = site;
+  const { scope, spec, nodes, first: firstMaster } = site;
   const toIdentity = identityBuilder(newMachineIds(site));
   if (before === undefined || (scope.kind === 'create' && !scope.initStarted))
     return {
       schema: recordSchema,
-      stage: 'preparing',
-      founder: first.name,
+      stage: stages.beforeInit,
+      founder: firstMaster.name,
       nodes: nodes.map(toIdentity),
       spec,
     };
-  const rows = new Set(spec.nodes.map(({ name }) => name));
+  const specNodeNames = new Set(spec.nodes.map(({ name }) => name));
   // the identity of a node can be corrected until it has joined
   const findUnjoined = (node: NodeIdentity) => nodes.find(({ name }) => name === node.name && !node.joined);
   const retained = before.nodes
-    .filter((node) => rows.has(node.name))
+    .filter((node) => specNodeNames.has(node.name))
     .map((node) => {
       const siteNode = findUnjoined(node);
       return siteNode === undefined ? node : toIdentity(siteNode);
@@ -157,26 +159,27 @@ export const recordAtEnd = (
   started: ClusterRecord,
   { seen: uidAndRevision, left: omittedSteps }: Pick<ClusterRecord, 'seen' | 'left'>,
 ): ClusterRecord => {
+  const { left: previouslyPendingSteps = [], gone: previouslyRemovedAddresses } = started;
   const reached = new Set(site.nodes.map(({ name }) => name));
   // steps that an unreachable node has missed are still pending
-  const pendingSteps = (started.left ?? []).filter((step) => site.unreachable.some(({ name }) => step.endsWith(`/${name}`)));
-  // a removed host cannot return to an address that another host now uses
+  const pendingSteps = previouslyPendingSteps.filter((step) => site.unreachable.some(({ name }) => step.endsWith(`/${name}`)));
+  // an address that a current master or load balancer uses no longer counts as removed
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
   const unreachableRemovedBalancers = unreachableRemovedEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
   // the addresses of masters and load balancer hosts that were removed while powered off
-  const removedAddresses = [...new Set([...(started.gone ?? []), ...unreachableRemovedBalancers])].filter(
+  const removedAddresses = [...new Set([...(previouslyRemovedAddresses ?? []), ...unreachableRemovedBalancers])].filter(
     (address) => !inUse.has(address),
   );
   return {
     ...started,
     attempted: undefined,
-    stage: 'standing', // fully deployed
+    stage: stages.deployed,
     spec: site.spec,
     nodes: started.nodes.map((node) =>
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
     left: [...new Set([...(omittedSteps ?? []), ...pendingSteps])],
-    ...((started.gone !== undefined || removedAddresses.length > 0) && { gone: removedAddresses }),
+    ...((previouslyRemovedAddresses !== undefined || removedAddresses.length > 0) && { gone: removedAddresses }),
     ...(uidAndRevision && { seen: uidAndRevision }),
   };
 };

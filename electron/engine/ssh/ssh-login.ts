@@ -235,7 +235,7 @@ class LoginAttempt {
     const { host } = this.login;
     if (level === 'agent') return new ProblemError(problem('ssh.agent-unusable', { fault: 'unreachable' }, { host }));
     // The evidence contains the server's message, such as "Too many authentication failures".
-    if (this.#authentication.sent) return this.#cutOffError();
+    if (this.#authentication.sent) return this.#interruptedAuthError();
     if (/no matching/i.test(message)) return unreachable(this.to, 'no-common-algorithm');
     if (/identification string|greeting|header|expected newline/i.test(message)) return unreachable(this.to, 'not-ssh');
     if (/connection lost before handshake/i.test(message))
@@ -248,11 +248,11 @@ class LoginAttempt {
     if (this.#isWaiting) return;
     // `turned-away`: sshd's rate limit rejected the connection
     if (this.#isRateLimited) this.#fail(unreachable(this.to, 'turned-away', extractEvidence(this.#greeting, 1)));
-    else this.#fail(this.#authentication.sent ? this.#cutOffError() : unreachable(this.to, 'closed'));
+    else this.#fail(this.#authentication.sent ? this.#interruptedAuthError() : unreachable(this.to, 'closed'));
   }
 
-  /** The error for a connection that ended or timed out after the credential was sent. */
-  #cutOffError(): ProblemError {
+  /** The error for a connection that was closed or timed out after the credential was sent. */
+  #interruptedAuthError(): ProblemError {
     // `only-root`: the host is booting or shutting down, and rejects other users (pam_nologin)
     return this.#onlyRootAllowed ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
   }
@@ -262,7 +262,7 @@ class LoginAttempt {
     if (this.#settled) return;
     this.#timer = setTimeout(() => {
       // `silent`: the TCP connection is open, but the SSH handshake got no response
-      if (this.#authentication.sent) this.#fail(this.#cutOffError());
+      if (this.#authentication.sent) this.#fail(this.#interruptedAuthError());
       else this.#fail(unreachable(this.to, this.#handshakeDone ? 'timeout' : 'silent'));
     }, this.#timeouts[phase]);
   }

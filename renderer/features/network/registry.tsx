@@ -20,7 +20,7 @@ import { useStoredSecrets } from '../../store/use-stored-secrets.ts';
 
 const kinds = registryDraft.shape.kind.options;
 /** How the registry is verified: with the hosts' trust store ('hosts'), with its own CA ('ca'), or not at all (plain HTTP). */
-const trusts = registryDraft.shape.trust.options;
+const tlsVerificationModes = registryDraft.shape.trust.options;
 
 /** The props of a registry section: those of the form, the registry, and a function that updates it. */
 interface RegistryEditing extends DraftEditing {
@@ -116,8 +116,8 @@ function ExternalRegistry({ registry, update, ...editing }: RegistryEditing) {
           data-field="registry.trust"
           value={registry.trust}
           allowDeselect={false}
-          data={trusts.map((value) => ({ value, label: messages.trusts[value] }))}
-          onChange={(value) => update({ trust: trusts.find((one) => one === value) ?? registry.trust })}
+          data={tlsVerificationModes.map((value) => ({ value, label: messages.trusts[value] }))}
+          onChange={(value) => update({ trust: tlsVerificationModes.find((one) => one === value) ?? registry.trust })}
         />
       </div>
       {registry.trust === 'ca' && <RegistryCa {...editing} registry={registry} update={update} />}

@@ -45,9 +45,9 @@ export function Nodes() {
     names,
     refresh: () => {
       refetch();
-      // Failed hosts may be reachable with the new secret; a survey in progress may have started without it.
+      // Failed hosts may be reachable with the new secret; a probe in progress may have started without it.
       const { hosts: latest, surveying: isSurveying, forgetHosts } = store.getState();
-      if (isSurveying) survey(unprobedNodeNames(nodes, latest));
+      if (isSurveying) probeHosts(unprobedNodeNames(nodes, latest));
       else forgetHosts([...latest].flatMap(([name, { state }]) => (state === 'probed' ? [] : [name])));
     },
   };
@@ -57,13 +57,12 @@ export function Nodes() {
   const missingSecrets = requiredSecrets.filter(({ name }) => !storedSecrets.names.has(name)).length;
   const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'probed').length;
   const errorCount = [...errors.keys()].filter((fieldPath) => fieldPath.includes('/')).length;
-  // a survey logs in to the hosts and gathers their facts, without changing them
-  const survey = (only?: readonly string[]) => {
+  const probeHosts = (only?: readonly string[]) => {
     const { flush, survey: startSurvey } = store.getState();
     // With an empty spec the engine uses the saved draft, which may still be incomplete.
     void flush().then(() => startSurvey('', only));
   };
-  useAutoSurvey(errors, requiredSecrets, storedSecrets.names, survey);
+  useAutoSurvey(errors, requiredSecrets, storedSecrets.names, probeHosts);
   const isSurvey = useDraft((draft) => draft.purpose === 'survey');
   const handleNext = () => goTo({ page: 'cluster', dir, step: isSurvey ? 'survey' : 'network' });
   const areAllConnected = nodes.length > 0 && connectedCount === nodes.length;
@@ -88,7 +87,7 @@ export function Nodes() {
             loading={surveying}
             disabled={nodes.length === 0}
             onClick={() =>
-              survey(connectedCount > 0 && connectedCount < nodes.length ? unprobedNodeNames(nodes, hosts) : undefined)
+              probeHosts(connectedCount > 0 && connectedCount < nodes.length ? unprobedNodeNames(nodes, hosts) : undefined)
             }
           >
             {hosts.size > 0 ? messages.connectAgain : messages.connect}
@@ -110,7 +109,7 @@ export function Nodes() {
         storedSecrets={storedSecrets}
         errors={errors}
         edits={edits}
-        survey={survey}
+        survey={probeHosts}
       />
     </Screen>
   );

@@ -28,8 +28,8 @@ export function RunProblems({
   problems,
   resume,
   resuming,
-  review,
-  limits,
+  review: reviewRoute,
+  limits: timeoutSelector,
 }: {
   readonly store: RunStore;
   readonly problems: readonly Problem[];
@@ -60,17 +60,17 @@ export function RunProblems({
             {resume === undefined ? undefined : (
               <>
                 {index === 0 &&
-                  (review === undefined ? (
+                  (reviewRoute === undefined ? (
                     <Button size="xs" loading={resuming} onClick={() => resume([])}>
                       {messages.resume}
                     </Button>
                   ) : (
-                    <Button size="xs" component="a" href={routeToHash(review)}>
+                    <Button size="xs" component="a" href={routeToHash(reviewRoute)}>
                       {messages.review}
                     </Button>
                   ))}
-                {index === 0 && review === undefined && problems.some(mayBeTimeout) && limits}
-                <HostRemedy problem={problem} onResolved={() => (review === undefined ? resume([]) : goTo(review))} />
+                {index === 0 && reviewRoute === undefined && problems.some(mayBeTimeout) && timeoutSelector}
+                <HostRemedy problem={problem} onResolved={() => (reviewRoute === undefined ? resume([]) : goTo(reviewRoute))} />
                 {index === 0 && <SupportButton />}
                 <QrButton problem={hosts.length > 1 ? { ...problem, host: hosts.slice(0, 5).join(' ') } : problem} />
                 {step !== undefined && (

@@ -81,7 +81,7 @@ export function readyReplicas(pods: readonly WorkloadPod[], node: string): Repli
 /** The Node annotation that stores `readyReplicas` from before the drain, so that a resumed run can read it from any master. */
 export const evictedAnnotation = 'barque-evicted';
 
-const evicted = z.object({
+const annotationSchema = z.object({
   schema: z.literal('barque-evicted/v1'),
   /** In ms since the epoch. */
   at: z.number(),
@@ -98,7 +98,7 @@ export const evictedQuery = (node: string): readonly string[] => [
 ];
 
 export function parseEvictedAnnotation(output: string, now: number): Replicas {
-  const stored = evicted.safeParse(tryParseJson(output.replace(/^value=/, ''))).data;
+  const stored = annotationSchema.safeParse(tryParseJson(output.replace(/^value=/, ''))).data;
   return stored !== undefined && now - stored.at < annotationTtlMs ? stored.ready : {};
 }
 
@@ -108,7 +108,7 @@ export function parseEvictedAnnotation(output: string, now: number): Replicas {
  */
 export function formatEvictedAnnotation(stored: Replicas, current: Replicas, now: number): string {
   const higher = Object.entries(current).map(([workload, count]) => [workload, Math.max(count, stored[workload] ?? 0)] as const);
-  const value: z.infer<typeof evicted> = {
+  const value: z.infer<typeof annotationSchema> = {
     schema: 'barque-evicted/v1',
     at: now,
     ready: { ...stored, ...Object.fromEntries(higher) },

@@ -8,7 +8,7 @@ export const backupProblems = {
     en: () => ({
       what: 'No etcd member answers, so no backup is possible',
       found: 'no master has a running member',
-      expected: 'one member that answers on its own master; quorum is not needed',
+      expected: 'one etcd member that responds locally on its master; quorum is not needed',
       remedies: [
         'Start the masters that are off, and barque-etcd on them',
         {
@@ -74,7 +74,7 @@ export const backupProblems = {
     en: (p) => ({
       what: 'Some masters did not list their scheduled backups, and may have the newest',
       found: `no answer from ${list(p.hosts)}`,
-      expected: 'an answer from every master: backups rotate',
+      expected: 'a response from every master, because the masters take turns making scheduled backups',
       remedies: ['Recover these masters, and try again'],
     }),
     zh: (p) => ({
@@ -171,7 +171,7 @@ export const backupProblems = {
     retry: true,
     en: (p) => ({
       what: 'The backup was saved, but its test restore has not succeeded',
-      found: `${p.name} has the right hashes; no etcd has served it`,
+      found: `${p.name} has valid checksums, but no test etcd has been started from it`,
       expected: 'a backup that is known to restore',
       remedies: [
         'Free disk space and memory on the master, and back up again',
@@ -199,13 +199,13 @@ export const backupProblems = {
     en: (p) => ({
       what: 'The backup could not be read back from the disk of this machine',
       found: `${p.path} differed from the written data, and was deleted`,
-      expected: 'a file that opens with its key and has the right hash',
+      expected: 'a file that can be decrypted and has a valid checksum',
       remedies: ['Check the disk that holds the workspace, and back up again'],
     }),
     zh: (p) => ({
       what: '无法从本机磁盘读回备份',
       found: `${p.path} 与写入的内容不一致，已删除`,
-      expected: '可用其密钥打开且哈希正确的文件',
+      expected: '可以解密且哈希正确的文件',
       remedies: ['检查工作区所在的磁盘后重新备份'],
     }),
   }),

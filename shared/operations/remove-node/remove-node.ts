@@ -36,36 +36,35 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
     const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
-    // the addresses of the masters that were removed as lost
-    const lostAddresses = isGone(request)
-      ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
-      : cluster.gone;
+    const { first: firstMaster, gone: previouslyLostAddresses } = cluster;
+    const lostAddresses = areHostsLost(request)
+      ? [...new Set([...(previouslyLostAddresses ?? []), ...masters.map((node) => node.nodeAddress)])]
+      : previouslyLostAddresses;
     const site = remaining && { ...remaining, gone: lostAddresses };
-    const options = { losePods: request.losePods, isHostLost: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
-    const drainFindings = checkDrain(cluster.first, nodes, getQueryResult, options);
+    const options = { losePods: request.losePods, isHostLost: areHostsLost(request), seconds: drainSeconds, now: cluster.observed.at };
+    const drainFindings = checkDrain(firstMaster, nodes, getQueryResult, options);
     const unready = findUnreadyPods(cluster, getQueryResult, false);
     const blockers = [
       ...checkRemovable(cluster, request),
       ...(masters.length > 0 ? checkQuorumAfterRemoval(cluster, request) : []),
       ...drainFindings.refused,
-      // not checked for a lost master, which must go anyway: the nodes' clocks run free until the time source is changed
-      ...(masters.length > 0 && site && !isGone(request) ? checkNextTimeSource(site) : []),
+      // not checked for a lost master, which must go anyway: the nodes' clocks are unsynchronised until the time source is changed
+      ...(masters.length > 0 && site && !areHostsLost(request) ? checkNextTimeSource(site) : []),
     ];
     return {
       refused: blockers,
       warnings: [
         ...drainFindings.warnings,
         // a lost host is expected to be NotReady and to have unready pods
-        ...(isGone(request) ? [] : [...notReadyNodeProblems(cluster, nodes), ...unready.warnings]),
+        ...(areHostsLost(request) ? [] : [...notReadyNodeProblems(cluster, nodes), ...unready.warnings]),
         ...(removesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
         ...masters.flatMap((node) => loadBalancerWarnings(cluster, node)),
-        ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
+        ...(areHostsLost(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
       steps: site === undefined || blockers.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
       ...(request.gone === 'replaced' && { replaced: request.nodes }),
       recordOnSuccess: (record) => {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(lostAddresses && { gone: [...lostAddresses] }) };
-        // `left`: the steps that the next apply must still run
         const { left: pendingSteps = [] } = updated;
         return site
           ? { ...updated, left: [...new Set([...pendingSteps, ...listStepsMissedByUnreachableNodes(site, masters.length > 0)])] }
@@ -75,8 +74,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
   },
 };
 
-/** Whether the request declares the hosts permanently lost. */
-const isGone = ({ gone = false }: RemoveNodeRequest): boolean => gone !== false;
+const areHostsLost = ({ gone = false }: RemoveNodeRequest): boolean => gone !== false;
 
 function removesLastWorker({ nodes, unreachable }: FoundCluster, { nodes: names, gone }: RemoveNodeRequest): boolean {
   const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);
@@ -94,32 +92,29 @@ function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Prob
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     // the node's join was interrupted, and its spec entry, which has the SSH settings, was deleted
     if (selectNodes(cluster, { ...request, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
-    if (isGone(request)) return checkHostGone(cluster, node);
+    if (areHostsLost(request)) return checkHostLost(cluster, node);
     return unreachable.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];
   });
 }
 
 /**
- * Refuses `gone` for a host that is still alive. A reachable host without traces of the cluster counts as gone: it is another
- * machine, or was reinstalled.
+ * Refuses to remove a host as permanently lost while it is still running. A reachable host without any of the cluster's files
+ * counts as lost: it is another machine, or was reinstalled.
  */
-function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
+function checkHostLost({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
   const host = { host: node };
-  // `leave.answers`: the host is still reachable
-  if (hosts.some(({ host: name, signs: clusterFiles }) => name === node && clusterFiles.length > 0))
-    return [problem('leave.answers', {}, host)];
+  const isReachable = hosts.some(({ host: name, signs: clusterFiles }) => name === node && clusterFiles.length > 0);
+  if (isReachable) return [problem('leave.answers', {}, host)];
   const { hostname } = identityOf(record, node) ?? {};
-  // `answers`: the API server responded
-  const isReady = hosts.some(
-    ({ api }) => api?.kind === 'answers' && api.nodes.some(({ name, ready }) => name === hostname && ready),
-  );
+  const nodeObjects = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
+  const isReady = nodeObjects.some(({ name, ready }) => name === hostname && ready);
   return isReady ? [problem('leave.still-ready', {}, host)] : [];
 }
 
 function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeRequest, nodes: readonly NamedNode[]): StepDraft[] {
   let previousMasterIds: readonly StepId[] = [];
   const onFirstMaster = { phase: removalPhase, node: site.first } as const;
-  const drains = isGone(request)
+  const drains = areHostsLost(request)
     ? nodes.map((target): StepDraft[] => [
         {
           ...onFirstMaster,
@@ -131,7 +126,7 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
       ])
     : sequentialDrains(onFirstMaster, nodes, { losesPods: request.losePods === true, timeoutSeconds: drainSeconds }, []);
   const steps = nodes.flatMap((target, index): StepDraft[] => {
-    const host = isGone(request) ? undefined : cluster.nodes.find(({ name }) => name === target.name);
+    const host = areHostsLost(request) ? undefined : cluster.nodes.find(({ name }) => name === target.name);
     const drain = drains[index] ?? [];
     const drainIds = stepIds(drain.slice(-1));
     // masters are removed one at a time, because each removal changes the etcd quorum
@@ -158,17 +153,17 @@ function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeReques
   ];
 }
 
-const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({
+const deleteNodeStep = ({ first: firstMaster, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({
   phase: removalPhase,
   kind: lifecycle.removeNode,
-  node: first,
+  node: firstMaster,
   target,
   needs,
   risk: 'irreversible',
   resources: [
-    deleteNodeCommand(first.layout, target.hostname, `remove-${target.name}`),
+    deleteNodeCommand(firstMaster.layout, target.hostname, `remove-${target.name}`),
     ...['kube-system', ...resolveNetwork(spec.network.plugin).namespaces].map((namespace, index) =>
-      deleteNodePodsCommand(first.layout, target.hostname, namespace, `remove-pods-${index}-${target.name}`),
+      deleteNodePodsCommand(firstMaster.layout, target.hostname, namespace, `remove-pods-${index}-${target.name}`),
     ),
   ],
 });
@@ -178,11 +173,10 @@ export function recordWithoutNodes(record: ClusterRecord, names: readonly string
   const remains = ({ name }: { readonly name: string }) => !names.includes(name);
   const { left: pendingSteps = [] } = record;
   const nodes = record.nodes.filter(remains);
-  // the master that bootstrapped the cluster
-  const founder = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
+  const bootstrapMaster = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
   return {
     ...record,
-    founder: founder?.name ?? record.founder,
+    founder: bootstrapMaster?.name ?? record.founder,
     nodes,
     spec: { ...record.spec, nodes: record.spec.nodes.filter(remains) },
     left: pendingSteps.filter((step) => !names.some((name) => step.endsWith(`/${name}`))),

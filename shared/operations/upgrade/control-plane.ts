@@ -25,7 +25,7 @@ import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { type Installed, previousManifestPath } from './installed.ts';
 import { isBehind } from './path.ts';
-import * as kinds from './steps.ts';
+import * as stepKinds from './steps.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
 
 export const withVersion = (spec: ClusterSpec, version: string): ClusterSpec => ({
@@ -55,13 +55,13 @@ const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}
  * for a new cluster (docs/operations/upgrade.md says why this is not `kubeadm upgrade`). A master that does not become healthy gets
  * its previous manifests back.
  */
-export function controlPlaneStage(target: Site, masters: readonly Installed[], version: string): Stage {
-  const site = { ...target, spec: withVersion(target.spec, version) };
+export function controlPlaneStage(targetSite: Site, masters: readonly Installed[], version: string): Stage {
+  const site = { ...targetSite, spec: withVersion(targetSite.spec, version) };
   const outdatedMasters = masters.filter((master) => isBehind(master, version)).map(({ node }) => node);
   const changesMinor = masters.some(({ controlPlane: [oldest = version] }) => minorOf(oldest) < minorOf(version));
   const update = {
     phase: 'control-plane',
-    kind: kinds.upgradeControlPlane,
+    kind: stepKinds.upgradeControlPlane,
     returnStep: returnToService,
     needs: [],
     needsMaintenanceWindow: true, // no master's upgrade begins after the maintenance window has ended
@@ -141,13 +141,13 @@ const writeManifest = (pod: string, version: string): CommandResource =>
   ]);
 
 function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
-  const upgradeStepId = stepId(kinds.upgradeControlPlane, node);
-  const [recorded = site.spec] = site.previousSpecs;
-  const previous = `1.${Math.max(minorOf(recorded.kubernetes.version), minorOf(version) - 1)}.0`;
+  const upgradeStepId = stepId(stepKinds.upgradeControlPlane, node);
+  const [appliedSpec = site.spec] = site.previousSpecs;
+  const previousVersion = `1.${Math.max(minorOf(appliedSpec.kubernetes.version), minorOf(version) - 1)}.0`;
   return {
     ...{
       phase: 'control-plane',
-      kind: kinds.rollBack,
+      kind: stepKinds.rollBack,
       node,
       ifStarted: upgradeStepId,
       unlessSucceeded: upgradeStepId,
@@ -157,7 +157,7 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
       // stop the kubeadm commands that a cancelled run may have left running
       ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: manifestCommandUnit(pod) })),
       // the previous API server may not know the API versions in the new hardening files
-      ...hardeningFiles({ ...site, spec: withVersion(site.spec, previous) }),
+      ...hardeningFiles({ ...site, spec: withVersion(site.spec, previousVersion) }),
       ...controlPlanePods.map((pod) => restoreManifest(pod, `v${version}`)),
       ...awaitControlPlane(site, node),
       ...(resolveEndpoint(site.spec.endpoint).vipRelease?.undo ?? []),

@@ -14,7 +14,10 @@ export interface FieldLocation {
 type PrefixTable = readonly (readonly [prefix: string, field: string])[];
 const mapToSelf = (...paths: readonly string[]): PrefixTable => paths.map((path) => [path, path]);
 
-/** Maps spec paths to draft fields; the first match wins. A path without a match belongs to the extra YAML (`more`). */
+/** The draft field with free-form YAML, for settings that have no field of their own. */
+const extraYamlField = 'more';
+
+/** Maps spec paths to draft fields; the first match wins. A path without a match belongs to the extra YAML. */
 const fields: PrefixTable = [
   ...formFields.map(({ path, draftField }) => [path, draftField] as const),
   ...mapToSelf('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
@@ -56,7 +59,7 @@ const columns: PrefixTable = [
 
 const isWithin = (path: string, prefix: string): boolean =>
   path === prefix || path.startsWith(`${prefix}.`) || path.startsWith(`${prefix}[`);
-const lookUp = (table: PrefixTable, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? 'more';
+const lookUp = (table: PrefixTable, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? extraYamlField;
 
 /** Whether the extra YAML sets the value at a path (`a.b[0]`). */
 function isSetBy(patch: Json | undefined, path: string): boolean {
@@ -75,14 +78,15 @@ export interface ExtraDocuments {
 }
 
 /** Finds the draft field that a spec path belongs to. */
-export function locateField(path: string, { all, rows }: ExtraDocuments): FieldLocation {
-  if (path === '' || isSetBy(all, path)) return { field: 'more' };
+export function locateField(path: string, { all: clusterYaml, rows }: ExtraDocuments): FieldLocation {
+  if (path === '' || isSetBy(clusterYaml, path)) return { field: extraYamlField };
   const [, position, , nested = ''] = /^nodes\[(\d+)\](\.(.*))?$/.exec(path) ?? [];
   if (position === undefined) return { field: lookUp(fields, path.replace(/^applications\[\d+\]/, 'applications')) };
   const row = rows[Number(position)];
-  if (!row) return { field: 'more' };
-  const field = nested === '' || isSetBy(row.more, nested) ? 'more' : lookUp(columns, nested);
-  return { field, node: row.key };
+  if (!row) return { field: extraYamlField };
+  const { key: rowKey, more: nodeYaml } = row;
+  const field = nested === '' || isSetBy(nodeYaml, nested) ? extraYamlField : lookUp(columns, nested);
+  return { field, node: rowKey };
 }
 
 /** Finds the spec path of a draft field. */

@@ -27,8 +27,8 @@ export function draftToSpec(draft: Draft): DraftSpec {
   const { document, extraYaml, problems: conversionProblems } = draftToDocument(draft);
   const parsed = clusterSpec.safeParse(document);
   const specProblems = parsed.success ? validateSpec(parsed.data) : checkInvalidDocument(document, parsed.error.issues);
-  const [first, ...more] = [...conversionProblems, ...specProblems].map((p) => locateProblem(p, extraYaml));
-  if (first) return { problems: [first, ...more] };
+  const [firstProblem, ...otherProblems] = [...conversionProblems, ...specProblems].map((p) => locateProblem(p, extraYaml));
+  if (firstProblem) return { problems: [firstProblem, ...otherProblems] };
   if (!parsed.success) throw new Error('the spec failed schema validation, but no problem was reported');
   let text: string | undefined;
   return {
@@ -42,9 +42,9 @@ export function draftToSpec(draft: Draft): DraftSpec {
 type Issues = Parameters<typeof explainIssues>[0];
 
 function checkInvalidDocument(document: JsonObject, issues: Issues): Problem[] {
-  const rest = extractValidPart(document, issues);
-  const ruleProblems = rest
-    ? validateSpec(rest.spec).filter((p) => !problemPaths(p).some((path) => rest.placeholderPaths.has(path)))
+  const validPart = extractValidPart(document, issues);
+  const ruleProblems = validPart
+    ? validateSpec(validPart.spec).filter((p) => !problemPaths(p).some((path) => validPart.placeholderPaths.has(path)))
     : [];
   return [...explainIssues(issues, document), ...ruleProblems];
 }
@@ -74,12 +74,14 @@ function problemPaths({ code, params }: Problem): readonly string[] {
   }
 }
 
-/** Finds the draft fields of a problem. The fallback is `more`, the draft's extra YAML. */
+const extraYamlLocation: FieldLocation = { field: 'more' };
+
+/** Finds the draft fields of a problem. The fallback is the draft's extra YAML. */
 function locateProblem(p: Problem, extraYaml: ExtraDocuments): FieldProblem {
-  if (p.code === 'spec.syntax') return { problem: p, locations: [{ field: 'more' }] };
+  if (p.code === 'spec.syntax') return { problem: p, locations: [extraYamlLocation] };
   const paths = p.code === 'spec.unknown-key' ? [] : problemPaths(p);
   const locations = paths.map((path) => locateField(path, extraYaml));
-  return { problem: p, locations: locations.length > 0 ? locations : [{ field: 'more' }] };
+  return { problem: p, locations: locations.length > 0 ? locations : [extraYamlLocation] };
 }
 
 /** Writes each node and each small map on one line, and the `merge` settings, which may be long, on several. */

@@ -97,9 +97,9 @@ export function renderNode(view: KubeView, node: KubeNode): KubeObject & { reado
 /** The lease of a node, which its kubelet renews by the clock of its host. */
 export function renderLease(view: KubeView, node: KubeNode): KubeObject {
   const machine = view.findMachine(node);
-  // `entered` is the kubelet's start time, in seconds since the epoch
-  const beforeStart = ((machine?.unit(layout.kubeletUnit)?.entered ?? 0) - 60) * 1000;
-  const renewed = machine && !view.isStale(node) ? machine.date() : beforeStart;
+  const kubeletStartEpochSeconds = machine?.unit(layout.kubeletUnit)?.entered ?? 0;
+  const staleRenewTime = (kubeletStartEpochSeconds - 60) * 1000;
+  const renewed = machine && !view.isStale(node) ? machine.date() : staleRenewTime;
   return {
     apiVersion: 'coordination.k8s.io/v1',
     kind: 'Lease',

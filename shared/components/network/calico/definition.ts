@@ -16,8 +16,16 @@ const podNetwork: StepKind = {
   title: 'calico',
   label: { en: 'pod network (Calico)', zh: 'Pod 网络（Calico）' },
 };
-const configuration = '10-calico.conflist';
+const cniConfigFile = '10-calico.conflist';
 const defaultPort = 4789;
+
+const removeInterface = (name: string): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: [name] });
+/** Removes the named entries of a directory; without names, the whole directory. */
+const removeFiles = (directory: string, ...names: string[]): NoLeftoversResource => ({
+  kind: 'no-leftovers',
+  what: 'tree',
+  of: [directory, ...names],
+});
 
 /** Also Canal's requirements, since Canal has the same CRDs and images. */
 export const calicoRequirements: Requirements = {
@@ -73,14 +81,14 @@ export const calico = network({
     vxlanPort: port,
     modules: ['vxlan'],
     ...(vxlan === 'between-networks' && { routed: 'in-network', podInterface: 'cali+' }),
-    configuration,
+    configuration: cniConfigFile,
     namespaces: [],
     daemonSet: 'calico-node',
     apiWatchers: ['calico-node', 'calico-kube-controllers'],
-    // removed from a host that leaves the cluster: NICs (`cards`) and files (`tree`)
+    // cleaned up when a host leaves the cluster
     traces: [
-      { kind: 'no-leftovers', what: 'cards', of: ['vxlan.calico'] },
-      { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', configuration, 'calico-kubeconfig'] },
+      removeInterface('vxlan.calico'),
+      removeFiles('/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'),
       ...calicoCleanupResources,
     ],
     ...fromBundle(podNetwork, {
@@ -114,15 +122,9 @@ export const keepCniPlugins = (daemonSet: string): ManifestChange =>
 export const calicoCleanupResources: readonly NoLeftoversResource[] = [
   // Calico's iptables chains, and its commented rules in other chains
   { kind: 'no-leftovers', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
-  {
-    kind: 'no-leftovers',
-    what: 'tree',
-    of: [layout.cniBin, ...['bandwidth', 'calico', 'calico-ipam', 'flannel', 'host-local', 'loopback', 'portmap', 'tuning']],
-  },
+  removeFiles(layout.cniBin, 'bandwidth', 'calico', 'calico-ipam', 'flannel', 'host-local', 'loopback', 'portmap', 'tuning'),
   { kind: 'no-leftovers', what: 'mounts', of: ['/run/calico'] },
-  ...['/var/lib/calico', '/var/log/calico', '/run/calico', '/run/nodeagent'].map(
-    (path) => ({ kind: 'no-leftovers', what: 'tree', of: [path] }) as const,
-  ),
+  ...['/var/lib/calico', '/var/log/calico', '/run/calico', '/run/nodeagent'].map((path) => removeFiles(path)),
 ];
 
 /**

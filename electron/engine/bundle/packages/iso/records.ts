@@ -3,7 +3,7 @@
 /** The size of a sector, and of a block on every supported medium, in bytes. */
 export const SECTOR = 2048;
 
-/** A contiguous part of an ISO image: its offset (`at`) and size, in bytes. */
+/** A contiguous part of an ISO image: its offset and size, in bytes. */
 export interface ByteRange {
   readonly at: number;
   readonly size: number;
@@ -67,12 +67,12 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
 export function* directoryRecords(content: Buffer): Generator<DirectoryRecord, undefined> {
   for (let sector = 0; sector < content.length; sector += SECTOR) {
     const end = Math.min(sector + SECTOR, content.length);
-    for (let at = sector; at < end;) {
-      const length = content[at] ?? 0;
+    for (let position = sector; position < end;) {
+      const length = content[position] ?? 0;
       if (length === 0) break;
-      if (at + length > end) throw new IsoFormatError('a directory entry is truncated');
-      yield directoryRecord(content.subarray(at, at + length));
-      at += length;
+      if (position + length > end) throw new IsoFormatError('a directory entry is truncated');
+      yield directoryRecord(content.subarray(position, position + length));
+      position += length;
     }
   }
 }
@@ -121,11 +121,11 @@ export async function readRockRidge(area: Buffer, read: (range: ByteRange) => Pr
     if (areas === limits.areas) throw new IsoFormatError('an entry has too many continuation areas');
     const bytes: Buffer = next;
     let continuation: ByteRange | undefined;
-    for (let at = 0; at + 4 <= bytes.length;) {
-      const length = bytes[at + 2] ?? 0;
-      const signature = bytes.toString('latin1', at, at + 2);
-      if (length < 4 || at + length > bytes.length || signature === 'ST') break;
-      const entry = bytes.subarray(at, at + length);
+    for (let position = 0; position + 4 <= bytes.length;) {
+      const length = bytes[position + 2] ?? 0;
+      const signature = bytes.toString('latin1', position, position + 2);
+      if (length < 4 || position + length > bytes.length || signature === 'ST') break;
+      const entry = bytes.subarray(position, position + length);
       // flags 2 and 4 mean the directory itself and its parent
       if (signature === 'NM' && length > 5 && ((entry[4] ?? 0) & 6) === 0) name.push(entry.subarray(5));
       else if (signature === 'SL' || signature === 'CL' || signature === 'RE') isLinkOrRelocated = true;
@@ -134,7 +134,7 @@ export async function readRockRidge(area: Buffer, read: (range: ByteRange) => Pr
         if (offset + size > SECTOR) throw new IsoFormatError('a continuation area crosses a sector boundary');
         continuation = { at: entry.readUInt32LE(4) * SECTOR + offset, size };
       }
-      at += length;
+      position += length;
     }
     next = continuation && (await read(continuation));
   }
