@@ -1,7 +1,7 @@
 import type { FoundCertificate } from '../../shared/contract/certificates.ts';
 import { type Dictionary, dictionary } from './dictionary.ts';
 
-/** The names of the OS keyrings ("system" in the keys below), by the ids in electron/desktop/keyring.ts. */
+/** The names of the OS keyrings, by the ids in electron/desktop/keyring.ts. */
 const keyringNames: Dictionary<Readonly<Record<string, string>>> = {
   en: { keychain: 'its keychain', dpapi: 'Windows data protection', 'secret-service': 'the keyring of its desktop' },
   zh: { keychain: '系统钥匙串', dpapi: 'Windows 数据保护', 'secret-service': '桌面密钥环' },
@@ -18,9 +18,9 @@ const en = {
   secrets: (n: number) => (n === 1 ? '1 secret' : `${n} secrets`),
   protectors: (names: string) => `can also be unlocked with ${names}`,
   system: (name: string) => keyringNames.en[name] ?? name,
-  trustSystem: (system: string) => `Let this computer unlock it too (${system})`,
-  distrustSystem: (system: string) => `No longer let this computer unlock it (${system})`,
-  unlockBySystem: (system: string) => `Unlock with this computer (${system})`,
+  trustSystem: (keyring: string) => `Let this computer unlock it too (${keyring})`,
+  distrustSystem: (keyring: string) => `No longer let this computer unlock it (${keyring})`,
+  unlockBySystem: (keyring: string) => `Unlock with this computer (${keyring})`,
   handedOver: (at: string, by: string, to: string) => `${at}: ${by} handed the keys over to ${to}`,
   erased: (at: string, by: string, n: number) => `${at}: ${by} erased ${n} secrets here`,
   protect: 'Protect with a passphrase…',
@@ -31,7 +31,7 @@ const en = {
   currentPassphrase: 'Current passphrase',
   newPassphrase: 'New passphrase',
   repeat: 'Repeat the passphrase',
-  passphraseRule: (shortest: number) => `At least ${shortest} characters`,
+  passphraseRule: (minLength: number) => `At least ${minLength} characters`,
   differ: 'The passphrases differ',
   lock: 'Lock',
   unlock: 'Unlock…',
@@ -59,7 +59,7 @@ const en = {
   notify: 'Notifications',
   webhook: 'Webhook',
   webhookLead:
-    'A message is sent there when a run ends or fails. Robots of WeCom, DingTalk (keyword: Barque) and Feishu get a text; any other address gets JSON.',
+    'A message is sent there when a run ends or fails. WeCom, DingTalk (keyword: Barque) and Feishu bots receive a text message; any other URL receives JSON.',
   webhookSaved: 'An address is saved',
   webhookSave: 'Save',
   webhookTest: 'Send a test',
@@ -104,9 +104,9 @@ export const clusterMessages = dictionary({
     secrets: (n) => `${n} 个密码或密钥`,
     protectors: (names) => `也可由以下方式打开：${names}`,
     system: (name) => keyringNames.zh[name] ?? name,
-    trustSystem: (system) => `允许本机系统打开（${system}）`,
-    distrustSystem: (system) => `不再允许本机系统打开（${system}）`,
-    unlockBySystem: (system) => `用本机系统解锁（${system}）`,
+    trustSystem: (keyring) => `允许本机系统打开（${keyring}）`,
+    distrustSystem: (keyring) => `不再允许本机系统打开（${keyring}）`,
+    unlockBySystem: (keyring) => `用本机系统解锁（${keyring}）`,
     handedOver: (at, by, to) => `${at}：${by} 将密钥移交到 ${to}`,
     erased: (at, by, n) => `${at}：${by} 在此处擦除了 ${n} 个密码或密钥`,
     protect: '用口令保护…',
@@ -117,7 +117,7 @@ export const clusterMessages = dictionary({
     currentPassphrase: '当前口令',
     newPassphrase: '新口令',
     repeat: '再次输入新口令',
-    passphraseRule: (shortest) => `至少 ${shortest} 个字符`,
+    passphraseRule: (minLength) => `至少 ${minLength} 个字符`,
     differ: '两次输入不一致',
     lock: '锁定',
     unlock: '解锁…',

@@ -87,19 +87,19 @@ export const engineProblems = {
       remedies: ['开始部署'],
     }),
   }),
-  // a practice cluster has simulated nodes; `known` is the newest schema that this version reads
+  // a practice cluster has simulated nodes
   'engine.practice-newer': kind<{ schema: string; known: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ schema, known: maxSupportedSchema }) => ({
       what: 'The practice nodes of this cluster were saved by a newer Barque',
-      found: p.schema,
-      expected: `at most ${p.known}`,
+      found: schema,
+      expected: `at most ${maxSupportedSchema}`,
       remedies: ['Open this cluster with the Barque that made it, or a newer one', 'Start a new practice cluster'],
     }),
-    zh: (p) => ({
+    zh: ({ schema, known: maxSupportedSchema }) => ({
       what: '该集群的演练节点由更新版本的 Barque 保存',
-      found: p.schema,
-      expected: `不高于 ${p.known}`,
+      found: schema,
+      expected: `不高于 ${maxSupportedSchema}`,
       remedies: ['用创建它的 Barque 或更新的版本打开该集群', '重新开始一次演练'],
     }),
   }),

@@ -71,7 +71,7 @@ const kinds = {
     remedy: { en: 'Save it as .xlsx or CSV', zh: '另存为 .xlsx 或 CSV' },
   },
   binary: {
-    name: { en: 'no text', zh: '非文本文件' },
+    name: { en: 'a binary file', zh: '非文本文件' },
     remedy: { en: 'Use a text file, a CSV file or a workbook (.xlsx)', zh: '请使用文本、CSV 文件或工作簿（.xlsx）' },
   },
 } as const satisfies Record<string, FileKindLabels>;

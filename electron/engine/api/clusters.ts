@@ -60,9 +60,9 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       (await workspaces.get(dir)).vault.lock();
       return {};
     },
-    // encrypts the vault or changes its passphrase; `from` is the current passphrase
-    'vault.protect': async ({ dir, from, passphrase }, signal) => {
-      await protectVault(await workspaces.get(dir), { passphrase, current: from }, signal);
+    // encrypts the vault or changes its passphrase
+    'vault.protect': async ({ dir, from: currentPassphrase, passphrase }, signal) => {
+      await protectVault(await workspaces.get(dir), { passphrase, current: currentPassphrase }, signal);
       return {};
     },
   };
@@ -73,9 +73,9 @@ export async function createCluster(
   { home, file: applicationFile, clusters }: EngineState,
   draft: Draft,
   dir?: string,
-  practice = false,
+  isSimulated = false,
 ): Promise<Workspace> {
-  const workspace = await createDraftWorkspace(draft, { home, dir, practice });
+  const workspace = await createDraftWorkspace(draft, { home, dir, practice: isSimulated });
   clusters.add(workspace);
   await applicationFile.remember(workspace.dir);
   return workspace;

@@ -45,16 +45,15 @@ export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSig
  * second if it is unused, and benchmarks its disk.
  */
 export const observeForPreflight = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
-  observeWith(spec, fleet, (row) => buildNodeFactsQuery(spec, row), signal);
+  observeWith(spec, fleet, (nodeSpec) => buildNodeFactsQuery(spec, nodeSpec), signal);
 
 /**
  * Like `observeForPreflight`, for a deployed cluster. Its VIP is probed only if no node holds it: preflight ignores the result
  * otherwise, and the probe takes a second on a host without ping, or if ICMP is dropped.
  */
 export async function observeDeployedForPreflight(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> {
-  const observation = await observeWith(spec, fleet, (row) => ({ ...buildNodeFactsQuery(spec, row), addresses: [] }), signal);
-  // `cards` are the NICs
-  const nics = [...observation.facts.values()].flatMap(({ cards }) => cards);
+  const observation = await observeWith(spec, fleet, (nodeSpec) => ({ ...buildNodeFactsQuery(spec, nodeSpec), addresses: [] }), signal);
+  const nics = [...observation.facts.values()].flatMap(({ cards: hostNics }) => hostNics);
   const held = new Set(nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isVipHeld = buildSpecFactsQuery(spec).addresses.every((address) => held.has(address));
   return isVipHeld ? observation : observeForPreflight(spec, fleet, signal);
@@ -63,17 +62,17 @@ export async function observeDeployedForPreflight(spec: ClusterSpec, fleet: Flee
 async function observeWith(
   spec: ClusterSpec,
   fleet: Fleet,
-  nodeQuery: (row: NodeSpec) => Partial<FactsQuery>,
+  nodeQuery: (nodeSpec: NodeSpec) => Partial<FactsQuery>,
   signal: AbortSignal,
 ): Promise<Observation> {
   const query = buildSpecFactsQuery(spec);
   const facts = new Map<string, HostFacts>();
-  const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<HostView> => {
-    const node = fleet.nodes.get(row.name);
+  const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (nodeSpec): Promise<HostView> => {
+    const node = fleet.nodes.get(nodeSpec.name);
     // `signs` are the paths on the host that a Kubernetes installation has left
-    if (node === undefined) return { host: row.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
-    const result = await observeHost(spec, row, node, { ...query, ...nodeQuery(row) }, signal);
-    facts.set(row.name, result.facts);
+    if (node === undefined) return { host: nodeSpec.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
+    const result = await observeHost(spec, nodeSpec, node, { ...query, ...nodeQuery(nodeSpec) }, signal);
+    facts.set(nodeSpec.name, result.facts);
     return result.view;
   });
   return { facts, observed: { at: Date.now(), hosts } };
@@ -81,12 +80,12 @@ async function observeWith(
 
 async function observeHost(
   spec: ClusterSpec,
-  row: NodeSpec,
+  nodeSpec: NodeSpec,
   node: Node,
   query: FactsQuery,
   signal: AbortSignal,
 ): Promise<{ facts: HostFacts; view: HostView }> {
-  const { master, nodeAddress, storage } = resolveNode(spec, row);
+  const { master, nodeAddress, storage } = resolveNode(spec, nodeSpec);
   const { layout } = node;
   const tracePaths = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
   const paths = [...new Set([...query.paths, ...tracePaths, barqueFiles.completed, layout.etcdutl])];
@@ -98,7 +97,7 @@ async function observeHost(
   return {
     facts,
     view: {
-      host: row.name,
+      host: nodeSpec.name,
       reached: true,
       ...(facts.cluster !== undefined && { mark: facts.cluster }), // the cluster uid in the host's marker file
       signs: tracePaths.filter((path) => facts.present.includes(path)),

@@ -84,7 +84,7 @@ class PromptHandler {
   constructor(
     readonly process: HostProcess,
     readonly escalation: Escalation,
-    readonly resolve: (entered: Escalated) => void,
+    readonly resolve: (result: Escalated) => void,
     readonly reject: (error: Error) => void,
   ) {
     this.#isRaw = !escalation.terminal;
@@ -129,14 +129,14 @@ class PromptHandler {
 
   /** Scans the output of sudo or su for their password prompt, and for other prompts that would block forever. */
   #scanOutput(output: string): void {
-    const { how, prompt, terminal, user, host } = this.escalation;
+    const { how: method, prompt, terminal, user, host } = this.escalation;
     const text = truncateOutput(output);
     const prompts = text.split(prompt).length - 1;
     const isPrompting = terminal && (prompts > 0 || PASSWORD_PROMPT.test(text));
-    this.#prompted ||= prompts > 0 || isPrompting || (how === 'su' && PASSWORD_PROMPT.test(text));
+    this.#prompted ||= prompts > 0 || isPrompting || (method === 'su' && PASSWORD_PROMPT.test(text));
     if (EXPIRED.test(text)) {
-      this.#fail(new ProblemError(problem('ssh.password-expired', { user: how === 'su' ? 'root' : user }, this.#context(host))));
-    } else if (this.#passwordSent && (REFUSED[how].test(text) || prompts > 1 || isPrompting)) {
+      this.#fail(new ProblemError(problem('ssh.password-expired', { user: method === 'su' ? 'root' : user }, this.#context(host))));
+    } else if (this.#passwordSent && (REFUSED[method].test(text) || prompts > 1 || isPrompting)) {
       this.#fail(this.#passwordRefusedError());
     } else if (isPrompting && !this.#passwordSent) {
       this.#output = new Tail();
@@ -186,30 +186,30 @@ class PromptHandler {
   }
 
   #classifyExit(exit: string): Error {
-    const { how, user, host, terminal } = this.escalation;
+    const { how: method, user, host, terminal } = this.escalation;
     const text = truncateOutput(this.#errorOutput());
     const toError = (p: Problem) => new ProblemError(p);
     const context = this.#context(host);
-    if (how === 'none') {
+    if (method === 'none') {
       if (EXPIRED.test(text)) return toError(problem('ssh.password-expired', { user }, context));
       return toError(problem('root.shell-failed', { how: '/bin/sh', exit }, context));
     }
-    if (how === 'sudo' && !terminal && WANTS_TERMINAL.test(text)) return new NeedsTerminal();
+    if (method === 'sudo' && !terminal && WANTS_TERMINAL.test(text)) return new NeedsTerminal();
     // The JumpServer bastion grants a terminal but runs the command without one, so that stty fails.
     const lacksTerminal = terminal ? !this.#isRaw && exit === 'exit status 1' && !EXPIRED.test(text) : WANTS_TERMINAL.test(text);
     if (lacksTerminal) return toError(problem('ssh.request-refused', { request: 'terminal' }, context));
-    if (NOT_ALLOWED[how].test(text)) return toError(problem('root.not-allowed', { user, how }, context));
-    if (exit === 'exit status 127') return toError(problem('root.missing', { how }, context));
+    if (NOT_ALLOWED[method].test(text)) return toError(problem('root.not-allowed', { user, how: method }, context));
+    if (exit === 'exit status 127') return toError(problem('root.missing', { how: method }, context));
     if (EXPIRED.test(text)) return toError(problem('ssh.password-expired', { user }, context));
-    if (how === 'sudo' && WANTS_PASSWORD.test(text)) return toError(problem('root.password-needed', { user }, context));
+    if (method === 'sudo' && WANTS_PASSWORD.test(text)) return toError(problem('root.password-needed', { user }, context));
     // The password was sent and not accepted: trying it on another host could lock the account.
     if (this.#prompted && this.#passwordSent) return this.#passwordRefusedError();
-    return toError(problem('root.shell-failed', { how, exit }, context));
+    return toError(problem('root.shell-failed', { how: method, exit }, context));
   }
 
   #passwordRefusedError(): ProblemError {
-    const { user, how, secret, host } = this.escalation;
-    return new ProblemError(problem('root.refused', { user, how, secret }, this.#context(host)));
+    const { user, how: method, secret, host } = this.escalation;
+    return new ProblemError(problem('root.refused', { user, how: method, secret }, this.#context(host)));
   }
 
   #errorOutput(): string {

@@ -50,7 +50,7 @@ export function Advanced(editing: DraftEditing) {
   const root = normalizePathInput(draft.storage.root);
   const defaultStorage = resolveStorage({ storage: root === '' ? {} : { root } });
   const directories = new Map(Object.entries({ ...defaultStorage }).map(([key, path]) => [`storage.${key}`, path]));
-  // `draft.more` is YAML for the settings without a field
+  const { more: extraSettingsYaml } = draft;
   const yamlError = errors.get('more')?.[0];
   const hasErrors = [...errors.keys()].some(isAdvanced);
   const [opened, setOpened] = useState(hasErrors);
@@ -95,7 +95,7 @@ export function Advanced(editing: DraftEditing) {
         placeholder={mergeExample}
         rows={4}
         classNames={{ input: 'mono' }}
-        value={draft.more}
+        value={extraSettingsYaml}
         spellCheck={false}
         error={yamlError && `${explainForUi(yamlError, language).found}. ${explainForUi(yamlError, language).expected}`}
         onChange={({ currentTarget: { value } }) => edit((previous) => ({ ...previous, more: value }))}

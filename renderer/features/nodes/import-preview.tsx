@@ -61,22 +61,22 @@ function ImportProblems({ problems }: { readonly problems: readonly Problem[] })
   const [first] = problems;
   if (first === undefined) return null;
   if (problems.length === 1) return <ProblemCard problem={first} severity="warning" />;
-  const kinds = new Map<string, { readonly text: ProblemText; readonly places: Set<string> }>();
+  const kinds = new Map<string, { readonly text: ProblemText; readonly positions: Set<string> }>();
   for (const text of problems.slice(0, maxProblems).map((problem) => explainForUi(problem, language))) {
     const kind = `${text.what} ${text.expected}`;
     const existing = kinds.get(kind);
-    if (existing) existing.places.add(text.found);
-    else kinds.set(kind, { text, places: new Set([text.found]) });
+    if (existing) existing.positions.add(text.found);
+    else kinds.set(kind, { text, positions: new Set([text.found]) });
   }
   return (
     <div className="problems">
-      {[...kinds].map(([kind, { text, places }]) => (
+      {[...kinds].map(([kind, { text, positions }]) => (
         <section key={kind} className="problem warning">
           <h3>{text.what}</h3>
           <dl>
             <dt>{messages.found}</dt>
             <dd>
-              {[...places].map((position) => (
+              {[...positions].map((position) => (
                 <div key={position}>{position}</div>
               ))}
             </dd>

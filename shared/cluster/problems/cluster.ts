@@ -149,72 +149,70 @@ export const clusterProblems = {
       ],
     }),
   }),
-  // The master that ran `kubeadm init` was wiped. `others`: the nodes that have joined.
+  // The master that ran `kubeadm init` was wiped.
   'cluster.founder-lost': kind<{ others: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ others: joinedNodes }) => ({
       what: 'The first master has lost its data, and other masters have already joined',
-      found: `an empty host; the cluster is on ${list(p.others)}`,
+      found: `an empty host; the cluster is on ${list(joinedNodes)}`,
       expected: 'the first master with its data',
       remedies: [
         'If a disk is not mounted, mount it and check again',
         'Otherwise start again: reset the hosts, and deploy with a new workspace',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ others: joinedNodes }) => ({
       what: '第一台 master 丢失了数据，而其他 master 已经加入',
-      found: `该主机为空；集群位于 ${list(p.others, '、')}`,
+      found: `该主机为空；集群位于 ${list(joinedNodes, '、')}`,
       expected: '该 master 保持其他节点加入时的状态',
       remedies: ['如果是磁盘未挂载，请挂载后重新检查', '否则请重置这些主机，用新的工作区重新部署'],
     }),
   }),
-  // `away`: the unavailable nodes, each as `NAME REASON`.
+  // Each unavailable node is given as `NAME REASON`.
   'cluster.degraded': kind<{ settings: readonly string[]; away: readonly string[] }>({
     retry: true,
-    en: (p) => ({
+    en: ({ settings, away: unavailableNodes }) => ({
       what: 'Cannot change settings while nodes are unavailable',
-      found: `${formatUnavailableNodes(p.away, 'en')}; to be changed: ${list(p.settings)}`,
+      found: `${formatUnavailableNodes(unavailableNodes, 'en')}; to be changed: ${list(settings)}`,
       expected: 'all nodes reachable and Ready',
       remedies: [
         'Recover the unavailable nodes and apply again',
         'Workers can join meanwhile: apply without the changed settings',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ settings, away: unavailableNodes }) => ({
       what: '有节点缺失或未就绪时，不能更改设置',
-      found: `${formatUnavailableNodes(p.away, 'zh')}；要更改：${list(p.settings, '、')}`,
+      found: `${formatUnavailableNodes(unavailableNodes, 'zh')}；要更改：${list(settings, '、')}`,
       expected: '所有节点都在并且就绪',
       remedies: ['先恢复缺失的节点，再重新部署', '期间仍可加入 worker：去掉设置更改后重新部署'],
     }),
   }),
-  // The etcd versions of the cluster (`runs`) and of the bundle differ.
   'cluster.other-etcd': kind<{ runs: string; bundle: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ runs: clusterVersion, bundle: bundleVersion }) => ({
       what: 'The bundle’s etcd version differs from the cluster’s',
-      found: `etcd ${p.bundle} in the bundle, ${p.runs} in the cluster`,
+      found: `etcd ${bundleVersion} in the bundle, ${clusterVersion} in the cluster`,
       expected: 'the same version: an apply cannot upgrade etcd',
-      remedies: [`Build the bundle with etcd ${p.runs}, or use the bundle that the cluster was deployed with`],
+      remedies: [`Build the bundle with etcd ${clusterVersion}, or use the bundle that the cluster was deployed with`],
     }),
-    zh: (p) => ({
+    zh: ({ runs: clusterVersion, bundle: bundleVersion }) => ({
       what: '离线包中的 etcd 版本与集群运行的不同',
-      found: `离线包中为 etcd ${p.bundle}，集群中为 ${p.runs}`,
+      found: `离线包中为 etcd ${bundleVersion}，集群中为 ${clusterVersion}`,
       expected: '与运行中的版本一致：etcd 成员需逐个升级，部署不会升级 etcd',
-      remedies: [`用 etcd ${p.runs} 制作离线包，或使用部署该集群时的离线包`],
+      remedies: [`用 etcd ${clusterVersion} 制作离线包，或使用部署该集群时的离线包`],
     }),
   }),
-  // `was`: the cluster's state when the plan was made; `is`: its state now.
   'cluster.changed-meanwhile': kind<{ was: string; is: string }>({
     retry: true,
-    en: (p) => ({
+    en: ({ was: stateAtPlan, is: currentState }) => ({
       what: 'The state of the cluster has changed since the check, so nothing was done',
-      found: `${clusterStateLabels.en[p.is] ?? p.is}; when the plan was made: ${clusterStateLabels.en[p.was] ?? p.was}`,
+      found: `${clusterStateLabels.en[currentState] ?? currentState}; when the plan was made: ${clusterStateLabels.en[stateAtPlan] ?? stateAtPlan}`,
       expected: 'the same state as during the check',
       remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again to recheck and confirm'],
     }),
-    zh: (p) => ({
+    zh: ({ was: stateAtPlan, is: currentState }) => ({
       what: '集群在查看之后发生了变化，未执行任何操作',
-      found: `现在：${clusterStateLabels.zh[p.is] ?? p.is}；作出决定时：${clusterStateLabels.zh[p.was] ?? p.was}`,
+      found: `现在：${clusterStateLabels.zh[currentState] ?? currentState}；作出决定时：${clusterStateLabels.zh[stateAtPlan] ?? stateAtPlan}`,
       expected: '集群与作出决定时一致',
       remedies: ['确认是否有其他人正在操作该集群', '重新执行：将重新查看并重新确认'],
     }),

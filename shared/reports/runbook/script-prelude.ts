@@ -48,11 +48,11 @@ const messages = {
  */
 export function prelude(cluster: NamedCluster, values: readonly string[], language: Language): string {
   const msg = messages[language];
-  const practice = cluster.practice === true ? [practiceLabels[language].note, ''] : [];
+  const simulationNote = cluster.practice === true ? [practiceLabels[language].note, ''] : [];
   const login = values.includes(registryAuthorization) ? [msg.login] : [];
   // a line break would end the comment
   const name = cluster.name.replace(/[\p{C}\p{Z}]+/gu, ' ');
-  const header = [...practice, ...msg.usage(name), ...login, '', msg.values, ...values.map((one) => `  ${one}`)];
+  const header = [...simulationNote, ...msg.usage(name), ...login, '', msg.values, ...values.map((one) => `  ${one}`)];
   return `#!/bin/sh
 ${header.map((line) => `# ${line}`.trimEnd()).join('\n')}
 set -eu

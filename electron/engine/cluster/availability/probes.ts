@@ -36,7 +36,7 @@ const closeChannel = (socket: Duplex): void => void socket.resume().destroy();
 const configMapCount = 25;
 
 function createApiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureContext: SecureContext): Prober {
-  const { address, port, path, writes, reusesConnection = false } = probe;
+  const { address, port, path, writes: configMapPrefix, reusesConnection = false } = probe;
   const open = async (signal: AbortSignal): Promise<TLSSocket> => {
     const socket = await dial(probe, signal);
     const tlsSocket = connect({ socket, host: address, secureContext, ALPNProtocols: [reusesConnection ? 'h2' : 'http/1.1'] });
@@ -49,9 +49,8 @@ function createApiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureConte
   };
   let count = 0;
   const nextRequest = (): ApiRequest => {
-    // `writes` is the name prefix of the ConfigMaps that a write probe patches
-    if (writes === undefined) return { method: 'GET', path };
-    const name = `${writes}-${++count % configMapCount}`;
+    if (configMapPrefix === undefined) return { method: 'GET', path };
+    const name = `${configMapPrefix}-${++count % configMapCount}`;
     return {
       method: 'PATCH',
       path: `${path}/${name}?fieldManager=barque&force=true`,

@@ -17,6 +17,8 @@ import type { HealthProbe, Nodes } from './probe.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../../../shared/cluster/health/dns-spread.ts';
 import { type HostLayout, adminKubectl } from '../../../../shared/model/host-layout.ts';
 
+const apiUnresponsive = () => unmet('api-silent');
+
 /** Builds a kubectl command for a master, with a short request timeout for queries that can be retried. */
 export const quickKubectl = (layout: HostLayout, ...args: readonly string[]): string[] =>
   adminKubectl(layout, '--request-timeout=5s', ...args);
@@ -44,7 +46,7 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
     const listed = parseNodeReadiness(answer.output);
     report?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
     waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
-    if (answer.status !== 0) return [unmet('api-silent')]; // the API server does not answer
+    if (answer.status !== 0) return [apiUnresponsive()];
     const unreported = reports.listUnreported(kubelets, answer.output);
     return waiting.length > 0 ? waiting : unreported;
   };
@@ -77,7 +79,7 @@ export function systemPodsReady(
       return {
         namespace,
         output,
-        waiting: status === 0 ? podsNotReady(output, unreachableNodes, workloads, exceptIn(namespace)) : [unmet('api-silent')],
+        waiting: status === 0 ? podsNotReady(output, unreachableNodes, workloads, exceptIn(namespace)) : [apiUnresponsive()],
       };
     });
     report?.(found.map(({ namespace, output }) => `${namespace}: ${formatReadyCount(output)}`).join(', '));
@@ -100,7 +102,7 @@ export const rolledOut =
     return answers.flatMap(({ status, output }, index) =>
       status === 0
         ? findIncompleteRollouts(output, except, namespaces[index] === 'kube-system' ? only : undefined)
-        : [unmet('api-silent')],
+        : [apiUnresponsive()],
     );
   };
 
@@ -109,12 +111,12 @@ export const dnsSpread =
   (node: Node): HealthProbe =>
   async (signal) => {
     const [listed] = await node.request([run(10, quickKubectl(node.layout, ...dnsNodesQuery))], signal);
-    if (listed.status !== 0) return [unmet('api-silent')];
+    if (listed.status !== 0) return [apiUnresponsive()];
     const { pods, nodes } = parseDnsPlacement(listed.output);
     const [, second] = pods;
     if (second === undefined || nodes.length > 1) return [];
     const remove = quickKubectl(node.layout, '-n', 'kube-system', 'delete', 'pod', second, '--ignore-not-found', '--wait=false');
-    return (await node.request([run(10, remove)], signal))[0].status === 0 ? [] : [unmet('api-silent')];
+    return (await node.request([run(10, remove)], signal))[0].status === 0 ? [] : [apiUnresponsive()];
   };
 
 /** Checks that no CoreDNS pod is still starting or terminating. */
@@ -125,7 +127,7 @@ export const dnsSettled =
       [run(10, quickKubectl(node.layout, ...dnsNodesQuery)), run(10, quickKubectl(node.layout, ...podsQuery('kube-system')))],
       signal,
     );
-    if (listed.status !== 0 || all.status !== 0) return [unmet('api-silent')];
+    if (listed.status !== 0 || all.status !== 0) return [apiUnresponsive()];
     const [{ pods }, waiting] = [parseDnsPlacement(listed.output), podsNotReady(all.output)];
     const names = listed.output.match(/^[a-z0-9.-]{1,253}(?= )/gm) ?? [];
     return names.filter((name) => !pods.includes(name) || waiting.includes(name));
@@ -139,6 +141,6 @@ export const dnsRolledOut =
     const [{ status, output }] = await node.request([run(10, rollout)], signal);
     if (status === 0 && output.includes('successfully rolled out')) return [];
     const [pods] = await node.request([run(10, quickKubectl(node.layout, ...podsQuery('kube-system')))], signal);
-    if (pods.status !== 0) return [unmet('api-silent')];
+    if (pods.status !== 0) return [apiUnresponsive()];
     return [unmet('not-ready', 'deployment/coredns'), ...podsNotReady(pods.output, [], ['coredns'])];
   };

@@ -24,16 +24,16 @@ const templateLabels = {
     runs: ['Operation', 'Run', 'Begun', 'Ended', 'Outcome'],
     assets: 'Assets: nodes',
     versions: 'Assets: software',
-    parts: ['Part', 'Version'],
+    componentColumns: ['Part', 'Version'],
     renewalLead: 'The first certificate to expire is {firstExpiry}. Renew before then: barque certs renew.',
     certificates: ['Certificate', 'Node', 'Valid until'],
     signatures: 'Signatures',
-    signing: ['Party', 'Name', 'Date', 'Signature'],
+    signatureColumns: ['Party', 'Name', 'Date', 'Signature'],
     parties: ['Delivered by', 'Accepted by'],
     changes: 'Change sheet: the Kubernetes cluster {cluster}',
     changesLead: '{steps} steps on {hostCount} hosts change something; {forever} of them cannot be undone.',
     step: ['Step', 'Undo', 'What it does'],
-    touched: 'Services: {services}',
+    affectedServices: 'Services: {services}',
     undo: 'How it is undone: {undo}',
     approvers: ['Requested by', 'Approved by', 'Carried out by'],
   },
@@ -53,16 +53,16 @@ const templateLabels = {
     runs: ['操作', '运行编号', '开始', '结束', '结果'],
     assets: '资产清单：节点',
     versions: '资产清单：软件',
-    parts: ['组件', '版本'],
+    componentColumns: ['组件', '版本'],
     renewalLead: '最早到期的证书：{firstExpiry}。请在此之前续期：barque certs renew。',
     certificates: ['证书', '节点', '有效期至'],
     signatures: '签字',
-    signing: ['角色', '姓名', '日期', '签字'],
+    signatureColumns: ['角色', '姓名', '日期', '签字'],
     parties: ['交付方', '接收方'],
     changes: '变更单：Kubernetes 集群 {cluster}',
     changesLead: '{hostCount} 台主机上有 {steps} 个步骤会做更改，其中 {forever} 个无法撤销。',
     step: ['步骤', '撤销', '内容'],
-    touched: '涉及的服务：{services}',
+    affectedServices: '涉及的服务：{services}',
     undo: '如何撤销：{undo}',
     approvers: ['申请人', '审批人', '执行人'],
   },
@@ -79,14 +79,14 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
   const labels = templateLabels[language];
   const recordLabels = recordMessages[language];
   const recordColumns = recordLabels.recordColumns;
-  const list = (name: string, columns: Readonly<Record<string, string>>, shares: readonly number[]) =>
-    table(Object.values(columns), [loopRow(name, Object.keys(columns))], shares);
+  const list = (name: string, columns: Readonly<Record<string, string>>, columnWidths: readonly number[]) =>
+    table(Object.values(columns), [loopRow(name, Object.keys(columns))], columnWidths);
   const section = (title: string, ...content: readonly string[]) => [paragraph(title, 'Heading1'), ...content];
   const signatures = (parties: readonly string[]) =>
     section(
       labels.signatures,
       table(
-        labels.signing,
+        labels.signatureColumns,
         parties.map((party) => [party, '', '', '']),
       ),
     );
@@ -97,7 +97,7 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
       paragraph('{#hosts}'),
       paragraph('{host}', 'Heading1'),
       table(labels.step, [loopRow('changes', ['title', 'risk', 'does'])], [3, 2, 8]),
-      paragraph(labels.touched),
+      paragraph(labels.affectedServices),
       paragraph(labels.undo),
       paragraph('{/hosts}'),
       ...signatures(labels.approvers),
@@ -153,7 +153,7 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
       labels.record,
       table(labels.runs, [loopRow('runs', ['operation', 'run', 'begun', 'ended', 'outcome'])], [4, 6, 3.6, 3.6, 2.4]),
     ),
-    ...section(labels.versions, table(labels.parts, [loopRow('versions', ['name', 'version'])], [2, 1])),
+    ...section(labels.versions, table(labels.componentColumns, [loopRow('versions', ['name', 'version'])], [2, 1])),
     ...section(
       recordLabels.tests,
       paragraph('{#proofs}'),

@@ -88,7 +88,7 @@ export async function ensurePki(
   signal?.throwIfAborted();
 
   const { clusterName: cluster, endpoint: server } = desired;
-  const ensureLeaf = async ({ names, signer, identity, on, reissue }: ResolvedLeaf): Promise<void> => {
+  const ensureLeaf = async ({ names, signer, identity, on: nodePlacement, reissue }: ResolvedLeaf): Promise<void> => {
     const { certificate = '', key = '' } = stored(names);
     const storedLeaf = { certificate, key };
     const isNeverReissued = reissue === 'never' && certificate !== '' && key !== '';
@@ -96,7 +96,7 @@ export async function ensurePki(
     const leaf = isReusable ? storedLeaf : await issue(requireSigner(authorities, signer), identity, clock, policy.algorithm);
     store(names, leaf);
     if (!names.kubeconfig) return;
-    const target = { cluster, server, ...kubeconfigTrust({ on }, result.certificates) };
+    const target = { cluster, server, ...kubeconfigTrust({ on: nodePlacement }, result.certificates) };
     result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...leaf });
   };
   await Promise.all(desired.leaves.map((leaf) => ensureLeaf(withLifetime(leaf, policy))));
@@ -108,13 +108,14 @@ export async function ensurePki(
  * kubeconfig only if it has the master's CA certificate.
  */
 export function kubeconfigTrust(
-  { on }: Pick<Leaf, 'on'>,
+  { on: nodePlacement }: Pick<Leaf, 'on'>,
   certificates: Readonly<Record<string, string>>,
 ): { readonly ca: string; readonly server?: string } {
   const clusterCa = certificates[pkiNames.kubernetesAuthority.certificate] ?? '';
-  // `on` is the node that stores the certificate; the operator's certificate has none
-  if (on === undefined) return { ca: trustAnchor(certificates) ?? clusterCa };
-  return { ca: clusterCa, ...(on.storage.as === 'kubeconfig' && { server: on.storage.server }) };
+  // the operator's certificate is not stored on a node
+  if (nodePlacement === undefined) return { ca: trustAnchor(certificates) ?? clusterCa };
+  const { storage } = nodePlacement;
+  return { ca: clusterCa, ...(storage.as === 'kubeconfig' && { server: storage.server }) };
 }
 
 interface ResolvedLeaf extends Omit<WantedLeaf, 'identity'> {

@@ -14,14 +14,14 @@ export const isRunning = (machine: Machine, unit?: string): boolean =>
 /** Handles the request `start`: runs a command in the background under a unit name, unless a precondition (guard) fails. */
 export async function startCommand(
   helper: Helper,
-  [unit = '', cluster = '', forbiddenPath = '-', guardLength = '0', ...guardAndArgv]: readonly string[],
+  [unit = '', clusterId = '', forbiddenPath = '-', guardLength = '0', ...guardAndArgv]: readonly string[],
 ): Promise<Reply> {
-  const { machine, cluster: practiceCluster, programs, state } = helper;
+  const { machine, cluster: simulatedCluster, programs, state: stateDir } = helper;
   if (isRunning(machine, unit)) return { output: 'running\n' };
   const argv = guardAndArgv.slice(Number(guardLength));
   const blocker = await checkGuards(helper, forbiddenPath, guardAndArgv.slice(0, Number(guardLength)));
   if (blocker !== undefined) return { output: `guarded ${blocker}\n` };
-  if (machine.isDiskFull) return { status: 1, errors: `mkdir: cannot create directory '${state}': No space left on device` };
+  if (machine.isDiskFull) return { status: 1, errors: `mkdir: cannot create directory '${stateDir}': No space left on device` };
   const stopped = new AbortController();
   const append = (text: string | Buffer) => {
     command.output = Buffer.concat([command.output, Buffer.from(text)]);
@@ -30,7 +30,7 @@ export async function startCommand(
   const command: SupervisedCommand = {
     unit,
     argv,
-    cluster,
+    cluster: clusterId,
     state: 'running',
     status: undefined,
     output: Buffer.alloc(0),
@@ -44,7 +44,7 @@ export async function startCommand(
       const status = await execute({
         argv,
         machine,
-        cluster: practiceCluster,
+        cluster: simulatedCluster,
         programs,
         signal: stopped.signal,
         print: append,
@@ -56,7 +56,7 @@ export async function startCommand(
       machine.touch();
     }),
   };
-  machine.commands.set(unitKey(state, unit), command);
+  machine.commands.set(unitKey(stateDir, unit), command);
   return { output: 'started\n' };
 }
 
@@ -74,13 +74,13 @@ async function checkGuards(helper: Helper, forbiddenPath: string, guard: readonl
  */
 export async function waitForCommand(
   machine: Machine,
-  state: string,
+  stateDir: string,
   unit: string,
   offset: number,
   seconds: number,
   signal: AbortSignal,
 ): Promise<Reply> {
-  const command = machine.commands.get(unitKey(state, unit));
+  const command = machine.commands.get(unitKey(stateDir, unit));
   if (!command) return { output: 'none\n' };
   if (command.state === 'running' && seconds > 0) {
     const timeout = new AbortController();

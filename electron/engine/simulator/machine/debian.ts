@@ -10,7 +10,7 @@ interface HostProperties {
   readonly swapKib: number;
 }
 
-/** Writes the files of a new Debian host. */
+/** Writes the files of a new simulated ("practice") Debian host. */
 export function installDebian(host: HostProperties): void {
   const { files, config } = host;
   const directories = [

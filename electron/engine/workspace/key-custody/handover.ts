@@ -101,8 +101,8 @@ async function writeCopy(
   const leftOut = await copyBackups(workspace, { dir: copy }, signal);
 
   const at = new Date().toISOString();
-  // `stood` records whether the cluster is deployed
-  await writeHandoverMarker(copy, { at, by, stood: await wasDeployed(workspace) });
+  const isDeployed = await wasDeployed(workspace);
+  await writeHandoverMarker(copy, { at, by, stood: isDeployed });
 
   const reopened = new FileVault(path, options);
   await reopened.unlock(passphrase);

@@ -85,7 +85,7 @@ healthy() {
  * Puts Keepalived into FAULT for a moment, so that the VIP moves at once. Not needed with HAProxy, which forwards to other
  * masters.
  */
-const pulse = `echo 1 1<>${keepalivedPaths.apiExited}; sleep 0.3; echo 0 1<>${keepalivedPaths.apiExited}`;
+const triggerFailover = `echo 1 1<>${keepalivedPaths.apiExited}; sleep 0.3; echo 0 1<>${keepalivedPaths.apiExited}`;
 
 /** Fails a check while its host releases the VIP ("stands aside"). A deadline too far in the future is ignored. */
 export const vipReleaseCheck = `# a clock that was set back makes nobody stand aside for long
@@ -110,7 +110,7 @@ export interface HealthPage {
 export const keepalivedCheck = ({ port }: Settings, node: ComponentNode, haproxy?: HealthPage): string => `#!/bin/sh
 exec 2>/dev/null
 ${pollers}refused() {
-  ${haproxy ? ':' : pulse}
+  ${haproxy ? ':' : triggerFailover}
 }
 note() {
   read -r noted <"$1"

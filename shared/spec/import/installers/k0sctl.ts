@@ -15,12 +15,12 @@ export const k0sctl: DocumentFormat = {
     root.at('apiVersion').markRead();
     root.at('kind').markRead();
     const problems: Problem[] = [];
-    const rows = root
+    const hostEntries = root
       .at('spec', 'hosts')
       .items()
       .slice(0, limits.nodes + 1);
-    const hosts = rows.map((row, i) => readHost(row, `spec.hosts[${i}]`, problems));
-    const bastions = rows.flatMap((row) => readBastion(row.at('ssh', 'bastion')));
+    const hosts = hostEntries.map((entry, i) => readHost(entry, `spec.hosts[${i}]`, problems));
+    const bastions = hostEntries.flatMap((entry) => readBastion(entry.at('ssh', 'bastion')));
     const settings = root.settings([
       ['name', 'metadata', 'name'],
       ['kubernetes', 'spec', 'k0s', 'version'],
@@ -75,14 +75,14 @@ function readBastion(section: DocumentCursor): FoundBastion[] {
   return address === undefined ? [] : [{ address, port: section.at('port').text(), ...login }];
 }
 
-function readHost(row: DocumentCursor, yamlPath: string, problems: Problem[]): FoundHost {
-  const [ssh, openSsh] = [row.at('ssh'), row.at('openSSH')];
+function readHost(entry: DocumentCursor, yamlPath: string, problems: Problem[]): FoundHost {
+  const [ssh, openSsh] = [entry.at('ssh'), entry.at('openSSH')];
   const text = (key: string): string | undefined => ssh.at(key).text() ?? openSsh.at(key).text();
-  const role = row.at('role').text() ?? '';
+  const role = entry.at('role').text() ?? '';
   const roles = parseNodeRoles(role);
   if (roles === undefined) problems.push(problem('import.role', { at: yamlPath, found: role.slice(0, 80) }));
-  const hostname = row.at('hostname').text() ?? '';
-  const flags = row.at('installFlags');
+  const hostname = entry.at('hostname').text() ?? '';
+  const flags = entry.at('installFlags');
   const flag = (name: string): string =>
     flags
       .items()
@@ -93,8 +93,8 @@ function readHost(row: DocumentCursor, yamlPath: string, problems: Problem[]): F
     hostname,
     address: text('address') ?? '',
     port: text('port') ?? '',
-    nodeAddress: row.at('privateAddress').text() ?? '',
-    interface: row.at('privateInterface').text() ?? '',
+    nodeAddress: entry.at('privateAddress').text() ?? '',
+    interface: entry.at('privateInterface').text() ?? '',
     labels: flag('labels'),
     taints: flag('taints'),
     roles,
