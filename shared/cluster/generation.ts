@@ -23,7 +23,7 @@ export const generationOf = (record: ClusterRecord | undefined): Generation | un
 
 const isSame = (a: Generation, b: Generation): boolean => a.number === b.number && a.run === b.run;
 
-/** Whether a record is at generation `other` or descends from it. Two copies may reach one number, but never in one run. */
+/** Whether a record is at generation `other` or descends from it. Diverged copies may share a number, but not a run id. */
 function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): boolean {
   const [oldest] = generations;
   const predatesHistory =
@@ -35,7 +35,7 @@ function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): b
 export const unknownGenerations = (record: ClusterRecord, replicas: readonly Replica[]): Generation[] =>
   replicas
     .flatMap(({ generation }) => (typeof generation === 'object' && !descendsFrom(record, generation) ? [generation] : []))
-    .filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at)
+    .filter((one, index, all) => all.findIndex((other) => isSame(one, other)) === index)
     .sort((a, b) => a.number - b.number);
 
 /** Returns the record as the next generation after `earlier`. */
@@ -52,11 +52,11 @@ export function nextGeneration(
  * The paths of the cluster settings that differ between two specs. Ignores what is local to an operator: SSH access and secret
  * names.
  */
-export const settingsChanged = (was: ClusterSpec, now: ClusterSpec): string[] =>
+export const settingsChanged = (previous: ClusterSpec, next: ClusterSpec): string[] =>
   diffSpecs(
-    was,
-    now,
-    was.nodes.map(({ name }) => name),
+    previous,
+    next,
+    previous.nodes.map(({ name }) => name),
   )
     .filter((difference) => isMutableSetting(findChangePolicy(difference)) && difference.path !== 'registry.login.secret')
     .map(({ path }) => path);
@@ -146,9 +146,9 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
   const applied = newest ? undefined : findSpecAppliedElsewhere(record, replicas, observed);
   const nodes = unrecordedNodes(record, observed);
   if (!newest && !applied && (nodes.length === 0 || !hasNoVersionData(record, replicas))) return [];
-  // `own`: this workspace's generation; `generation` and `by`: the newest one on the masters, and its author
+  const localGeneration = generationOf(record)?.number ?? 0;
   const params = {
-    ...{ own: generationOf(record)?.number ?? 0, generation: newest?.number ?? 0, by: newest?.by ?? '' },
+    ...{ own: localGeneration, generation: newest?.number ?? 0, by: newest?.by ?? '' },
     ...{ nodes, settings: applied ? settingsChanged(record.spec, applied) : [] },
   };
   return [problem('workspace.stale', params), ...unrecordedMembers(record, observed)];

@@ -43,6 +43,15 @@ export const clusterState = z.discriminatedUnion('kind', [
 export type ClusterState = z.infer<typeof clusterState>;
 export type StateKind = ClusterState['kind'];
 
+const notDeployed: ClusterState = { kind: 'absent' };
+const partlyDeployed = (hasInitStarted: boolean): ClusterState => ({ kind: 'begun', founded: hasInitStarted });
+const running: ClusterState = { kind: 'standing' };
+const degraded = (unavailable: UnreachableNode[]): ClusterState => ({ kind: 'degraded', away: unavailable });
+const unauthorized = (errors: string[]): ClusterState => ({ kind: 'locked-out', said: errors });
+const unresponsive = (errors: string[]): ClusterState => ({ kind: 'silent', said: errors });
+const splitBrain = (conflicts: string[]): ClusterState => ({ kind: 'split', said: conflicts });
+const ownedByOtherCluster = (markers: string[]): ClusterState => ({ kind: 'foreign', said: markers });
+
 /** Whether a deployed cluster has no quorum or no API. */
 export const isUnresponsive = (state: ClusterState): state is Extract<ClusterState, { kind: 'silent' }> =>
   state.kind === 'silent';
@@ -80,34 +89,33 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
   const known = record === undefined ? hosts : hosts.filter(({ host }) => record.nodes.some(({ name }) => name === host));
   const foreignHosts = known.filter((host) => isForeignHost(uid, host));
   if (foreignHosts.length > 0)
-    return {
-      kind: 'foreign',
-      said: foreignHosts.map(({ host, mark: marker, signs: nodeFiles }) => `${host}: ${marker ?? nodeFiles.join(' ')}`),
-    };
+    return ownedByOtherCluster(
+      foreignHosts.map(({ host, mark: marker, signs: nodeFiles }) => `${host}: ${marker ?? nodeFiles.join(' ')}`),
+    );
   const conflicts = findDisagreements(known, record);
-  if (conflicts.length > 0) return { kind: 'split', said: conflicts };
+  if (conflicts.length > 0) return splitBrain(conflicts);
 
   const allReached = known.every((host) => host.reached);
   const hasAnyTrace = known.some(hasClusterTrace);
   const completed = isDeployed(record) || known.some((host) => host.completed);
   if (!completed) {
     const hasInitStarted = record?.stage === 'founding' || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
-    if (allReached && !hasAnyTrace) return { kind: 'absent' };
-    return { kind: 'begun', founded: hasInitStarted };
+    if (allReached && !hasAnyTrace) return notDeployed;
+    return partlyDeployed(hasInitStarted);
   }
-  if (allReached && !hasAnyTrace) return { kind: 'absent' };
+  if (allReached && !hasAnyTrace) return notDeployed;
 
   if (!known.some(hasAnsweringApi)) {
     const refusals = known.flatMap(({ host, api, expired = [] }) => {
       const errors = api?.kind === 'refuses' ? [api.said] : expired.map((path) => `${path} x509: certificate has expired`);
       return errors.map((one) => `${host}: ${one}`);
     });
-    return refusals.length > 0 ? { kind: 'locked-out', said: refusals } : { kind: 'silent', said: describeOutage(known) };
+    return refusals.length > 0 ? unauthorized(refusals) : unresponsive(describeOutage(known));
   }
   const members = known.flatMap(({ etcd }) => (etcd === undefined ? [] : [etcd]));
-  if (members.length > 0 && !members.some((member) => member.hasLeader)) return { kind: 'silent', said: describeOutage(known) };
-  const unreachable = findUnavailableNodes(known, record?.nodes ?? []);
-  return unreachable.length === 0 ? { kind: 'standing' } : { kind: 'degraded', away: unreachable };
+  if (members.length > 0 && !members.some((member) => member.hasLeader)) return unresponsive(describeOutage(known));
+  const unavailable = findUnavailableNodes(known, record?.nodes ?? []);
+  return unavailable.length === 0 ? running : degraded(unavailable);
 }
 
 /** Evidence that the masters disagree, or that the data is older than last observed; empty if there is none. */
@@ -150,15 +158,15 @@ function findUnavailableNodes(hosts: readonly HostView[], identities: readonly N
     .filter((node) => node.joined)
     .flatMap((node): UnreachableNode[] => {
       const view = hosts.find(({ host }) => host === node.name);
-      const unreachable = (how: UnreachableNode['how']): UnreachableNode[] => [{ host: node.name, how }];
-      if (view?.reached !== true) return unreachable('unreached');
-      if (!isMember(view)) return unreachable('emptied');
+      const unavailable = (reason: UnreachableNode['how']): UnreachableNode[] => [{ host: node.name, how: reason }];
+      if (view?.reached !== true) return unavailable('unreached');
+      if (!isMember(view)) return unavailable('emptied');
       const object = objects.get(node.hostname);
-      if (object === undefined || object.address !== node.nodeAddress) return unreachable('no-node');
-      if (!object.ready) return unreachable('not-ready');
+      if (object === undefined || object.address !== node.nodeAddress) return unavailable('no-node');
+      if (!object.ready) return unavailable('not-ready');
       if (!node.master) return [];
-      if (!hasAnsweringApi(view)) return unreachable('api-silent');
-      return isServing(view.etcd) && members?.some(({ id }) => id === view.etcd?.id) !== false ? [] : unreachable('etcd-away');
+      if (!hasAnsweringApi(view)) return unavailable('api-silent');
+      return isServing(view.etcd) && members?.some(({ id }) => id === view.etcd?.id) !== false ? [] : unavailable('etcd-away');
     });
 }
 

@@ -16,9 +16,7 @@ const kinds = {
   'etcd-compacts': { en: (name) => `${name} is still compacting`, zh: (name) => `${name} 仍在压缩历史版本` },
   'other-data': { en: () => 'it has the data of another cluster', zh: () => '其中是另一个集群的数据' },
   'still-runs': { en: (name) => `${name} still runs`, zh: (name) => `${name} 仍在运行` },
-  // a member is unreachable
   'etcd-away': { en: (name) => `the etcd member ${name} does not answer`, zh: (name) => `etcd 成员 ${name} 无应答` },
-  // a learner is still catching up
   'etcd-learns': {
     en: (detail) => `the etcd learner ${detail.replace(' ', ' has ')} of the log`,
     zh: (detail) => `etcd 成员 ${detail.replace(' ', ' 已同步日志 ')}`,
@@ -37,9 +35,8 @@ const kinds = {
     en: (name) => `the etcd member ${name} responds, but its host has no etcd data`,
     zh: (name) => `etcd 成员 ${name} 有应答，但其主机上没有它的数据`,
   },
-  // the change would lose the quorum
   'etcd-majority': {
-    en: (counts) => `without it only ${counts.replace('/', ' of ')} etcd members would be available`,
+    en: (counts) => `etcd would lose quorum: only ${counts.replace('/', ' of ')} members would be available`,
     zh: (counts) => `移除后 etcd 成员只剩 ${counts} 可用`,
   },
   'etcd-itself': { en: (name) => `${name} cannot remove itself from etcd`, zh: (name) => `${name} 不能将自身移出 etcd` },
@@ -80,10 +77,9 @@ const kinds = {
   // the next three are about which host holds the VIP
   'still-held': { en: (address) => `it still holds ${address}`, zh: (address) => `仍持有 ${address}` },
   'held-by-none': { en: (address) => `no host holds ${address}`, zh: (address) => `没有主机持有 ${address}` },
-  'held-by-several': { en: (hosts) => `held by several: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
-  // a director is an LVS load balancer
+  'held-by-several': { en: (hosts) => `several hosts hold the VIP: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
   'not-in-pool': {
-    en: (detail) => `not in the pool of a director: ${detail}`,
+    en: (detail) => `not in the backend pool of an LVS load balancer: ${detail}`,
     zh: (detail) => `不在调度器的后端池中：${detail}`,
   },
   'not-served': { en: (detail) => `not served: ${detail}`, zh: (detail) => `未提供服务：${detail}` },
@@ -92,7 +88,7 @@ const kinds = {
     zh: (host) => `与 ${host} 的连接已断开`,
   },
   // the next two are shown during a failover drill
-  'fault-heals': { en: (host) => `the fault on ${host} heals by itself`, zh: (host) => `${host} 上的故障将自行恢复` },
+  'fault-heals': { en: (host) => `the injected fault on ${host} reverts automatically`, zh: (host) => `${host} 上的故障将自行恢复` },
   'pull-the-plug': {
     en: (host) => `CUT THE POWER OF ${host} NOW, and switch it on again after 30 s`,
     zh: (host) => `请现在切断 ${host} 的电源，30 秒后重新开机`,

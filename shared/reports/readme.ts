@@ -37,9 +37,9 @@ const messages = {
     list: ({ keys, pkcs12, classic }: ReadmeContent) => [
       '`report.en.html`, `report.zh.html`: the report on the cluster, its certificates and its runs; the same as Markdown in `report.en.md` and `report.zh.md`',
       '`topology.en.svg`, `topology.zh.svg`: a drawing of the cluster',
-      '`shutdown.en.docx`, `shutdown.zh.docx`, also as `.md`: a page for the rack, on how to shut down and start the cluster',
+      '`shutdown.en.docx`, `shutdown.zh.docx`, also as `.md`: printable instructions for shutting down and starting the cluster',
       '`cluster.yaml`: the specification that the cluster was built from',
-      '`kubeadm/NODE/etc/kubernetes`: certificates as kubeadm names them, as they belong on each master',
+      '`kubeadm/NODE/etc/kubernetes`: the certificates of each master, in the directory layout of kubeadm',
       ...(classic
         ? [
             '`etcd-pem/NODE/etc/kubernetes/pki/etcd`: the certificates of etcd as `ca.pem`, `client.pem`, `server.pem` and `peer.pem`',
@@ -48,7 +48,7 @@ const messages = {
       ...(keys
         ? [
             "`kubeconfig/admin.conf`: the administrator's kubeconfig",
-            '`values`: certificates and keys by the names that the plan asks for, if it was saved as a shell script before the deployment',
+            '`values`: the certificates and keys that a plan reads if it was exported as a shell script before the deployment',
           ]
         : []),
       ...(pkcs12

@@ -36,8 +36,7 @@ const en = {
     earlierTests: 'The tests in this document are from earlier runs. They do not describe the present state.',
     latestRun: (operation: string, outcome: string) => `The latest run${operation && ` (${operation})`}: ${outcome}.`,
     unknownState: 'The present state of the cluster is unknown.',
-    checkAgain: 'Remove the cause, and make this document again.',
-    // for test results from an earlier run
+    checkAgain: 'Fix the cause, and generate this document again.',
     foundThen: (at: string, found: string) => `at ${at}: ${found}`,
     passedThen: (at: string) => `passed at ${at}; not confirmed by the present health check`,
     notAccepted: 'not accepted',
@@ -72,7 +71,7 @@ const en = {
   more: (count: number) => `and ${count} more`,
 };
 
-/** The texts that the report and the delivery document share. Columns are named by the fields of their rows. */
+/** The texts that the report and the delivery document share. Column keys are tags in Word templates, and cannot be renamed. */
 export const recordMessages: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {

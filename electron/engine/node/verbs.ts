@@ -12,9 +12,9 @@ function request<T>(
   verb: string,
   args: readonly (string | number)[],
   read: (answer: Answer) => T,
-  more: Partial<Pick<NodeRequest<T>, 'seconds' | 'limitAt' | 'payload' | 'long'>> = {},
+  options: Partial<Pick<NodeRequest<T>, 'seconds' | 'limitAt' | 'payload' | 'long'>> = {},
 ): NodeRequest<T> {
-  return { verb, args: args.map(String), seconds: QUICK_SECONDS, ...more, read };
+  return { verb, args: args.map(String), seconds: QUICK_SECONDS, ...options, read };
 }
 const ignoreOutput = (answer: Answer): void => void requireSuccess(answer);
 const outputLines = (answer: Answer): string[] => requireSuccess(answer).toString('utf8').split('\n').slice(0, -1);
@@ -73,13 +73,13 @@ function parsePathStates(lines: readonly string[], count: number): PathState[] {
   const exists = lines.slice(0, count).map((flag) => z.enum(['+', '-']).parse(flag) === '+');
   const existingCount = exists.filter(Boolean).length;
   if (exists.length !== count || lines.length < count + 2 * existingCount) throw new SyntaxError('the stat output is truncated');
-  let at = count;
+  let lineIndex = count;
   let digestLine = count + 2 * existingCount;
   return exists.map((isPresent): PathState => {
     if (!isPresent) return { type: 'missing' };
-    const { kind, size, status } = statLine.parse(lines[at]);
-    const digestOrTarget = z.string().parse(lines[at + 1]); // a file's digest (`?` if it follows later), or a link's target
-    at += 2;
+    const { kind, size, status } = statLine.parse(lines[lineIndex]);
+    const digestOrTarget = z.string().parse(lines[lineIndex + 1]); // a file's digest (`?` if it follows later), or a link's target
+    lineIndex += 2;
     if (kind === 0o10) {
       const digest = parseDigest(digestOrTarget === '?' ? lines[digestLine++] : digestOrTarget);
       return { type: 'file', size, digest, ...status };
@@ -148,7 +148,7 @@ export const queryUnits = (names: readonly string[]): NodeRequest<UnitState[]> =
         Date.parse((property.get(name) ?? '').replace(/^\w+ /, '')),
       );
       const since = times.find((time) => !Number.isNaN(time));
-      const stamp = lines[i];
+      const configHash = lines[i];
       return {
         load: z.string().parse(property.get('LoadState')),
         active: z.string().parse(property.get('ActiveState')),
@@ -156,7 +156,7 @@ export const queryUnits = (names: readonly string[]): NodeRequest<UnitState[]> =
         enabled: property.get('UnitFileState') ?? '',
         job: /^[1-9]/.test(property.get('Job') ?? ''),
         since: since === undefined ? undefined : since / 1000,
-        stamp: stamp === '-' ? undefined : stamp,
+        stamp: configHash === '-' ? undefined : configHash,
       };
     });
   });
@@ -202,29 +202,34 @@ export const remove = (path: string, ownership: Ownership): NodeRequest<void> =>
 const blobArgument = (digest: string, store: string | undefined): string =>
   (store === undefined ? '' : `${store}/`) + hex(digest);
 
-/** Sends a file to a blob store of the host, which decompresses it and checks that the result has the digest `installed`. */
+/** Sends a file to a blob store of the host, which decompresses it and verifies its digest. */
 export const uploadBlob = (
-  installed: string,
+  uncompressedDigest: string,
   compression: 'none' | 'gzip',
   payload: Payload,
   store?: string,
 ): NodeRequest<void> =>
-  request('blob', [payload.size, compression, blobArgument(installed, store)], ignoreOutput, {
+  request('blob', [payload.size, compression, blobArgument(uncompressedDigest, store)], ignoreOutput, {
     payload,
     seconds: SLOW_SECONDS,
     long: true,
   });
 
-/** Decompresses the blob with the digest `stored`, in the host's default store, into a new blob with the digest `installed`. */
-export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): NodeRequest<void> =>
-  request('blob', [0, compression, blobArgument(installed, store), hex(stored)], ignoreOutput, {
+/** Decompresses a blob of the host's default store into a new blob. */
+export const unpack = (
+  compressedDigest: string,
+  compression: 'none' | 'gzip',
+  uncompressedDigest: string,
+  store?: string,
+): NodeRequest<void> =>
+  request('blob', [0, compression, blobArgument(uncompressedDigest, store), hex(compressedDigest)], ignoreOutput, {
     payload: toPayload(Buffer.alloc(0)),
     seconds: SLOW_SECONDS,
   });
 
 /** Installs a file from a blob store of the host, as an executable unless `mode` is given. */
-export const install = (path: string, installed: string, ownership: Ownership, mode = 0o755, store?: string): NodeRequest<void> =>
-  request('install', [path, blobArgument(installed, store), ownership, octal(mode)], ignoreOutput, { seconds: SLOW_SECONDS });
+export const install = (path: string, digest: string, ownership: Ownership, mode = 0o755, store?: string): NodeRequest<void> =>
+  request('install', [path, blobArgument(digest, store), ownership, octal(mode)], ignoreOutput, { seconds: SLOW_SECONDS });
 
 /** Renames a file or directory within its file system, atomically. Nothing may exist at the new path. */
 export const move = (from: string, to: string): NodeRequest<void> =>
@@ -242,11 +247,11 @@ export const swapoff = (): NodeRequest<void> => request('swapoff', [], ignoreOut
 export const hostname = (name: string): NodeRequest<void> => request('hostname', [name], ignoreOutput);
 
 /**
- * Enables a unit. With `start` it is also (re)started and its configuration hash (`stamp`) is saved. The request does not wait
+ * Enables a unit. With `start` it is also (re)started and its configuration hash is saved. The request does not wait
  * until the unit is active or has failed, so it is not `long`, and does not queue behind uploads.
  */
-export const service = (unit: string, action: 'start' | 'enable', stamp: string): NodeRequest<void> =>
-  request('service', [unitName.parse(unit), action, stamp], ignoreOutput, { seconds: SLOW_SECONDS });
+export const service = (unit: string, action: 'start' | 'enable', configHash: string): NodeRequest<void> =>
+  request('service', [unitName.parse(unit), action, configHash], ignoreOutput, { seconds: SLOW_SECONDS });
 
 /** Stops a unit; it will start again with the host. */
 export const stopService = (unit: string): NodeRequest<void> =>

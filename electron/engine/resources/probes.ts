@@ -40,7 +40,6 @@ export interface Probes {
   readonly leftovers?: readonly LeftoverQuery[];
 }
 
-/** `what` is the kind of leftover, and `of` its arguments, such as a directory. */
 export type LeftoverQuery = Pick<NoLeftoversResource, 'what' | 'of'>;
 
 /** What was observed on a host in one round trip. */
@@ -59,7 +58,7 @@ export interface ObservedState {
 /** The key of a query's result in `ObservedState.runs`. */
 export const queryKey = (argv: readonly string[]): string => JSON.stringify(argv);
 
-export const leftoverKey = ({ what, of }: LeftoverQuery): string => JSON.stringify([what, ...of]);
+export const leftoverKey = ({ what: kind, of: args }: LeftoverQuery): string => JSON.stringify([kind, ...args]);
 
 /** The maximum size of files that other software also writes, such as /etc/hosts and /etc/fstab. */
 const MAX_FILE_BYTES = 1024 * 1024;

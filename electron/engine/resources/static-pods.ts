@@ -159,8 +159,8 @@ async function reconcile(
 ): Promise<undefined> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  // `replaceTimeoutSeconds` is the time that the kubelet gets to replace a container by itself
-  const { graceSeconds, replaceTimeoutSeconds: replaceTimeoutSeconds = 0, timeoutSeconds } = resource;
+  // the kubelet first gets some time to replace a container by itself
+  const { graceSeconds, replaceTimeoutSeconds = 0, timeoutSeconds } = resource;
   const isReplaceable = ({ component, watch }: Pod): boolean =>
     watch.includes(manifestPath(layout, component)) && observedPath(current, manifestPath(layout, component)).type !== 'missing';
   const replaceable = resource.pods.filter(isReplaceable);
@@ -196,8 +196,8 @@ async function reconcile(
     const resultOf = await poll();
     const pods = parsePodStates(layout, resource, resultOf);
     const mismatches = findMismatches(pods, current);
-    const [first] = toDifferences(mismatches);
-    if (first === undefined) return;
+    const [firstDifference] = toDifferences(mismatches);
+    if (firstDifference === undefined) return;
     const kills = pods.flatMap(({ pod, container }) => {
       const signalName = container && changedAt(pod, current) > container.started ? nextSignal(container.id) : undefined;
       return container && signalName ? [{ id: container.id, signalName }] : [];
@@ -212,15 +212,15 @@ async function reconcile(
     );
     deadline.recordState(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
     if (deadline.passed) {
-      const params = { resource: nameOf(resource), ...first };
+      const params = { resource: nameOf(resource), ...firstDifference };
       throw new ProblemError(problem('resource.not-in-place', params, { host: node.host }));
     }
     const reasons = new Set(
       mismatches.map(({ component, reason }) => unmet(reason === 'other-flags' ? 'older-files' : reason, component)),
     );
-    const what = waitingFor([...reasons]);
-    if (what !== lastReported) emit({ type: 'step-waiting', what });
-    lastReported = what;
+    const waitReason = waitingFor([...reasons]);
+    if (waitReason !== lastReported) emit({ type: 'step-waiting', what: waitReason });
+    lastReported = waitReason;
     if (kills.length === 0) await sleep(node.speed.pauseMs(POLL_MS), undefined, { signal });
   }
 }

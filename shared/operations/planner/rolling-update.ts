@@ -106,6 +106,10 @@ function splitIntoBatches(nodes: readonly SiteNode[], size: number): SiteNode[][
   return batches;
 }
 
+/** Drains a node whose host is up, and records the availability of its workloads for the later wait. */
+const drainRunningNode = ({ hostname }: SiteNode, drain: Drain) =>
+  ({ kind: 'drained', node: hostname, isOff: false, notesWorkloads: true, ...drain }) as const;
+
 function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nodeUpdate: NodeUpdate): StepDraft[] {
   const { phase, kind, returnStep, needs, drain, risk, needsMaintenanceWindow, despiteNospace } = update;
   const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = nodeUpdate;
@@ -147,11 +151,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
   ];
 
   const drainResources = drain &&
-    needsEviction(nodeUpdate) && [
-      cordonCommand(layout, node, cordonLabels.rollingUpdate),
-      // the host is up (`isOff: false`); its workloads' availability is recorded for the wait (`notesWorkloads`)
-      { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
-    ];
+    needsEviction(nodeUpdate) && [cordonCommand(layout, node, cordonLabels.rollingUpdate), drainRunningNode(node, drain)];
   const steps: StepDraft[] = [
     ...(drainResources ? [{ ...onMaster, kind: lifecycle.drain, resources: drainResources }] : []),
     ...(before ? [{ phase, node, ...before }] : []),

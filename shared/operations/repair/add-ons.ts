@@ -26,10 +26,11 @@ const kubectl = (site: Site, namespace: string, ...args: readonly string[]): str
   ...args,
 ];
 
-/** A command that is skipped if its read-only check `done` succeeds. */
-const command = (argv: readonly string[], done: readonly string[]): CommandResource => ({
-  ...{ kind: 'command', unit: 'repair-add-on', argv, done },
+/** A command that is skipped if the read-only `skipCheck` succeeds and prints the `expectedLine`, if one is given. */
+const command = (argv: readonly string[], skipCheck: readonly string[], expectedLine?: string): CommandResource => ({
+  ...{ kind: 'command', unit: 'repair-add-on', argv, done: skipCheck },
   ...{ timeoutSeconds: 120, undo: 'none-needed' },
+  ...(expectedLine !== undefined && { donePrints: expectedLine }),
 });
 
 /** Cleans kubeadm's output: with patches, it mixes log lines into the YAML, and omits the line break after one `---`. */
@@ -47,10 +48,8 @@ export function planAddOnFix(site: Site, fix: Fix, hasBundle: boolean): Resource
   // reschedules a CoreDNS pod to another node, and waits for it
   if (fix.kind === 'spread-dns') return [healthCheck({ name: 'dns-spread' }, 60), healthCheck({ name: 'dns-settled' }, 120)];
   if (fix.kind === 'scale-dns') {
-    const replicas = kubectl(site, 'kube-system', 'get', 'deployment', 'coredns', '-o', 'jsonpath={.spec.replicas}');
-    return [
-      { ...command(kubectl(site, 'kube-system', 'scale', 'deployment', 'coredns', '--replicas=2'), replicas), donePrints: '2' },
-    ];
+    const getReplicas = kubectl(site, 'kube-system', 'get', 'deployment', 'coredns', '-o', 'jsonpath={.spec.replicas}');
+    return [command(kubectl(site, 'kube-system', 'scale', 'deployment', 'coredns', '--replicas=2'), getReplicas, '2')];
   }
   if (fix.kind !== 'add-on') return [];
   const { object } = fix;

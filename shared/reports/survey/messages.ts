@@ -86,7 +86,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     severity: 'Severity',
     severities: { blocker: 'blocker', warning: 'warning' },
     host: 'Host',
-    allHosts: 'all of them',
+    allHosts: 'all hosts',
     what: 'What',
     found: 'Found',
     expected: 'Expected',

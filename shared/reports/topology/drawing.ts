@@ -14,6 +14,7 @@ const middle = width / 2;
 const endpointBox = { top: 32, width: 220, height: 30 };
 /** Where the first row of hosts begins. */
 const hostsTop = 96;
+const captionClass = 'said';
 
 /** The colours for documents. In the UI, the style sheet overrides them by class. */
 export const palette = { text: '#17212c', muted: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
@@ -100,8 +101,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
 interface PlacedBox {
   /** Undefined for the box that summarises the omitted nodes. */
   readonly node: DrawnNode | undefined;
-  /** The number of omitted nodes. */
-  readonly others: number;
+  readonly omittedCount: number;
   readonly x: number;
   readonly y: number;
 }
@@ -123,33 +123,32 @@ function layOutNodes(nodes: readonly DrawnNode[], top: number): PlacedBox[] {
     const left = (width - inRow * (box.width + box.gap) + box.gap) / 2;
     return {
       node,
-      others: nodes.length - shown.length,
+      omittedCount: nodes.length - shown.length,
       x: left + (i % perRow) * (box.width + box.gap),
       y: top + row * (box.height + box.gap),
     };
   });
 }
 
-function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
+function drawNode({ node, omittedCount, x, y }: PlacedBox, language: Language): Svg {
   const msg = topologyMessages[language];
   const state = node?.state ?? 'planned';
   const [fill, stroke] = fills[state];
   const { extraRoles = [] } = node ?? {};
   const caption = extraRoles.length > 0 ? extraRoles.map((one) => msg[one]).join(', ') : msg.states[state];
   const frame = { x, y, width: box.width, height: box.height, rx: 5, fill, stroke, 'stroke-width': node?.master ? 1.5 : 1 };
-  const line = (dy: number, kind: string, text: string, attributes: Svg['attributes'] = {}) =>
-    svg('text', { class: kind, x: x + 10, y: y + dy, fill: palette.muted, ...attributes }, text);
+  const line = (dy: number, className: string, text: string, attributes: Svg['attributes'] = {}) =>
+    svg('text', { class: className, x: x + 10, y: y + dy, fill: palette.muted, ...attributes }, text);
   return svg(
     'g',
     { class: `node ${node?.master ? 'master' : 'worker'} ${state}` },
     svg('rect', frame),
     ...(node === undefined
-      ? [line(34, 'name', msg.others(others))]
+      ? [line(34, 'name', msg.others(omittedCount))]
       : [
           line(19, 'name', truncate(node.name, 16), { fill: palette.text, 'font-weight': 600 }),
           line(35, 'address', truncate(node.address, 19), { 'font-size': 11 }),
-          // `said` is the caption's CSS class
-          ...(caption === '' ? [] : [line(50, 'said', caption, { 'font-size': 11 })]),
+          ...(caption === '' ? [] : [line(50, captionClass, caption, { 'font-size': 11 })]),
           svg(
             'title',
             {},

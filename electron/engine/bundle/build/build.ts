@@ -167,17 +167,17 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   const unpinnedUrls = new Map<BinaryRequest, string>();
   const tasks: (() => Promise<readonly BundlePart[]>)[] = [
     // the largest downloads first
-    ...binaries.map((program) => async () => {
-      const { parts, unpinnedAt } = await provideBinaries(program, {
+    ...binaries.map((binary) => async () => {
+      const { parts, unpinnedAt: unpinnedUrl } = await provideBinaries(binary, {
         cache,
         client,
         mirrors,
         trustedChecksums,
         onBytes: trackProgress(false),
       });
-      if (unpinnedAt !== undefined) unpinnedUrls.set(program, unpinnedAt);
-      if (!intermediateBinaries.includes(program)) return parts;
-      const { component, version } = program;
+      if (unpinnedUrl !== undefined) unpinnedUrls.set(binary, unpinnedUrl);
+      if (!intermediateBinaries.includes(binary)) return parts;
+      const { component, version } = binary;
       return parts
         .filter(({ name }) => name === component.name)
         .map((part) => ({ ...part, name: versionedBinaryName(part.name, version) }));
@@ -200,18 +200,17 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   const documents = new Map(buildDocuments(kubernetes, parts, options.created));
   const manifest = documents.get('barque.json') ?? Buffer.alloc(0);
   if (options.key) documents.set('barque.json.sig', withSignature(manifest, undefined, options.key, options.out));
-  const listed = indexBlobs(bundleManifest.parse(JSON.parse(manifest.toString('utf8'))));
-  // `fault` describes an inconsistency in the manifest
-  if ('fault' in listed) throw new Error(listed.fault);
+  const blobIndex = indexBlobs(bundleManifest.parse(JSON.parse(manifest.toString('utf8'))));
+  if ('fault' in blobIndex) throw new Error(blobIndex.fault);
   const files = await writeBundle(
     options.out,
-    { documents, blobs: listed.blobs, open: cache.read },
+    { documents, blobs: blobIndex.blobs, open: cache.read },
     { signal, split: options.split, onProgress: listener.progress },
   );
-  const unread = sources.flatMap(({ part, unread: reason }) => (reason === undefined ? [] : [{ chart: part.name, reason }]));
-  const unpinned = binaries.flatMap((program) => {
-    const url = unpinnedUrls.get(program);
-    return url === undefined ? [] : [{ program: program.component.name, version: program.version, arch: program.arch, url }];
+  const unrenderedCharts = sources.flatMap(({ part, unread: reason }) => (reason === undefined ? [] : [{ chart: part.name, reason }]));
+  const unpinned = binaries.flatMap((binary) => {
+    const url = unpinnedUrls.get(binary);
+    return url === undefined ? [] : [{ program: binary.component.name, version: binary.version, arch: binary.arch, url }];
   });
   const { doubts: sourceWarnings, ...summary } = summarizeSources(sources, bundled, mentioned.refused);
   const unpinnedNames = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
@@ -224,7 +223,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     parts: parts.length,
     fetched: byteCounts.fetched,
     present: byteCounts.present,
-    unread,
+    unread: unrenderedCharts,
     ...summary,
     unpinned,
     doubts: warnings,
@@ -236,7 +235,6 @@ function checkManifestSize(parts: readonly BundlePart[]): void {
   const size = Buffer.byteLength(JSON.stringify(parts));
   const maxSize = maxDocumentBytes - 4 * 1024 ** 2;
   const path = parts.flatMap((part) => ('text' in part ? [part.name] : [])).join(' + ');
-  // `most` is the size limit
   if (size > maxSize) throw new ProblemError(problem('build.manifest-too-large', { path, size, most: maxSize }));
 }
 

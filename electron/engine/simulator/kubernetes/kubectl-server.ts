@@ -45,8 +45,8 @@ const kubeconfigUsers = z.object({
 
 /** Until when the client certificate in a kubeconfig is valid. */
 function readClientExpiry(machine: Machine, text: string): number | undefined {
-  const [first] = kubeconfigUsers.safeParse(parseYaml(text)).data?.users ?? [];
-  const { 'client-certificate-data': data, 'client-certificate': path } = first?.user ?? {};
+  const [firstUser] = kubeconfigUsers.safeParse(parseYaml(text)).data?.users ?? [];
+  const { 'client-certificate-data': data, 'client-certificate': path } = firstUser?.user ?? {};
   if (data !== undefined) return parseExpiry(Buffer.from(data, 'base64').toString());
   return path === undefined ? undefined : readExpiry(machine, path);
 }

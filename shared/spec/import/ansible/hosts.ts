@@ -86,14 +86,13 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     inventory.belongsToCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
   const settings = readSettings(allVariables(inventory, isClusterGroup), skipped, usedVariables);
   for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(skippedItem('variable', name, 'unused'));
-  // the nodes that the inventory reaches without its bastion
-  const direct = proxiedHosts.size > 0 ? [...nodes.keys()].filter((name) => !proxiedHosts.has(name)) : [];
+  const hostsWithoutBastion = proxiedHosts.size > 0 ? [...nodes.keys()].filter((name) => !proxiedHosts.has(name)) : [];
   return {
     kind: detectKind(inventory, all),
     hosts,
     bastions: uniqueByAddress([...listedBastions, ...jumpHosts]),
     settings,
-    skipped: [...skipped, ...direct.map((name) => skippedItem('host', name, 'direct'))],
+    skipped: [...skipped, ...hostsWithoutBastion.map((name) => skippedItem('host', name, 'direct'))],
     problems: [],
   };
 }
@@ -137,7 +136,7 @@ function readSettings(
   skipped: SkippedItem[],
   usedVariables: Set<string>,
 ): FoundSetting[] {
-  const direct = tools.flatMap(({ settings }) =>
+  const variableSettings = tools.flatMap(({ settings }) =>
     settings.flatMap(([field, path, enabledBy = '']) => {
       const [name = '', ...subkeys] = path.split('.');
       if (all.has(enabledBy)) usedVariables.add(enabledBy);
@@ -159,7 +158,7 @@ function readSettings(
       return (found.settings ?? []).map((one) => ({ ...one, from: `${name}: ${one.from}` }));
     }),
   );
-  return [...direct, ...embeddedSettings];
+  return [...variableSettings, ...embeddedSettings];
 }
 
 function detectKind(inventory: Inventory, all: ReadonlyMap<string, unknown>): FileKind {

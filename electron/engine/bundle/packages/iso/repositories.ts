@@ -22,6 +22,12 @@ export interface IsoCache {
 export type IsoRepository =
   { readonly kind: 'deb'; readonly suite: string; readonly origin: Origin } | { readonly kind: 'rpm'; readonly origin: Origin };
 
+const checksumMismatchError = (path: string, actualDigest: string, checksumCount: number) =>
+  new ProblemError(problem('build.iso-other', { path, found: actualDigest, given: checksumCount }));
+const unauthenticatedImageError = (path: string, missingSignature: string) =>
+  new ProblemError(problem('build.iso-unproven', { path, lacks: missingSignature }));
+const fileNotFoundError = (path: string, file: string) => new ProblemError(problem('build.iso-lacks', { path, file }));
+
 export function openIsoCache(signal: AbortSignal): IsoCache {
   const opened: IsoImage[] = [];
   const images = new Map<string, Promise<{ readonly image: IsoImage; readonly digest: () => Promise<string> }>>();
@@ -41,9 +47,7 @@ export function openIsoCache(signal: AbortSignal): IsoCache {
     repositories: async (path, sums) => {
       const { image, digest } = await getImage(path);
       const isVerified = sums.size > 0;
-      // `iso-other`: the ISO image matches none of the supplied checksums
-      if (isVerified && !sums.has(await digest()))
-        throw new ProblemError(problem('build.iso-other', { path, found: await digest(), given: sums.size }));
+      if (isVerified && !sums.has(await digest())) throw checksumMismatchError(path, await digest(), sums.size);
       const found = await findRepositories(image, isVerified, signal);
       if (found.length === 0) throw new ProblemError(problem('build.iso-no-repository', { path }));
       return found;
@@ -90,9 +94,7 @@ function isoOrigin(image: IsoImage, directory: string, isVerified: boolean, sign
     isLocal: true,
     isChecksumVerified: isVerified,
     has: async (path) => (await image.find(`${directory}/${path}`)) !== undefined,
-    // `iso-unproven`: neither a signature nor a checksum authenticates the image; `lacks` is the missing signature file
-    unverifiedError: (missingSignature) =>
-      new ProblemError(problem('build.iso-unproven', { path: image.path, lacks: missingSignature })),
+    unverifiedError: (missingSignature) => unauthenticatedImageError(image.path, missingSignature),
   };
 }
 
@@ -106,8 +108,7 @@ function isoClient(image: IsoImage, signal: AbortSignal): Client {
     // the first path segment is the ISO's file name
     const path = url.pathname.split('/').slice(2).map(decodeURIComponent).join('/');
     const entry = await image.find(path);
-    // `iso-lacks`: the file is missing from the image
-    if (!entry || entry.isDirectory) throw new ProblemError(problem('build.iso-lacks', { path: image.path, file: path }));
+    if (!entry || entry.isDirectory) throw fileNotFoundError(image.path, path);
     const from = Number(/^bytes=(\d+)-$/.exec(headers?.['range'] ?? '')?.[1] ?? 0);
     return {
       status: from > 0 ? 206 : 200,
