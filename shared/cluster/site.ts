@@ -64,7 +64,7 @@ export interface Site extends SurveyedSite {
    * The namespaces with pods that violate the `baseline` Pod Security level, if an existing cluster switches to strict hardening.
    */
   readonly baselineViolations?: BaselineViolations | undefined;
-  /** The specs that were applied or begun before: parts of them may be in place. */
+  /** The specs that were fully or partly applied before. */
   readonly previousSpecs: readonly ClusterSpec[];
   /** For a cluster that is being recreated, the specs of the workspace's backups: a restore needs their settings. */
   readonly backedUp?: readonly ClusterSpec[];
@@ -114,8 +114,8 @@ export function assembleSurveyedSite(
   facts: ReadonlyMap<string, HostFacts>,
   record?: ClusterRecord,
 ): SurveyedSite {
-  const rows = mayHaveData(record) ? inRecordedOrder(spec.nodes, record) : spec.nodes;
-  const nodes = rows.map((node) => {
+  const nodeSpecs = mayHaveData(record) ? inRecordedOrder(spec.nodes, record) : spec.nodes;
+  const nodes = nodeSpecs.map((node) => {
     const found = facts.get(node.name);
     if (!found) throw new Error(`no facts of ${node.name}`);
     return buildSiteNode(spec, node, found, record);
@@ -141,19 +141,19 @@ export function assembleSite(
   const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && recordedIdentity(record, name) !== undefined;
   const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
   const surveyed = { ...assembleSurveyedSite(reached, cluster, facts, record), spec };
-  const first = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
-  if (!first) throw new Error('cannot assemble the site: no master has facts');
+  const primaryMaster = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
+  if (!primaryMaster) throw new Error('cannot assemble the site: no master has facts');
   const unreachable = spec.nodes
     .filter(isUnreachable)
     .map((node) => resolveNamedNode(spec, node, recordedIdentity(record, node.name), node.name));
-  // `founder`: the master that ran `kubeadm init`
-  const isBootstrapNode = ({ name }: NamedNode) => isDeployed(record) && name === record.founder;
+  const bootstrapMasterName = isDeployed(record) ? record.founder : undefined;
+  const isBootstrapNode = ({ name }: NamedNode) => name === bootstrapMasterName;
   return {
     ...surveyed,
-    bootstrapMaster: [...surveyed.nodes, ...unreachable].find(isBootstrapNode) ?? first,
+    bootstrapMaster: [...surveyed.nodes, ...unreachable].find(isBootstrapNode) ?? primaryMaster,
     bundle,
     workers: surveyed.nodes.filter((n) => !n.master),
-    first,
+    first: primaryMaster,
     scope,
     previousSpecs: listRecordedSpecs(record),
     gone: record?.gone,

@@ -175,7 +175,7 @@ export interface StatusInput extends Pick<ClusterStatus, 'problems' | 'skipped' 
 export function buildClusterStatus(spec: ClusterSpec, uid: string, input: StatusInput): ClusterStatus {
   const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = input;
   const findReachedHost = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
-  const resolvedMasters = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
+  const resolvedMasters = spec.nodes.map((node) => resolveNode(spec, node)).filter(({ master }) => master);
   const masters = resolvedMasters.map(({ name }) => name);
   const unstartedMembers = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
   const isUnstartedMember = (address: string) => unstartedMembers.some(({ peerAddresses }) => peerAddresses.includes(address));
@@ -240,7 +240,7 @@ export const endpointHostStatuses = ({ directors = [] }: Pick<ClusterStatus, 'di
 
 /** The time of the latest backup of the present cluster, in milliseconds since the epoch. */
 export const latestBackupTime = ({ backups }: Pick<ClusterStatus, 'backups'>): number | undefined =>
-  backups.find(({ former }) => !former)?.at;
+  backups.find(({ former: isOfPreviousCluster }) => !isOfPreviousCluster)?.at;
 
 /**
  * Decides whether the scheduled backup is overdue. Before the first snapshot, the age counts from when the timers were installed.
@@ -261,8 +261,8 @@ function buildScheduleStatus(
 function hostOwnership(uid: string, view: HostView | undefined): HostStatus['belongs'] {
   if (view === undefined) return 'unknown';
   if (isForeignHost(uid, view)) return 'elsewhere';
-  // `mark` is the uid in the host's cluster marker file
-  return view.mark === uid ? 'here' : 'nowhere';
+  const { mark: markerFileUid } = view;
+  return markerFileUid === uid ? 'here' : 'nowhere';
 }
 
 function buildMemberStatus(host: string, view: HostView | undefined, quotaFromMetrics: number | undefined): MemberStatus {
@@ -301,29 +301,34 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
   return [...corrupt, ...nearlyFull];
 }
 
-/** Whether the health check found nothing but advice. */
+/** Whether the health check found no faults; recommendations do not count. */
 export const isHealthy = ({ health }: Pick<ClusterStatus, 'health'>): boolean => health?.verdict === 'healthy';
 
+/** The stored names of the cluster states that this file tests for. */
+const stateKinds = { partlyDeployed: 'begun', running: 'standing', degraded: 'degraded', unresponsive: 'silent' } as const;
+
 /** Whether the API answers and etcd has quorum. */
-export const isWorking = ({ kind }: ClusterStatus['state']): boolean => kind === 'standing' || kind === 'degraded';
+export const isWorking = ({ kind }: ClusterStatus['state']): boolean =>
+  kind === stateKinds.running || kind === stateKinds.degraded;
 
 /** The state shown to the operator. It refines `StateKind` where different actions are needed. */
 export type DisplayState =
   StateKind | 'founded' | 'unhealthy' | 'etcd-full' | 'shut-down' | 'upgrade-paused' | 'replacement-unfinished';
 
 /**
- * `founded` is `begun` after `kubeadm init`, so there may be data. `unhealthy` is `standing` (running) with faults. `etcd-full`
- * is NOSPACE while all members answer; it also explains unresponsive API servers and NotReady nodes.
+ * `founded`: partly deployed, but `kubeadm init` has run, so there may be data. `unhealthy`: running with faults. `etcd-full`:
+ * all members report NOSPACE, which also explains unresponsive API servers and NotReady nodes.
  */
 export function deriveDisplayState(status: ClusterStatus): DisplayState {
   const { state, condition } = status;
-  if (state.kind === 'begun' && state.founded) return 'founded';
+  if (state.kind === stateKinds.partlyDeployed && state.founded) return 'founded';
   const isFull = status.etcd.length > 0 && status.etcd.every((member) => alarmsOf(member).includes('NOSPACE'));
-  if (isFull && ['standing', 'degraded', 'silent'].includes(state.kind)) return 'etcd-full';
-  if (condition?.kind === 'shut-down' && state.kind === 'silent') return condition.kind;
+  const isUnresponsive = state.kind === stateKinds.unresponsive;
+  if (isFull && (isWorking(state) || isUnresponsive)) return 'etcd-full';
+  if (condition?.kind === 'shut-down' && isUnresponsive) return condition.kind;
   if (isWorking(state) && (condition?.kind === 'upgrade-paused' || condition?.kind === 'replacement-unfinished'))
     return condition.kind;
-  return state.kind === 'standing' && !isHealthy(status) ? 'unhealthy' : state.kind;
+  return state.kind === stateKinds.running && !isHealthy(status) ? 'unhealthy' : state.kind;
 }
 
 /** The oldest version among the nodes, and the last day of its upstream support; undefined if either is unknown. */

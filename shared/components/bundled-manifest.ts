@@ -146,6 +146,9 @@ const parseCache = new WeakMap<
   { readonly parts: BundleManifest['parts']; readonly objects: Objects; readonly pods: PodRequirements }
 >();
 
+const missingManifestError = (file: string, available: readonly { readonly name: string }[]) =>
+  new ProblemError(problem('bundle.manifest-lacking', { file, held: available.map(({ name }) => name) }));
+
 // the manifest does not contain an object or field that is required
 const incompatibleManifestError = (file: string, missing: string) =>
   new ProblemError(problem('bundle.manifest-unfit', { file, lacks: missing }));
@@ -154,9 +157,7 @@ const incompatibleManifestError = (file: string, missing: string) =>
 function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: PodRequirements } {
   const files = parts.filter((part) => part.kind === 'file').filter((part) => part.text !== undefined);
   const part = files.find(({ name }) => name === file);
-  // the bundle has no such manifest; `held` lists those that it has
-  if (part?.text === undefined)
-    throw new ProblemError(problem('bundle.manifest-lacking', { file, held: files.map(({ name }) => name) }));
+  if (part?.text === undefined) throw missingManifestError(file, files);
   const cached = parseCache.get(part);
   if (cached?.parts === parts) return cached;
   try {

@@ -196,9 +196,9 @@ function skippableFiles(spec: ClusterSpec): TrackedFile[] {
 }
 
 function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
-  // `on` is the certificate's location on a node; it is stored as two files (`pair`), one (`bundle`), or in a kubeconfig
-  if (leaf.on === undefined) return [];
-  const { storage } = leaf.on;
+  const { on: locationOnNode } = leaf;
+  if (locationOnNode === undefined) return [];
+  const { storage } = locationOnNode;
   const path = storage.as === 'pair' ? storage.certificate : storage.path;
   const file = { path, kind: 'credential', consumer: findConsumer(spec, leaf, path), required: true, leaf } as const;
   if (storage.as !== 'pair') return [{ ...file, certificate: storage.as === 'bundle' ? 'with-key' : 'kubeconfig' }];

@@ -52,8 +52,8 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
 }
 
 /**
- * A step that undoes something after a run has failed or was cancelled. It does not run if Barque is killed, so what must never
- * stay on a host also needs a timer there.
+ * A step that undoes something after a run has failed or was cancelled. It does not run if Barque is killed, so a change
+ * that must always be undone also needs a timer on the host.
  */
 export interface CleanupStep extends Omit<StepDraft, 'needs'> {
   /** The clean-up runs only if this step was started. */
@@ -92,7 +92,7 @@ export interface Intent {
 }
 
 /** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
-export interface Planner<Request, Planned extends Intent = Intent> {
+export interface Planner<Request, Result extends Intent = Intent> {
   /** The nodes that the operation targets, even if they are in the spec but have not joined. They must be reachable. */
   readonly targetNodes?: (request: Request) => readonly string[];
   /** Target nodes that have joined the cluster may be unreachable. */
@@ -112,7 +112,7 @@ export interface Planner<Request, Planned extends Intent = Intent> {
   /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
   readonly queries?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
   /** Builds the plan; `answerTo` looks up the result of one of `queries`. */
-  readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Planned;
+  readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Result;
 }
 
 /** The name of a run, and its titles while it runs and after it has ended. */
@@ -146,9 +146,12 @@ export interface Operation<Request> {
   /** The kinds of steps that only this operation has. */
   readonly steps?: readonly StepKind[];
   /**
-   * How long `resume` continues a run that did not succeed. By default `until-changed`: until another run has changed the cluster,
-   * because a cluster that was started again must not be shut down. `until-used`: until any other run has succeeded. `until-done`:
-   * whatever ran since. `always`: even after its success.
+   * How long a run that did not succeed can be resumed.
+   * - `until-used`: until any other run has succeeded.
+   * - `until-changed` (default): until another run has changed the cluster. For example, an interrupted shutdown must not be
+   *   resumed after the cluster was started again.
+   * - `until-done`: until it succeeds, regardless of later runs.
+   * - `always`: even after it has succeeded.
    */
   readonly resumable?: 'never' | 'until-used' | 'until-changed' | 'until-done' | 'always';
   /** It does not change the cluster. */
@@ -161,7 +164,7 @@ export interface Operation<Request> {
   readonly supersedesEarlierRuns?: true;
   /** A host that is lost during the run is waited for as long as a boot may take. */
   readonly rebootsHosts?: true;
-  /** It can stop before a step that is irreversible or needs the maintenance window, once that has ended. */
+  /** Once the maintenance window has ended, the run can stop before a step that is irreversible or needs the window. */
   readonly stopsAtWindowEnd?: true;
   /** The request's `cluster` must be the cluster's name, typed by the user. */
   readonly confirmByName?: {
@@ -172,7 +175,7 @@ export interface Operation<Request> {
   readonly installsBundle?: true;
   /** After its success the cluster is down on purpose. */
   readonly shutsDown?: true;
-  /** The UI passes it the draft's `merge` settings, which may hold corrections that cannot be applied beforehand. */
+  /** The UI passes it the unapplied configuration overrides (`merge`), since some can only be corrected by this operation. */
   readonly usesDraftMerge?: true;
   /** The condition that its run leaves the cluster in, unless a bundle was installed since. */
   readonly resultingCondition?: (request: Request, run: RunEffects) => ClusterCondition | undefined;

@@ -18,21 +18,21 @@ export interface Sheet {
 }
 
 /** Builds a printable page for the server rack: how to shut down and start the cluster, with and without Barque. */
-export function buildShutdownSheet(spec: ClusterSpec, practice: boolean, language: Language): Sheet {
+export function buildShutdownSheet(spec: ClusterSpec, isSimulated: boolean, language: Language): Sheet {
   const msg = messages[language];
   const isMaster = ({ roles }: ClusterSpec['nodes'][number]) => roles.includes('master');
-  const shutdownOrder = [...spec.nodes.filter((row) => !isMaster(row)), ...spec.nodes.filter(isMaster)];
+  const shutdownOrder = [...spec.nodes.filter((node) => !isMaster(node)), ...spec.nodes.filter(isMaster)];
   return {
     title: msg.title(spec.name),
     parts: [
-      ...(practice ? [{ text: practiceLabels[language].note }] : []),
+      ...(isSimulated ? [{ text: practiceLabels[language].note }] : []),
       { text: msg.intro },
       { commands: ['barque shutdown -w WORKSPACE --power-off', 'barque start -w WORKSPACE'] },
       { heading: msg.hosts },
       { text: msg.order },
       {
         head: ['', msg.name, msg.address, msg.role],
-        rows: shutdownOrder.map((row, index) => [`${index + 1}`, row.name, row.address, isMaster(row) ? 'master' : 'worker']),
+        rows: shutdownOrder.map((node, index) => [`${index + 1}`, node.name, node.address, isMaster(node) ? 'master' : 'worker']),
       },
       { heading: msg.shutDown },
       { text: msg.save },

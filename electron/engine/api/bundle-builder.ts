@@ -24,6 +24,13 @@ const storedBuild = z.strictObject({
 const inProgress = 'going-on';
 const noBuild: BuildProgress = { state: 'none', done: 0, total: 0, rate: 0, problems: [] };
 
+/** The initial progress of a build in the given state. */
+const progressOf = (request: BundleRequest, state: BuildProgress['state']): BuildProgress => ({
+  ...noBuild,
+  state,
+  order: request,
+});
+
 /** Builds bundles, one at a time, and remembers the latest request, so that an interrupted build can be continued. */
 export class BundleBuilder {
   readonly logins = new Map<string, Login>();
@@ -51,7 +58,7 @@ export class BundleBuilder {
       throw new ProblemError(problem('build.going-on', { path: this.#progress.order?.out ?? '' }));
     const previous = this.#progress;
     const abort = (this.#abort = new AbortController());
-    this.#publish({ ...noBuild, state: inProgress, order: request, stage: 'resolve' });
+    this.#publish({ ...progressOf(request, inProgress), stage: 'resolve' });
     try {
       const build = await prepareBuild({ ...request, logins: this.logins });
       await this.#save(request, undefined);
@@ -66,7 +73,7 @@ export class BundleBuilder {
     const rate = new Rate(() => performance.now());
     const enterStage = (stage: NonNullable<BuildProgress['stage']>) => {
       rate.reset();
-      this.#publish({ ...noBuild, state: inProgress, order: request, stage });
+      this.#publish({ ...progressOf(request, inProgress), stage });
     };
     const progress = ({ done, total }: { readonly done: number; readonly total: number }) =>
       this.#progress && this.#publish({ ...this.#progress, done, total, ...rate.at(done, total) });
@@ -77,17 +84,15 @@ export class BundleBuilder {
       await verifyBundle(built.files[0] ?? request.out, { onProgress: progress }, signal);
       const signer = build.key && publicKeyOf(build.key);
       end = {
-        ...noBuild,
-        state: 'finished',
-        order: request,
+        ...progressOf(request, 'finished'),
         built: { ...built, files: [...built.files], ...(signer && { signer }) },
       };
     } catch (error) {
       const problems: readonly Problem[] =
         error instanceof ProblemError ? error.problems : [problem('build.defect', { reason: String(error) })];
       end = signal.aborted
-        ? { ...noBuild, state: 'cancelled', order: request }
-        : { ...noBuild, state: 'failed', order: request, problems: [...problems] };
+        ? progressOf(request, 'cancelled')
+        : { ...progressOf(request, 'failed'), problems: [...problems] };
     }
     await this.#save(request, end).catch(() => undefined);
     this.#publish(end);
@@ -98,7 +103,8 @@ export class BundleBuilder {
     if (this.#progress) return this.#progress;
     const stored = await readJson(this.#file, storedBuild).catch(() => undefined);
     if (!stored) return noBuild;
-    return { ...noBuild, state: 'interrupted', ...stored.end, order: stored.order };
+    const { order: request, end: result } = stored;
+    return { ...progressOf(request, 'interrupted'), ...result };
   }
 
   /** Calls `listener` on each change, until the returned function is called. */

@@ -6,6 +6,8 @@ import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from '..
 import type { Transport } from '../ssh/transport.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
+// Practice hosts are simulated hosts, on which a user can try Barque without real machines.
+
 /** An SSH handshake takes about 90 ms, so more practice hosts than this are reached in-process instead. */
 const maxHostsOverSsh = 100;
 /** The number of extra simulated hosts, for adding or replacing nodes. */
@@ -47,9 +49,9 @@ export class PracticeHostsRegistry {
     if (hosts.all.length <= maxHostsOverSsh) return undefined;
     // a replaced node keeps its name but has another host
     const addressByName = new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
-    const rows = (await workspace.readDraft())?.nodes ?? [];
+    const draftNodes = (await workspace.readDraft())?.nodes ?? [];
     const names = new Set(
-      rows.filter(({ name, nodeAddress }) => addressByName.get(name) === nodeAddress).map(({ name }) => name),
+      draftNodes.filter(({ name, nodeAddress }) => addressByName.get(name) === nodeAddress).map(({ name }) => name),
     );
     return (host) => (names.has(host) ? hosts.transport(host) : undefined);
   }

@@ -44,6 +44,7 @@ export const etcdMember: SequentialHandler<EtcdMemberResource> = {
 };
 
 const pollIntervalMs = 500;
+const etcdUnresponsive = unmet('etcd-silent');
 
 /** Queries etcd's current membership from the member on this host; undefined if etcd has no quorum. */
 export async function queryEtcdMembership(node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<Membership | undefined> {
@@ -74,7 +75,7 @@ async function reconcile(
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  const { member, wanted, pki, timeoutSeconds } = resource; // `wanted` is the member's desired state, such as `voter`
+  const { member, wanted: desiredState, pki, timeoutSeconds } = resource;
   const deadline = new Deadline(timeoutSeconds, node);
   let lastReported = '';
   for (;;) {
@@ -82,24 +83,20 @@ async function reconcile(
     // returned as the final state: a second query a moment later could hit a leader election and get no response
     const latest = await observeBatch([probesFor(resource, layout)], current.contents, context);
     const membership = parseMembership(latest.observed.runs.get(queryKey(listQuery(resource, layout).argv)), states);
-    // `etcd-silent`: etcd does not answer
-    const next: NextChange = membership
-      ? planMemberChange(resource, membership)
-      : { kind: 'wait', unmet: [unmet('etcd-silent')] };
+    const next: NextChange = membership ? planMemberChange(resource, membership) : { kind: 'wait', unmet: [etcdUnresponsive] };
     if (next.kind === 'nothing') return latest;
     const attempts = next.kind === 'change' ? [run(20, [node.layout.etcdctl, ...etcdctl(pki), ...next.args])] : [];
     const [attempt] = await node.request(attempts, signal);
     const evidence = extractEvidence(attempt?.errors ?? '', 3);
-    const progress = membership && wanted === 'voter' ? formatLearnerProgress(resource, membership) : undefined;
-    const reasons = next.kind === 'wait' ? next.unmet : [progress ?? evidence.at(-1) ?? unmet('etcd-silent')];
+    const progress = membership && desiredState === 'voter' ? formatLearnerProgress(resource, membership) : undefined;
+    const unmetConditions = next.kind === 'wait' ? next.unmet : [progress ?? evidence.at(-1) ?? etcdUnresponsive];
     deadline.recordState(progress ?? '');
     if (deadline.passed) {
-      // `amiss` lists the unmet conditions
-      const params = { member: member.name, wanted, amiss: reasons, seconds: deadline.seconds };
+      const params = { member: member.name, wanted: desiredState, amiss: unmetConditions, seconds: deadline.seconds };
       throw new ProblemError(problem('etcd.member-unchanged', params, { host: node.host, evidence }));
     }
     if (attempt?.status === 0) continue;
-    const what = waitingFor(reasons);
+    const what = waitingFor(unmetConditions);
     if (what !== lastReported) emit({ type: 'step-waiting', what });
     lastReported = what;
     await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });

@@ -40,9 +40,14 @@ const replicasQuery = [
   'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.replicas}{"\\n"}{end}',
 ];
 
+const workloadsQuery = ({ first: respondingMaster }: FoundCluster): HostQuery => ({
+  host: respondingMaster.name,
+  argv: replicasQuery,
+});
+
 export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
   ...cluster.masters.map((master) => ({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) })),
-  { host: cluster.first.name, argv: replicasQuery },
+  workloadsQuery(cluster),
 ];
 
 /**
@@ -95,9 +100,9 @@ export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
  * DaemonSets also replace their pods on unmanaged nodes, which do not have the new images.
  * @param site the hosts, with the spec and the bundle of the target version
  */
-export function unmanagedNodeProblems({ spec, bundle, first }: Site, nodes: readonly KubeNode[]): Problem[] {
+export function unmanagedNodeProblems({ spec, bundle, first: master }: Site, nodes: readonly KubeNode[]): Problem[] {
   if (nodes.length === 0) return [];
-  const { images } = imagesResource(bundle, archOf(first), imagesForNode({ master: false }, spec, podImages(spec, bundle)));
+  const { images } = imagesResource(bundle, archOf(master), imagesForNode({ master: false }, spec, podImages(spec, bundle)));
   return [
     problem('upgrade.unmanaged-nodes', {
       nodes: nodes.map(({ name, version }) => `${name} (${version})`),
@@ -113,19 +118,20 @@ export function unmanagedNodeProblems({ spec, bundle, first }: Site, nodes: read
 export function checkUpgradeRequirements(site: Site, installed: readonly Installed[], { from }: UpgradePath): Findings {
   const { spec, nodes } = site;
   const { version } = spec.kubernetes;
-  // `least` is the minimum kernel version; `below` says whether an older one is refused or only a warning
-  const kernel = findRelease(version)?.kernel;
+  const { least: minKernel, below: onOlderKernel } = findRelease(version)?.kernel ?? {};
   const oldKernels = nodes.flatMap(({ name: host, facts }) =>
-    kernel && isOlderThan(facts.kernel, kernel.least)
-      ? [problem('upgrade.kernel', { found: facts.kernel, needs: kernel.least, version }, { host })]
+    minKernel !== undefined && isOlderThan(facts.kernel, minKernel)
+      ? [problem('upgrade.kernel', { found: facts.kernel, needs: minKernel, version }, { host })]
       : [],
   );
   const oldest = oldestMinor(installed, from);
   const components = selectedComponents(spec);
-  // `outside` is what applies outside a component's range of Kubernetes versions; `unsupported` is only a warning
-  const versionProblems = (isUnsupported: boolean): Problem[] =>
+  const versionProblems = (severity: 'blocker' | 'warning'): Problem[] =>
     components
-      .filter(({ requires }) => (requires.kubernetes?.outside === 'unsupported') === isUnsupported)
+      .filter(({ requires }) => {
+        const { outside: onVersionOutOfRange } = requires.kubernetes ?? {};
+        return (onVersionOutOfRange === 'unsupported' ? 'warning' : 'blocker') === severity;
+      })
       .flatMap((one) => checkVersionRequirements(one, version));
   return {
     refused: [
@@ -135,14 +141,14 @@ export function checkUpgradeRequirements(site: Site, installed: readonly Install
       ...nodes
         .filter(({ facts }) => refusesCgroup(spec, facts))
         .map(({ name: host }) => problem('upgrade.cgroup-v1', { version }, { host })),
-      ...(kernel?.below === 'refused' ? oldKernels : []),
-      ...versionProblems(false),
+      ...(onOlderKernel === 'refused' ? oldKernels : []),
+      ...versionProblems('blocker'),
       ...components.flatMap((one) => nodes.flatMap(({ name, facts }) => checkHostRequirements(one, { ...facts, name }))),
       ...installed
         .filter((one) => !one.isUpgradeInProgress && one.kubelet !== version)
         .flatMap((one) => checkDiskSpace(site, one)),
     ],
-    warnings: [...(kernel?.below === 'warned' && oldest < minorOf(version) ? oldKernels : []), ...versionProblems(true)],
+    warnings: [...(onOlderKernel === 'warned' && oldest < minorOf(version) ? oldKernels : []), ...versionProblems('warning')],
   };
 }
 
@@ -184,9 +190,9 @@ export function checkRemovedApis(cluster: FoundCluster, version: string, resultO
 }
 
 /** The workloads that are down while their only pod moves. */
-export function singleReplicaWarnings({ first }: FoundCluster, resultOf: AnswerTo): Problem[] {
+export function singleReplicaWarnings(cluster: FoundCluster, resultOf: AnswerTo): Problem[] {
   const workloads = [
-    ...resultOf({ host: first.name, argv: replicasQuery }).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
+    ...resultOf(workloadsQuery(cluster)).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
   ].map(([, name = '']) => name);
   return workloads.length === 0 ? [] : [problem('upgrade.single-replicas', { workloads })];
 }

@@ -26,24 +26,20 @@ const alphaApis = [
 const crossesMinor = ({ spec, bundle }: FoundCluster, minor: number): boolean =>
   minorOf(spec.kubernetes.version) < minor && minor <= minorOf(bundle?.kubernetes ?? '');
 
-const objectsQuery = (api: string, resource: string): string[] => [
-  ...kubectl(layout),
-  'get',
-  '--raw',
-  `/apis/${api}/${resource}?limit=1`,
-];
+const objectsQuery = ({ first: respondingMaster }: FoundCluster, api: string, resource: string): HostQuery => ({
+  host: respondingMaster.name,
+  argv: [...kubectl(layout), 'get', '--raw', `/apis/${api}/${resource}?limit=1`],
+});
 const nonEmptyList = z.object({ items: z.array(z.unknown()).min(1) });
 
 /** In the order in which the kubelet's unit reads them. */
 const environmentFiles = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
 
-/** The read-only commands whose results `requiredActions` needs. A `FoundCluster` is the existing cluster as just observed. */
+/** The read-only commands whose results `requiredActions` needs. */
 export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
   ...alphaApis
     .filter(({ minor }) => crossesMinor(cluster, minor))
-    .flatMap(({ api, resources }) =>
-      resources.map((resource) => ({ host: cluster.first.name, argv: objectsQuery(api, resource) })),
-    ),
+    .flatMap(({ api, resources }) => resources.map((resource) => objectsQuery(cluster, api, resource))),
   ...cluster.nodes.flatMap(({ name: host }) => environmentFiles.map((path) => ({ host, argv: ['cat', path] }))),
 ];
 
@@ -56,9 +52,7 @@ export function requiredActions(
   const alphaObjectFindings = alphaApis.flatMap(({ api, resources, minor, storedUntil }) => {
     // an API that is not served answers with an error
     const found = resources.filter(
-      (resource) =>
-        nonEmptyList.safeParse(tryParseJson(queryResult({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output))
-          .success,
+      (resource) => nonEmptyList.safeParse(tryParseJson(queryResult(objectsQuery(cluster, api, resource)).output)).success,
     );
     const isCertain = minorOf(cluster.spec.kubernetes.version) <= storedUntil;
     return found.length === 0

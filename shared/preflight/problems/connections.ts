@@ -7,7 +7,7 @@ export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = 
   firewall: { en: 'the destination’s own firewall is only opened by the deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
   listens: { en: 'a process on that port does not answer test packets', zh: '对方已有程序监听，不会应答测试包' },
   program: {
-    en: 'the source cannot run bash, ping, or for VRRP and IPIP Perl or Python',
+    en: 'the source host cannot run a required tool: bash, ping, or Perl or Python (for VRRP and IPIP)',
     zh: '源主机无法运行 bash、ping，或测试 VRRP、IPIP 所需的 Perl 或 Python',
   },
   ping: { en: 'even a small ping gets no reply', zh: '小包 ping 也没有应答' },

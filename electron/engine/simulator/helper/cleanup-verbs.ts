@@ -99,18 +99,19 @@ const matchesGlob = (name: string, patterns: readonly string[]): boolean =>
     ).test(name),
   );
 
+const preexistingPathsDirectory = (stateDirectory: string): string => `${stateDirectory}/before/found`;
+
 function listTree({ machine: { files }, state }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
   const entry = files.at(path);
-  // `before/found` lists what existed before the deployment
-  const isOurs = (one: string) => files.at(`${state}/before/found${one}`) === undefined;
+  const isNotPreexisting = (one: string) => files.at(`${preexistingPathsDirectory(state)}${one}`) === undefined;
   if (entry === undefined) return [];
-  if (files.at(path, true)?.type !== 'directory') return patterns.length === 0 ? [path].filter(isOurs) : [];
+  if (files.at(path, true)?.type !== 'directory') return patterns.length === 0 ? [path].filter(isNotPreexisting) : [];
   const names = files.list(path);
-  if (names.length === 0) return entry.type === 'link' ? [] : [path].filter(isOurs);
+  if (names.length === 0) return entry.type === 'link' ? [] : [path].filter(isNotPreexisting);
   return names
     .filter((name) => matchesGlob(name, patterns))
     .map((name) => `${path}/${name}`)
-    .filter(isOurs);
+    .filter(isNotPreexisting);
 }
 
 /** The helper request `inventory`: records what directories contained before Barque, so that a reset keeps it. */
@@ -122,7 +123,7 @@ export function recordInventory({ machine: { files }, state }: Helper, directori
   const found = existing.flatMap((path) => [path, ...files.list(path).map((name) => `${path}/${name}`)]);
   const modes = existing.map((path) => `0:0 ${directoryMode(files.at(path, true))?.toString(8) ?? ''} ${path}\n`);
   files.makeDirectories(state, 0o755);
-  for (const path of found) files.makeDirectories(`${state}/before/found${path}`, 0o700);
+  for (const path of found) files.makeDirectories(`${preexistingPathsDirectory(state)}${path}`, 0o700);
   files.write(file, 0o600, [...recorded, ...fresh].map((path) => `${path}\n`).join(''), 0o700);
   files.write(`${state}/before/modes`, 0o600, (files.text(`${state}/before/modes`) ?? '') + modes.join(''), 0o700);
 }

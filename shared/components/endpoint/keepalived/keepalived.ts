@@ -59,10 +59,11 @@ export interface Settings {
  *   if no API server runs.
  * - Two backups may take the VIP at the same moment, until one of them yields. If the loser sent the last gratuitous ARP,
  *   clients would send to it for 5 s, until the winner's next one (seen in one of twenty failovers). So gratuitous ARP is
- *   repeated every 100 ms for a second, and then every 5 s: a winner that never heard the loser would not repeat it otherwise.
+ *   repeated every 100 ms for a second, and then every 5 s: a winner that received no advert from the loser would not repeat it.
  * - Each unicast peer needs its own line: keepalived ignores all but the first on a line.
- * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the VIP. A removed master that comes back
- *   may then hear nobody, because it does not know its successor. So a master without an API server does not take part at all (weight 0).
+ * - `peersOnly`: otherwise one pod with a raw socket can make all masters give up the VIP. A removed master that restarts
+ *   would then ignore the adverts of its replacement, which is not among its peers, and claim the VIP. So with `peersOnly`, a
+ *   master without an API server leaves the election (weight 0).
  * - The check gets the revision of the configuration as an argument and records it. This shows which configuration Keepalived is
  *   using, because it reads a changed one only after SIGHUP. A reload keeps the state and the VIP, even on all masters at
  *   once, so the files can change while the pod is running.

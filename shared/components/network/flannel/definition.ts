@@ -3,6 +3,7 @@ import { requireImage } from '../../../bundle/resources.ts';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import { setting } from '../../../model/setting.ts';
+import type { NoLeftoversResource } from '../../../plan/resources/no-leftovers.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import { applyCniManifest, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
 import { flannelManifest } from './manifest.ts';
@@ -19,6 +20,15 @@ const podNetwork: StepKind = {
 };
 
 const cniConfigFile = '10-flannel.conflist';
+
+const removeIptablesRules = (...args: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'rules', of: args });
+const removeInterfaces = (...names: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: names });
+/** Removes the matching entries of a directory, or the whole directory if no patterns are given. */
+const removeFiles = (directory: string, ...patterns: string[]): NoLeftoversResource => ({
+  kind: 'no-leftovers',
+  what: 'tree',
+  of: [directory, ...patterns],
+});
 
 /** The Flannel CNI, with the VXLAN backend, or with host-gw if all nodes are in one subnet. */
 export const flannel = network({
@@ -65,19 +75,16 @@ export const flannel = network({
     configuration: cniConfigFile,
     namespaces: ['kube-flannel'],
     daemonSet: 'kube-flannel-ds',
-    // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
+    // removed from a host that leaves the cluster
     traces: [
-      { kind: 'no-leftovers', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
-      { kind: 'no-leftovers', what: 'cards', of: ['flannel.1', 'cni0'] },
-      { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile] },
-      { kind: 'no-leftovers', what: 'tree', of: [layout.cniBin, 'flannel'] },
-      { kind: 'no-leftovers', what: 'tree', of: ['/run/flannel'] },
+      removeIptablesRules('FLANNEL-', layout.containerdSocket),
+      removeInterfaces('flannel.1', 'cni0'),
+      removeFiles('/etc/cni/net.d', cniConfigFile),
+      removeFiles(layout.cniBin, 'flannel'),
+      removeFiles('/run/flannel'),
     ],
     // removed before a restore gives the host another pod CIDR
-    podCidrState: [
-      { kind: 'no-leftovers', what: 'cards', of: ['cni0'] },
-      { kind: 'no-leftovers', what: 'tree', of: ['/run/flannel'] },
-    ],
+    podCidrState: [removeInterfaces('cni0'), removeFiles('/run/flannel')],
     steps: (context) =>
       applyCniManifest(
         podNetwork,

@@ -48,27 +48,27 @@ export function readTable(rows: readonly Row[]): ImportResult {
   ];
   const mapRow = header && columns ? (row: Row) => mapRowByHeader(row, columns, header) : createColumnGuesser(body);
   const problems: Problem[] = [];
-  const found: FoundRow[] = [];
+  const hostRows: FoundRow[] = [];
   const isCommonText = findCommonTexts(body);
   let heading: Cell | undefined;
   for (const row of body) {
-    if (found.length > limits.nodes) break;
+    if (hostRows.length > limits.nodes) break;
     const mapped = mapRow(row);
     const rowHeading = columns ? undefined : parseHeading(row);
     // a first heading such as `Nodes:` may cover all rows, so it assigns no role
     if (rowHeading && (heading !== undefined || parseNodeRoles(rowHeading.text) !== 'worker')) heading = rowHeading;
     else if (mapped) {
       const cells = heading ? new Map<Column, Cell>([['roles', heading], ...mapped.cells]) : mapped.cells;
-      found.push(
+      hostRows.push(
         ...readRow({ ...mapped, cells, remarks: mapped.remarks.filter((text) => !isCommonText(text)) }, skipped, problems),
       );
     } else skipped.push(skippedAt(row.at(0), 'not-understood'));
   }
   const isVip = ({ host, roles }: FoundRow): boolean =>
     roles?.has('vip') === true && toNodeRoles(roles) === undefined && host.address !== undefined;
-  const { skipped: skippedHosts, ...classified } = classifyRows(found.filter((row) => !isVip(row)));
+  const { skipped: skippedHosts, ...classified } = classifyRows(hostRows.filter((row) => !isVip(row)));
   const settings = [
-    ...found.filter(isVip).map(({ host }) => vipRowToSetting(host)),
+    ...hostRows.filter(isVip).map(({ host }) => vipRowToSetting(host)),
     ...vips,
     ...all.flatMap((row) => parseSettingRow(row) ?? []),
   ];
@@ -120,21 +120,21 @@ interface FoundRow {
 /** Classifies the rows as nodes, bastions and others. A row without a role is a node, and a master if its name says so. */
 function classifyRows(rows: readonly FoundRow[]): Omit<ImportResult, 'settings' | 'problems'> {
   const nameOf = ({ name, address }: FoundHost): string => name ?? address ?? '';
-  const known = rows.map(({ host, roles, role }) => roles ?? (role === undefined ? rolesByName(nameOf(host)) : undefined));
+  const rolesByRow = rows.map(({ host, roles, role }) => roles ?? (role === undefined ? rolesByName(nameOf(host)) : undefined));
   const hasMasters = rows.some(({ role = '' }) => isExplicitMaster(role));
   const roleAssumption = ({ host, role }: FoundRow): FoundHost['assumed'] => {
     if (role === undefined) return 'role-from-name';
     return hasMasters && isControlNode(role) && !isMasterByName(nameOf(host)) ? 'control-node' : undefined;
   };
-  const byIndex = new Map(known.flatMap((roles, i) => (roles === undefined ? [] : [[String(i), roles] as const])));
+  const byIndex = new Map(rolesByRow.flatMap((roles, i) => (roles === undefined ? [] : [[String(i), roles] as const])));
   const { nodes, bastions, skipped: skippedHosts } = classifyHosts(byIndex);
   const hostAt = (index: string): FoundHost => rows[Number(index)]?.host ?? {};
   const rowsWithoutRole = rows.some(({ roles, role }) => roles && role)
-    ? rows.filter(({ role }, i) => role === undefined && !known[i])
+    ? rows.filter(({ role }, i) => role === undefined && !rolesByRow[i])
     : [];
   return {
     hosts: rows.flatMap((row, i) =>
-      known[i] === undefined
+      rolesByRow[i] === undefined
         ? [row.host]
         : nodes.has(String(i))
           ? [{ ...row.host, roles: nodes.get(String(i)), assumed: roleAssumption(row) }]
@@ -158,14 +158,14 @@ function rolesByName(name: string): ReadonlySet<HostRole> | undefined {
 
 function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[], problems: Problem[]): FoundRow[] {
   skipped.push(...unknown.map((at) => skippedAt(at, 'not-understood')));
-  const found = new Map(cells);
-  for (const column of ['address', 'nodeAddress'] as const) keepOneAddress(found, column, skipped);
-  const [, annotation = ''] = /[(（]([^()（）]*)[)）]$/.exec(found.get('address')?.text ?? '') ?? [];
-  splitAddress(found);
-  const port = found.get('port');
-  if (port) found.set('port', { ...port, text: stripNumberFormat(port.text) });
-  const text = (column: Column): string | undefined => found.get(column)?.text;
-  const role = found.get('roles');
+  const rowCells = new Map(cells);
+  for (const column of ['address', 'nodeAddress'] as const) keepOneAddress(rowCells, column, skipped);
+  const [, annotation = ''] = /[(（]([^()（）]*)[)）]$/.exec(rowCells.get('address')?.text ?? '') ?? [];
+  splitAddress(rowCells);
+  const port = rowCells.get('port');
+  if (port) rowCells.set('port', { ...port, text: stripNumberFormat(port.text) });
+  const text = (column: Column): string | undefined => rowCells.get(column)?.text;
+  const role = rowCells.get('roles');
   const nonNodeRole = inferNonNodeRole({
     name: text('name') ?? text('hostname') ?? '',
     role: role?.text ?? '',
@@ -174,7 +174,7 @@ function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[],
   const roles = nonNodeRole === undefined ? role && rolesOfCell(role.text) : new Set([nonNodeRole]);
   if (role && !roles?.size) problems.push(problem('import.role', { at: role.at, found: role.text.slice(0, 80) }));
   for (const column of ['port', 'interface', 'labels', 'taints', 'storageRoot'] as const) {
-    const entry = found.get(column);
+    const entry = rowCells.get(column);
     if (entry) problems.push(...validateCell(column, entry.text, entry.at));
   }
   const becomePassword = text('becomePassword');
@@ -184,8 +184,8 @@ function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[],
     ...pickFields(text, ['port', 'interface', 'labels', 'taints', 'storageRoot']),
     ...optionalLogin({ user: text('user'), password, becomePassword }),
   };
-  const known = roles?.size === 0 ? undefined : roles;
-  return expandRow(found, problems).map((host) => ({ host: { ...common, ...host }, roles: known, role: role?.text }));
+  const recognizedRoles = roles?.size === 0 ? undefined : roles;
+  return expandRow(rowCells, problems).map((host) => ({ host: { ...common, ...host }, roles: recognizedRoles, role: role?.text }));
 }
 
 /** Parses the roles in a role cell, which may be abbreviated to their initials. */
@@ -198,27 +198,27 @@ function rolesOfCell(cell: string): ReadonlySet<HostRole> | undefined {
  * Handles a cell with several addresses. If the row names exactly one host, only the first address is kept; otherwise each
  * address is a separate host. IPv6 addresses are skipped.
  */
-function keepOneAddress(found: Map<Column, Cell>, column: 'address' | 'nodeAddress', skipped: SkippedItem[]): void {
-  const entry = found.get(column);
+function keepOneAddress(rowCells: Map<Column, Cell>, column: 'address' | 'nodeAddress', skipped: SkippedItem[]): void {
+  const entry = rowCells.get(column);
   const { ipv4, ipv6 } = parseAddressList(entry?.text ?? '');
   if (entry === undefined || ipv4.length === 0) return;
-  const name = expandRange(found.get('name')?.text ?? found.get('hostname')?.text ?? '', 2);
+  const name = expandRange(rowCells.get('name')?.text ?? rowCells.get('hostname')?.text ?? '', 2);
   const namesOneHost = 'all' in name && name.all.length === 1;
   const used = namesOneHost ? ipv4.slice(0, 1) : ipv4;
-  found.set(column, { ...entry, text: used.join(', ') });
+  rowCells.set(column, { ...entry, text: used.join(', ') });
   skipped.push(...ipv6.map((address) => skippedItem('host', address, 'ipv6')));
   skipped.push(...ipv4.slice(used.length).map((address) => skippedItem('host', address, 'other-address')));
 }
 
 /** Moves the user and the port of an address cell into their own columns. */
-function splitAddress(found: Map<Column, Cell>): void {
-  const entry = found.get('address');
+function splitAddress(rowCells: Map<Column, Cell>): void {
+  const entry = rowCells.get('address');
   const parts = splitAddressCell(entry?.text ?? '');
   if (entry === undefined || parts === undefined) return;
   const { user, address, port } = parts;
-  found.set('address', { ...entry, text: address });
-  if (user !== undefined && !found.has('user')) found.set('user', { ...entry, text: user });
-  if (port !== undefined && !found.has('port')) found.set('port', { ...entry, text: port });
+  rowCells.set('address', { ...entry, text: address });
+  if (user !== undefined && !rowCells.has('user')) rowCells.set('user', { ...entry, text: user });
+  if (port !== undefined && !rowCells.has('port')) rowCells.set('port', { ...entry, text: port });
 }
 
 type TextColumn = Exclude<Column, 'roles' | 'user' | 'password' | 'becomePassword'>;
@@ -230,10 +230,10 @@ const pickFields = (
   Object.fromEntries(wanted.flatMap((column) => (text(column) === undefined ? [] : [[column, text(column)]])));
 
 /** Expands a row with a range in its name or address into several hosts. */
-function expandRow(found: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHost[] {
+function expandRow(rowCells: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHost[] {
   const lists: { column: TextColumn; all: readonly string[]; at: string }[] = [];
   for (const column of ['name', 'address', 'nodeAddress', 'hostname'] as const) {
-    const entry = found.get(column);
+    const entry = rowCells.get(column);
     if (!entry) continue;
     if (isIpv6(entry.text)) {
       lists.push({ column, all: [entry.text], at: entry.at });
@@ -253,7 +253,7 @@ function expandRow(found: ReadonlyMap<Column, Cell>, problems: Problem[]): Found
   const count = Math.max(0, ...lists.map(({ all }) => all.length));
   const mismatched = lists.find(({ all }) => all.length !== count && all.length !== 1);
   if (mismatched) {
-    const cell = found.get(mismatched.column)?.text ?? '';
+    const cell = rowCells.get(mismatched.column)?.text ?? '';
     problems.push(problem('import.range', { at: mismatched.at, found: cell.slice(0, 80), why: 'counts', limit: limits.nodes }));
   }
   const valueAt = (all: readonly string[], column: TextColumn, i: number): string | undefined => {
