@@ -8,8 +8,8 @@ import { endpointHostsKey } from '../spec/endpoint-hosts.ts';
 export type MutableSetting = SettingPath;
 
 /**
- * How a change to a setting is handled once the cluster may have data: it is applied through the named setting, takes effect only
- * when the node joins again (`rejoin`), or follows its `Mutability` rule.
+ * How a change to a setting is handled on an existing cluster: the steps of the named setting apply it, it takes effect when the
+ * node rejoins, or the setting's `Mutability` rule excludes it from `barque apply`.
  */
 export type ChangePolicy = MutableSetting | 'rejoin' | Extract<Mutability, 'operators-own' | 'not-yet' | 'never'>;
 
@@ -18,7 +18,7 @@ const collectRules = (schema: z.ZodType): ReadonlyMap<string, Mutability> =>
   new Map(
     collectSettings(schema).flatMap(({ path, mutability, nestedMutability = {} }) => [
       ...(mutability === undefined ? [] : [[path, mutability] as const]),
-      ...Object.entries(nestedMutability).map(([key, inside]) => [`${path}.${key}`, inside] as const),
+      ...Object.entries(nestedMutability).map(([key, rule]) => [`${path}.${key}`, rule] as const),
     ]),
   );
 const [clusterRules, nodeRules] = [collectRules(clusterSpec), collectRules(nodeSpec)];

@@ -45,17 +45,17 @@ export const emptyFormValues = (group: readonly Component[]): Record<string, str
     ),
   );
 
-/** Converts form values to spec settings, without defaults. @param convert converts a typed text or number */
+/** Converts form values to spec settings, without defaults. @param convert converts the input of a text or number field */
 export const formToSettings = (
   component: Component,
-  typed: Readonly<Record<string, string>>,
+  formValues: Readonly<Record<string, string>>,
   convert: {
     readonly text: (key: string, text: string) => JsonObject;
     readonly number: (key: string, text: string) => JsonObject;
   },
 ): JsonObject => {
   const all = fieldsOf(component).map(({ key, type, defaultValue }): JsonObject => {
-    const value = typed[key] ?? '';
+    const value = formValues[key] ?? '';
     if (type === 'choice') return value === '' || value === defaultValue ? {} : { [key]: value };
     return convert[type](key, value);
   });

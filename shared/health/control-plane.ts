@@ -34,15 +34,16 @@ export function assessComponents(
   // without client binaries or credentials Barque cannot query, and a server that listens may be healthy
   const probeResult = (works: boolean, cannotQuery: boolean, port: number): Answer =>
     works ? 'yes' : cannotQuery && isListeningOn(examined, port) ? 'unknown' : 'no';
-  const stacked = `${layout.kubernetesPki}/etcd`;
+  const stackedEtcdPki = `${layout.kubernetesPki}/etcd`;
   const { ca, client } = etcdFilesOn(spec, layout);
-  const etcdTools = [layout.etcdctl, ca, client.certificate, client.key, `${stacked}/ca.crt`];
-  const cannotQueryEtcd = isAnyFaulty(...etcdTools, `${stacked}/healthcheck-client.crt`, `${stacked}/healthcheck-client.key`);
+  const etcdClientFiles = [layout.etcdctl, ca, client.certificate, client.key, `${stackedEtcdPki}/ca.crt`];
+  const healthcheckClient = `${stackedEtcdPki}/healthcheck-client`;
+  const cannotQueryEtcd = isAnyFaulty(...etcdClientFiles, `${healthcheckClient}.crt`, `${healthcheckClient}.key`);
   const kubeconfigs: Readonly<Record<string, string>> = {
     'kube-controller-manager': layout.controllerManagerConf,
     'kube-scheduler': layout.schedulerConf,
   };
-  const works = (pod: string): Answer => {
+  const assessPod = (pod: string): Answer => {
     if (pod === 'kube-apiserver')
       return probeResult(view.api?.kind === 'answers', isAnyFaulty(layout.adminConf, layout.kubectl), apiPort(spec));
     // a stopped kubelet leaves its pods running, and their status outdated
@@ -55,7 +56,7 @@ export function assessComponents(
   const pods = tracked.staticPods.filter((pod) => pod !== 'etcd' && isExpected(examined, manifestPath(layout, pod)));
   return new Map([
     ...(node.master ? [['etcd', probeResult(isServing(view.etcd), cannotQueryEtcd, 2379)] as const] : []),
-    ...pods.map((pod) => [pod, works(pod)] as const),
+    ...pods.map((pod) => [pod, assessPod(pod)] as const),
   ]);
 }
 
@@ -65,34 +66,33 @@ export function componentFindings(
   components: Components,
   others: readonly Diagnosis[],
 ): Diagnosis[] {
-  // a consumer is the systemd unit or static pod that runs a component
-  const isExplained = (consumer: string): boolean =>
+  const isExplained = (unitOrPod: string): boolean =>
     others.some(({ problem: { code, params } }) => {
-      if (code === 'health.etcd-member-damaged') return consumer === etcdUnitOrPod(spec, node.layout);
+      if (code === 'health.etcd-member-damaged') return unitOrPod === etcdUnitOrPod(spec, node.layout);
       return code === 'drift.file-lost'
-        ? params['path'] === manifestPath(node.layout, consumer)
-        : params['unit'] === consumer && code !== 'drift.unit-disabled';
+        ? params['path'] === manifestPath(node.layout, unitOrPod)
+        : params['unit'] === unitOrPod && code !== 'drift.unit-disabled';
     });
   // a finding's category is `works` (the cluster works now) or `redundancy` (it would survive another failure)
   const transient = { mayBeTransient: true } as const;
-  return [...components].flatMap(([component, works]): Diagnosis[] => {
-    const consumer = component === 'etcd' ? etcdUnitOrPod(spec, node.layout) : component;
-    if (works === 'yes' || isExplained(consumer)) return [];
-    if (works === 'unknown') return [unknown('redundancy', problem('health.not-observed', { what: component }))];
-    const where = { evidence: logEvidence(inspection, consumer) };
-    if (component === 'etcd') return [critical('redundancy', problem('health.etcd-member-down', {}, where), transient)];
+  return [...components].flatMap(([component, health]): Diagnosis[] => {
+    const unitOrPod = component === 'etcd' ? etcdUnitOrPod(spec, node.layout) : component;
+    if (health === 'yes' || isExplained(unitOrPod)) return [];
+    if (health === 'unknown') return [unknown('redundancy', problem('health.not-observed', { what: component }))];
+    const details = { evidence: logEvidence(inspection, unitOrPod) };
+    if (component === 'etcd') return [critical('redundancy', problem('health.etcd-member-down', {}, details), transient)];
     const isCore = controlPlanePods.some((pod) => pod === component);
     return [
       (isCore ? critical : warning)(
         node.master ? 'redundancy' : 'works',
-        problem('health.component-down', { component }, where),
+        problem('health.component-down', { component }, details),
         transient,
       ),
     ];
   });
 }
 
-/** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest at `markers.repair`. */
+/** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest in its marker file. */
 export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), stateMarkerFiles.repair]
     .map((path) => inspection.texts.get(path))

@@ -65,7 +65,7 @@ export const packageChoice = z
 export const partName = z.string(withFormat('partName')).regex(/^[A-Za-z0-9][A-Za-z0-9._+~:-]{0,254}$/, withFormat('partName'));
 /** Whether a file is a manifest of Kubernetes objects, by its name. */
 export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
-/** The name of a namespace: a label (RFC 1123). */
+/** The name of a namespace: an RFC 1123 DNS label. */
 export const namespace = z.string(withFormat('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, withFormat('namespace'));
 /** The name of a Helm release. */
 export const releaseName = z

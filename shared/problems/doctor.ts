@@ -1,7 +1,7 @@
 import { kind } from './define.ts';
 import { describeReason } from './failure-reasons.ts';
 
-const properties = {
+const hostPropertyLabels = {
   kernel: { en: 'kernel', zh: '内核' },
   cgroup: { en: 'cgroup version', zh: 'cgroup 版本' },
 };
@@ -37,7 +37,6 @@ export const doctorProblems = {
       ],
     }),
   }),
-  // in these problems, `held` is what the bundle contains
   'doctor.image-tag': kind<{ wanted: string; held: string; arch: string }>({
     retry: false,
     en: ({ held: bundled, arch, wanted }) => ({
@@ -125,13 +124,12 @@ export const doctorProblems = {
       ],
     }),
   }),
-  // `of` is the host property that is too old
   'doctor.host-limit': kind<{ of: 'kernel' | 'cgroup'; found: string; needs: string; kubernetes: string; newest: string }>({
     retry: false,
     en: ({ kubernetes, of: property, found, needs: minimum, newest }) => ({
       what: `Kubernetes ${kubernetes} does not run on this host`,
-      found: `${properties[property].en} ${found}`,
-      expected: `${properties[property].en} ${minimum} or later`,
+      found: `${hostPropertyLabels[property].en} ${found}`,
+      expected: `${hostPropertyLabels[property].en} ${minimum} or later`,
       remedies: [
         `The newest Kubernetes that all hosts support: ${newest}`,
         property === 'cgroup'
@@ -141,8 +139,8 @@ export const doctorProblems = {
     }),
     zh: ({ kubernetes, of: property, found, needs: minimum, newest }) => ({
       what: `该主机无法运行 Kubernetes ${kubernetes}`,
-      found: `${properties[property].zh} ${found}`,
-      expected: `${properties[property].zh} ${minimum} 或更高`,
+      found: `${hostPropertyLabels[property].zh} ${found}`,
+      expected: `${hostPropertyLabels[property].zh} ${minimum} 或更高`,
       remedies: [
         `所有主机均可运行的最新 Kubernetes 版本：${newest}`,
         property === 'cgroup'

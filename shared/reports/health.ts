@@ -7,7 +7,7 @@ import { explain, explainForUi, type Problem } from '../problems/problem.ts';
 import { type DocumentTime, formatLocalTime } from './local-time.ts';
 import { recordMessages } from './record-messages.ts';
 
-/** The result of the health check run for a document, or the `obstacles` that kept it from running. `at`: ms since the epoch. */
+/** The result of the health check run for a document, or the problems that prevented it. `at`: ms since the epoch. */
 export type CurrentHealth = { readonly at: number } & (
   | { readonly report: HealthReport; readonly nodes: { readonly ready: number; readonly all: number } | undefined }
   | { readonly obstacles: readonly Problem[] }
@@ -16,14 +16,14 @@ export type CurrentHealth = { readonly at: number } & (
 export const isConfirmedHealthy = (health: CurrentHealth): boolean => 'report' in health && health.report.verdict === 'healthy';
 
 /** The maximum number of reasons in the summary, hosts in a row, and rows in a table. */
-const limits = { obstacles: 4, hosts: 10, rows: 200 };
+const limits = { checkErrors: 4, hosts: 10, rows: 200 };
 
 /** Strips the backticks around commands and names. */
 const stripBackticks = (text: string): string => text.replaceAll('`', '');
 
-function formatObstacles(obstacles: readonly Problem[], language: Language): string {
-  const titles = new Set(obstacles.map((one) => stripBackticks(explainForUi(one, language).what)));
-  return recordMessages[language].health.sentences([...titles].slice(0, limits.obstacles));
+function formatCheckErrors(errors: readonly Problem[], language: Language): string {
+  const titles = new Set(errors.map((error) => stripBackticks(explainForUi(error, language).what)));
+  return recordMessages[language].health.sentences([...titles].slice(0, limits.checkErrors));
 }
 
 /** The result with its time, in one sentence. */
@@ -36,7 +36,7 @@ export function formatHealthResult(health: CurrentHealth, generatedAt: DocumentT
 /** The lines below the result: whether the cluster works, survives the loss of a master and comes back after a reboot. */
 export function healthDetails(health: CurrentHealth, language: Language): string[] {
   const msg = recordMessages[language].health;
-  if ('obstacles' in health) return [formatObstacles(health.obstacles, language), msg.earlierTests];
+  if ('obstacles' in health) return [formatCheckErrors(health.obstacles, language), msg.earlierTests];
   const { report, nodes } = health;
   const { answers, ...questions } = healthLabels[language];
   const { length: faults } = listFaults(report);
@@ -55,23 +55,23 @@ export type FindingRow = Readonly<Record<keyof (typeof recordMessages)['en']['fi
 /**
  * The findings above advice level, with one row for all hosts that share a finding. A check that could not run gets a row too.
  */
-export function findingRows(health: CurrentHealth, language: Language, reader: FrontEnd): FindingRow[] {
+export function findingRows(health: CurrentHealth, language: Language, frontEnd: FrontEnd): FindingRow[] {
   const { health: msg, more: andMore } = recordMessages[language];
   const { severities } = healthLabels[language];
   if ('obstacles' in health) {
-    const cause = formatObstacles(health.obstacles, language);
+    const cause = formatCheckErrors(health.obstacles, language);
     return [{ severity: severities.unknown, host: '', cause, consequence: msg.unknownState, cure: msg.checkAgain }];
   }
-  const isForUi = reader === 'ui';
-  const groups = new Map<string, { readonly first: HealthReport['findings'][number]; readonly hosts: string[] }>();
+  const isForUi = frontEnd === 'ui';
+  const groups = new Map<string, { readonly finding: HealthReport['findings'][number]; readonly hosts: string[] }>();
   for (const finding of listFaults(health.report)) {
     const { code, params, host } = finding.problem;
     const key = JSON.stringify([finding.severity, code, params]);
-    const group = groups.get(key) ?? { first: finding, hosts: [] };
+    const group = groups.get(key) ?? { finding, hosts: [] };
     groups.set(key, group);
     if (host !== undefined) group.hosts.push(host);
   }
-  const rows = [...groups.values()].slice(0, limits.rows).map(({ first: { severity, problem }, hosts }): FindingRow => {
+  const rows = [...groups.values()].slice(0, limits.rows).map(({ finding: { severity, problem }, hosts }): FindingRow => {
     const { cause, consequence } = findingText(problem, language);
     const { remedies } = (isForUi ? explainForUi : explain)(problem, language);
     return {

@@ -7,17 +7,16 @@ import { Channel, type HelperDirectories } from './channel.ts';
 /** By default sshd allows ten sessions on a connection (MaxSessions); this many are enough for a host. */
 const MAX_CHANNELS = 3;
 interface Waiter {
-  /** Whether the request waits or sends much data. */
-  readonly long: boolean;
-  /** Hands the waiting request its channel. */
-  readonly take: (channel: Channel) => void;
-  readonly fail: (error: unknown) => void;
+  /** Whether the request blocks or transfers much data. */
+  readonly isLongRunning: boolean;
+  readonly resolve: (channel: Channel) => void;
+  readonly reject: (error: unknown) => void;
   readonly signal: AbortSignal;
 }
 
 /**
- * The SSH channels to a host. A new one is opened only when all others are busy. Long requests leave one channel free for quick
- * requests, if the host allows more than one. A broken channel is replaced when it is needed again.
+ * The SSH channels to a host. A new one is opened only when all others are busy. Long-running requests leave one channel free for
+ * short ones, if the host allows more than one. A broken channel is replaced when it is needed again.
  */
 export class ChannelPool {
   readonly #transport: Transport;
@@ -37,13 +36,13 @@ export class ChannelPool {
 
   /** Sends requests over a free channel, or waits for one. */
   async exchange(requests: readonly NodeRequest<unknown>[], signal: AbortSignal): Promise<Answer[]> {
-    const long = requests.some((request) => request.long);
-    const channel = await this.#acquire(long, signal);
+    const isLongRunning = requests.some((request) => request.long);
+    const channel = await this.#acquire(isLongRunning, signal);
     try {
       return await channel.exchange(requests, signal);
     } finally {
       this.#busy.delete(channel);
-      if (long) this.#longRequests--;
+      if (isLongRunning) this.#longRequests--;
       if (this.#closed) channel.close();
       else if (!channel.broken) this.#idle.push(channel);
       this.#dispatch();
@@ -55,20 +54,20 @@ export class ChannelPool {
     for (const channel of this.#idle.splice(0)) channel.close();
     const ended = new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: this.#transport.host }));
     for (const channel of this.#busy) channel.destroy(ended);
-    for (const waiter of this.#waiting.splice(0)) waiter.fail(ended);
+    for (const waiter of this.#waiting.splice(0)) waiter.reject(ended);
   }
 
-  #acquire(long: boolean, signal: AbortSignal): Promise<Channel> {
+  #acquire(isLongRunning: boolean, signal: AbortSignal): Promise<Channel> {
     return new Promise<Channel>((resolve, reject) => {
       let stopListening = () => {};
       const waiter: Waiter = {
-        long,
+        isLongRunning,
         signal,
-        take: (channel) => {
+        resolve: (channel) => {
           stopListening();
           resolve(channel);
         },
-        fail: (error) => {
+        reject: (error) => {
           stopListening();
           reject(error instanceof Error ? error : new Error(String(error)));
         },
@@ -85,7 +84,7 @@ export class ChannelPool {
   /** Gives free channels to waiting requests, in their order. */
   #dispatch(): void {
     for (const waiter of [...this.#waiting]) {
-      if (waiter.long && this.#longRequests >= Math.max(1, this.#maxChannels - 1)) continue;
+      if (waiter.isLongRunning && this.#longRequests >= Math.max(1, this.#maxChannels - 1)) continue;
       const channel = this.#takeIdle();
       if (channel) this.#assign(waiter, channel);
       else if (this.#busy.size + this.#opening < this.#maxChannels) void this.#open(waiter);
@@ -101,23 +100,23 @@ export class ChannelPool {
   #assign(waiter: Waiter, channel: Channel): void {
     this.#waiting = this.#waiting.filter((other) => other !== waiter);
     this.#busy.add(channel);
-    if (waiter.long) this.#longRequests++;
-    waiter.take(channel);
+    if (waiter.isLongRunning) this.#longRequests++;
+    waiter.resolve(channel);
   }
 
   async #open(waiter: Waiter): Promise<void> {
     this.#waiting = this.#waiting.filter((other) => other !== waiter);
     this.#opening++;
-    if (waiter.long) this.#longRequests++;
+    if (waiter.isLongRunning) this.#longRequests++;
     try {
       if (this.#closed) throw new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: this.#transport.host }));
       const channel = await Channel.open(this.#transport, this.#directories, waiter.signal);
       this.#opening--;
       this.#busy.add(channel);
-      waiter.take(channel);
+      waiter.resolve(channel);
     } catch (error) {
       this.#opening--;
-      if (waiter.long) this.#longRequests--;
+      if (waiter.isLongRunning) this.#longRequests--;
       const others = this.#busy.size + this.#opening + this.#idle.length;
       if (
         others > 0 &&
@@ -127,7 +126,7 @@ export class ChannelPool {
       ) {
         this.#maxChannels = others;
         this.#waiting.unshift(waiter);
-      } else waiter.fail(error);
+      } else waiter.reject(error);
     }
     this.#dispatch();
   }

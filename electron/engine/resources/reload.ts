@@ -15,6 +15,9 @@ const revisionPattern = /^[0-9a-f]{1,64}$/;
 /** The maximum size of the revision file. A longer file holds no valid revision. */
 const maxRevisionBytes = 100;
 
+/** The file in which the container records its active revision. */
+const revisionFileOf = (resource: ReloadResource): string => resource.noted;
+
 const parseRevision = (content: Buffer | undefined): string | undefined => content?.toString('latin1').trim();
 
 function diffRevision(resource: ReloadResource, activeRevision: string | undefined): Difference[] {
@@ -27,12 +30,12 @@ function diffRevision(resource: ReloadResource, activeRevision: string | undefin
 }
 
 /**
- * Reloads a container's configuration. `noted` is the file in which the container records its active revision. As a `SequentialHandler`,
- * it is applied on its own instead of being batched with other resources.
+ * Reloads a container's configuration. As a `SequentialHandler`, it is applied on its own instead of being batched with other
+ * resources.
  */
 export const reload: SequentialHandler<ReloadResource> = {
-  probes: ({ noted: revisionFile }) => ({ files: [revisionFile] }),
-  differences: (resource, { observed }) => diffRevision(resource, parseRevision(observed.files.get(resource.noted))),
+  probes: (resource) => ({ files: [revisionFileOf(resource)] }),
+  differences: (resource, { observed }) => diffRevision(resource, parseRevision(observed.files.get(revisionFileOf(resource)))),
   reconcile,
 };
 
@@ -63,8 +66,8 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
   const deadline = new Deadline(resource.timeoutSeconds, node);
   const running = await listRunningIds(resource, context);
   if (running.length === 0) {
-    // `own`: a file of Barque, so no backup copy is kept
-    await node.request([remove(resource.noted, 'own')], signal);
+    // Barque owns the file, so no backup copy is kept
+    await node.request([remove(revisionFileOf(resource), 'own')], signal);
     return;
   }
   await node.request(
@@ -72,12 +75,12 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
     signal,
   );
   for (;;) {
-    const [content] = await node.request([read(resource.noted, maxRevisionBytes)], signal);
+    const [content] = await node.request([read(revisionFileOf(resource), maxRevisionBytes)], signal);
     const [difference] = diffRevision(resource, parseRevision(content));
     if (!difference) return;
     if (deadline.passed) throw notAppliedError(resource, node.host, difference);
-    // `older-files`: the container still runs with the previous configuration
-    emit({ type: 'step-waiting', what: waitingFor([unmet('older-files', resource.container)]) });
+    const staleConfiguration = unmet('older-files', resource.container);
+    emit({ type: 'step-waiting', what: waitingFor([staleConfiguration]) });
     await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
   }
 }

@@ -35,7 +35,7 @@ export type Outcome =
 export interface Attempt {
   /** Whether this attempt had to wait for others. */
   readonly waited: boolean;
-  /** Another host did not prompt for the credential, so try without it first: that never counts as a failed attempt. */
+  /** Set if another host did not prompt for the credential. Trying without it never counts as a failed attempt. */
   readonly tryWithout: boolean;
   readonly settle: (outcome: Outcome) => void;
 }

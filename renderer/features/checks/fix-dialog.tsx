@@ -85,8 +85,8 @@ type Messages = typeof checksMessages.en;
 function DraftFixTable({ fixes }: { readonly fixes: readonly DraftFix[] }) {
   const messages = useMessages(checksMessages);
   const { visibleRows, filter, showMore } = useLongList(fixes, { limit: fixes.length });
-  // a fix changes the setting `what` from the value `from` to the value `to`
-  const formatValue = ({ what }: DraftFix, value: string) => (value === '' ? messages.none : valueLabel(messages, what, value));
+  const formatValue = ({ what: setting }: DraftFix, value: string) =>
+    value === '' ? messages.none : valueLabel(messages, setting, value);
   return (
     <>
       {filter}
@@ -134,8 +134,8 @@ function AutoFixTable({ fixes }: { readonly fixes: readonly AutoFix[] }) {
 }
 
 /** Returns the label of an enum setting's value, or else the value itself. */
-function valueLabel(messages: Messages, what: DraftFix['what'] | AutoFix['what'], value: string): string {
+function valueLabel(messages: Messages, setting: DraftFix['what'] | AutoFix['what'], value: string): string {
   const labels: Readonly<Record<string, string>> =
-    what === 'time' || what === 'firewall' || what === 'cgroupV1' ? messages[what] : {};
+    setting === 'time' || setting === 'firewall' || setting === 'cgroupV1' ? messages[setting] : {};
   return labels[value] ?? value;
 }

@@ -131,9 +131,8 @@ function ObservedState({
 function StateDetails({ status: { state, health } }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const isDiagnosed = health?.findings.every(({ problem }) => problem.code !== 'health.cluster-state') === true;
-  // `said`: the error lines that the hosts printed
-  const hostOutput = 'said' in state ? state.said : [];
-  const lines = isDiagnosed ? [] : hostOutput;
+  const hostErrorLines = 'said' in state ? state.said : [];
+  const lines = isDiagnosed ? [] : hostErrorLines;
   const { visibleRows, filter, showMore } = useLongList(lines);
   if (lines.length === 0) return null;
   return (

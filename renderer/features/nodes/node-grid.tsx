@@ -29,7 +29,7 @@ interface GridProps {
 export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, onInvalidRoles }: GridProps) {
   const messages = useMessages(nodesMessages);
   const { nodes, change } = edits;
-  const { at } = cursor;
+  const { at: activeCell } = cursor;
   const id = useId();
   const grid = useRef<HTMLDivElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
@@ -47,10 +47,10 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
 
   const canScrollRight = useCanScrollRight(scroller, columns);
 
-  useEffect(() => rows.scrollToIndex(at.row), [rows, at.row]);
+  useEffect(() => rows.scrollToIndex(activeCell.row), [rows, activeCell.row]);
   useEffect(() => {
-    document.getElementById(`${id}-${at.row}-${at.column}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [id, at.row, at.column, hasRows]);
+    document.getElementById(`${id}-${activeCell.row}-${activeCell.column}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [id, activeCell.row, activeCell.column, hasRows]);
 
   const moveTo = (row: number, column: number, extend = false) => {
     const to = { row: Math.max(0, Math.min(row, nodes.length)), column: Math.max(0, Math.min(column, columns - 1)) };
@@ -63,14 +63,14 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
       return;
     }
     onInvalidRoles(model.findInvalidRoles(block.from, text));
-    change((previous) => (isTable ? model.paste(previous, block.from, text) : model.typeInto(previous, at, text)));
+    change((previous) => (isTable ? model.paste(previous, block.from, text) : model.typeInto(previous, activeCell, text)));
   };
   const startEditing = (text: string) => setEditing(text);
-  const stopEditing = (text: string | undefined, to: model.Cell | undefined) => {
+  const stopEditing = (text: string | undefined, offset: model.Cell | undefined) => {
     setEditing(undefined);
     if (text !== undefined) enterText(text);
-    if (to === undefined) return;
-    moveTo(at.row + to.row, at.column + to.column);
+    if (offset === undefined) return;
+    moveTo(activeCell.row + offset.row, activeCell.column + offset.column);
     grid.current?.focus();
   };
   const select = (row: number, column: number, extend: boolean) => {
@@ -78,7 +78,7 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
     if (editing !== undefined && document.activeElement instanceof HTMLElement) document.activeElement.blur();
     moveTo(row, column, extend);
   };
-  const currentText = () => model.cellText(nodes[at.row], gridColumns[at.column] ?? 'name');
+  const currentText = () => model.cellText(nodes[activeCell.row], gridColumns[activeCell.column] ?? 'name');
 
   const handleKeyDown = (event: KeyboardEvent) => {
     if (editing !== undefined) return;
@@ -107,7 +107,7 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
           aria-rowcount={nodes.length + 2}
           aria-colcount={columns + 2}
           aria-multiselectable
-          aria-activedescendant={`${id}-${at.row}-${at.column}`}
+          aria-activedescendant={`${id}-${activeCell.row}-${activeCell.column}`}
           className={`sheet columns-${columns}`}
           onKeyDown={handleKeyDown}
           onCopy={(event) => {
@@ -159,9 +159,9 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
                         node={node}
                         column={column}
                         problems={node ? errors.get(`${node.key}/${column}`) : undefined}
-                        active={at.row === index && at.column === i}
+                        active={activeCell.row === index && activeCell.column === i}
                         isSelected={inBlock(block, index, i)}
-                        editing={at.row === index && at.column === i ? editing : undefined}
+                        editing={activeCell.row === index && activeCell.column === i ? editing : undefined}
                         onSelect={(extend) => select(index, i, extend)}
                         onStartEditing={() => startEditing(model.cellText(node, column))}
                         onEnd={stopEditing}

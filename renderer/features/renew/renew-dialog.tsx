@@ -16,7 +16,7 @@ import { useSpec } from '../../store/use-spec.ts';
 import type { DialogProps } from '../operations/extensions.ts';
 import { renewDialogMessages } from './words.ts';
 
-/** Explains a renewal and lets the operator choose certificates. It is shown as a run like any other. */
+/** Explains a renewal and lets the operator choose certificates. Its progress is shown on the deployment page. */
 export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>) {
   const messages = useMessages(renewDialogMessages);
   const common = useMessages(commonMessages);

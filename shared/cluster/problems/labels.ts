@@ -83,16 +83,16 @@ export const legacyOperationLabels: Readonly<Record<'en' | 'zh', Readonly<Record
 };
 
 /** Formats a node and the reason why it is unavailable, given as `m1 unreached`. */
-export function formatUnavailableNode(unreachable: string, language: 'en' | 'zh'): string {
-  const [host = '', reason = ''] = unreachable.split(' ');
+export function formatUnavailableNode(nodeAndReason: string, language: 'en' | 'zh'): string {
+  const [host = '', reason = ''] = nodeAndReason.split(' ');
   const labels: Readonly<Record<string, string>> = unavailabilityLabels[language];
   return `${host} ${labels[reason] ?? reason}`;
 }
 
 /** Formats several unavailable nodes as a list. */
-export const formatUnavailableNodes = (unreachable: readonly string[], language: 'en' | 'zh'): string =>
+export const formatUnavailableNodes = (nodesAndReasons: readonly string[], language: 'en' | 'zh'): string =>
   list(
-    unreachable.map((one) => formatUnavailableNode(one, language)),
+    nodesAndReasons.map((entry) => formatUnavailableNode(entry, language)),
     language === 'en' ? ', ' : '、',
   );
 
@@ -127,8 +127,8 @@ const componentLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, stri
 };
 
 /** Formats the components that the cluster would lose with a master. */
-export const formatMissingComponents = (parts: readonly string[], language: 'en' | 'zh'): string =>
+export const formatMissingComponents = (components: readonly string[], language: 'en' | 'zh'): string =>
   list(
-    parts.map((part) => componentLabels[language][part] ?? part),
+    components.map((component) => componentLabels[language][component] ?? component),
     language === 'en' ? ', no ' : '、',
   );

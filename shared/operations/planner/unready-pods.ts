@@ -25,22 +25,22 @@ export interface UnreadyPods {
 
 /**
  * Finds the pods that are not Ready before a run.
- * @param answerTo returns the result of `unreadyPodsQuery`, which ran on the master `first`
+ * @param resultOf returns the result of `unreadyPodsQuery`, which ran on the first master
  * @param isResumed if true, control plane, kube-proxy and CNI pods are not ignored: the run itself may have broken them
  */
 export function findUnreadyPods(
-  { spec, first }: Pick<FoundCluster, 'spec' | 'first'>,
-  answerTo: AnswerTo,
+  { spec, first: firstMaster }: Pick<FoundCluster, 'spec' | 'first'>,
+  resultOf: AnswerTo,
   isResumed: boolean,
 ): UnreadyPods {
-  const answer = answerTo(unreadyPodsQuery(first));
+  const result = resultOf(unreadyPodsQuery(firstMaster));
   const { namespaces, apiWatchers = [] } = resolveNetwork(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
     namespaces.includes(namespace) ||
     (namespace === 'kube-system' && ['kube-proxy', 'canal', ...apiWatchers].includes(owner?.name ?? ''));
   const isControlPlane = ({ name, node }: WorkloadPod): boolean =>
     [...controlPlanePods, 'etcd'].some((pod) => name === `${pod}-${node}`);
-  const pods = parseWorkloadPods(answer.output).filter(
+  const pods = parseWorkloadPods(result.output).filter(
     (pod) => !pod.isReady && !(isResumed && (isControlPlane(pod) || isNetwork(pod))),
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
@@ -48,12 +48,12 @@ export function findUnreadyPods(
     if (!isHealthCheck(resource)) return resource;
     const { check } = resource;
     if (check.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
-    // an application's own check (`of` names its workloads) covers what this run installs, so it stays strict
+    // an application's own check, which names its workloads, covers what this run installs, so it stays strict
     if (check.name !== 'rolled-out' && (check.name !== 'system-pods-ready' || check.workloads)) return resource;
     const podsInScope = pods.filter(({ namespace }) => check.namespaces.includes(namespace));
-    // `except`: the pods to ignore; without `only`, all workloads in kube-system are checked
+    // check all workloads in kube-system except the pods that are already not Ready
     if (check.name === 'system-pods-ready')
-      return answer.status === 0
+      return result.status === 0
         ? { ...resource, check: { ...check, except: podsInScope.map(toPodPattern), only: undefined } }
         : resource;
     if (podsInScope.length === 0) return resource;

@@ -4,10 +4,15 @@ import { kind, list } from '../../problems/define.ts';
 const hasOtherMinor = ({ kubernetes, newest }: { kubernetes: string; newest: string }): boolean =>
   newest !== '-' && newest.split('.')[1] !== kubernetes.split('.')[1];
 
-/** A Kubernetes version (`found`) and the supported range, from `needs` to `max`. */
+/** A Kubernetes version and the supported range. */
 type Range = { found: string; needs: string; max?: string };
-const formatRange = ({ needs, max }: Range): string => (max === undefined ? `${needs} or newer` : `${needs} to ${max}`);
-const formatRangeZh = ({ needs, max }: Range): string => (max === undefined ? `${needs} 或更高版本` : `${needs} 至 ${max}`);
+const formatRange = ({ needs: min, max }: Range): string => (max === undefined ? `${min} or newer` : `${min} to ${max}`);
+const formatRangeZh = ({ needs: min, max }: Range): string => (max === undefined ? `${min} 或更高版本` : `${min} 至 ${max}`);
+
+const kubeadmRejectsKernel = (params: { below: 'refused' | 'warned' }): boolean => params.below === 'refused';
+const kubeadmOnlyWarns = (params: { below: 'refused' | 'warned' }): boolean => params.below === 'warned';
+/** Whether an add-on is only unsupported outside its version range, rather than known to fail. */
+const isOnlyUnsupported = (params: { outside?: 'fails' | 'unsupported' }): boolean => params.outside === 'unsupported';
 
 /** Problems with a host: hardware, operating system, kernel, binaries and clock. */
 export const systemProblems = {
@@ -166,33 +171,31 @@ export const systemProblems = {
       remedies: ['先在几台使用相同系统的备用主机上部署'],
     }),
   }),
-  // `newest`: the newest Kubernetes that all hosts can run, or `-`; `below`: how kubeadm treats a kernel older than `needs`
+  // `newest`: the newest Kubernetes that all hosts can run, or `-`
   'check.kernel': kind<{ found: string; needs: string; kubernetes: string; newest: string; below: 'refused' | 'warned' }>({
     retry: false,
     en: (p) => ({
-      what:
-        p.below === 'refused'
-          ? `The kernel is too old for Kubernetes ${p.kubernetes}: kubeadm refuses it`
-          : `Kubernetes ${p.kubernetes} is not tested on a kernel this old`,
+      what: kubeadmRejectsKernel(p)
+        ? `The kernel is too old for Kubernetes ${p.kubernetes}: kubeadm refuses it`
+        : `Kubernetes ${p.kubernetes} is not tested on a kernel this old`,
       found: `kernel ${p.found === '' ? 'unknown' : p.found}`,
       expected: `kernel ${p.needs} or later`,
       remedies: [
         'Install a newer kernel on the host',
         ...(hasOtherMinor(p) ? [`Or use the newest Kubernetes that all hosts support: ${p.newest}`] : []),
-        ...(p.below === 'warned' ? ['Or continue: kubeadm only warns'] : []),
+        ...(kubeadmOnlyWarns(p) ? ['Or continue: kubeadm only warns'] : []),
       ],
     }),
     zh: (p) => ({
-      what:
-        p.below === 'refused'
-          ? `内核版本过低，kubeadm 不允许安装 Kubernetes ${p.kubernetes}`
-          : `Kubernetes ${p.kubernetes} 未在如此旧的内核上测试过`,
+      what: kubeadmRejectsKernel(p)
+        ? `内核版本过低，kubeadm 不允许安装 Kubernetes ${p.kubernetes}`
+        : `Kubernetes ${p.kubernetes} 未在如此旧的内核上测试过`,
       found: `内核 ${p.found === '' ? '版本未知' : p.found}`,
       expected: `内核 ${p.needs} 或更高`,
       remedies: [
         '在主机上安装更新的内核',
         ...(hasOtherMinor(p) ? [`或使用所有主机均可运行的最新 Kubernetes 版本：${p.newest}`] : []),
-        ...(p.below === 'warned' ? ['或继续部署：kubeadm 对此只给出警告'] : []),
+        ...(kubeadmOnlyWarns(p) ? ['或继续部署：kubeadm 对此只给出警告'] : []),
       ],
     }),
   }),
@@ -307,17 +310,16 @@ export const systemProblems = {
       remedies: ['改用符合要求的 Kubernetes 版本', '或改用 Flannel，它支持所有版本'],
     }),
   }),
-  // `outside`: whether the add-on fails outside its version range, or is only unsupported
   'check.application-version': kind<Range & { application: string; outside?: 'fails' | 'unsupported' }>({
     retry: false,
     en: (p) => ({
-      what: `The add-on ${p.application} does not ${p.outside === 'unsupported' ? 'support' : 'run on'} this version of Kubernetes`,
+      what: `The add-on ${p.application} does not ${isOnlyUnsupported(p) ? 'support' : 'run on'} this version of Kubernetes`,
       found: p.found,
       expected: formatRange(p),
       remedies: ['Use a supported Kubernetes version, or omit the add-on'],
     }),
     zh: (p) => ({
-      what: `附加组件 ${p.application} ${p.outside === 'unsupported' ? '不支持此版本的 Kubernetes' : '无法在此版本的 Kubernetes 上运行'}`,
+      what: `附加组件 ${p.application} ${isOnlyUnsupported(p) ? '不支持此版本的 Kubernetes' : '无法在此版本的 Kubernetes 上运行'}`,
       found: p.found,
       expected: formatRangeZh(p),
       remedies: ['改用符合要求的 Kubernetes 版本，或不使用该组件'],

@@ -18,7 +18,7 @@ export interface ImageRequest {
   readonly licence?: string | undefined;
 }
 
-/** An image that was found: the blobs to download, and its entry (`part`) in the bundle's manifest. */
+/** A resolved image: the blobs to download, and its entry (`part`) in the bundle's manifest. */
 export interface ResolvedImage {
   readonly part: ImagePart;
   readonly manifest: Buffer;
@@ -39,7 +39,7 @@ export async function resolveImage(
   mirrors: readonly Mirror[],
 ): Promise<ResolvedImage> {
   const location = repositoryLocation(from, mirrors);
-  const { found, image } = await selectPlatform(
+  const { fetched, image } = await selectPlatform(
     await fetchManifest(client, location, from.tag),
     arch,
     formatImageReference(from),
@@ -48,7 +48,7 @@ export async function resolveImage(
   const foreign = image.layers.find(({ mediaType }) => /foreign|nondistributable/.test(mediaType));
   if (foreign)
     throw new ProblemError(
-      problem('build.malformed', { url: redactUrl(found.url), reason: `unsupported layer type ${foreign.mediaType}` }),
+      problem('build.malformed', { url: redactUrl(fetched.url), reason: `unsupported layer type ${foreign.mediaType}` }),
     );
 
   const { bytes } = await client.document(blobUrl(location, image.config.digest), {}, maxConfigBytes);
@@ -63,14 +63,14 @@ export async function resolveImage(
       kind: 'image',
       name,
       arch,
-      digest: found.digest,
-      size: found.bytes.length,
-      ...(found.mediaType === mediaTypes.dockerManifest && { mediaType: found.mediaType }),
+      digest: fetched.digest,
+      size: fetched.bytes.length,
+      ...(fetched.mediaType === mediaTypes.dockerManifest && { mediaType: fetched.mediaType }),
       blobs,
       source: formatImageReference(from),
       ...(licence !== undefined && { licence }),
     },
-    manifest: found.bytes,
+    manifest: fetched.bytes,
     blobs: blobs.map(({ digest, size }) => ({ url: blobUrl(location, digest), digest, size })),
   };
 }
@@ -88,14 +88,14 @@ export async function downloadImage(
 
 /** Follows manifest lists to the manifest for an architecture; a list may refer to another list. */
 async function selectPlatform(
-  found: FetchedManifest,
+  fetched: FetchedManifest,
   arch: Arch,
   name: string,
   fetch: (digest: string) => Promise<FetchedManifest>,
   depth = 0,
-): Promise<{ readonly found: FetchedManifest; readonly image: ImageManifest }> {
-  const { content } = found;
-  if ('image' in content) return { found, image: content.image };
+): Promise<{ readonly fetched: FetchedManifest; readonly image: ImageManifest }> {
+  const { content } = fetched;
+  if ('image' in content) return { fetched, image: content.image };
   const { manifests } = content.index;
   const chosen = manifests.find(({ platform }) => platform?.os === 'linux' && platform.architecture === arch);
   if (!chosen || depth > 1)
@@ -107,6 +107,5 @@ async function selectPlatform(
   return await selectPlatform(await fetch(chosen.digest), arch, name, fetch, depth + 1);
 }
 
-/** The error for an image that lacks an architecture; `held` lists the platforms that it has. */
-const noPlatformError = (image: string, arch: string, available: readonly string[]) =>
-  new ProblemError(problem('build.no-platform', { image, arch, held: available.slice(0, 20) }));
+const noPlatformError = (image: string, arch: string, availablePlatforms: readonly string[]) =>
+  new ProblemError(problem('build.no-platform', { image, arch, held: availablePlatforms.slice(0, 20) }));

@@ -12,7 +12,7 @@ export interface HashStreams {
   /** How many blobs are hashed in parallel. */
   readonly width: number;
   /**
-   * The digest of the bytes at these positions, in order. At most `width` calls may run in parallel.
+   * The digest of the bytes at these positions, in order. At most `concurrency` calls may run in parallel.
    * @throws {Error} with a `code` such as EIO if the bytes cannot be read; without a `code` after `end` was called
    */
   readonly digestOf: (extents: readonly Extent[], onBytes: (bytes: number) => void) => Promise<string>;
@@ -37,8 +37,8 @@ const minBytesPerThread = 32 * 1024 * 1024;
 /** @param total the number of bytes to hash, in `blobs` files @param signal also ends the threads */
 export function openHashStreams(blobs: number, total: number, signal: AbortSignal): HashStreams {
   if (total < minBytesPerThread) return hashOnMainThread(signal);
-  const width = Math.min(maxThreads, availableParallelism(), blobs, Math.ceil(total / minBytesPerThread));
-  const threads = Array.from({ length: width }, () => new HashThread());
+  const threadCount = Math.min(maxThreads, availableParallelism(), blobs, Math.ceil(total / minBytesPerThread));
+  const threads = Array.from({ length: threadCount }, () => new HashThread());
   const idle = [...threads];
   const end = async () => {
     signal.removeEventListener('abort', stop);
@@ -47,10 +47,10 @@ export function openHashStreams(blobs: number, total: number, signal: AbortSigna
   const stop = () => void end();
   signal.addEventListener('abort', stop);
   return {
-    width,
+    width: threadCount,
     digestOf: async (extents, onBytes) => {
       const thread = idle.pop();
-      if (!thread) throw new Error('no idle hash thread: digestOf was called more than `width` times in parallel');
+      if (!thread) throw new Error('no idle hash thread: digestOf was called more than `concurrency` times in parallel');
       try {
         return await thread.digestOf(extents, onBytes);
       } finally {

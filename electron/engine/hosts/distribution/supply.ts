@@ -47,8 +47,8 @@ export class ChainDistributor implements BlobDistributor {
   readonly #options: ChainDistributorOptions;
   readonly #storedBlobs = new Map<string, ReadonlyMap<string, BlobProgress>>();
   /** Hosts that receive everything from the operator's machine, and why. */
-  readonly #direct = new Map<string, string>();
-  /** The unreachable hosts in `#direct`. A step's request for blobs shows that its host has been reconnected. */
+  readonly #directUploadReasons = new Map<string, string>();
+  /** The unreachable hosts in `#directUploadReasons`. A step's request for blobs shows that its host has been reconnected. */
   readonly #unreachable = new Set<string>();
   readonly #blockedConnections: [string, string][] = [];
   readonly #ready = new Set<string>();
@@ -56,7 +56,7 @@ export class ChainDistributor implements BlobDistributor {
   readonly #closing = new AbortController();
   readonly #signal: AbortSignal;
   #running = false;
-  #ended: Promise<void> = Promise.resolve();
+  #runLoop: Promise<void> = Promise.resolve();
 
   constructor(options: ChainDistributorOptions, signal: AbortSignal) {
     this.#options = options;
@@ -70,19 +70,19 @@ export class ChainDistributor implements BlobDistributor {
       this.#running = false;
       for (const waiter of [...this.#waiters]) this.#notify(waiter);
     };
-    this.#ended = this.#run(this.#signal).then(end, end);
+    this.#runLoop = this.#run(this.#signal).then(end, end);
   }
 
   waitForBlobs: BlobDistributor['waitForBlobs'] = (host, digests, signal, progress) =>
     new Promise((resolve, reject) => {
-      const wanted = new Set(this.#options.wants.get(host));
-      const supplied = digests.filter((digest) => wanted.has(digest));
-      if (supplied.length < digests.length || digests.length === 0) {
+      const missing = new Set(this.#options.wants.get(host));
+      const distributed = digests.filter((digest) => missing.has(digest));
+      if (distributed.length < digests.length || digests.length === 0) {
         resolve({ from: 'operator' });
         return;
       }
       if (this.#unreachable.delete(host) && !this.#signal.aborted) {
-        this.#direct.delete(host);
+        this.#directUploadReasons.delete(host);
         if (!this.#running) this.#start();
       }
       const waiter: Waiter = {
@@ -105,7 +105,7 @@ export class ChainDistributor implements BlobDistributor {
 
   close = async (): Promise<void> => {
     this.#closing.abort();
-    await this.#ended;
+    await this.#runLoop;
     await Promise.allSettled(
       [...this.#options.members.values()].map(({ node, user }) =>
         node.request([resetRelays(user)], AbortSignal.timeout(REQUEST_TIMEOUT_MS)),
@@ -118,13 +118,13 @@ export class ChainDistributor implements BlobDistributor {
     const sizes = new Map([...wants.values()].flat().map((digest) => [digest, blobs.size(digest)]));
     for (let round = 0, unexplainedFailures = 0; round < 2 * wants.size + 4 && unexplainedFailures < 3; round++) {
       await this.#poll(undefined, signal);
-      const remaining = new Map([...wants].filter(([host]) => !this.#direct.has(host)));
+      const remaining = new Map([...wants].filter(([host]) => !this.#directUploadReasons.has(host)));
       const topology: ChainTopology = { senders, receivers, blocked: this.#blockedConnections };
       const chain = buildChain({ wants: remaining, sizes, storedBlobs: this.#storedBlobs }, topology);
       if (chain === undefined) return;
       const [head, second] = chain.links;
-      // `wire`: the blob arrives over the network instead of from the host's store
-      if (head && !second && head.items.some(({ source }) => source === 'wire')) {
+      const needsNetworkTransfer = head?.items.some(({ source }) => source === 'wire') === true;
+      if (head && !second && needsNetworkTransfer) {
         this.#fallBackToDirectUpload(head.host, 'no other host can relay to or from it');
         continue;
       }
@@ -134,19 +134,19 @@ export class ChainDistributor implements BlobDistributor {
       const chainSignal = AbortSignal.any([signal, stopChain.signal]);
       const watch = this.#watch(chain, token, chainSignal);
       const transfer = runChain(chain, { members, blobs, key, token, ready }, chainSignal);
-      const end = await Promise.race([transfer, watch]).finally(() => {
+      const results = await Promise.race([transfer, watch]).finally(() => {
         stopChain.abort();
         transfer.catch(() => undefined);
       });
       signal.throwIfAborted();
-      if (end === undefined || !this.#excludeFailed(chain, end))
-        unexplainedFailures += end?.every((result) => result?.outcome === 'done') ? 0 : 1;
+      if (results === undefined || !this.#excludeFailed(chain, results))
+        unexplainedFailures += results?.every((result) => result?.outcome === 'done') ? 0 : 1;
     }
   }
 
   /** Polls the blob store of every remaining host; a host that does not answer is left out. */
   async #poll(token: string | undefined, signal: AbortSignal): Promise<void> {
-    const hosts = [...this.#options.members].filter(([host]) => !this.#direct.has(host));
+    const hosts = [...this.#options.members].filter(([host]) => !this.#directUploadReasons.has(host));
     await Promise.all(
       hosts.map(async ([host, { node }]) => {
         try {
@@ -205,10 +205,10 @@ export class ChainDistributor implements BlobDistributor {
   }
 
   /** Excludes the hosts and connections that made a chain fail; returns whether there were any. */
-  #excludeFailed({ links }: Chain, end: ChainResult): boolean {
+  #excludeFailed({ links }: Chain, results: ChainResult): boolean {
     let hasExcluded = false;
     for (const [i, { host }] of links.entries()) {
-      const result = end[i];
+      const result = results[i];
       if (result?.outcome === 'failed') this.#fallBackToDirectUpload(host, result.message);
       if (result?.outcome === 'next-host-failed') this.#blockConnection(host, links[i + 1]?.host, result.message);
       hasExcluded ||= result?.outcome === 'failed' || result?.outcome === 'next-host-failed';
@@ -228,7 +228,7 @@ export class ChainDistributor implements BlobDistributor {
   }
 
   #fallBackToDirectUpload(host: string, reason: string): void {
-    if (!this.#direct.has(host)) this.#direct.set(host, reason);
+    if (!this.#directUploadReasons.has(host)) this.#directUploadReasons.set(host, reason);
     for (const waiter of [...this.#waiters]) this.#notify(waiter);
   }
 
@@ -241,6 +241,6 @@ export class ChainDistributor implements BlobDistributor {
     const stored = this.#storedBlobs.get(host);
     progress?.(this.#receivedBytes(host, digests));
     if (digests.every((digest) => stored?.get(digest)?.complete)) notify({ from: 'store' });
-    else if (!this.#running || this.#direct.has(host)) notify({ from: 'operator', why: this.#direct.get(host) });
+    else if (!this.#running || this.#directUploadReasons.has(host)) notify({ from: 'operator', why: this.#directUploadReasons.get(host) });
   }
 }

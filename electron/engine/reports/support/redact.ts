@@ -10,6 +10,7 @@ export const unparsablePlaceholder = `${masked} (left out: it could not be parse
 
 /** The spec keys whose content is free-form. */
 const freeFormKeys: readonly string[] = ['values', 'merge'];
+const draftExtraYamlKey = 'more';
 
 const secretKey = /pass|pwd|secret|token|key|auth|credential/i;
 /** Plain words, paths and short values, which are not masked in logs: hiding every `systemd` or `/var/lib` would ruin them. */
@@ -32,8 +33,8 @@ export class Redactor {
 
   draft(text: string): string {
     const { data } = draft.safeParse(tryParseJson(text));
-    // `more` is the stored key of the draft's additional YAML
-    return data === undefined ? unparsablePlaceholder : this.#redactJson(data, 'more', (more) => this.#redactExtraYaml(more));
+    if (data === undefined) return unparsablePlaceholder;
+    return this.#redactJson(data, draftExtraYamlKey, (yaml) => this.#redactExtraYaml(yaml));
   }
 
   /** Redacts a run's request, which is stored as `order.json`. */

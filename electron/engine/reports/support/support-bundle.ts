@@ -82,8 +82,9 @@ export async function writeSupportBundle(
     system: `${platform()} ${release()} ${arch()}`,
     at: new Date().toISOString(),
   };
+  const isSimulated = cluster.practice === true;
   const rawParts = [
-    jsonPart('barque.json', { ...about, cluster: cluster.name, practice: cluster.practice === true }),
+    jsonPart('barque.json', { ...about, cluster: cluster.name, practice: isSimulated }),
     ...stored.parts,
     ...(spec === undefined || fleet === undefined ? [] : await collectFromCluster(workspace, spec, fleet, signal)),
   ];

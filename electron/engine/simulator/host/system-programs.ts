@@ -13,7 +13,7 @@ import { findEtcdFailure } from '../etcd/members.ts';
 import { formatAddresses } from './addresses.ts';
 import { allKubeadmBinaries } from '../../../../shared/catalog/kubeadm-binaries.ts';
 import { layout } from '../../../../shared/model/layout.ts';
-import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
+import { practiceKernel as simulatedKernel } from '../../../../shared/bundle/practice/practice.ts';
 import type { Machine } from '../machine/machine.ts';
 import { execute } from '../program/execute.ts';
 import { type Call, type Program, simulateDelay } from '../program/program.ts';
@@ -42,8 +42,8 @@ const systemctl: Program = ({ argv: [, verb = '', ...rest], machine, print }) =>
       return active === 'active' ? 0 : 3;
     }
     case 'show': {
-      const runs = machine.unit(unit)?.runs ?? ''; // the unit's command line
-      print(`ExecStart={ path=${runs.split(' ')[0] ?? ''} ; argv[]=${runs} ; ignore_errors=no }\n`);
+      const execStart = machine.unit(unit)?.runs ?? '';
+      print(`ExecStart={ path=${execStart.split(' ')[0] ?? ''} ; argv[]=${execStart} ; ignore_errors=no }\n`);
       return 0;
     }
     case 'is-system-running':
@@ -61,7 +61,7 @@ const hostnamectl: Program = ({ machine, print }) => {
       `      Machine ID: ${machine.machineId}`,
       '  Virtualization: practice',
       'Operating System: Debian GNU/Linux 12 (bookworm)',
-      `          Kernel: Linux ${practiceKernel}`,
+      `          Kernel: Linux ${simulatedKernel}`,
       '    Architecture: x86-64\n',
     ].join('\n'),
   );
@@ -129,7 +129,8 @@ function findNewer({ argv, machine, print, printError }: Call): number {
     printError(`find: '${file ? reference : path}': No such file or directory\n`);
     return 1;
   }
-  if (file.since > other.since) print(`${path}\n`); // `since` is the modification time
+  const [mtime, referenceMtime] = [file.since, other.since];
+  if (mtime > referenceMtime) print(`${path}\n`);
   return 0;
 }
 
@@ -173,9 +174,9 @@ const find: Program = (call) => {
   if (components.length === 0) return 1;
   for (const component of components) {
     const container = findContainer(machine, component);
-    if (container)
-      // `entered` is the container's start time
-      print(`${container.entered.toFixed(10)} ${argv[1] ?? ''}/${computeContainerId(machine, component, container)}\n`);
+    if (!container) continue;
+    const startedAt = container.entered;
+    print(`${startedAt.toFixed(10)} ${argv[1] ?? ''}/${computeContainerId(machine, component, container)}\n`);
   }
   return 0;
 };
@@ -292,7 +293,7 @@ export const systemPrograms: ReadonlyMap<string, Program> = new Map<string, Prog
   ['journalctl', journalctl],
   ['hostnamectl', hostnamectl],
   ['hostname', ({ machine, print }) => (print(`${machine.hostname}\n`), 0)],
-  ['uname', ({ argv, print }) => (print(argv.includes('-r') ? `${practiceKernel}\n` : 'Linux\n'), 0)],
+  ['uname', ({ argv, print }) => (print(argv.includes('-r') ? `${simulatedKernel}\n` : 'Linux\n'), 0)],
   ['date', date],
   ['id', ({ print }) => (print('0\n'), 0)],
 ]);

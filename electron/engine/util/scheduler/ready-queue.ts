@@ -50,10 +50,10 @@ class Heap<T> {
 const runsBefore = (a: StepNode, b: StepNode) =>
   a.step.priority > b.step.priority || (a.step.priority === b.step.priority && a.index < b.index);
 
-/** A concurrency limit with its own wait queue: for one host, or for uploads from the operator's machine. */
-class Lane {
+/** A counting semaphore with a priority wait queue: for one host, or for uploads from the operator's machine. */
+class Semaphore {
   running = 0;
-  /** Ready steps that have to wait because the lane is full. */
+  /** Ready steps that have to wait for a free slot. */
   readonly waiting = new Heap<StepNode>(runsBefore);
 
   constructor(readonly capacity: number) {}
@@ -63,19 +63,19 @@ class Lane {
 const uploadsBlobs = (step: Step): boolean => step.resources.some(({ kind }) => ['binary', 'images', 'packages'].includes(kind));
 
 /**
- * A priority queue of runnable steps that enforces the concurrency limits. A step whose lane is full waits in that lane, and
- * each step that finishes there requeues one waiting step, so the ready steps are never rescanned.
+ * A priority queue of runnable steps that enforces the concurrency limits. A step waits on a semaphore that has no free
+ * slot, and each release requeues one waiting step, so the ready steps are never rescanned.
  */
 export class ReadyQueue {
   readonly #ready = new Heap<StepNode>(runsBefore);
   readonly #limits: Limits;
-  readonly #hosts = new Map<string, Lane>();
-  readonly #uploads: Lane;
+  readonly #hosts = new Map<string, Semaphore>();
+  readonly #uploads: Semaphore;
   #running = 0;
 
   constructor(limits: Limits) {
     this.#limits = limits;
-    this.#uploads = new Lane(limits.uploads);
+    this.#uploads = new Semaphore(limits.uploads);
   }
 
   add(node: StepNode): void {
@@ -87,47 +87,47 @@ export class ReadyQueue {
     while (this.#running < this.#limits.overall) {
       const node = this.#ready.pop();
       if (node === undefined) return undefined;
-      const lanes = this.#lanes(node);
-      const full = lanes.find((lane) => lane.running >= lane.capacity);
+      const semaphores = this.#semaphores(node);
+      const full = semaphores.find((semaphore) => semaphore.running >= semaphore.capacity);
       if (full) {
         full.waiting.push(node);
-        // the slot that this step does not take in its other lane can go to a waiting step
-        this.#requeueWaiting(lanes.filter((lane) => lane.running < lane.capacity));
+        // the slot that this step does not take in its other semaphore can go to a waiting step
+        this.#requeueWaiting(semaphores.filter((semaphore) => semaphore.running < semaphore.capacity));
         continue;
       }
-      for (const lane of lanes) lane.running += 1;
+      for (const semaphore of semaphores) semaphore.running += 1;
       this.#running += 1;
       return node;
     }
     return undefined;
   }
 
-  /** Releases the lanes of a step that `take` returned. */
+  /** Releases the semaphores of a step that `take` returned. */
   done(node: StepNode): void {
     this.#running -= 1;
-    const lanes = this.#lanes(node);
-    for (const lane of lanes) lane.running -= 1;
-    this.#requeueWaiting(lanes);
+    const semaphores = this.#semaphores(node);
+    for (const semaphore of semaphores) semaphore.running -= 1;
+    this.#requeueWaiting(semaphores);
   }
 
-  /** Returns one waiting step of each of these lanes to the queue. */
-  #requeueWaiting(lanes: readonly Lane[]): void {
-    for (const lane of lanes) {
-      const next = lane.waiting.pop();
+  /** Returns one waiting step of each of these semaphores to the queue. */
+  #requeueWaiting(semaphores: readonly Semaphore[]): void {
+    for (const semaphore of semaphores) {
+      const next = semaphore.waiting.pop();
       if (next !== undefined) this.#ready.push(next);
     }
   }
 
-  #lanes(node: StepNode): readonly Lane[] {
+  #semaphores(node: StepNode): readonly Semaphore[] {
     const host = this.#host(node.step.host);
     return uploadsBlobs(node.step) ? [host, this.#uploads] : [host];
   }
 
-  #host(name: string): Lane {
+  #host(name: string): Semaphore {
     const known = this.#hosts.get(name);
     if (known !== undefined) return known;
-    const lane = new Lane(this.#limits.perHost);
-    this.#hosts.set(name, lane);
-    return lane;
+    const semaphore = new Semaphore(this.#limits.perHost);
+    this.#hosts.set(name, semaphore);
+    return semaphore;
   }
 }

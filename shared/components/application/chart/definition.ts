@@ -49,9 +49,9 @@ export const chart = application({
     images: (bundle) => (pull === true ? [] : [...(findChart(bundle, name)?.images ?? []), ...addedImages(bundle, images)]),
     findProblems: (bundle) => (findChart(bundle, name) ? [] : [missingChartProblem(bundle, name)]),
     resources: ({ bundle }) => {
-      const part = findChart(bundle, name);
-      if (part === undefined) throw new ProblemError(missingChartProblem(bundle, name));
-      const { version, digest, size } = part;
+      const bundledChart = findChart(bundle, name);
+      if (bundledChart === undefined) throw new ProblemError(missingChartProblem(bundle, name));
+      const { version, digest, size } = bundledChart;
       const archive = `${layout.manifests}/${name}-${version}.tgz`;
       const valuesFile = `${layout.manifests}/${namespace}-${release}.values.yaml`;
       const text = yaml(values);
@@ -68,13 +68,12 @@ export const chart = application({
             ...[`${layout.bin}/helm`, 'upgrade', '--install', release, archive, ...clientFlags, '--create-namespace'],
             ...['--values', valuesFile, '--labels', `barque=${revision}`, '--wait', '--timeout', `${timeoutMinutes}m`],
           ],
-          // the command is skipped if `done` prints `donePrints`
+          // idempotency check: the upgrade is skipped if Helm lists the release with this revision
           done: [
             ...[`${layout.bin}/helm`, 'list', ...clientFlags, '--deployed', '--short'],
             ...['--filter', `^${release}$`, '--selector', `barque=${revision}`],
           ],
           donePrints: release,
-          // diagnostics for a failure
           diagnostics: [
             [...kubectl, 'pods', '-o', 'wide'],
             [...kubectl, 'events', '--field-selector', 'type=Warning'],
@@ -89,6 +88,8 @@ export const chart = application({
 
 const listCharts = ({ parts }: BundleManifest) => parts.filter((part) => part.kind === 'chart');
 const findChart = (bundle: BundleManifest, name: string) => listCharts(bundle).find((part) => part.name === name);
-// `held`: the charts that the bundle contains
-const missingChartProblem = (bundle: BundleManifest, name: string): Problem =>
-  problem('bundle.part-missing', { part: name, arch: 'any', held: listCharts(bundle).map((part) => part.name) });
+
+function missingChartProblem(bundle: BundleManifest, name: string): Problem {
+  const bundledCharts = listCharts(bundle).map((part) => part.name);
+  return problem('bundle.part-missing', { part: name, arch: 'any', held: bundledCharts });
+}

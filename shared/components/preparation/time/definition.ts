@@ -30,14 +30,14 @@ export const time = preparation({
       zh: '此主机的时间设置保持不变。如果时钟与其他主机逐渐偏离，证书会被拒绝，etcd 会不稳定：请自行保证时间同步。',
     },
   },
-  resources: (settings, { first }, { name, facts }) => {
+  resources: (settings, { first: firstMaster }, { name, facts }) => {
     switch (settings.source) {
       case 'host':
         return [];
       case 'servers':
         return ntpClient(settings.servers, facts);
       case 'first-master':
-        return name === first.name ? ntpServer() : ntpClient([first.nodeAddress], facts);
+        return name === firstMaster.name ? ntpServer() : ntpClient([firstMaster.nodeAddress], facts);
     }
   },
 });
@@ -48,10 +48,10 @@ type TimeSettings = z.output<typeof time.schema>;
 /** Undoes the time configuration that a previous spec applied to a node. */
 export function undoTimeSettings(
   { source }: TimeSettings,
-  first: Pick<ComponentNode, 'name'>,
+  firstMaster: Pick<ComponentNode, 'name'>,
   { name, facts }: { readonly name: string; readonly facts: TimeFacts },
 ): Resource[] {
-  if (source === 'first-master' && name === first.name) return [{ kind: 'no-service', unit: `${serverName}.service` }];
+  if (source === 'first-master' && name === firstMaster.name) return [{ kind: 'no-service', unit: `${ntpServerUnitName}.service` }];
   // the host may have another time service by now
   return facts.present?.includes(timesyncd) ? timesyncdDropIn('') : resetChronyServers(facts);
 }
@@ -77,11 +77,11 @@ interface Chrony {
 }
 
 /** The host's chronyd, if that is its time service. */
-export function detectChrony({ present = [], chronyWithoutSources }: TimeFacts): Chrony | undefined {
-  if (present.includes(timesyncd)) return undefined;
-  if (present.includes(chronyConfig)) return { path: chronyConfig, unit: 'chronyd.service', options: 'iburst' };
+export function detectChrony({ present: existingPaths = [], chronyWithoutSources }: TimeFacts): Chrony | undefined {
+  if (existingPaths.includes(timesyncd)) return undefined;
+  if (existingPaths.includes(chronyConfig)) return { path: chronyConfig, unit: 'chronyd.service', options: 'iburst' };
   // a package that was removed leaves its configuration
-  if (!present.includes(debianChronyConfig) || !present.includes(chronyd)) return undefined;
+  if (!existingPaths.includes(debianChronyConfig) || !existingPaths.includes(chronyd)) return undefined;
   // Ubuntu's default servers use NTS. Without internet chronyd would wait for them, unless another server has the `require`
   // option too (see `authselectmode`).
   return { path: chronyWithoutSources ? debianChronyConfig : chronySources, unit: 'chrony.service', options: 'iburst require' };
@@ -89,7 +89,7 @@ export function detectChrony({ present = [], chronyWithoutSources }: TimeFacts):
 
 /** Adds NTP servers to the host's own chronyd, keeping its existing servers. */
 function chronyServers({ path, unit, options }: Chrony, servers: readonly string[]): Resource[] {
-  const lines = servers.map((serverName) => `server ${serverName} ${options}`);
+  const lines = servers.map((server) => `server ${server} ${options}`);
   return [
     path === chronySources
       ? { kind: 'file', path, mode: 0o644, content: lines.map((line) => `${line}\n`).join('') }
@@ -107,7 +107,7 @@ function timesyncdDropIn(settings: string): Resource[] {
   ];
 }
 
-const serverName = 'barque-time';
+const ntpServerUnitName = 'barque-time';
 /** The NTP server on the first master, and the client on the others. */
 export const chronyd = '/usr/sbin/chronyd';
 export const timesyncd = '/usr/lib/systemd/systemd-timesyncd';
@@ -131,7 +131,7 @@ const pidFile = '/run/chrony.barque.sock';
  * which belongs to the host's own chronyd.
  */
 function ntpServer(): Resource[] {
-  const unit = `${layout.units}/${serverName}.service`;
+  const unit = `${layout.units}/${ntpServerUnitName}.service`;
   const settings = `local stratum 10
 cmdport 0
 bindcmdaddress /
@@ -153,6 +153,6 @@ WantedBy=multi-user.target
   return [
     { kind: 'file', path: config, mode: 0o644, content: settings },
     { kind: 'file', path: unit, mode: 0o644, content: service },
-    { kind: 'service', unit: `${serverName}.service`, started: true, watch: [config, unit] },
+    { kind: 'service', unit: `${ntpServerUnitName}.service`, started: true, watch: [config, unit] },
   ];
 }
