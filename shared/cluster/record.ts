@@ -4,14 +4,14 @@ import { address, hostname } from '../model/scalars.ts';
 import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** A cluster's identity and etcd revision as last observed, to recognise another cluster or older etcd data. */
-export const lastSeen = z.strictObject({
+export const uidAndRevisionSchema = z.strictObject({
   /** The uid of the namespace kube-system. */
   uid: z.string().max(300),
   /** etcd's revision, which only increases. A decimal 64-bit number. */
   revision: z.string().regex(/^\d{1,20}$/),
 });
 
-/** One change of the record: its number, and the run that made it. */
+/** A version of the record, like `metadata.generation`: its number, and the run that wrote it. */
 export const generation = z.object({
   number: z.int().min(1),
   run: z.string().max(64),
@@ -37,7 +37,7 @@ export const recordSchema = 'barque-cluster-record/v2';
 export const clusterRecord = z.strictObject({
   /** v1 has no `generations`, `restore` and `renewedAt`. It is converted to v2 when it is next saved. */
   schema: z.enum(['barque-cluster-record/v1', recordSchema]),
-  /** The record's ancestors, followed by its own generation. */
+  /** The record's history of generations, oldest first; the last is the current one. */
   generations: z.array(generation).min(1).max(maxGenerations).optional(),
   stage: z.enum(['preparing', 'founding', 'standing']),
   /** The master that the cluster was bootstrapped on, by its name in the spec. */
@@ -46,7 +46,7 @@ export const clusterRecord = z.strictObject({
   nodes: z.array(nodeIdentity).min(1),
   /** The complete spec, with all defaults, as it was last applied. */
   spec: clusterSpec,
-  /** Specs that later runs began to apply to the existing nodes and did not finish: parts of them may be in place. */
+  /** Partially applied specs: later runs started to apply them to the existing nodes, and did not finish. */
   attempted: z.array(clusterSpec).optional(),
   /** The steps that the operator skipped. The next apply retries them. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
@@ -56,11 +56,11 @@ export const clusterRecord = z.strictObject({
    */
   gone: z.array(address).max(100).optional(),
   /** The latest restore that was started: its request time (`ordered`), and the revision that etcd starts with afterwards. */
-  restore: z.strictObject({ ordered: z.string().max(40), revision: lastSeen.shape.revision }).optional(),
+  restore: z.strictObject({ ordered: z.string().max(40), revision: uidAndRevisionSchema.shape.revision }).optional(),
   /** When a renewal last began or ended, in ms since the epoch. Other copies of the workspace have older certificates. */
   renewedAt: z.int().optional(),
   /** The cluster's uid and etcd revision when it was last observed. */
-  seen: lastSeen.optional(),
+  seen: uidAndRevisionSchema.optional(),
 });
 export type ClusterRecord = z.infer<typeof clusterRecord>;
 
@@ -81,7 +81,7 @@ export const isFromPreviousCluster = (
   { seen: lastObserved }: Pick<ClusterRecord, 'seen'>,
 ): boolean => kubeSystem !== undefined && lastObserved !== undefined && kubeSystem !== lastObserved.uid;
 
-/** The specs that were applied or begun: parts of them may be in place. */
+/** The last applied spec, followed by the partially applied ones. */
 export const listRecordedSpecs = (record: ClusterRecord | undefined): ClusterSpec[] =>
   record === undefined ? [] : [record.spec, ...(record.attempted ?? [])];
 
@@ -90,13 +90,13 @@ export const identityOf = (record: Pick<ClusterRecord, 'nodes'> | undefined, nam
 
 /** Sorts the nodes of a spec in join order; nodes that are not in the record come last. */
 export function inRecordedOrder<T extends { readonly name: string }>(
-  rows: readonly T[],
+  specNodes: readonly T[],
   record: Pick<ClusterRecord, 'nodes' | 'founder'> | undefined,
 ): T[] {
-  if (record === undefined) return [...rows];
-  const positions = new Map(record.nodes.map((node, at) => [node.name, at]));
+  if (record === undefined) return [...specNodes];
+  const positions = new Map(record.nodes.map((node, index) => [node.name, index]));
   const position = ({ name }: T) => (name === record.founder ? -1 : (positions.get(name) ?? record.nodes.length));
-  return [...rows].sort((a, b) => position(a) - position(b));
+  return [...specNodes].sort((a, b) => position(a) - position(b));
 }
 
 /** The nodes of a spec that the cluster does not have yet. */

@@ -7,8 +7,8 @@ import { typicalStepMs } from './step-kinds.ts';
 const defaultStepMs = 5_000;
 /** Phases in which few steps run in parallel, because hosts receive data from the operator's machine. */
 const transferPhases: ReadonlySet<Phase> = new Set(['packages', 'images']);
-/** How many steps run at once: in a transfer phase (`sending`), in any other phase (`others`), and on one `host`. */
-const parallelism = { sending: 4, others: 64, host: 3 };
+/** How many steps run at once. */
+const parallelism = { inTransferPhase: 4, inOtherPhases: 64, perHost: 3 };
 /** After this much observed work, in ms, the observed pace has the same weight as the typical durations. */
 const priorWeightMs = 20_000;
 const maxSlowdown = 20;
@@ -37,8 +37,9 @@ function totalDuration(items: readonly Work[]): number {
   }
   let total = 0;
   for (const [name, { hosts, sum, longest }] of phases) {
-    const busiest = Math.max(...hosts.values()) / parallelism.host;
-    total += Math.max(longest, busiest, sum / (transferPhases.has(name) ? parallelism.sending : parallelism.others));
+    const busiest = Math.max(...hosts.values()) / parallelism.perHost;
+    const concurrency = transferPhases.has(name) ? parallelism.inTransferPhase : parallelism.inOtherPhases;
+    total += Math.max(longest, busiest, sum / concurrency);
   }
   return total;
 }

@@ -13,17 +13,17 @@ const messages = {
     protectors: (names: readonly string[]) => `can also be unlocked with: ${names.join(', ')}`,
     handedOver: (at: string, by: string, to: string) => `handed over by ${by} at ${at} to ${to}`,
     erased: (at: string, by: string, count: number) => `erased by ${by} at ${at}: ${count} secrets`,
-    choose: 'new passphrase',
-    forCopy: 'passphrase of the copy',
-    current: 'current passphrase',
+    newPassphrasePrompt: 'new passphrase',
+    copyPassphrasePrompt: 'passphrase of the copy',
+    currentPassphrasePrompt: 'current passphrase',
     protected: 'The vault is encrypted. Without the passphrase nobody can open it: keep it in a safe place.',
-    already: 'The vault is already encrypted. To change its passphrase: barque vault passphrase',
-    leftOut: (names: string) => `Left out, since they cannot be opened: the backups ${names}`,
+    alreadyEncrypted: 'The vault is already encrypted. To change its passphrase: barque vault passphrase',
+    backupsSkipped: (names: string) => `These backups cannot be opened and were not copied: ${names}`,
     copied: (to: string, count: number) =>
       `${to}: ${count} keys and the certificates, copied and compared. To erase them here: barque vault forget`,
     confirm: (name: string) =>
       `This permanently erases the keys of ${name} on this machine. Type the cluster's name to continue: `,
-    forgotten: (count: number) => `${count} secrets erased. The certificates and a record of the erasure stay.`,
+    secretsErased: (count: number) => `${count} secrets erased. The certificates and a record of the erasure stay.`,
   },
   zh: {
     states: { plain: '未加密', locked: '已加密，已锁定', unlocked: '已加密，已解锁' },
@@ -31,16 +31,16 @@ const messages = {
     protectors: (names: readonly string[]) => `也可由以下方式打开：${names.join('、')}`,
     handedOver: (at: string, by: string, to: string) => `${by} 于 ${at} 移交到 ${to}`,
     erased: (at: string, by: string, count: number) => `${by} 于 ${at} 擦除了 ${count} 个密钥`,
-    choose: '新口令',
-    forCopy: '副本的口令',
-    current: '当前口令',
+    newPassphrasePrompt: '新口令',
+    copyPassphrasePrompt: '副本的口令',
+    currentPassphrasePrompt: '当前口令',
     protected: '凭据库已加密。没有口令无人能打开：请妥善保管。',
-    already: '凭据库已经加密；用 `barque vault passphrase` 更改口令。',
-    leftOut: (names: string) => `以下备份无法打开，未复制：${names}`,
+    alreadyEncrypted: '凭据库已经加密；用 `barque vault passphrase` 更改口令。',
+    backupsSkipped: (names: string) => `以下备份无法打开，未复制：${names}`,
     copied: (to: string, count: number) =>
       `${to}：${count} 个密钥及证书，已重新打开并比对一致。\`barque vault forget\` 可擦除本地密钥。`,
     confirm: (name: string) => `此操作将永久擦除本地的 ${name} 密钥。输入集群名称以继续：`,
-    forgotten: (count: number) => `已擦除 ${count} 个密钥；证书和擦除记录保留。`,
+    secretsErased: (count: number) => `已擦除 ${count} 个密钥；证书和擦除记录保留。`,
   },
 };
 
@@ -71,11 +71,11 @@ export const vaultProtect: Command = async (invocation) => {
   const msg = messages[console.language];
   const workspace = await loadWorkspaceFromArgs(args);
   if ((await workspace.vault.state()) !== 'plain') {
-    console.print(`${msg.already}\n`);
+    console.print(`${msg.alreadyEncrypted}\n`);
     return exit.refused;
   }
   // An unencrypted vault has no passphrase yet, so --passphrase means the same as --new-passphrase.
-  const passphrase = newPassphrase(invocation, args['new-passphrase'] ?? args.passphrase, msg.choose);
+  const passphrase = newPassphrase(invocation, args['new-passphrase'] ?? args.passphrase, msg.newPassphrasePrompt);
   await vaults.protectVault(workspace, { passphrase }, signal);
   console.print(`${msg.protected}\n`);
   return exit.success;
@@ -89,8 +89,8 @@ export const vaultPassphrase: Command = async (invocation) => {
   if ((await workspace.vault.state()) === 'plain') return vaultProtect(invocation);
   if (args.passphrase === undefined && !console.interactive)
     throw missingArgumentError('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
-  const current = args.passphrase === undefined ? { ask: () => console.secret(msg.current, signal) } : { file: args.passphrase };
-  const passphrase = newPassphrase(invocation, args['new-passphrase'], msg.choose);
+  const current = args.passphrase === undefined ? { ask: () => console.secret(msg.currentPassphrasePrompt, signal) } : { file: args.passphrase };
+  const passphrase = newPassphrase(invocation, args['new-passphrase'], msg.newPassphrasePrompt);
   await vaults.protectVault(workspace, { current, passphrase }, signal);
   console.print(`${msg.protected}\n`);
   return exit.success;
@@ -106,9 +106,9 @@ export const vaultHandOver: Command = async (invocation) => {
   const isPlain = (await workspace.vault.state()) === 'plain';
   if (!isPlain) await vaults.openVault(workspace, vaultAccess(args, console, signal), signal);
   const passphraseFile = args['new-passphrase'] ?? (isPlain ? args.passphrase : undefined);
-  const passphrase = newPassphrase(invocation, passphraseFile, msg.forCopy);
+  const passphrase = newPassphrase(invocation, passphraseFile, msg.copyPassphrasePrompt);
   const { record, leftOut } = await vaults.handOverKeys(workspace, { to: args.to, passphrase }, signal);
-  if (leftOut.length > 0) console.note(msg.leftOut(leftOut.join(', ')));
+  if (leftOut.length > 0) console.note(msg.backupsSkipped(leftOut.join(', ')));
   if (args.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...leftOut] }));
   else console.print(`${msg.copied(record.to, record.secrets)}\n`);
   return exit.success;
@@ -122,7 +122,7 @@ export const vaultForget: Command = async ({ arguments: args, console, signal })
   const confirmed = args.confirm ?? (console.interactive ? await console.line(msg.confirm(name), signal) : '');
   const record = await vaults.eraseKeys(workspace, confirmed);
   if (args.json) console.print(jsonLine({ type: 'forgotten', ...record }));
-  else console.print(`${msg.forgotten(record.secrets.length)}\n`);
+  else console.print(`${msg.secretsErased(record.secrets.length)}\n`);
   return exit.success;
 };
 

@@ -147,9 +147,8 @@ async function launchCommand(
     (resource.inputs ?? []).map((input) => remove(input.path, 'own')),
     signal,
   );
-  // `found` is what the guard detected, which forbids the start
-  const found = { command: displayName(resource), found: started.guarded };
-  throw new ProblemError(problem('command.guarded', found, { host: node.host }));
+  const guardViolation = { command: displayName(resource), found: started.guarded };
+  throw new ProblemError(problem('command.guarded', guardViolation, { host: node.host }));
 }
 
 /** Waits, within the time limit, for the earlier command named by `continues` to exit. Returns that earlier command's state. */
@@ -181,13 +180,13 @@ async function selectResumeCommand(
 /** Waits for the command to exit. Retries it after a transient failure, or once if another resume command now applies. */
 async function waitWithRetries(
   resource: CommandResource,
-  first: ResumeCommand | undefined,
+  initialResume: ResumeCommand | undefined,
   context: ResourceContext,
 ): Promise<void> {
   const { retryOn: transient, unit } = resource;
   let retriesLeft = transient?.times ?? 0;
   let hasSwitchedCommand = false;
-  for (let resume = first; ;) {
+  for (let resume = initialResume; ;) {
     try {
       await waitForExit(resource, context);
       return;

@@ -95,7 +95,7 @@ function NoFactsCell({ host }: { readonly host: HostState | undefined }) {
   );
 }
 
-const tones: Readonly<Record<PotentialConflict['what'], string>> = {
+const conflictChipClasses: Readonly<Record<PotentialConflict['what'], string>> = {
   firewall: 'bad',
   runtime: 'warn',
   selinux: 'warn',
@@ -164,7 +164,7 @@ function FactCells({ facts, uid }: { readonly facts: HostFacts; readonly uid: st
         ) : (
           <ul className="occupants">
             {conflicts.map((item) => (
-              <li key={conflictLabel(item)} className={`chip ${tones[item.what]}`}>
+              <li key={conflictLabel(item)} className={`chip ${conflictChipClasses[item.what]}`}>
                 {conflictLabel(item)}
               </li>
             ))}

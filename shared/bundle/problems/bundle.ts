@@ -9,26 +9,26 @@ const copyAgain = {
 };
 
 /** Why something is not a bundle: the path is empty, a file is missing (`lacks`), or Barque did not write it (`foreign`). */
-export type NoBundle = 'nothing-there' | 'lacks' | 'foreign';
-const noBundleReasons = {
+export type NotABundleReason = 'nothing-there' | 'lacks' | 'foreign';
+const notABundleReasons = {
   'nothing-there': { en: 'does not exist', zh: '不存在' },
   lacks: { en: 'it lacks', zh: '其中没有' },
   foreign: { en: 'Barque did not write it', zh: '不是 Barque 生成的文件' },
-} as const satisfies Record<NoBundle, Record<'en' | 'zh', string>>;
-const describeNoBundle = (
-  { path, reason, document }: { path: string; reason: NoBundle; document: string },
+} as const satisfies Record<NotABundleReason, Record<'en' | 'zh', string>>;
+const describeNotABundle = (
+  { path, reason, document }: { path: string; reason: NotABundleReason; document: string },
   language: 'en' | 'zh',
-) => `${path}${language === 'en' ? ': ' : '：'}${noBundleReasons[reason][language]}${document === '' ? '' : ` ${document}`}`;
+) => `${path}${language === 'en' ? ': ' : '：'}${notABundleReasons[reason][language]}${document === '' ? '' : ` ${document}`}`;
 
 /** Problems with a bundle: its format, its blobs, and missing parts. */
 export const bundleProblems = {
   ...bundleBuildProblems,
   ...bundleSignatureProblems,
-  'bundle.not-a-bundle': kind<{ path: string; reason: NoBundle; document: string }>({
+  'bundle.not-a-bundle': kind<{ path: string; reason: NotABundleReason; document: string }>({
     retry: false,
     en: (p) => ({
       what: 'This is not a bundle',
-      found: describeNoBundle(p, 'en'),
+      found: describeNotABundle(p, 'en'),
       expected: 'a .barque file, its first part (.001), or a directory with oci-layout, index.json, barque.json and blobs/sha256',
       remedies: [
         { cli: 'Choose the right file or directory (on the command line: --bundle)', ui: 'Choose the right file or folder' },
@@ -37,7 +37,7 @@ export const bundleProblems = {
     }),
     zh: (p) => ({
       what: '这不是离线包',
-      found: describeNoBundle(p, 'zh'),
+      found: describeNotABundle(p, 'zh'),
       expected: '.barque 文件、其第一个分卷（.001），或内含 oci-layout、index.json、barque.json 和 blobs/sha256 的目录',
       remedies: [{ cli: '选择带入现场的文件或目录（命令行中为 --bundle）', ui: '选择带入现场的文件或文件夹' }, copyAgain.zh],
     }),

@@ -10,12 +10,12 @@ export const repositoryProblems = {
       found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: {
         cli: 'current metadata (or rpm packages) signed by a key in --repository-keys, and files with the digests listed there',
-        ui: 'current metadata (or rpm packages) signed by one of its keys, and files with the digests listed there',
+        ui: 'current metadata (or rpm packages) signed by one of the repository’s keys, and files with the digests listed there',
       },
       remedies: [
         {
           cli: "Give the repository's public keys: --repository-keys SYSTEM=FILE",
-          ui: "Choose the file with the repository's public keys, under its system",
+          ui: "Choose the file with the repository's public keys in the settings of its operating system",
         },
         'Check that the mirror is complete and up to date, and the date of this machine',
         {
@@ -66,7 +66,7 @@ export const repositoryProblems = {
       remedies: [
         {
           cli: 'Give the checksum, or the published list: --iso-sha256 SUM, --iso-sha256 SHA256SUMS',
-          ui: 'Enter the checksum, or choose the published list, under its system',
+          ui: 'Enter the checksum, or choose the published checksum file, in the settings of its operating system',
         },
       ],
     }),
@@ -123,7 +123,7 @@ export const repositoryProblems = {
       remedies: [
         {
           cli: 'Add the other images of the set: --repository SYSTEM=FILE.iso',
-          ui: 'Add the other images of the set to its repositories',
+          ui: 'Add the other images of the set to the repositories of that operating system',
         },
         'Download or copy the image again',
       ],

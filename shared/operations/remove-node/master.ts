@@ -35,10 +35,10 @@ export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { no
   return healthy > remaining.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left: healthy })];
 }
 
-/** Checks that the master that takes over as the nodes' NTP server (`first`) has chronyd. */
-export const checkNextTimeSource = ({ spec: { time }, first }: Site): Problem[] =>
-  time.source === 'first-master' && !first.facts.present.includes(chronyd)
-    ? [problem('check.time-program', { program: chronyd, source: time.source }, { host: first.name })]
+/** Checks that the master that takes over as the nodes' NTP server has chronyd. */
+export const checkNextTimeSource = ({ spec: { time }, first: firstMaster }: Site): Problem[] =>
+  time.source === 'first-master' && !firstMaster.facts.present.includes(chronyd)
+    ? [problem('check.time-program', { program: chronyd, source: time.source }, { host: firstMaster.name })]
     : [];
 
 /** Warns that an external load balancer still sends requests to the removed master. */
@@ -61,7 +61,7 @@ export function removeMasterSteps(
   const pki = etcdClientPki(site.spec, layout);
   const step = { phase: removalPhase, target } as const;
   const { vipRelease } = resolveEndpoint(site.spec.endpoint);
-  // after an interrupted run, a cleaned master has no leadership to give away
+  // an interrupted run may have cleaned the host already; it then has no etcd member that could be the leader
   const hasEtcdMember = cluster.observed.hosts.some(({ host: name, etcd }) => name === target.name && etcd !== undefined);
   const releaseSteps: StepDraft[] =
     host === undefined || !hasEtcdMember

@@ -4,7 +4,7 @@ import type { Problem } from '../../problems/problem.ts';
 import type { Assumption } from './assumptions.ts';
 import type { SkippedItem } from './skipped.ts';
 
-// The `Found…` types are the values parsed from an imported list of hosts, before they are put into the wizard's draft.
+// The values parsed from an imported list of hosts, before they are put into the wizard's draft.
 
 export type Roles = NodeDraft['roles'];
 
@@ -56,21 +56,21 @@ export const clusterFields = {
   flannelBackend: { en: 'Flannel backend', zh: 'Flannel 后端' },
   calicoVxlan: { en: 'Calico VXLAN', zh: 'Calico VXLAN' },
   endpointAddress: { en: 'Endpoint', zh: '端点地址' },
-  endpointName: { en: 'Name of the endpoint', zh: '端点名称' },
-  endpointPort: { en: 'Port of the endpoint', zh: '端点端口' },
+  endpointName: { en: 'Endpoint name', zh: '端点名称' },
+  endpointPort: { en: 'Endpoint port', zh: '端点端口' },
   virtualRouterId: { en: 'VRRP router ID', zh: 'VRRP 路由器 ID' },
   nodeLocalBalancer: { en: 'Load balancer on every node', zh: '各节点本地负载均衡' },
   podSubnet: { en: 'Network of pods', zh: 'Pod 网段' },
   serviceSubnet: { en: 'Network of services', zh: 'Service 网段' },
   nodePorts: { en: 'NodePorts', zh: 'NodePort 范围' },
   dnsDomain: { en: 'DNS domain', zh: 'DNS 域' },
-  extraSans: { en: 'Names in certificates', zh: '证书附加名称' },
+  extraSans: { en: 'Extra certificate SANs', zh: '证书附加名称' },
   timeServers: { en: 'NTP servers', zh: 'NTP 服务器' },
   etcdTopology: { en: 'etcd topology', zh: 'etcd 拓扑' },
-  etcdSans: { en: 'Names in etcd’s certificates', zh: 'etcd 证书附加名称' },
-  etcdDir: { en: 'Directory of etcd', zh: 'etcd 数据目录' },
-  containerdDir: { en: 'Directory of containerd', zh: 'containerd 数据目录' },
-  kubeletDir: { en: 'Directory of the kubelet', zh: 'kubelet 数据目录' },
+  etcdSans: { en: 'Extra etcd certificate SANs', zh: 'etcd 证书附加名称' },
+  etcdDir: { en: 'etcd data directory', zh: 'etcd 数据目录' },
+  containerdDir: { en: 'containerd root directory', zh: 'containerd 数据目录' },
+  kubeletDir: { en: 'kubelet root directory', zh: 'kubelet 数据目录' },
   keyAlgorithm: { en: 'Key algorithm', zh: '密钥算法' },
   caDays: { en: 'Validity of CAs (days)', zh: 'CA 有效期（天）' },
   certificateDays: { en: 'Validity of certificates (days)', zh: '证书有效期（天）' },

@@ -51,7 +51,7 @@ export class Baselines {
     await this.#forEachNode(nodes, (node) => {
       const signal = AbortSignal.timeout(storeTimeoutMs * (this.#fleet.nodes.get(node.name)?.speed.factor ?? 1));
       // this run wrote all files of a node that has just joined
-      return this.#store(node, record, { pending: this.#atStart.get(node.name) ?? {} }, signal).catch((error: unknown) => {
+      return this.#store(node, record, { filesAtStart: this.#atStart.get(node.name) ?? {} }, signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
       });
     });
@@ -66,8 +66,7 @@ export class Baselines {
   async #store(
     node: SiteNode,
     record: ClusterRecord,
-    // `pending` is the state of the files at the start of a run
-    { isStart = false, pending }: { readonly isStart?: boolean } & Pick<Baseline, 'pending'>,
+    { isStart = false, filesAtStart }: { readonly isStart?: boolean; readonly filesAtStart?: Baseline['pending'] },
     signal: AbortSignal,
   ): Promise<void> {
     const host = this.#fleet.nodes.get(node.name);
@@ -80,10 +79,10 @@ export class Baselines {
     // write nothing to a host that was cleaned or reinstalled
     if (clusterMarker?.toString('utf8').trim() !== this.#site.cluster) return;
     const { baseline, files } = parseTrackedFiles(tracked, answers);
-    if (baseline !== undefined && baseline.pending === undefined && !isStart && pending === undefined) return;
+    if (baseline !== undefined && baseline.pending === undefined && !isStart && filesAtStart === undefined) return;
     if (isStart) this.#atStart.set(node.name, snapshotFiles(files));
     const next = updateBaseline(
-      { schema: 'barque-baseline/v1', files: {}, ...baseline, ...(pending && { pending }) },
+      { schema: 'barque-baseline/v1', files: {}, ...baseline, ...(filesAtStart && { pending: filesAtStart }) },
       tracked,
       files,
     );

@@ -140,14 +140,13 @@ export async function prepareDeployment(
   // a repair with nothing else to apply needs neither preflight nor a working cluster
   if (hasRepair && isApplied(spec, bundle.manifest, repair.health.record))
     return buildRepairDeployment({ ...options, fleet }, repair, signal);
-  const hint = hasRepair ? [problem('repair.first', {})] : [];
+  const repairFirstHint = hasRepair ? [problem('repair.first', {})] : [];
   // for hosts of another cluster, preflight reports each host
   if (state.kind !== 'foreign' && refused.length > 0)
     // the cluster may only look unresponsive because these hosts are unreachable
-    throwAll(isUnresponsive(state) ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
+    throwAll(isUnresponsive(state) ? [...fleet.unreachable, ...refused, ...repairFirstHint] : [...refused, ...fleet.unreachable, ...repairFirstHint]);
   throwAll(blockingUnreachable(fleet, scope));
   const nodeTrust = await ensureNodeTrust(workspace, spec);
-  // `create` is a new cluster (`initStarted` once kubeadm init has started); `reconcile` changes an existing one
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
@@ -158,10 +157,10 @@ export async function prepareDeployment(
     (await probeEndpointHosts([spec, ...listRecordedSpecs(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
   // a damaged backup must not prevent a deployment; a restore reports it
   const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
-  const backedUp = backups.map((backup) => backup.record.spec);
+  const backupSpecs = backups.map((backup) => backup.record.spec);
   const site = {
     ...baseSite,
-    backedUp,
+    backedUp: backupSpecs,
     endpointHosts,
     timeoutFactor,
     trust: nodeTrust?.publicKeys,
@@ -214,7 +213,7 @@ export async function prepareDeployment(
   const compare = (steps: Plan) => diffPlan(steps, (host) => contextOf(host, () => undefined, signal));
   const desired = { plan: desiredPlan, diffs: await compare(desiredPlan) };
   const isIdle = listChangingSteps(desired).length === 0;
-  // an interrupted apply may only have its spec left to record, and the health check still compares with the old one
+  // no gate while the spec is not recorded yet, as after an interrupted apply: the health check would compare with the old spec
   const needsHealthGate = health && isIdle && (options.onlyTests === true || isApplied(spec, bundle.manifest, health.record));
   const plan = needsHealthGate ? appendHealthGate(site, desiredPlan, health) : desiredPlan;
   const diffs = new Map([
@@ -257,7 +256,7 @@ export async function prepareDeployment(
   const needsBaselines = health === undefined || !hasBaselines(site, health);
   const changesNothing = needsHealthGate && !needsBaselines && !changesRecord(recordTransition, deferredForUnreachable(site));
   // a recorded `condition`, such as "shut down", may be outdated, and only a new status query corrects it
-  const isSettled = changesNothing && status?.health?.verdict === 'healthy' && status.condition === undefined;
+  const isStatusCurrent = changesNothing && status?.health?.verdict === 'healthy' && status.condition === undefined;
   return {
     ...options,
     fleet,
@@ -272,7 +271,7 @@ export async function prepareDeployment(
     finish,
     contextOf,
     recordsMissingBaselines: !options.onlyTests && needsBaselines,
-    idleStatus: isSettled ? status : undefined,
+    idleStatus: isStatusCurrent ? status : undefined,
   };
 }
 

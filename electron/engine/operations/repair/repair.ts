@@ -3,6 +3,7 @@ import { adviceThresholdDays } from '../../../../shared/cluster/advice.ts';
 import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
 import { deriveDisplayState } from '../../../../shared/cluster/status.ts';
 import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import { states } from '../../../../shared/operations/operation.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
 import { healthGate, planRepair, type RepairPlan } from '../../../../shared/operations/repair/repair.ts';
@@ -96,11 +97,10 @@ export function buildRepair(
 }
 
 /**
- * Whether apply may repair: the cluster is running (`standing`), degraded or unresponsive (`silent`). A shut-down cluster and a
- * paused upgrade have their own commands to continue.
+ * Whether apply may repair the cluster. A shut-down cluster and a paused upgrade have their own commands to continue.
  */
 export const mayRepairInApply = ({ status }: Health): boolean =>
-  ['standing', 'degraded', 'silent'].includes(status.state.kind) &&
+  [states.running, states.degraded, states.unresponsive].some((kind) => kind === status.state.kind) &&
   deriveDisplayState(status) !== 'shut-down' &&
   status.condition?.kind !== 'upgrade-paused';
 
@@ -136,7 +136,7 @@ export async function buildRepairDeployment(
   signal: AbortSignal,
 ): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
-  const { health, excused } = repair; // `excused`: the hosts that the final health check does not wait for
+  const { health, excused } = repair;
   const { record, status } = health;
   const { refused: blockers } = repair;
   throwAll(blockers);

@@ -1,5 +1,5 @@
 /** An encoding of a secret in output: the source of a regular expression, and the usual length of its match. */
-export interface Form {
+export interface SecretPattern {
   readonly source: string;
   readonly length: number;
 }
@@ -11,7 +11,7 @@ const maxEscapedLength = 1000;
  * The patterns that match a secret in a command's output: verbatim, escaped once or twice as in JSON, Go's %q, C, URLs and
  * shells, or hex-encoded, optionally with spaces or colons between the bytes.
  */
-export function escapedForms(secret: string): Form[] {
+export function escapedForms(secret: string): SecretPattern[] {
   if (secret.length > maxEscapedLength) return [{ source: escapeRegExp(secret), length: secret.length }];
   // consecutive backslashes are one token: separate tokens would match ambiguously and backtrack
   const tokens = secret.match(/\\+|[^\\]/gsu) ?? [];
@@ -30,12 +30,12 @@ function escapePattern(token: string): string {
     return `(?:${numericEscape}{${token.length}}|\\\\{${token.length},${4 * token.length}})`;
   }
   const bytes = [...Buffer.from(token, 'utf8')];
-  const each = (write: (byte: number) => string) => bytes.map(write).join('');
+  const encodeBytes = (encode: (byte: number) => string) => bytes.map(encode).join('');
   return `(?:${[
-    each((byte) => `%(?:25)?${hexPattern(byte, 2)}`),
+    encodeBytes((byte) => `%(?:25)?${hexPattern(byte, 2)}`),
     Array.from({ length: token.length }, (_, at) => `\\\\{1,2}u${hexPattern(token.charCodeAt(at), 4)}`).join(''),
-    each((byte) => `\\\\{1,2}x${hexPattern(byte, 2)}`),
-    each((byte) => `\\\\{1,2}0?${byte.toString(8).padStart(3, '0')}`),
+    encodeBytes((byte) => `\\\\{1,2}x${hexPattern(byte, 2)}`),
+    encodeBytes((byte) => `\\\\{1,2}0?${byte.toString(8).padStart(3, '0')}`),
     ...(specialEscapes[token] ?? []),
     // the literal comes last, because it can be a prefix of its own escape: a percent sign in URLs, a single quote in a shell
     `\\\\{0,3}${escapeRegExp(token)}`,
@@ -68,9 +68,9 @@ export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[
  */
 export function base64Forms(secret: string): string[] {
   const bytes = Buffer.from(secret, 'utf8');
-  const within = [0, 1, 2].map((offset) => {
+  const embeddedForms = [0, 1, 2].map((offset) => {
     const encoded = Buffer.concat([Buffer.alloc(offset), bytes]).toString('base64');
     return encoded.slice(Math.ceil((offset * 4) / 3), Math.floor(((offset + bytes.length) * 4) / 3));
   });
-  return [bytes.toString('base64'), ...within].flatMap((form) => [form, form.replaceAll('+', '-').replaceAll('/', '_')]);
+  return [bytes.toString('base64'), ...embeddedForms].flatMap((form) => [form, form.replaceAll('+', '-').replaceAll('/', '_')]);
 }

@@ -4,7 +4,7 @@ import { type JsonObject, merge } from '../../../model/merge.ts';
 import { pathEnvironment, requiresMounts } from '../../../model/text/unit.ts';
 
 /** The input for containerd's configuration on a node. */
-export interface Containerd {
+export interface ContainerdOptions {
   /** The directory for its data. */
   readonly root: string;
   /** The pause image of this Kubernetes version. */
@@ -34,7 +34,7 @@ export function containerdConfig({
   oldKernel = false,
   classes,
   overrides,
-}: Containerd): string {
+}: ContainerdOptions): string {
   const runtimes = Object.entries({ ...classes, runc: `${layout.bin}/runc` }).map(
     ([name, program]) =>
       [name, { runtime_type: 'io.containerd.runc.v2', options: { BinaryName: program, SystemdCgroup: systemdCgroup } }] as const,
