@@ -10,7 +10,7 @@ export const networkMessages = dictionary({
     name: 'Domain name',
     port: 'Port',
     networks: 'Networks of the cluster',
-    overlaps: (hosts: number) => (hosts === 1 ? 'This concerns one node.' : `This concerns ${hosts} nodes.`),
+    overlaps: (hosts: number) => (hosts === 1 ? 'This affects one node.' : `This affects ${hosts} nodes.`),
     storage: 'Data',
     free: 'Free space on the nodes',
     node: 'Node',
@@ -29,16 +29,15 @@ export const networkMessages = dictionary({
     servers: 'NTP servers',
     skew: (ms: number) => `The clocks of the connected hosts differ from this machine's by up to ${ms} ms`,
     validity: 'Validity of the certificates',
-    // a term is a certificate validity period; `parent` is the company's CA
     terms: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
     otherTerm: 'other',
     termHints: {
       'year-1':
-        'Somebody has to renew the certificates every year, on the page “Certificates”. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
+        'The certificates must be renewed every year, on the page “Certificates”. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
-        'Nobody has to renew a certificate for 10 years. Then all of them expire on the same day, and the cluster with them. A stolen key works until then: Kubernetes cannot revoke certificates.',
+        'No renewal is needed for 10 years. Then all certificates expire on the same day, and the cluster stops working. A stolen key works until then: Kubernetes cannot revoke certificates.',
       'years-100':
-        'Nobody ever has to renew a certificate. A stolen key works for as long as the cluster exists: Kubernetes cannot revoke certificates.',
+        'No renewal is ever needed. A stolen key works for as long as the cluster exists: Kubernetes cannot revoke certificates.',
       other: 'As entered under Advanced.',
     },
     termOfParent: 'The company’s CA signs the CAs of this cluster, so no certificate is valid for longer than the company’s.',
@@ -48,23 +47,23 @@ export const networkMessages = dictionary({
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups that each master keeps',
     backupHint:
-      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. None is made when the disk is nearly full. On the page “Backups” the newest can be saved on this machine, encrypted.',
+      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the page “Backups” the newest can be saved on this machine, encrypted.',
     applications: 'Applications from the bundle',
     applicationsHint:
       'Deployed in this order once the cluster is running. A chart that needs values belongs under “Further settings”.',
     advanced: 'Advanced: certificates, ports, paths',
     parent: 'The company’s CA signs the CAs of the cluster',
     parentHint:
-      'Its key is needed once, when they are created. The cluster only trusts its own CAs, not everybody in the company.',
-    parentCertificate: 'Certificate of the company’s CA (PEM), followed by those above it',
+      'Its private key is needed only once, to sign the cluster’s CAs. The cluster trusts its own CAs, not other certificates that the company’s CA issues.',
+    parentCertificate: 'Certificate of the company’s CA (PEM), followed by its issuer chain',
     certificateFile: 'Certificate from a file…',
     keyFile: 'Key from a file, into the vault…',
     keyHasPassphrase: 'The key has a passphrase',
     parentKeyMissing: 'The key of the company’s CA is missing',
     allowlist: 'Save the allowlist (Excel)',
-    allowlistHint: 'Paths, processes and digests that a security agent on the hosts must leave alone',
+    allowlistHint: 'Paths, processes and digests that a security agent on the hosts must not block',
     connections: 'Save the list of ports (Excel)',
-    connectionsHint: 'Who connects to whom on which port: a request to those who look after the firewalls between the hosts',
+    connectionsHint: 'Source, destination and port of each connection, to request firewall rules from the network team',
     moreHint:
       'For settings without a field. They are merged over all of the above: maps are merged, lists and values replaced, null removes. Settings below merge: go into the files that Barque writes: containerd (config.toml) and kubeadm (init, cluster, join, kubelet, kubeProxy).',
     hardening: 'Hardening',

@@ -3,17 +3,17 @@ import { dictionary } from './dictionary.ts';
 const en = {
   beginTitle: 'Survey a site',
   beginLead:
-    'Name the site, then enter its servers. Barque logs in to each and reports what would prevent a cluster. It changes nothing on them, and needs no bundle.',
+    'Name the site, then enter its servers. Barque logs in to each and reports what would block a deployment. It changes nothing on them, and needs no bundle.',
   real: 'Survey servers',
   realLead: 'You need their addresses and a login. If you deploy a cluster later, it gets this name.',
   name: 'Name of the site',
   begin: 'Begin',
   practise: 'Practise',
-  practiseLead: 'The same with nodes that exist only in this program.',
+  practiseLead: 'Run the same survey on simulated nodes.',
   practiseDo: 'Survey practice nodes',
   earlier: 'Surveys on this computer',
 
-  lead: 'The hosts, and what would prevent a cluster. Nothing was changed on them.',
+  lead: 'The hosts, and what would block a deployment. Nothing was changed on them.',
   probe: 'Probe the hosts',
   probeAgain: 'Probe again',
   deploy: 'Deploy a cluster on these nodes',
@@ -52,7 +52,7 @@ const en = {
   clockCorrect: 'correct',
   selinuxOff: 'SELinux off',
   nothing: 'nothing',
-  findings: 'What would prevent a cluster',
+  findings: 'What would block a deployment',
   clean: 'No problems found',
   cleanLead: 'The content of a bundle is checked when you choose one.',
 };

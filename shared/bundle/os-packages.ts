@@ -4,12 +4,12 @@ import { packageChoice } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { extraModulesPackage, systemId } from '../catalog/systems/all.ts';
 
-/** The package names for one system (a distribution, such as rocky9). A choice is `NAME` for all systems, or `SYSTEM/NAME`. */
-export const packagesForSystem = (choices: readonly string[], system: string): string[] => [
+/** The package names for one system (a distribution, such as rocky9). A selector is `NAME` for all systems, or `SYSTEM/NAME`. */
+export const packagesForSystem = (selectors: readonly string[], system: string): string[] => [
   ...new Set(
-    choices.flatMap((choice) => {
-      const [choiceSystem, name] = choice.includes('/') ? choice.split('/') : [system, choice];
-      return choiceSystem === system && name !== undefined ? [name] : [];
+    selectors.flatMap((selector) => {
+      const [selectorSystem, name] = selector.includes('/') ? selector.split('/') : [system, selector];
+      return selectorSystem === system && name !== undefined ? [name] : [];
     }),
   ),
 ];
@@ -24,11 +24,11 @@ export function kernelModulesPackage(host: Omit<HostPlatform, 'arch'>): string |
 }
 
 /** The package names for one host. Of the extra-modules packages, only the one for its own kernel is included. */
-export function packagesForHost(choices: readonly string[], host: Omit<HostPlatform, 'arch'>): string[] {
+export function packagesForHost(selectors: readonly string[], host: Omit<HostPlatform, 'arch'>): string[] {
   const system = systemId(host);
   const unversioned = extraModulesPackage(host);
   const forOwnKernel = kernelModulesPackage(host);
-  const names = packagesForSystem(choices, system);
+  const names = packagesForSystem(selectors, system);
   if (unversioned === undefined || forOwnKernel === undefined) return names;
   const isForOtherKernel = (name: string) =>
     name !== forOwnKernel && name.startsWith(unversioned) && /^-\d/.test(name.slice(unversioned.length));
@@ -38,13 +38,13 @@ export function packagesForHost(choices: readonly string[], host: Omit<HostPlatf
 }
 
 /** Replaces a request for the extra-modules package with one for each kernel of these hosts. */
-export const pinKernelPackages = (choices: readonly string[], hosts: readonly HostPlatform[]): string[] => [
+export const pinKernelPackages = (selectors: readonly string[], hosts: readonly HostPlatform[]): string[] => [
   ...new Set(
-    choices.flatMap((choice) => {
+    selectors.flatMap((selector) => {
       const pinned = hosts
-        .filter((host) => packagesForSystem([choice], systemId(host)).some((name) => name === extraModulesPackage(host)))
+        .filter((host) => packagesForSystem([selector], systemId(host)).some((name) => name === extraModulesPackage(host)))
         .flatMap((host) => packageChoice.safeParse(`${systemId(host)}/${kernelModulesPackage(host) ?? ''}`).data ?? []);
-      return pinned.length > 0 ? pinned : [choice];
+      return pinned.length > 0 ? pinned : [selector];
     }),
   ),
 ];
@@ -70,9 +70,9 @@ function indexPackages({ parts }: BundleManifest, host: HostPlatform): Map<strin
  * The package names that a host requests from the bundle. If the bundle has extra modules only for another kernel, the
  * unversioned name is used: a host that already has the package needs nothing.
  */
-export function requestedPackageNames(manifest: BundleManifest, choices: readonly string[], host: HostPlatform): string[] {
-  const unversioned = packagesForSystem(choices, systemId(host)).find((name) => name === extraModulesPackage(host));
-  const names = packagesForHost(choices, host);
+export function requestedPackageNames(manifest: BundleManifest, selectors: readonly string[], host: HostPlatform): string[] {
+  const unversioned = packagesForSystem(selectors, systemId(host)).find((name) => name === extraModulesPackage(host));
+  const names = packagesForHost(selectors, host);
   const forOwnKernel = kernelModulesPackage(host);
   if (unversioned === undefined || forOwnKernel === undefined) return names;
   const available = indexPackages(manifest, host);
@@ -82,7 +82,7 @@ export function requestedPackageNames(manifest: BundleManifest, choices: readonl
 }
 
 /** The packages that a host gets from the bundle: the requested ones and their dependencies, dependencies first. */
-export function selectOsPackages(manifest: BundleManifest, choices: readonly string[], host: HostPlatform): OsPackagePart[] {
+export function selectOsPackages(manifest: BundleManifest, selectors: readonly string[], host: HostPlatform): OsPackagePart[] {
   const available = indexPackages(manifest, host);
   const chosen = new Set<OsPackagePart>();
   const visited = new Set<string>();
@@ -93,7 +93,7 @@ export function selectOsPackages(manifest: BundleManifest, choices: readonly str
     for (const needed of part.needs ?? []) choose(needed);
     chosen.add(part);
   };
-  for (const name of requestedPackageNames(manifest, choices, host)) choose(name);
+  for (const name of requestedPackageNames(manifest, selectors, host)) choose(name);
   return [...chosen];
 }
 
@@ -102,7 +102,7 @@ export function selectOsPackages(manifest: BundleManifest, choices: readonly str
  */
 export function findMissingPackages(
   manifest: BundleManifest,
-  choices: readonly string[],
+  selectors: readonly string[],
   hosts: readonly HostPlatform[],
 ): Problem[] {
   const platforms = new Map(hosts.map((host) => [`${systemId(host)} ${host.arch} ${host.kernel ?? ''}`, host]));
@@ -111,8 +111,8 @@ export function findMissingPackages(
     const bundledNames = [...new Set([...available.values()].map(({ name }) => name))];
     return (
       [
-        ...requestedPackageNames(manifest, choices, host),
-        ...selectOsPackages(manifest, choices, host).flatMap(({ needs = [] }) => needs),
+        ...requestedPackageNames(manifest, selectors, host),
+        ...selectOsPackages(manifest, selectors, host).flatMap(({ needs = [] }) => needs),
       ]
         .filter((name) => !available.has(name))
         // `held`: the packages that the bundle does contain

@@ -63,26 +63,29 @@ const createScope = (initStarted: boolean, healthyMasters: Iterable<string> = []
   healthyMasters: new Set(healthyMasters),
 });
 
+/** The stored values of `ClusterState.kind`. */
+const stateKinds = { partlyDeployed: 'begun', running: 'standing', unresponsive: 'silent' } as const;
+
 /**
  * Computes what must be done for the cluster to match the spec. Pure. Every changed setting is either applied or refused; a
  * setting that no code handles is refused. After a successful apply the result is empty.
  */
 export function changesBetween(situation: Situation): Changes {
   const { state, record } = situation;
-  // stored names: `begun` is an unfinished deployment (`founded` once `kubeadm init` has started), `standing` is running,
-  // `silent` is unresponsive; `said` is the evidence
   switch (state.kind) {
     case 'absent':
       return { scope: createScope(false), refused: [] };
-    case 'begun':
-      if (!state.founded) return { scope: createScope(false), refused: [] };
+    case stateKinds.partlyDeployed: {
+      const { founded: initStarted } = state;
+      if (!initStarted) return { scope: createScope(false), refused: [] };
       return record === undefined ? refusedForMissingRecord : continueDeployment(situation, record);
-    case 'standing':
+    }
+    case stateKinds.running:
     case 'degraded':
       return record === undefined ? refusedForMissingRecord : reconcileExisting(situation, record);
     case 'locked-out':
       return { scope: createScope(true), refused: [problem('cluster.locked-out', { said: state.said })] };
-    case 'silent':
+    case stateKinds.unresponsive:
       if (record !== undefined && findBrokenSingleMaster(situation.observed, record) !== undefined)
         return reconcileExisting(situation, record);
       if (situation.observed.hosts.some(({ etcd }) => etcd?.hasLeader && etcd.alarms?.includes('NOSPACE')))
@@ -120,6 +123,7 @@ function continueDeployment({ spec, observed }: Situation, record: ClusterRecord
 }
 
 function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, record: ClusterRecord): Changes {
+  const { left: skippedSteps } = record;
   const joining = listJoiningNodes(spec, record);
   const differences = changedSettings(spec, record);
   // settings that an unfinished run changed must also be rolled forward or back
@@ -147,8 +151,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
       startedMembers: new Set(started),
       settings: new Set(settings),
       brokenMasters: new Set(brokenMasters),
-      // the record stores skipped steps as `left`
-      skippedSteps: new Set(record.left),
+      skippedSteps: new Set(skippedSteps),
     },
     refused: [
       ...(isUnresponsive(state) && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
@@ -228,7 +231,7 @@ function registeredNodeNames({ hosts }: Observed): ReadonlySet<string> | undefin
 }
 
 const isMaster = ({ nodes }: ClusterSpec, name: string): boolean =>
-  nodes.some((row) => row.name === name && row.roles.includes('master'));
+  nodes.some((node) => node.name === name && node.roles.includes('master'));
 
 /**
  * Refuses to change the role of a half-joined node: a master may already be an etcd member, and a worker may have its Node
@@ -237,7 +240,7 @@ const isMaster = ({ nodes }: ClusterSpec, name: string): boolean =>
 const refuseRoleChanges = (spec: ClusterSpec, { nodes }: ClusterRecord, { hosts }: Observed): Problem[] =>
   nodes
     .filter(
-      ({ name, joined, master }) => !joined && spec.nodes.some((row) => row.name === name) && isMaster(spec, name) !== master,
+      ({ name, joined, master }) => !joined && spec.nodes.some((node) => node.name === name) && isMaster(spec, name) !== master,
     )
     .filter(({ name, master }) => master || hosts.some(({ host, signs: nodeFiles }) => host === name && nodeFiles.length > 0))
     .map(({ name, master }) => {
@@ -246,10 +249,10 @@ const refuseRoleChanges = (spec: ClusterSpec, { nodes }: ClusterRecord, { hosts 
     });
 
 /** Refuses nodes that were deleted from the spec, except workers that never joined. */
-function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, joined: ReadonlySet<string> | undefined): Problem[] {
-  const deleted = record.nodes.filter(({ name }) => !spec.nodes.some((row) => row.name === name));
+function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, registered: ReadonlySet<string> | undefined): Problem[] {
+  const deleted = record.nodes.filter(({ name }) => !spec.nodes.some((node) => node.name === name));
   const isMember = ({ joined: hasJoined, master, hostname }: (typeof deleted)[number]) =>
-    hasJoined || master || joined?.has(hostname) !== false;
+    hasJoined || master || registered?.has(hostname) !== false;
   return deleted.filter(isMember).map(({ name }) => problem('cluster.row-removed', { node: name }));
 }
 
@@ -281,8 +284,9 @@ function refuseWipedFirstMaster({ hosts }: Observed, { founder: bootstrapMaster,
   const joined = others.filter(
     ({ signs: nodeFiles, api }) => nodeFiles.some((path) => path.endsWith('/kubelet.conf')) || api?.kind === 'answers',
   );
-  const isEmpty = view?.reached === true && view.signs.length === 0 && view.etcd === undefined && !view.kubeadmStarted;
-  return isEmpty && joined.length > 0
+  const nodeFileCount = view?.signs.length;
+  const isWiped = view?.reached === true && nodeFileCount === 0 && view.etcd === undefined && !view.kubeadmStarted;
+  return isWiped && joined.length > 0
     ? [problem('cluster.founder-lost', { others: joined.map(({ host }) => host) }, { host: bootstrapMaster })]
     : [];
 }

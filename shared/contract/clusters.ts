@@ -32,7 +32,7 @@ export type LastCheck = z.infer<typeof lastCheck>;
 export const clusterSummary = z.strictObject({
   /** The workspace's directory, which identifies the cluster in every other call. */
   dir: path,
-  /** The uid in the marker on the cluster's hosts, which tells them from hosts of another cluster. */
+  /** The cluster's uid. Each host stores it in a marker file, which distinguishes it from the hosts of other clusters. */
   uid: z.string(),
   name: z.string(),
   /** ISO 8601. */
@@ -41,7 +41,7 @@ export const clusterSummary = z.strictObject({
   practice: z.boolean(),
   stage,
   /**
-   * Whether the cluster is running: some run has succeeded, so it has an endpoint and can be handed over, even if later runs
+   * Whether the cluster is running: some run has succeeded, so it has an endpoint and a kubeconfig, even if later runs
    * failed.
    */
   stands: z.boolean(),
@@ -77,13 +77,12 @@ export type UnusableCluster = z.infer<typeof unusableCluster>;
 const savedBackup = z.strictObject({
   name: z.string(),
   at: z.number().describe('milliseconds since the epoch'),
-  path: z.string().describe('of its folder'),
-  size: z.number().describe('of the snapshot, in bytes'),
+  path: z.string().describe('the directory of the backup'),
+  size: z.number().describe('the size of the snapshot, in bytes'),
   kubernetes: z.string(),
   nodes: z.int(),
-  tested: z.boolean().describe('whether a test restore has served it'),
-  /** Whether the backup belongs to an earlier cluster of this workspace. */
-  former: z.boolean().describe('whether it is of a cluster that was deleted or created anew'),
+  tested: z.boolean().describe('whether its test restore succeeded'),
+  former: z.boolean().describe('whether it is from an earlier cluster of this workspace, since deleted or re-created'),
 });
 export type SavedBackup = z.infer<typeof savedBackup>;
 
@@ -122,8 +121,8 @@ export const clusters = {
   'clusters.pending': call(
     z.strictObject({ dir: path }),
     z.strictObject({
-      changes: z.array(pendingChange).describe('how it differs from a deployed cluster'),
-      isInvalid: z.boolean().describe('whether it has errors, so that nothing can be said'),
+      changes: z.array(pendingChange).describe('how the draft differs from the deployed cluster'),
+      isInvalid: z.boolean().describe('whether the draft has errors, so that its changes cannot be computed'),
       permanent: z.array(permanentSetting).describe('before the first deployment: what cannot be changed after it'),
     }),
   ),

@@ -10,6 +10,9 @@ import { networkNamespace, findWorkloadPods, type Workloads } from './workloads.
 
 export const coreDns = 'deployment/coredns';
 
+/** The stored id of this category of findings. */
+const availability = 'works';
+
 /** What the health check observed about the add-ons: CoreDNS, kube-proxy and the CNI. */
 export interface AddOnEvidence {
   readonly spec: ClusterSpec;
@@ -33,11 +36,11 @@ export function networkDaemonSet({ network }: ClusterSpec): string | undefined {
 }
 
 /** The nodes with a Ready CoreDNS pod; `any` if the cluster does not use kubeadm's CoreDNS. */
-export function dnsHosts({ spec, workloads, working }: AddOnEvidence): ControlPlane['dns'] {
+export function dnsHosts({ spec, workloads, working: readyNodes }: AddOnEvidence): ControlPlane['dns'] {
   if (!listKubeadmAddOns(spec).includes(coreDns)) return 'any';
   return workloads === undefined
     ? 'unknown'
-    : findWorkloadPods(workloads, coreDns).flatMap((pod) => (pod.isReady && working.get(pod.node)) || []);
+    : findWorkloadPods(workloads, coreDns).flatMap((pod) => (pod.isReady && readyNodes.get(pod.node)) || []);
 }
 
 /** Findings about DNS, kube-proxy and the pod network. */
@@ -53,16 +56,15 @@ export function addOnFindings(evidence: AddOnEvidence): Diagnosis[] {
   ];
 }
 
-// a finding's first argument is its category: `works` is current availability
 const missingAddOn = (object: string): Diagnosis =>
-  critical('works', problem('health.add-on-missing', { object }), { fix: { kind: 'add-on', object } });
+  critical(availability, problem('health.add-on-missing', { object }), { fix: { kind: 'add-on', object } });
 
 /** Pods on a node that is down are not reported separately. */
-const unreadyPodFindings = ({ working }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
+const unreadyPodFindings = ({ working: readyNodes }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
   findWorkloadPods(workloads, object)
-    .filter(({ isReady, node }) => !isReady && working.has(node))
+    .filter(({ isReady, node }) => !isReady && readyNodes.has(node))
     .map(({ namespace, name: pod, node, reason }) =>
-      critical('works', problem('health.system-pod', { namespace, pod, reason }, { host: working.get(node) }), {
+      critical(availability, problem('health.system-pod', { namespace, pod, reason }, { host: readyNodes.get(node) }), {
         mayBeTransient: true,
         ...(reason.includes('Image') && { fix: { kind: 'images' } }),
       }),
@@ -73,27 +75,28 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
   const namespace = object === networkDaemonSet(evidence.spec) ? networkNamespace(evidence.spec) : 'kube-system';
   const params = { namespace, daemonSet: object.replace('daemonset/', '') };
   const covered = new Set(findWorkloadPods(workloads, object).map(({ node }) => node));
-  const withoutPod = evidence.nodes.filter(({ node: { hostname } }) => evidence.working.has(hostname) && !covered.has(hostname));
+  const { nodes, working: readyNodes } = evidence;
+  const withoutPod = nodes.filter(({ node: { hostname } }) => readyNodes.has(hostname) && !covered.has(hostname));
   return [
     ...unreadyPodFindings(evidence, workloads, object),
     ...withoutPod.map(({ node }) =>
-      critical('works', problem('health.daemon-absent', params, { host: node.name }), { mayBeTransient: true }),
+      critical(availability, problem('health.daemon-absent', params, { host: node.name }), { mayBeTransient: true }),
     ),
   ];
 }
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {
-  const { spec, nodes, working } = evidence;
+  const { spec, nodes, working: readyNodes } = evidence;
   // `resolves`: whether the cluster DNS answered a query from the node
-  const unanswered = nodes.filter(({ node, inspection }) => inspection.resolves === false && working.has(node.hostname));
+  const unanswered = nodes.filter(({ node, inspection }) => inspection.resolves === false && readyNodes.has(node.hostname));
   if (!workloads.objects.has(coreDns)) return [missingAddOn(coreDns)];
   if (workloads.objects.get(coreDns) === 0)
-    return [critical('works', problem('health.dns-scaled-down', {}), { fix: { kind: 'scale-dns' } })];
+    return [critical(availability, problem('health.dns-scaled-down', {}), { fix: { kind: 'scale-dns' } })];
   if (unanswered.length > 0 && !workloads.objects.has('service/kube-dns')) return [missingAddOn('service/kube-dns')];
   const hosts = dnsHosts(evidence);
   const ready = typeof hosts === 'string' ? [] : hosts;
   const failing = unreadyPodFindings(evidence, workloads, coreDns);
-  if (ready.length === 0) return [critical('works', problem('health.dns-down', {}), { mayBeTransient: true }), ...failing];
+  if (ready.length === 0) return [critical(availability, problem('health.dns-down', {}), { mayBeTransient: true }), ...failing];
   const [host] = ready;
   const masters = spec.nodes.filter(({ roles }) => roles.includes('master'));
   const isOnMaster = masters.length >= 3 && masters.some(({ name }) => name === host);
@@ -101,9 +104,9 @@ function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[]
   return [
     ...failing,
     ...unanswered.map(({ node }) =>
-      critical('works', problem('health.dns-unanswered', { address }, { host: node.name }), { mayBeTransient: true }),
+      critical(availability, problem('health.dns-unanswered', { address }, { host: node.name }), { mayBeTransient: true }),
     ),
-    ...when(new Set(ready).size === 1 && working.size > 1, () =>
+    ...when(new Set(ready).size === 1 && readyNodes.size > 1, () =>
       (isOnMaster ? warning : advice)('redundancy', problem('health.dns-one-node', { replicas: ready.length }, { host }), {
         ...(findWorkloadPods(workloads, coreDns).length > ready.length && { mayBeTransient: true }),
         ...(ready.length > 1 && isOnMaster && { fix: { kind: 'spread-dns' } }),

@@ -43,8 +43,8 @@ const messages = {
  */
 export async function build(args: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const msg = messages[console.language];
-  // `--for` names the site's inventory file
-  const inventory = args.for === undefined ? undefined : await readInventory(args.for);
+  const { for: inventoryFile, alone: withoutKubernetes } = args;
+  const inventory = inventoryFile === undefined ? undefined : await readInventory(inventoryFile);
   const {
     kubernetes = defaultVersion,
     out,
@@ -66,7 +66,7 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     from: args.from?.replace(/^v/, ''),
     network,
     addOns,
-    alone: args.alone,
+    alone: withoutKubernetes,
     archs: splitList(archList).map(parseArch),
     hosts: inventory?.hosts,
     images: args.image ?? [],
@@ -85,8 +85,7 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     key: args.key,
   };
   const prepared = await prepareBuild(request);
-  // `--alone` builds a bundle without Kubernetes
-  if (!args.alone) warnIfEndOfLife(console, kubernetes);
+  if (!withoutKubernetes) warnIfEndOfLife(console, kubernetes);
   let display = progressLine(msg.fetch, args.json, console);
   try {
     const built = await buildBundle(

@@ -152,7 +152,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
 
 function blockedProblem(remaining: Eviction | undefined, seconds: number): Problem {
   const { evictablePods: podsToEvict = [], budgets = [], overlapping = [] } = remaining ?? {};
-  const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined); // `endsAt` is set once a pod is terminating
+  const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined);
   const finalizers = [...new Set(terminating.flatMap((pod) => pod.finalizers))];
   // the drain is blocked
   return problem('leave.held-up', { pods: podsToEvict.map(({ name }) => name), budgets, seconds, overlapping, finalizers });

@@ -75,7 +75,6 @@ function Unfinished({ cluster, isPrimary }: { readonly cluster: ClusterSummary; 
   const { stage, stands: isDeployed, run } = cluster;
   const stopped = run?.outcome === 'cancelled' ? 'cancelled' : 'interrupted';
   const runState = stage === 'interrupted' ? stopped : run?.paused === true ? 'paused' : 'running';
-  // the `later…` titles are for an operation on a deployed cluster
   const { title, lead } = {
     interrupted: { title: isDeployed ? messages.laterInterrupted : messages.interrupted, lead: messages.interruptedLead },
     cancelled: { title: isDeployed ? messages.laterCancelled : messages.cancelled, lead: messages.interruptedLead },

@@ -91,14 +91,14 @@ export const vxlanPort = (port: number, component: string): Port => ({
 /** Plans the step that applies a CNI's manifest as soon as the API server of the first master answers. */
 export const applyCniManifest = <Node extends ComponentNode>(
   kind: StepKind,
-  { first }: ComponentContext<Node>,
+  { first: firstMaster }: ComponentContext<Node>,
   content: string,
 ): StepDraft<Node>[] => [
   {
     phase: 'network',
     kind,
-    node: first,
-    needs: [stepId(core.init, first)],
+    node: firstMaster,
+    needs: [stepId(core.init, firstMaster)],
     resources: [{ kind: 'manifest', path: `${layout.manifests}/${kind.title}.yaml`, content }],
   },
 ];

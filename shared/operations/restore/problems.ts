@@ -68,45 +68,44 @@ export const restoreProblems = {
       remedies: ['重置主机，按原设置重新部署集群，然后再恢复', '选择更新的备份'],
     }),
   }),
-  // `part` is Kubernetes or etcd; here and below, `runs` is the running version
   'restore.newer-version': kind<{ part: string; backup: string; runs: string }>({
     retry: false,
-    en: (p) => ({
-      what: `The backup has the data of a newer minor version of ${p.part} than the cluster runs`,
-      found: `${p.backup} in the backup`,
-      expected: `the minor version of ${p.runs}`,
+    en: ({ part: component, backup: backupVersion, runs: runningVersion }) => ({
+      what: `The backup has the data of a newer minor version of ${component} than the cluster runs`,
+      found: `${backupVersion} in the backup`,
+      expected: `the minor version of ${runningVersion}`,
       remedies: ['Choose an earlier backup', 'Or upgrade the cluster first, and restore then'],
     }),
-    zh: (p) => ({
-      what: `备份中的数据来自比集群更新的 ${p.part} 次版本`,
-      found: `备份是 ${p.backup}`,
-      expected: `与 ${p.runs} 相同的次版本`,
+    zh: ({ part: component, backup: backupVersion, runs: runningVersion }) => ({
+      what: `备份中的数据来自比集群更新的 ${component} 次版本`,
+      found: `备份是 ${backupVersion}`,
+      expected: `与 ${runningVersion} 相同的次版本`,
       remedies: ['请选择更早的备份', '或先升级集群，再恢复'],
     }),
   }),
   'restore.older-version': kind<{ name: string; backup: string; runs: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ name, backup: backupVersion, runs: runningVersion }) => ({
       what: 'The backup is from before an upgrade to another minor version, and a restore does not downgrade the cluster',
-      found: `Kubernetes ${p.backup} in the backup`,
-      expected: `the minor version of ${p.runs}`,
+      found: `Kubernetes ${backupVersion} in the backup`,
+      expected: `the minor version of ${runningVersion}`,
       remedies: [
         'Choose a backup from after the upgrade',
         {
-          cli: `To roll back, add the bundle of ${p.backup} too: barque restore ${p.name} -b BUNDLE`,
-          ui: `To roll back to ${p.backup}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
+          cli: `To roll back, add the bundle of ${backupVersion} too: barque restore ${name} -b BUNDLE`,
+          ui: `To roll back to ${backupVersion}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
         },
       ],
     }),
-    zh: (p) => ({
+    zh: ({ name, backup: backupVersion, runs: runningVersion }) => ({
       what: '该备份生成于次版本升级之前，而恢复不会降级集群',
-      found: `备份是 Kubernetes ${p.backup}`,
-      expected: `与 ${p.runs} 相同的次版本`,
+      found: `备份是 Kubernetes ${backupVersion}`,
+      expected: `与 ${runningVersion} 相同的次版本`,
       remedies: [
         '请选择升级之后的备份',
         {
-          cli: `如需回退，请同时指定 ${p.backup} 的离线包：barque restore ${p.name} -b 离线包`,
-          ui: `如需回退到 ${p.backup}：卸载集群，用该版本的离线包重新部署，再恢复此备份`,
+          cli: `如需回退，请同时指定 ${backupVersion} 的离线包：barque restore ${name} -b 离线包`,
+          ui: `如需回退到 ${backupVersion}：卸载集群，用该版本的离线包重新部署，再恢复此备份`,
         },
       ],
     }),
@@ -150,9 +149,9 @@ export const restoreProblems = {
   'restore.keeps-version': kind<{ backup: string; runs: string }>({
     retry: false,
     isNotice: true,
-    en: (p) => ({
+    en: ({ backup: backupVersion, runs: runningVersion }) => ({
       what: 'A restore reverts data, not an upgrade',
-      found: `The backup is of Kubernetes ${p.backup}, and the control plane stays at ${p.runs}`,
+      found: `The backup is of Kubernetes ${backupVersion}, and the control plane stays at ${runningVersion}`,
       expected: 'kube-proxy, CoreDNS and the add-ons return to the versions in the backup',
       remedies: [
         'Afterwards run the upgrade again with its bundle: it skips finished steps',
@@ -162,9 +161,9 @@ export const restoreProblems = {
         },
       ],
     }),
-    zh: (p) => ({
+    zh: ({ backup: backupVersion, runs: runningVersion }) => ({
       what: '恢复只还原数据，不会撤销升级',
-      found: `备份来自 Kubernetes ${p.backup}，控制平面仍为 ${p.runs}`,
+      found: `备份来自 Kubernetes ${backupVersion}，控制平面仍为 ${runningVersion}`,
       expected: 'kube-proxy、CoreDNS 和附加组件将回到备份中的版本',
       remedies: [
         '恢复之后，请用升级所用的离线包再次升级，补齐缺少的部分',
@@ -275,7 +274,7 @@ export const restoreProblems = {
       remedies: ['从工作区的副本恢复 `vault.json`', '使用其他备份'],
     }),
   }),
-  // the data is rolled back: `made` is the backup's time, `gone` the nodes removed since, `kept` the paths of the old data
+  // the data is rolled back
   'restore.goes-back': kind<{
     made: string;
     joined: readonly string[];
@@ -284,26 +283,26 @@ export const restoreProblems = {
   }>({
     retry: false,
     isNotice: true,
-    en: (p) => ({
+    en: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
       what: {
-        cli: `Everything in Kubernetes returns to its state at ${p.made}`,
+        cli: `Everything in Kubernetes returns to its state at ${backupTime}`,
         ui: 'Everything in Kubernetes returns to its state in the backup',
       },
       found:
         'Objects created or changed since then are lost, pods started since then are stopped, and deleted objects come back. Data in volumes is not changed' +
-        (p.joined.length === 0 ? '' : `; joined since, and registered again: ${list(p.joined)}`) +
-        (p.gone.length === 0 ? '' : `; removed since, and not brought back: ${list(p.gone)}`),
+        (joinedNodes.length === 0 ? '' : `; joined since, and registered again: ${list(joinedNodes)}`) +
+        (removedNodes.length === 0 ? '' : `; removed since, and not brought back: ${list(removedNodes)}`),
       expected: 'The API is unavailable until all etcd members agree; containers on the nodes keep running',
-      remedies: [`The current data is kept on each master, to be removed by hand: ${list(p.kept)}`],
+      remedies: [`The current data is kept on each master, to be removed by hand: ${list(previousDataPaths)}`],
     }),
-    zh: (p) => ({
-      what: { cli: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`, ui: 'Kubernetes 中的全部内容将回到备份时的状态' },
+    zh: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
+      what: { cli: `Kubernetes 中的全部内容将回到 ${backupTime} 的状态`, ui: 'Kubernetes 中的全部内容将回到备份时的状态' },
       found:
         '此后创建或更改的内容会丢失，此后启动的 Pod 会终止，此后删除的对象会重新出现；存储卷中的数据保持不变' +
-        (p.joined.length === 0 ? '' : `；此后加入并将重新注册的节点：${list(p.joined, '、')}`) +
-        (p.gone.length === 0 ? '' : `；此后移除、不会恢复的节点：${list(p.gone, '、')}`),
+        (joinedNodes.length === 0 ? '' : `；此后加入并将重新注册的节点：${list(joinedNodes, '、')}`) +
+        (removedNodes.length === 0 ? '' : `；此后移除、不会恢复的节点：${list(removedNodes, '、')}`),
       expected: '在所有 etcd 成员数据一致之前 API 不可用；节点上的容器继续运行',
-      remedies: [`当前数据保留在每台 master 上，确认后请自行删除：${list(p.kept, '、')}`],
+      remedies: [`当前数据保留在每台 master 上，确认后请自行删除：${list(previousDataPaths, '、')}`],
     }),
   }),
   // a master is excluded from the restore

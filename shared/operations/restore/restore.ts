@@ -38,8 +38,7 @@ export const restore: Planner<RestoreRequest> = {
       unreadyPodsQuery(cluster.first),
     ];
   },
-  // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
-  plan: (found, { backup: backupName, ordered: requestedAt, cluster: typed }, answerTo) => {
+  plan: (found, { backup: backupName, ordered: requestedAt, cluster: confirmedName }, resultOf) => {
     const cluster = excludeWipedHosts(found);
     const { backups, spec, nodes, record } = cluster;
     const backup = backups.find(({ name }) => name === backupName);
@@ -49,30 +48,31 @@ export const restore: Planner<RestoreRequest> = {
         ...emptyPlan,
         refused: [problem('restore.unknown-backup', { name: backupName, known: backups.map(({ name }) => name) })],
       };
-    if (typed !== spec.name) return { ...emptyPlan, refused: [problem('restore.not-named', { typed, name: spec.name })] };
+    if (confirmedName !== spec.name)
+      return { ...emptyPlan, refused: [problem('restore.not-named', { typed: confirmedName, name: spec.name })] };
     const reachable = cluster.masters.map((node) => ({
       node,
-      members: parseRestoredPeers(answerTo({ host: node.name, argv: listMemberFilesQuery(node) }).output, requestedAt),
-      hasProgram: answerTo({ host: node.name, argv: etcdutlQuery(node) }).status === 0,
+      members: parseRestoredPeers(resultOf({ host: node.name, argv: listMemberFilesQuery(node) }).output, requestedAt),
+      hasEtcdutl: resultOf({ host: node.name, argv: etcdutlQuery(node) }).status === 0,
     }));
     const originalPeers = reachable.find(({ members }) => members !== undefined)?.members;
     const participants = reachable.filter(({ node }) => originalPeers?.includes(node.nodeAddress) !== false);
     const masters = participants.map(({ node }) => node);
     const pending = participants.filter(({ members }) => members === undefined);
     const missing = (originalPeers ?? []).filter((address) => !masters.some(({ nodeAddress }) => nodeAddress === address));
-    const leftOut = record.nodes
+    const excludedMasters = record.nodes
       .filter(({ name, master }) => master && !masters.some((node) => node.name === name))
       .map(({ name }) => name);
     const memberStatuses = new Map(
       absentMasters(cluster).map((node) => [
         node.name,
-        answerTo({ host: cluster.first.name, argv: memberQuery(cluster.first.layout, spec, node) }),
+        resultOf({ host: cluster.first.name, argv: memberQuery(cluster.first.layout, spec, node) }),
       ]),
     );
     const { ordered: lastRequestedAt } = record.restore ?? {};
     const hasStarted = lastRequestedAt === requestedAt;
-    const versions = checkBackupVersions(cluster, backup, answerTo);
-    const unready = findUnreadyPods(cluster, answerTo, true);
+    const versions = checkBackupVersions(cluster, backup, resultOf);
+    const unready = findUnreadyPods(cluster, resultOf, true);
     const refused = [
       // a restore that has started must be able to finish
       ...(hasStarted ? [] : versions.refused),
@@ -86,13 +86,13 @@ export const restore: Planner<RestoreRequest> = {
       ...(masters.length > 0
         ? checkExcludedMasters(
             cluster,
-            leftOut.filter((name) => !missing.includes(identityOf(record, name)?.nodeAddress ?? '')),
+            excludedMasters.filter((name) => !missing.includes(identityOf(record, name)?.nodeAddress ?? '')),
             memberStatuses,
             originalPeers !== undefined,
           )
         : []),
       ...pending
-        .filter(({ hasProgram }) => !hasProgram)
+        .filter(({ hasEtcdutl }) => !hasEtcdutl)
         .map(({ node: { name, layout } }) => problem('restore.no-etcdutl', { path: layout.etcdutl }, { host: name })),
     ];
     if (refused.length > 0) return { ...emptyPlan, refused };
@@ -109,14 +109,13 @@ export const restore: Planner<RestoreRequest> = {
         ...(isFromPreviousCluster(backup.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
         ...versions.warnings,
         ...unready.warnings,
-        ...describeConsequences(restoreContext, leftOut),
+        ...describeConsequences(restoreContext, excludedMasters),
       ],
       // the restored pods differ from the current ones, so the health checks wait only for Barque's system pods
       steps: restoreSteps(cluster, restoreContext),
       backup: originalPeers === undefined && hasCurrentData(cluster) ? 'if-etcd-answers' : 'none',
       recordAtStart: (current) => ({
         ...markSettingsAttempted(backup, current),
-        // `ordered` is the time of the request
         restore: { ordered: requestedAt, revision: String(revision) },
       }),
       recordOnSuccess: (current) => current,
@@ -130,15 +129,15 @@ const absentMasters = ({ record, masters }: FoundCluster): NodeIdentity[] =>
 
 /** The revision is recorded when a restore starts, because it must be the same on all members, whenever each is restored. */
 function chooseRevision(
-  { record: { restore: latest, seen: lastObserved }, observed, backups }: FoundCluster,
+  { record: { restore: lastRestore, seen: lastObserved }, observed, backups }: FoundCluster,
   backup: Backup,
   requestedAt: string,
   isResumed: boolean,
 ): bigint {
-  if (latest?.ordered === requestedAt) return BigInt(latest.revision);
+  if (lastRestore?.ordered === requestedAt) return BigInt(lastRestore.revision);
   // an earlier release started this restore, and computed the revision from the backup alone
   if (isResumed) return revisionAfterRestore(backup, requestedAt, []);
-  const known = [latest, lastObserved, ...observed.hosts.map(({ etcd }) => etcd), ...backups.map(({ etcd }) => etcd)];
+  const known = [lastRestore, lastObserved, ...observed.hosts.map(({ etcd }) => etcd), ...backups.map(({ etcd }) => etcd)];
   return revisionAfterRestore(
     backup,
     requestedAt,
@@ -172,10 +171,10 @@ const backupSpec = ({ record: { spec } }: Backup, { spec: { kubernetes } }: Clus
 });
 
 /** The settings that differ from the backup's. A backup from before hardening levels existed had the default level. */
-function findChangedSettings(backup: Backup, now: ClusterRecord): Difference[] {
+function findChangedSettings(backup: Backup, current: ClusterRecord): Difference[] {
   const withDefaults = (spec: ClusterSpec) => ({ hardening: defaultHardening, ...spec });
-  const commonNodes = backup.record.nodes.map(({ name }) => name).filter((name) => identityOf(now, name) !== undefined);
-  return diffSpecs(withDefaults(backupSpec(backup, now)), withDefaults(now.spec), commonNodes);
+  const commonNodes = backup.record.nodes.map(({ name }) => name).filter((name) => identityOf(current, name) !== undefined);
+  return diffSpecs(withDefaults(backupSpec(backup, current)), withDefaults(current.spec), commonNodes);
 }
 
 /**
@@ -234,19 +233,20 @@ function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapsh
   );
 }
 
-/** Warns about what is lost, and about the masters that are left out. */
+/** Warns about what is lost, and about the masters that are excluded. */
 function describeConsequences(
   { backup, masters, requestedAt, joined, gone }: RestoreContext,
-  leftOut: readonly string[],
+  excludedMasters: readonly string[],
 ): Problem[] {
+  const backupTime = new Date(parseBackupTime(backup.name)).toISOString();
+  const previousDataPaths = [...new Set(masters.map((node) => previousDataPath(node, requestedAt)))];
   return [
-    // the data is rolled back: `made` is the backup's time, `kept` the paths of the old data
     problem('restore.goes-back', {
-      made: new Date(parseBackupTime(backup.name)).toISOString(),
+      made: backupTime,
       joined: [...joined].map(({ name }) => name),
       gone,
-      kept: [...new Set(masters.map((node) => previousDataPath(node, requestedAt)))],
+      kept: previousDataPaths,
     }),
-    ...leftOut.map((host) => problem('restore.left-out', {}, { host })),
+    ...excludedMasters.map((host) => problem('restore.left-out', {}, { host })),
   ];
 }

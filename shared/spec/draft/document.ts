@@ -25,7 +25,7 @@ import { endpointHostsKey } from '../endpoint-hosts.ts';
 export interface DraftDocument {
   readonly document: JsonObject;
   readonly extraYaml: ExtraDocuments;
-  /** Input that could not be converted. Paths are those of the spec; `''` is the draft's extra YAML (`more`). */
+  /** Input that could not be converted. Paths are those of the spec; `''` is the draft's extra YAML. */
   readonly problems: readonly Problem[];
 }
 
@@ -33,8 +33,8 @@ export interface DraftDocument {
 export function draftToDocument(draft: Draft): DraftDocument {
   const bastion = draft.bastion && buildBastion(draft.bastion);
   const rows = draft.nodes.map(convertRowCached);
-  const more = parseExtraYaml(draft.more, '');
-  const { merge: mergePatches, ...rest } = isObject(more.value) ? more.value : {};
+  const extraYaml = parseExtraYaml(draft.more, '');
+  const { merge: mergePatches, ...rest } = isObject(extraYaml.value) ? extraYaml.value : {};
   const fromEditors: JsonObject = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',
@@ -55,12 +55,12 @@ export function draftToDocument(draft: Draft): DraftDocument {
   return {
     // the spec's `merge` key is copied verbatim: it patches generated documents later, so its nulls must survive
     document: { ...merge(fromForm, rest), ...(mergePatches === undefined ? {} : { merge: mergePatches }) },
-    extraYaml: { all: more.value, rows: rows.map(({ more }, i) => ({ key: draft.nodes[i]?.key ?? '', more })) },
+    extraYaml: { all: extraYaml.value, rows: rows.map(({ overrides }, i) => ({ key: draft.nodes[i]?.key ?? '', more: overrides })) },
     problems: [
-      ...more.problems,
-      ...rows.flatMap(({ invalid, more, problems }, i) => [
+      ...extraYaml.problems,
+      ...rows.flatMap(({ invalid, overrides, problems }, i) => [
         ...invalid.map(({ format, found }) => problem('spec.value', { path: `nodes[${i}].${format}`, found, format })),
-        ...problems.map((p) => (more === undefined ? { ...p, params: { ...p.params, path: `nodes[${i}].more` } } : p)),
+        ...problems.map((p) => (overrides === undefined ? { ...p, params: { ...p.params, path: `nodes[${i}].more` } } : p)),
       ]),
     ],
   };
@@ -75,19 +75,20 @@ const buildBackup = (backup: Draft['backup']): JsonObject =>
     ? {}
     : { ...text('interval', backup.interval), ...number('retention', backup.retention) };
 
-/** A converted row of the node table: its columns as spec settings (`typed`), and its parsed extra YAML (`more`). */
+/** A row of the node table, converted to spec settings. */
 interface Row {
-  readonly typed: JsonObject;
-  readonly more: Json | undefined;
+  readonly columnSettings: JsonObject;
+  /** From the row's extra YAML. */
+  readonly overrides: Json | undefined;
   readonly invalid: readonly { readonly format: 'labels' | 'taints'; readonly found: string }[];
   readonly problems: readonly Problem[];
 }
 
 /** A node's own login replaces the common one completely, except for the bastion. */
-function buildNode({ typed, more }: Row, bastion: JsonObject | undefined): JsonObject {
-  const access = typed['access'];
-  const withBastion = bastion && isObject(access) ? { ...typed, access: { bastion, ...access } } : typed;
-  return isObject(more) ? merge(withBastion, more) : withBastion;
+function buildNode({ columnSettings, overrides }: Row, bastion: JsonObject | undefined): JsonObject {
+  const access = columnSettings['access'];
+  const withBastion = bastion && isObject(access) ? { ...columnSettings, access: { bastion, ...access } } : columnSettings;
+  return isObject(overrides) ? merge(withBastion, overrides) : withBastion;
 }
 
 const rowCache = new WeakMap<NodeDraft, Row>();
@@ -102,8 +103,8 @@ function convertRowCached(node: NodeDraft): Row {
 function convertRow(node: NodeDraft): Row {
   const labels = parseLabelList(node.labels);
   const taints = parseTaintList(node.taints);
-  const more = parseExtraYaml(node.more ?? '', 'more');
-  const typed: JsonObject = {
+  const extraYaml = parseExtraYaml(node.more ?? '', 'more');
+  const columnSettings: JsonObject = {
     ...text('name', node.name),
     ...text('address', node.address),
     ...number('port', node.port),
@@ -117,24 +118,24 @@ function convertRow(node: NodeDraft): Row {
     ...nested('storage', text('root', normalizePathInput(node.storageRoot))),
   };
   return {
-    typed,
-    more: more.value,
+    columnSettings,
+    overrides: extraYaml.value,
     invalid: [
       ...labels.invalid.map((found) => ({ format: 'labels', found }) as const),
       ...taints.invalid.map((found) => ({ format: 'taints', found }) as const),
     ],
-    problems: more.problems,
+    problems: extraYaml.problems,
   };
 }
 
-const text = (key: string, typed: string): JsonObject => (normalizeInput(typed) === '' ? {} : { [key]: normalizeInput(typed) });
-const number = (key: string, typed: string): JsonObject =>
-  normalizeInput(typed) === '' ? {} : { [key]: parseIntegerInput(typed) };
-const list = (key: string, typed: string): JsonObject => (splitEntries(typed).length === 0 ? {} : { [key]: splitEntries(typed) });
+const text = (key: string, input: string): JsonObject => (normalizeInput(input) === '' ? {} : { [key]: normalizeInput(input) });
+const number = (key: string, input: string): JsonObject =>
+  normalizeInput(input) === '' ? {} : { [key]: parseIntegerInput(input) };
+const list = (key: string, input: string): JsonObject => (splitEntries(input).length === 0 ? {} : { [key]: splitEntries(input) });
 const nested = (key: string, inside: JsonObject): JsonObject => (Object.keys(inside).length === 0 ? {} : { [key]: inside });
 
 /** A user name is not normalised, because it may be in any script. */
-const userField = (typed: string): JsonObject => (typed.trim() === '' ? {} : { user: typed.trim() });
+const userField = (input: string): JsonObject => (input.trim() === '' ? {} : { user: input.trim() });
 
 function buildAccess(access: AccessDraft, scope: string): JsonObject {
   const become = buildBecomeSpec(access, scope);
@@ -154,7 +155,7 @@ const buildBastion = (bastion: BastionDraft): JsonObject => ({
   ...(bastion.via && { via: buildHop(bastion.via, secretScopes.via) }),
 });
 
-/** The endpoint's address as typed, or the default of its kind; empty if there is neither. */
+/** The endpoint's address as entered, or the default of its kind; empty if there is neither. */
 export const endpointAddress = ({ endpoint }: Pick<Draft, 'endpoint'>): string =>
   normalizeInput(endpoint.address) || defaultEndpointAddress(endpoint.kind);
 

@@ -60,15 +60,15 @@ export async function whileGeneratingKeys<T>(
 
 /**
  * Creates missing certificates and keys of a cluster and saves them: certificates in the workspace's `pki`, secrets in the vault.
- * They are on disk before anything is sent to a host. `clock` is the operator's: no host decides when certificates are valid.
+ * They are on disk before anything is sent to a host. `now` is the time on the operator's machine: no host decides when certificates are valid.
  * @throws {ProblemError} `pki.*`, `secrets.missing`
  */
-export async function ensureClusterPki(context: PkiContext, clock: Date, signal: AbortSignal): Promise<ClusterPki> {
+export async function ensureClusterPki(context: PkiContext, now: Date, signal: AbortSignal): Promise<ClusterPki> {
   const { workspace, site } = context;
   const existing = await loadClusterPki(workspace);
   const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
   const leaves = selectLeavesToIssue(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
-  const pki = await ensurePki(existing, buildDesiredPki(context, leaves, clock), clock, signal);
+  const pki = await ensurePki(existing, buildDesiredPki(context, leaves, now), now, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
   if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
   await saveClusterPki(workspace, pki, existing);
@@ -82,14 +82,14 @@ export async function ensureClusterPki(context: PkiContext, clock: Date, signal:
 export const reissueRenamedLeaves = (
   saved: ClusterPki,
   context: PkiContext,
-  clock: Date,
+  now: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> => {
   const leaves = certificatesToReissue(context.site).map((leaf) => ({ ...leaf, reissue: 'before-expiry' as const }));
-  return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, buildDesiredPki(context, leaves, clock), clock, signal);
+  return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, buildDesiredPki(context, leaves, now), now, signal);
 };
 
-function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
+function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves: WantedPki['leaves'], now: Date): WantedPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
@@ -102,7 +102,7 @@ function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves
       read: async () => {
         const key = await readSecret(parent.secret);
         const passphrase = parent.passphrase === undefined ? undefined : await readSecret(parent.passphrase);
-        return readParent({ certificate: parent.certificate, key, passphrase }, clock);
+        return readParent({ certificate: parent.certificate, key, passphrase }, now);
       },
     },
   };

@@ -14,7 +14,7 @@ import type { ChainMember } from './transfer.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** The inputs for distributing a bundle's verified blobs (image layers and binaries) to the hosts of a run. */
-export interface Distribution {
+export interface DistributionOptions {
   readonly nodes: readonly SiteNode[];
   readonly fleet: Pick<Fleet, 'nodes'>;
   readonly blobs: Blobs;
@@ -28,10 +28,10 @@ export interface Distribution {
  * `auto`, saves enough time. Undefined if each host should receive everything from the operator's machine.
  */
 export async function startBlobDistribution(
-  { nodes, fleet, blobs, wants: requiredByHost, distribution }: Distribution,
+  { nodes, fleet, blobs, wants: requiredByHost, distribution }: DistributionOptions,
   signal: AbortSignal,
 ): Promise<BlobDistributor | undefined> {
-  const [senders, receivers, wants] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
+  const [senders, receivers, missingByHost] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
   const members = new Map(nodes.flatMap((host) => toMemberEntry(host, fleet.nodes.get(host.name))));
   await Promise.all(
     [...members].map(async ([name, { node, user }]) => {
@@ -43,14 +43,15 @@ export async function startBlobDistribution(
       if (capabilities.sends) senders.add(name);
       if (capabilities.receives) receivers.add(name);
       const missing = requiredByHost.get(name)?.filter((digest) => !inContainerd.has(digest)) ?? [];
-      if (missing.some((digest) => !store.held.get(digest)?.complete)) wants.set(name, missing);
+      const { held: storedBlobs } = store;
+      if (missing.some((digest) => !storedBlobs.get(digest)?.complete)) missingByHost.set(name, missing);
     }),
   );
   // keep the order of importance, whichever host answered first
-  const byPriority = new Map([...requiredByHost.keys()].flatMap((host) => [[host, wants.get(host)] as const]).filter(hasDigests));
-  const [first] = byPriority.keys();
-  if (first === undefined || byPriority.size < 2 || senders.size === 0) return undefined;
-  const node = members.get(first)?.node;
+  const byPriority = new Map([...requiredByHost.keys()].flatMap((host) => [[host, missingByHost.get(host)] as const]).filter(hasDigests));
+  const [firstHost] = byPriority.keys();
+  if (firstHost === undefined || byPriority.size < 2 || senders.size === 0) return undefined;
+  const node = members.get(firstHost)?.node;
   if (!node || !(await shouldRelay(distribution, estimateLoad(byPriority, blobs), node, signal))) return undefined;
   return new ChainDistributor({ members, wants: byPriority, blobs, key: newKeyPair(), senders, receivers }, signal);
 }
@@ -63,17 +64,17 @@ function toMemberEntry(
   node: Node | undefined,
 ): [string, ChainMember][] {
   if (!node) return [];
-  // the source addresses from which this host may connect to other hosts; `cards` are its NICs
-  const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((nic) => nic.addresses.map((one) => one.address))])];
+  const { cards: nics } = facts;
+  const sourceAddresses = [...new Set([nodeAddress, address, ...nics.flatMap((nic) => nic.addresses.map((one) => one.address))])];
   return [
-    [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: from.slice(0, 16) }],
+    [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: sourceAddresses.slice(0, 16) }],
   ];
 }
 
 /** The bytes that the operator's machine uploads: `direct` to every host, or `chained`, each blob once for the hosts to relay. */
-function estimateLoad(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): UploadVolume {
+function estimateLoad(missingByHost: ReadonlyMap<string, readonly string[]>, blobs: Blobs): UploadVolume {
   const sum = (digests: Iterable<string>) => [...digests].reduce((bytes, digest) => bytes + blobs.size(digest), 0);
-  const all = [...wants.values()].flat();
+  const all = [...missingByHost.values()].flat();
   return { direct: sum(all), chained: sum(new Set(all)) };
 }
 
@@ -90,8 +91,8 @@ async function shouldRelay(
 /** Measures the seconds for sending this many bytes from the operator's machine to a host. */
 async function measureUpload(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
   const path = `${barqueFiles.run}/line`;
-  const from = performance.now();
+  const startedAt = performance.now();
   // `own`: a file of Barque, so no backup copy is kept
   await node.request([put(path, 0o600, Buffer.alloc(bytes), 'own'), remove(path, 'own')], signal);
-  return (performance.now() - from) / 1000;
+  return (performance.now() - startedAt) / 1000;
 }

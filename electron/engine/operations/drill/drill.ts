@@ -40,7 +40,7 @@ interface Trial {
   readonly samples: ReadonlyMap<string, TimedSample[]>;
   injectedAt: number;
   /** When the victim last confirmed that the fault is active. */
-  seenAt: number;
+  lastConfirmedAt: number;
   healedAt?: number;
   /** The hosts that had the VIP during the fault; more than one is a split brain. */
   holders?: readonly string[];
@@ -151,7 +151,7 @@ export class Drill implements RunExtension {
       takesHostDown(fault) ? hostDownSeconds + 60 : setup.seconds,
     );
     // set before the request is sent, because its answer may be lost
-    const trial: Trial = (this.#trial = { fault, victim, sender, probes, samples, injectedAt: Date.now(), seenAt: Date.now() });
+    const trial: Trial = (this.#trial = { fault, victim, sender, probes, samples, injectedAt: Date.now(), lastConfirmedAt: Date.now() });
     const [{ status, errors }] = await node.request([run(45, ['sh', '-c', script])], signal);
     if (status !== 0)
       throw new ProblemError(
@@ -177,11 +177,11 @@ export class Drill implements RunExtension {
           throw new ProblemError(problem('ssh.connection-lost', { address: victim.name, reason: 'closed' }, location));
         });
       const now = Date.now();
-      if (marker.status === 1 || (fault === 'unplug' && now - trial.seenAt > unpluggedMs)) {
-        if (fault === 'unplug') trial.injectedAt = trial.seenAt;
+      if (marker.status === 1 || (fault === 'unplug' && now - trial.lastConfirmedAt > unpluggedMs)) {
+        if (fault === 'unplug') trial.injectedAt = trial.lastConfirmedAt;
         return now;
       }
-      trial.seenAt = now;
+      trial.lastConfirmedAt = now;
       const elapsed = (now - trial.injectedAt) / 1000;
       if (takesHostDown(fault) && elapsed > hostDownSeconds)
         throw new ProblemError(problem('drill.not-injected', { fault }, location));

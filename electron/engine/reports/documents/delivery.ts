@@ -65,7 +65,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     by: recordMessages[language].health.notAccepted,
     reason: remedy,
   }));
-  // the keys are template tags, and custom templates depend on them: `made` is the creation date, `begun` a run's start time
+  // the keys are template tags, and custom templates depend on them
   const values: WordData = {
     health: formatHealthResult(health, createdAt, language),
     healthDetails: healthSummaryLines(report, language).join('\n'),
@@ -109,9 +109,9 @@ export function deliveryDocument(report: Report, language: Language, customTempl
   return fillWord(
     customTemplate?.content ?? wordTemplate('delivery', language),
     (hasTag) => {
-      const openPoints = hasTag('#healthFindings') ? acceptedRows : [...healthRows, ...acceptedRows];
+      const openIssues = hasTag('#healthFindings') ? acceptedRows : [...healthRows, ...acceptedRows];
       return {
-        values: { ...values, openPoints: openPoints.length, accepted: openPoints },
+        values: { ...values, openPoints: openIssues.length, accepted: openIssues },
         before: hasTag('health') ? '' : healthStatement('left'),
       };
     },
@@ -133,14 +133,14 @@ export function changeSheet(
   const labels = runbookMessages[language];
   const hosts = changesByHost(planned, language);
   const steps = hosts.flatMap((host) => host.steps);
+  const irreversibleSteps = steps.filter(({ risk }) => risk === 'irreversible');
   return fillWord(
     customTemplate?.content ?? wordTemplate('change-sheet', language),
     {
       cluster: clusterDisplayName(cluster, language),
       steps: steps.length,
       hostCount: hosts.length,
-      // the number of irreversible steps; custom templates depend on the tag's name
-      forever: steps.filter(({ risk }) => risk === 'irreversible').length,
+      forever: irreversibleSteps.length,
       hosts: hosts.map(({ host, steps: changes, services, undo }) => ({
         host,
         changes: changes.map(({ title, risk, actions }) => ({ title, risk: labels.risk[risk], does: actions.join('\n') })),

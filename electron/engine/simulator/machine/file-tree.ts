@@ -13,7 +13,7 @@ export interface Timestamps {
   readonly since: number;
 }
 
-/** The error message of a program if the file system refuses an operation. */
+/** A failed file system operation. Its message is what a command such as `rm` or `mv` would print. */
 export class FileSystemError extends Error {
   override readonly name = 'FileSystemError';
 }
@@ -43,10 +43,10 @@ export class FileTree {
     this.makeDirectories(dirname(path), 0o555);
   }
 
-  /** The entry at a path; a link itself, unless `follow` is set. `path/.` means the directory, also through a link. */
-  at(path: string, follow = false): Entry | undefined {
+  /** The entry at a path; a link itself, unless `followLink` is set. `path/.` means the directory, also through a link. */
+  at(path: string, followLink = false): Entry | undefined {
     const asDirectory = /\/\.?$/.test(path);
-    const real = this.#resolve(path, follow || asDirectory);
+    const real = this.#resolve(path, followLink || asDirectory);
     if (real === undefined) return undefined;
     const generate = this.#generated.get(real);
     if (generate) return { type: 'file', mode: 0o444, content: Buffer.from(generate()), ...this.#now() };
@@ -196,7 +196,7 @@ export class FileTree {
 
 const digests = new WeakMap<Buffer, string>();
 
-/** The digest of a content, in hexadecimal; contents are never modified, so it is computed once. */
+/** The SHA-256 of a file's content, in hexadecimal. Cached, because these buffers are never modified. */
 export function hexDigest(content: Buffer): string {
   const known = digests.get(content);
   if (known !== undefined) return known;

@@ -79,7 +79,7 @@ export const machineState = z.strictObject({
 
 const hex = z.string().regex(/^[0-9a-f]{1,16}$/);
 
-/** An etcd with its data. `born` lists the bootstrapped members, and `served` is whether it ever had quorum. */
+/** An etcd cluster with its data. `born` lists the bootstrapped members, and `served` is whether it ever had quorum. */
 const savedEtcd = z.strictObject({
   key: z.string(),
   id: hex,
@@ -101,7 +101,7 @@ const savedEtcd = z.strictObject({
 });
 type SavedEtcd = z.infer<typeof savedEtcd>;
 
-/** Every etcd of the practice hosts, in the saved format. */
+/** Every etcd cluster of the simulated hosts, in the saved format. */
 const serializeEtcds = ({ etcds }: PracticeCluster) =>
   [...etcds.values()].map((etcd) => ({
     key: etcd.key,
@@ -120,7 +120,7 @@ function restoreEtcd(cluster: PracticeCluster, saved: SavedEtcd): void {
   cluster.etcds.set(saved.key, new Etcd(saved, saved.members, deserializeStore(saved)));
 }
 
-/** A host with its SSH server, which has its own file. */
+/** A host and the settings of its SSH server. Each host is saved in a separate file. */
 export const savedHost = z.strictObject({
   schema: z.literal(hostSchema),
   name: z.string(),
@@ -148,7 +148,7 @@ export const savedPractice = z.strictObject({
 export type SavedPractice = z.infer<typeof savedPractice>;
 
 /**
- * The state of a machine in the saved format. A running command is saved as lost: it ends with the program, as in a power cut.
+ * The state of a machine in the saved format. A running command is saved as `lost`: it dies when Barque exits, as in a power cut.
  */
 export function serializeMachine(machine: Machine): z.input<typeof machineState> {
   return {
