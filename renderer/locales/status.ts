@@ -13,15 +13,15 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   ],
   begun: [
     'A deployment was started and is not finished. kubeadm init was not started yet.',
-    'Correct what is wrong, and resume the deployment.',
+    'Fix the reported problems, and resume the deployment.',
   ],
   founded: [
     'A deployment was started and is not finished. kubeadm init was started, so there may be data already.',
     'Resume the deployment with the same settings.',
   ],
   standing: ['All nodes are Ready, and etcd and the API server answer on every master.', 'There is nothing to do.'],
-  unhealthy: ['The API works, but a health check fails.', 'Repair what is marked below and under Nodes, then check again.'],
-  'shut-down': ['The cluster was stopped in order.', 'Start the cluster.'],
+  unhealthy: ['The API works, but a health check fails.', 'Fix the problems shown below and on the Nodes page, then check again.'],
+  'shut-down': ['The cluster was shut down gracefully.', 'Start the cluster.'],
   'upgrade-paused': ['The cluster works, but its nodes may run different versions.', 'Resume the upgrade.'],
   'replacement-unfinished': ['A lost node was removed, and its new host has not joined yet.', 'Continue the replacement.'],
   'etcd-full': [
@@ -55,7 +55,7 @@ const masterLoss: Readonly<Record<Answer, (missing: string) => string>> = {
 };
 
 const en = {
-  lead: 'The state of the cluster, as its hosts report it every few seconds while you look. Checking changes nothing.',
+  lead: 'The state of the cluster, polled from its hosts every few seconds while this page is open. Polling is read-only.',
   notYet: 'Nothing has been deployed yet',
   notYetLead: 'The status appears here after a deployment was started.',
   toDeploy: 'To the deployment',
@@ -66,7 +66,7 @@ const en = {
   cancel: 'Cancel',
   loading: 'Asking the hosts…',
   notChecked: 'The hosts were not checked',
-  notCheckedLead: 'The check was cancelled. Check again to see their answers.',
+  notCheckedLead: 'The check was cancelled. Check again to query the hosts.',
   lastSeen: 'The hosts could not be checked again. This is the earlier result.',
   stale: 'This status is stale. Check again to refresh it.',
   awaitRun: 'Finish the run first.',
@@ -137,7 +137,7 @@ const en = {
   noScheduled: 'The masters have made no scheduled backup yet.',
   scheduledUnknown: (hosts: string) => `The scheduled backups on ${hosts} are unknown: no answer.`,
   overdue: 'overdue',
-  fetchBackup: 'Save the newest scheduled one here…',
+  fetchBackup: 'Download the latest scheduled backup…',
   findings: 'Findings',
   severity: 'Severity',
   cause: 'Cause',

@@ -11,7 +11,7 @@ import { commonMessages } from '../locales/shared.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { usePracticeHosts } from '../components/practice-hosts.tsx';
 
-/** The simulated faults, on every screen of a practice cluster: add or remove them. */
+/** A button and dialog to inject and clear faults. Shown on every screen of a practice cluster, whose hosts are simulated. */
 export function PracticeFaults() {
   const messages = useMessages(runPageMessages);
   const common = useMessages(commonMessages);

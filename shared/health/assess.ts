@@ -48,6 +48,10 @@ export interface Assessment {
   readonly components: ReadonlyMap<string, Components>;
 }
 
+// finding categories, by their stored ids
+const availability = 'works';
+const maintenance = 'upkeep';
+
 const severities: readonly Diagnosis['severity'][] = ['critical', 'warning', 'unknown', 'advice'];
 const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', advice: 'healthy' } as const;
 
@@ -58,16 +62,14 @@ export function assessHealth(evidence: Evidence): Assessment {
   const { status, record } = evidence;
   const displayState = deriveDisplayState(status);
   const diverged = findDivergedMaster(evidence);
-  // `locked-out`: credentials are rejected; `foreign`: hosts belong to another cluster; `split`: the masters disagree
-  const isAbnormal =
-    displayState === 'shut-down' ||
-    displayState === 'locked-out' ||
-    displayState === 'foreign' ||
-    (displayState === 'split' && !diverged);
+  const areCredentialsRejected = displayState === 'locked-out';
+  const hasHostsOfAnotherCluster = displayState === 'foreign';
+  const isSplitBrain = displayState === 'split' && !diverged;
+  const isAbnormal = displayState === 'shut-down' || areCredentialsRejected || hasHostsOfAnotherCluster || isSplitBrain;
   // an abnormal state is the only finding: any others would just be its symptoms
   const { diagnoses, components, plane } = isAbnormal
     ? {
-        diagnoses: [critical('works', problem('health.cluster-state', { state: displayState }))],
+        diagnoses: [critical(availability, problem('health.cluster-state', { state: displayState }))],
         components: new Map(),
         plane: undefined,
       }
@@ -75,8 +77,7 @@ export function assessHealth(evidence: Evidence): Assessment {
   const sorted = diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
   const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
   const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
-  // `question` is a finding's category: `works` (availability), `redundancy`, `reboot` or `upkeep` (maintenance)
-  const availabilityFindings = sorted.filter(({ question, severity }) => question === 'works' && severity !== 'advice');
+  const availabilityFindings = sorted.filter(({ question: category, severity }) => category === availability && severity !== 'advice');
   const masters = record.nodes.filter(({ master }) => master);
   return {
     diagnoses: sorted,
@@ -96,8 +97,8 @@ export function assessHealth(evidence: Evidence): Assessment {
 }
 
 /** Whether the host of a finding would not come back from a reboot. */
-export const preventsReboot = ({ question, severity, blocksRestart, outlastsReboot }: Diagnosis): boolean =>
-  (question === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
+export const preventsReboot = ({ question: category, severity, blocksRestart, outlastsReboot }: Diagnosis): boolean =>
+  (category === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
 
 /** The single master whose etcd has formed a separate cluster, while the other masters still form the recorded cluster. */
 function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
@@ -207,7 +208,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
         problem('health.etcd-stranger', { id, member: hostText(100).parse(name || peerAddresses.join(' ')) }),
       ),
     ),
-    ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)('works', one)),
+    ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)(availability, one)),
     ...addOnFindings(addOns),
     ...endpointHostFindings(status),
     ...singlePointFindings(evidence, plane),
@@ -224,7 +225,7 @@ function assessMaster(
 ): MasterParts {
   const { pods = [], virtualService } = resolveEndpoint(record.spec.endpoint);
   const isWiped = wipedHosts(status.state).includes(host);
-  const works = (component: string): Answer =>
+  const healthOf = (component: string): Answer =>
     running ? (running.get(component) ?? 'no') : object?.ready === false || isWiped ? 'no' : 'unknown';
   const inPools = endpointHostStatuses(status).map(({ state, pool }): Answer =>
     state === 'unknown' ? state : pool.includes(host) ? 'yes' : 'no',
@@ -233,12 +234,12 @@ function assessMaster(
   const forwarder = pods.find(({ forwards }) => forwards);
   return {
     host,
-    votes: works('etcd'), // its member counts towards quorum
-    apiServer: works('kube-apiserver'),
-    scheduler: works('kube-scheduler'),
-    controllerManager: works('kube-controller-manager'),
-    takesTraffic: virtualService ? inPool : allOf(pods.filter(({ holdsVip }) => holdsVip).map(({ name }) => works(name))),
-    forwards: forwarder ? works(forwarder.name) : 'no',
+    votes: healthOf('etcd'), // its member counts towards quorum
+    apiServer: healthOf('kube-apiserver'),
+    scheduler: healthOf('kube-scheduler'),
+    controllerManager: healthOf('kube-controller-manager'),
+    takesTraffic: virtualService ? inPool : allOf(pods.filter(({ holdsVip }) => holdsVip).map(({ name }) => healthOf(name))),
+    forwards: forwarder ? healthOf(forwarder.name) : 'no',
   };
 }
 
@@ -254,17 +255,17 @@ function membershipFindings(
   const recorded = new Set(record.nodes.map(({ hostname }) => hostname));
   const findingsForHost = ({ name, reached }: ClusterStatus['hosts'][number]): Diagnosis[] => {
     const identity = identities.get(name);
-    if (identity?.joined !== true) return [warning('upkeep', problem('health.not-joined', {}))];
+    if (identity?.joined !== true) return [warning(maintenance, problem('health.not-joined', {}))];
     const object = objects?.get(identity.hostname);
     const objectFindings = object ? nodeObjectFindings(object, identity, workloads) : [];
     if (!reached) {
       const finding = unreachableFinding(reasons.get(name), object);
       return finding.severity === 'critical' ? [finding] : [finding, ...objectFindings];
     }
-    if (!answered.has(name)) return [unknown('works', problem('health.not-observed', { what: name })), ...objectFindings];
-    if (!components.has(name)) return [critical('works', problem('health.host-emptied', {}), { blocksRestart: true })];
+    if (!answered.has(name)) return [unknown(availability, problem('health.not-observed', { what: name })), ...objectFindings];
+    if (!components.has(name)) return [critical(availability, problem('health.host-emptied', {}), { blocksRestart: true })];
     if (objects === undefined || object !== undefined) return objectFindings;
-    return [critical('works', problem('health.node-missing', { node: identity.hostname }), { mayBeTransient: true })];
+    return [critical(availability, problem('health.node-missing', { node: identity.hostname }), { mayBeTransient: true })];
   };
   return [
     ...status.hosts.flatMap((host) => findingsForHost(host).map((found) => onHost(host.name, found))),
@@ -290,15 +291,15 @@ function apiFindings(
   if (!isApiUp)
     return when(
       plane.masters.some(({ apiServer }) => apiServer === 'no'),
-      () => critical('works', problem('health.api-down', {}), transient),
+      () => critical(availability, problem('health.api-down', {}), transient),
     );
   return [
-    ...when(workloads === undefined, () => unknown('works', problem('health.not-observed', { what: 'kube-system' }), transient)),
+    ...when(workloads === undefined, () => unknown(availability, problem('health.not-observed', { what: 'kube-system' }), transient)),
     ...when(endpointAnswers === false || isVipUnheld, () =>
-      critical('works', problem('health.endpoint-down', { address: `${address}:${port}` }), transient),
+      critical(availability, problem('health.endpoint-down', { address: `${address}:${port}` }), transient),
     ),
     ...when(vip !== undefined && vip.holders.length > 1, () =>
-      critical('works', problem('health.vip-split', { address, holders: vip?.holders ?? [] }), transient),
+      critical(availability, problem('health.vip-split', { address, holders: vip?.holders ?? [] }), transient),
     ),
   ];
 }
@@ -329,14 +330,14 @@ function maintenanceFindings(
   const backupsUnknownOn = nodes.filter(({ node }) => scheduled?.unknown?.includes(node.name));
   return [
     ...when(condition?.kind === 'upgrade-paused', () =>
-      advice('upkeep', problem('health.cluster-state', { state: 'upgrade-paused' })),
+      advice(maintenance, problem('health.cluster-state', { state: 'upgrade-paused' })),
     ),
-    ...when(scheduled?.overdue === true, () => warning('upkeep', problem('health.backup-overdue', {}))),
+    ...when(scheduled?.overdue === true, () => warning(maintenance, problem('health.backup-overdue', {}))),
     ...backupsUnknownOn.map(({ node }) =>
-      unknown('upkeep', problem('health.not-observed', { what: barqueFiles.backups }, { host: node.name })),
+      unknown(maintenance, problem('health.not-observed', { what: barqueFiles.backups }, { host: node.name })),
     ),
-    ...when(spec.backup === undefined, () => advice('upkeep', problem('health.backups-off', {}))),
-    ...when(spec.certificates.autoRenew !== true, () => advice('upkeep', problem('health.renewal-off', { obstacles }))),
-    ...when(hosts.length > 0, () => advice('upkeep', problem('drift.no-baseline', { hosts: hosts.slice(0, 20) }))),
+    ...when(spec.backup === undefined, () => advice(maintenance, problem('health.backups-off', {}))),
+    ...when(spec.certificates.autoRenew !== true, () => advice(maintenance, problem('health.renewal-off', { obstacles }))),
+    ...when(hosts.length > 0, () => advice(maintenance, problem('drift.no-baseline', { hosts: hosts.slice(0, 20) }))),
   ];
 }

@@ -20,17 +20,21 @@ import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from 
 import type { FoundCluster } from './operation.ts';
 import { removalPhase } from '../plan/phases.ts';
 
-const cleared = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
+const noLeftovers = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
   kind: 'no-leftovers',
   what,
   of: targets,
 });
+const removeNetworkInterfaces = (...names: string[]) => noLeftovers('cards', ...names);
+const removeIptablesRules = (prefixPattern: string) => noLeftovers('rules', prefixPattern, layout.containerdSocket);
+const restoreOriginalFiles = noLeftovers('files');
+const restoreOriginalSysctls = noLeftovers('settings');
 const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
 
 /** The cluster that a host is removed from; `cluster` is its uid. */
 type CleanupTarget = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
 
-const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => cleared('tree', ...paths));
+const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => noLeftovers('tree', ...paths));
 
 /** Barque cleans only hosts whose marker file has this cluster's uid. */
 const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
@@ -48,7 +52,7 @@ export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: re
   const backups: Resource[] = node.master
     ? [
         { kind: 'moved-path', from: layout.backups, to: preservedBackupsPath(cluster) },
-        cleared('tree', preservedBackupsPath(cluster), '*.part'),
+        noLeftovers('tree', preservedBackupsPath(cluster), '*.part'),
       ]
     : [];
   return [
@@ -75,25 +79,22 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
   return [
     // the kubelet first, because it would restart the stopped pods
     noService(layout.kubeletUnit),
-    cleared('pods', layout.containerdSocket),
-    // the iptables rules with these prefixes
-    cleared('rules', 'KUBE-|CNI-', layout.containerdSocket),
-    // what the CNI leaves on a host
+    noLeftovers('pods', layout.containerdSocket),
+    removeIptablesRules('KUBE-|CNI-'),
     ...resolveNetwork(network.plugin).traces,
-    // `cards` are network interfaces
-    cleared('cards', 'kube-ipvs0'),
+    removeNetworkInterfaces('kube-ipvs0'),
     noService(layout.etcdUnit),
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
     ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
     ...['barque-time.service', resolveRuntime(runtime).unit].map(noService),
     // only these subdirectories: an administrator may have mounted other file systems next to them
     ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map(
-      (directory) => cleared('mounts', directory),
+      (directory) => noLeftovers('mounts', directory),
     ),
-    ...(storage.kubelet === defaultStorage.kubelet ? [cleared('mounts', `${storage.kubelet}/plugins`)] : []),
-    cleared('mounts', `${layout.run}/containerd`),
-    cleared('routes', network.podSubnet),
-    cleared('firewall', firewallPaths.script),
+    ...(storage.kubelet === defaultStorage.kubelet ? [noLeftovers('mounts', `${storage.kubelet}/plugins`)] : []),
+    noLeftovers('mounts', `${layout.run}/containerd`),
+    noLeftovers('routes', network.podSubnet),
+    noLeftovers('firewall', firewallPaths.script),
     noService(firewallUnit),
   ];
 }
@@ -110,9 +111,8 @@ const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...restoreOtherCnis(spec, node),
   ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
   // re-enables the fstab and sysctl lines that Barque commented out
-  cleared('swap', disabledLinePrefix),
-  cleared('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
-  // restores the original files and sysctls
-  cleared('files'),
-  cleared('settings'),
+  noLeftovers('swap', disabledLinePrefix),
+  noLeftovers('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
+  restoreOriginalFiles,
+  restoreOriginalSysctls,
 ];

@@ -50,32 +50,32 @@ export const markSynced = (workspace: Workspace, run: string): Promise<void> =>
 
 export const isSynced = (workspace: Workspace, run: string): Promise<boolean> => exists(syncedFile(workspace, run));
 
-const startedFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'started-again');
+const restartedMarkerFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'started-again');
 
 /** Writes a marker into the directory of a shutdown run: the cluster was observed running again. */
 export const markStartedAgain = (workspace: Workspace, run: string): Promise<void> =>
-  writeDurably(startedFile(workspace, run), '', 0o600);
+  writeDurably(restartedMarkerFile(workspace, run), '', 0o600);
 
-export const isStartedAgain = (workspace: Workspace, run: string): Promise<boolean> => exists(startedFile(workspace, run));
+export const isStartedAgain = (workspace: Workspace, run: string): Promise<boolean> => exists(restartedMarkerFile(workspace, run));
 
-const retiredFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');
+const archivedRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');
 
 /** Moves the record of a cluster that was reset into the directory of that run. */
 export const retireRecord = (workspace: Workspace, run: string): Promise<void> => {
   const file = fileOf(workspace.dir);
-  return rename(file, retiredFile(workspace, run)).catch((error: unknown) => Promise.reject(unusablePathError(file, error)));
+  return rename(file, archivedRecordFile(workspace, run)).catch((error: unknown) => Promise.reject(unusablePathError(file, error)));
 };
 
 /** The record of the cluster that was reset last; undefined if there is none, or if a new one was deployed since. */
 export async function readResetRecord(workspace: Workspace): Promise<ClusterRecord | undefined> {
   if (await hasDeploymentStarted(workspace.dir)) return undefined;
   for (const run of (await workspace.runs()).toReversed())
-    if (await hasResetCluster(workspace, run)) return readOwnedJson(retiredFile(workspace, run), clusterRecord);
+    if (await hasResetCluster(workspace, run)) return readOwnedJson(archivedRecordFile(workspace, run), clusterRecord);
   return undefined;
 }
 
 /** Whether a run reset the workspace's cluster. That run and earlier ones do not describe the current cluster. */
-export const hasResetCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(retiredFile(workspace, run));
+export const hasResetCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(archivedRecordFile(workspace, run));
 
 /** Whether this workspace was used by an earlier Barque, which stored no record. */
 export const isLegacyWorkspace = (dir: string): Promise<boolean> => exists(legacyFile(dir));

@@ -31,7 +31,7 @@ export const bundleSignatureProblems = {
         },
         {
           cli: 'If you know where it comes from, use it with --allow-unsigned',
-          ui: 'If you know where it comes from, accept this finding under your name',
+          ui: 'If you know where it comes from, enter your name and accept this finding',
         },
       ],
     }),
@@ -59,7 +59,7 @@ export const bundleSignatureProblems = {
         },
         {
           cli: 'If you know where the bundle comes from, use it with --allow-unsigned',
-          ui: 'If you know where the bundle comes from, accept this finding under your name',
+          ui: 'If you know where the bundle comes from, enter your name and accept this finding',
         },
       ],
     }),

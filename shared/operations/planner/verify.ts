@@ -22,11 +22,10 @@ import { healthCheck } from './restart.ts';
  * a user-provided CNI, whose workload names are unknown.
  */
 export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
-  // `apiWatchers`: the CNI's containers in kube-system
-  const { namespaces, apiWatchers } = resolveNetwork(plugin);
-  return namespaces.length === 0 && apiWatchers === undefined
+  const { namespaces, apiWatchers: cniWorkloads } = resolveNetwork(plugin);
+  return namespaces.length === 0 && cniWorkloads === undefined
     ? undefined
-    : ['kube-proxy', 'coredns', ...(apiWatchers ? ['canal', ...apiWatchers] : [])];
+    : ['kube-proxy', 'coredns', ...(cniWorkloads ? ['canal', ...cniWorkloads] : [])];
 }
 
 /** Every system pod is Ready, except those on nodes that are offline. */
@@ -40,9 +39,9 @@ export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' 
 
 /** The certificate files on the nodes, with their expected validity. */
 const certificatePlaces = (site: Site): CertificatePlace[] =>
-  listCertificateLocations(site).map(({ host, path, as, group }) => {
+  listCertificateLocations(site).map(({ host, path, as: format, group }) => {
     const days = expectedValidityDays(group, site.spec.certificates);
-    return { host, path, as, ...(days !== undefined && { days }) };
+    return { host, path, as: format, ...(days !== undefined && { days }) };
   });
 
 /**

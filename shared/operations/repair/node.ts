@@ -30,13 +30,13 @@ export interface RepairTarget extends ExaminedNode {
   readonly components: Components;
 }
 
-/**
- * The unit or static pod that a fix restarts even if that component is healthy. The fix `manifest-copy` removes a duplicate
- * static pod manifest; a `lost` file is a missing one.
- */
+const isFileMissing = ({ reason }: Extract<Fix, { kind: 'file' }>): boolean => reason === 'lost';
+const isDuplicateManifest = (fix: Fix): fix is Extract<Fix, { kind: 'manifest-copy' }> => fix.kind === 'manifest-copy';
+
+/** The unit or static pod that a fix restarts even if that component is healthy. */
 function componentRestartedBy(fix: Fix): string | undefined {
-  if (fix.kind === 'manifest-copy') return fix.pod;
-  return fix.kind === 'file' && fix.reason !== 'lost' ? fix.file.consumer : undefined;
+  if (isDuplicateManifest(fix)) return fix.pod;
+  return fix.kind === 'file' && !isFileMissing(fix) ? fix.file.consumer : undefined;
 }
 
 /** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
@@ -93,25 +93,24 @@ export function planNodeFixes(
   markerName: string,
 ): Resource[] {
   const { site, source } = context;
-  const { node, tracked, inspection: observed, components } = target;
+  const { node, tracked, inspection, components } = target;
   // a manifest starts its pod at once, so everything that the pod reads comes first
   const isManifest = (path: string): number => Number(path.startsWith(`${layout.staticPods}/`));
   const files = fixes.filter((fix) => fix.kind === 'file').toSorted((a, b) => isManifest(a.file.path) - isManifest(b.file.path));
   const filesUsedBy = (consumer: string) => files.filter(({ file }) => file.consumer === consumer);
   const hasFix = (kind: 'start' | 'enable', unit: string): boolean => fixes.some((fix) => fix.kind === kind && fix.unit === unit);
   const isDown = (pod: string): boolean =>
-    components.get(pod) === 'no' && (observed.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
+    components.get(pod) === 'no' && (inspection.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
   // restarting the kubelet clears its back-off of up to five minutes, and its memory of a duplicate manifest
   const isKubeletStale =
-    tracked.staticPods.some((pod) => isDown(pod) && filesUsedBy(pod).length > 0) ||
-    fixes.some(({ kind }) => kind === 'manifest-copy');
+    tracked.staticPods.some((pod) => isDown(pod) && filesUsedBy(pod).length > 0) || fixes.some(isDuplicateManifest);
 
   const services = tracked.units.flatMap((unit): Resource[] => {
     const changed = filesUsedBy(unit).filter(({ file }) => file.kind !== 'program' && !file.isMinor);
     const isEtcd = unit === layout.etcdUnit;
     // a healthy etcd member keeps running with the files that it has read; a failed member is started in a later step
     const restarts = isEtcd
-      ? components.get('etcd') !== 'no' && changed.some(({ reason }) => reason !== 'lost')
+      ? components.get('etcd') !== 'no' && !changed.every(isFileMissing)
       : changed.length > 0;
     if (hasFix('start', unit) && !isEtcd) return [startService(site, unit)];
     if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, markerName);
@@ -119,12 +118,12 @@ export function planNodeFixes(
     return needsEnabling ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
   });
   const pods = tracked.staticPods.flatMap((component) => {
-    const watch = filesUsedBy(component).flatMap(({ file, reason }) => (reason === 'lost' ? [] : [file.path]));
+    const watch = filesUsedBy(component).flatMap((fix) => (isFileMissing(fix) ? [] : [fix.file.path]));
     return watch.length > 0 ? [{ component, watch }] : [];
   });
   const restored = files.flatMap(({ file }) => source(target, file) ?? []);
   const isApiHanging =
-    tracked.staticPods.includes('etcd') && components.get('etcd') === 'no' && observed.running.has('kube-apiserver');
+    tracked.staticPods.includes('etcd') && components.get('etcd') === 'no' && inspection.running.has('kube-apiserver');
   const restartsKubelet = services.some((one) => one.kind === 'service' && one.unit === layout.kubeletUnit && one.started);
   return [
     ...fixes.flatMap((fix) => planHostFix(context, fix)),
@@ -162,8 +161,7 @@ function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
   const { site, requestedAt } = context;
   const directory = { kind: 'directory', path: `${layout.state}/discarded/${requestedAt}`, mode: 0o700 } as const;
   if (fix.kind === 'host') return fix.resources;
-  if (fix.kind === 'manifest-copy')
-    return [directory, { kind: 'moved-path', from: fix.path, to: editBackupPath(context, fix.path) }];
+  if (isDuplicateManifest(fix)) return [directory, { kind: 'moved-path', from: fix.path, to: editBackupPath(context, fix.path) }];
   if (fix.kind === 'hosts-entry')
     return [
       {

@@ -43,7 +43,7 @@ export interface RepairPlan {
   readonly steps: readonly StepDraft[];
   /** The certificates that its steps install. */
   readonly leaves: readonly Leaf[];
-  /** The hosts that the repair skips, although they have findings. */
+  /** The hosts that the repair leaves out. The final health check does not wait for their findings to clear. */
   readonly excused: readonly string[];
 }
 
@@ -52,6 +52,14 @@ interface NodeRepair {
   readonly target: RepairTarget;
   readonly fixes: readonly Fix[];
 }
+
+const isEtcdDown = ({ components }: RepairTarget): boolean => components.get('etcd') === 'no';
+
+/** The kind of etcd member damage that a fix repairs; undefined for other fixes. */
+const etcdDamageOf = (fix: Fix) => (fix.kind === 'etcd-member' ? fix.how : undefined);
+
+/** Whether a fix rebuilds an etcd member. A learner only needs its promotion. */
+const rebuildsEtcdMember = (fix: Fix): boolean => fix.kind === 'etcd-member' && etcdDamageOf(fix) !== 'learner';
 
 const describeFix = (fix: Fix): string =>
   fix.kind === 'file' ? fix.file.path : 'path' in fix ? fix.path : 'object' in fix ? fix.object : fix.kind;
@@ -99,13 +107,12 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
       fix.kind === 'images'
         ? !hasBundle
         : fix.kind === 'file' && fix.file.kind !== 'cni' && context.source(target, fix.file) === undefined;
-    // `how` is the kind of damage; a `learner` only needs its promotion
-    const isRisky = (fix: Fix): boolean =>
-      !hasAllMasters && (findDisruption(target, fix) !== undefined || (fix.kind === 'etcd-member' && fix.how !== 'learner'));
+    const risksQuorum = (fix: Fix): boolean =>
+      !hasAllMasters && (findDisruption(target, fix) !== undefined || rebuildsEtcdMember(fix));
     warnNeedsBundle(all.filter(hasNoSource).map(describeFix), host);
-    if (all.some(isRisky))
-      warnings.push(problem('repair.risks-quorum', { what: all.filter(isRisky).map(describeFix) }, { host }));
-    const fixes = all.filter((fix) => !hasNoSource(fix) && !isRisky(fix));
+    if (all.some(risksQuorum))
+      warnings.push(problem('repair.risks-quorum', { what: all.filter(risksQuorum).map(describeFix) }, { host }));
+    const fixes = all.filter((fix) => !hasNoSource(fix) && !risksQuorum(fix));
     return fixes.length > 0 ? [{ target, fixes }] : [];
   });
   const imageSteps = hasBundle && repairs.some(({ fixes }) => fixes.some(({ kind }) => kind === 'images')) ? images(site) : [];
@@ -126,10 +133,9 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
 
   const affectsEtcd = (fix: Fix): boolean =>
     (fix.kind === 'file' ? fix.file.consumer : fix.kind === 'start' && fix.unit) === etcdUnitOrPod(site.spec, layout);
-  // `components` maps each control plane component to whether it is healthy: `yes` or `no`
-  const revivesEtcd = repairs.some(({ target, fixes }) => target.components.get('etcd') === 'no' && fixes.some(affectsEtcd));
+  const recoversEtcd = repairs.some(({ target, fixes }) => isEtcdDown(target) && fixes.some(affectsEtcd));
   const reconnectSteps = targets
-    .filter(({ node: { name }, components }) => revivesEtcd && components.get('kube-apiserver') === 'no' && !isDamaged(name))
+    .filter(({ node: { name }, components }) => recoversEtcd && components.get('kube-apiserver') === 'no' && !isDamaged(name))
     .filter(({ node }) => selectedNodes.length === 0 || selectedNodes.includes(node.name))
     .map(({ node }): StepDraft => ({
       phase: 'etcd',
@@ -139,7 +145,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     }));
 
   const damagedMembers = repairs.flatMap(({ target, fixes }) =>
-    fixes.flatMap((fix) => (fix.kind === 'etcd-member' ? [{ target, damage: fix.how }] : [])),
+    fixes.flatMap((fix) => etcdDamageOf(fix) ?? []).map((damage) => ({ target, damage })),
   );
   const healthyMember = targets.find(
     ({ node, components }) => components.get('etcd') === 'yes' && !damagedMembers.some(({ target }) => target.node === node),
@@ -211,7 +217,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   return {
     // the marker file shows that a restore has stopped this node's API server and not finished
     refused: health.nodes
-      .filter(({ inspection: observed }) => observed.files.has(stateMarkerFiles.restore))
+      .filter(({ inspection }) => inspection.files.has(stateMarkerFiles.restore))
       .map(({ node }) => problem('repair.restore-unfinished', {}, { host: node.name })),
     warnings,
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
@@ -246,7 +252,7 @@ function restoreStep(
   isDamaged: boolean,
   imageSteps: readonly StepDraft[],
 ): StepDraft[] {
-  const { node, spec, components } = target;
+  const { node, spec } = target;
   const isMemberConfig = (fix: Fix): boolean => fix.kind === 'file' && fix.file.path === etcdSettingsPath(spec, layout);
   const safeFixes = fixes.filter(
     (fix) =>
@@ -254,7 +260,7 @@ function restoreStep(
       !(isDamaged && isMemberConfig(fix)) &&
       !(fix.kind === 'file' && fix.file.kind === 'cni'),
   );
-  const isStopped = isDamaged && components.get('etcd') === 'no';
+  const isStopped = isDamaged && isEtcdDown(target);
   const fixResources = planNodeFixes(context, target, safeFixes, 'node');
   const resources = [
     ...(isStopped && fixResources.length > 0 ? disableStackedMember(target) : []),

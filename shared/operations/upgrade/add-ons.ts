@@ -54,7 +54,7 @@ interface ImageChange {
   /** The new image; absent if the add-on is not changed. */
   readonly image?: string;
   /** The current container; absent if the query failed. */
-  readonly found?: z.infer<typeof container> | undefined;
+  readonly current?: z.infer<typeof container> | undefined;
   readonly warning?: Problem;
 }
 
@@ -74,7 +74,7 @@ function planImageChange({ spec, bundle, first }: Site, name: SystemPod, getQuer
     current?.image === image ||
     (runningVersion !== undefined && compareVersions(runningVersion, targetVersion ?? runningVersion) <= 0)
   )
-    return { image, found: current };
+    return { image, current };
   return {
     warning: problem('upgrade.own-image', {
       name,
@@ -144,7 +144,7 @@ function setImage(name: SystemPod, image: string, extraFields: JsonObject = {}):
   };
 }
 
-function proxyStage({ spec, first }: Site, { image, found: current }: ImageChange): Stage {
+function proxyStage({ spec, first }: Site, { image, current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
   const hasOwnResources = Object.keys(current?.resources ?? {}).length > 0;
   const resources = [setImage('kube-proxy', image, hasOwnResources ? {} : kubeProxyResources(spec))];
@@ -154,7 +154,7 @@ function proxyStage({ spec, first }: Site, { image, found: current }: ImageChang
 /**
  * Only starting the new CoreDNS shows whether it accepts the cluster's Corefile. If it does not become Ready, it is rolled back.
  */
-function dnsStage({ first: node }: Site, { image, found: current }: ImageChange): Stage {
+function dnsStage({ first: node }: Site, { image, current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
   const [setImageId, rolloutCheckId] = [stepId(kinds.upgradeAddOns, node), stepId(rolledOut, node)];
   const check = healthCheck({ name: 'dns-rolled-out' }, 240);

@@ -34,7 +34,7 @@ export interface Installed {
   readonly controlPlane: readonly string[];
   /** Whether the upgrade of a master's control plane was started and not finished. */
   readonly isControlPlaneUnfinished: boolean;
-  /** The manifests that were changed after kubeadm had written them. */
+  /** The static pod manifests that were edited after kubeadm had written them. */
   readonly edited: readonly string[];
   /** The version that a master's etcd member reports; if it does not answer, the version of its manifest or its binary. */
   readonly etcd: string | undefined;
@@ -78,37 +78,37 @@ export function parseInstalled(node: SiteNode, cluster: FoundCluster, getResult:
     record,
   } = cluster;
   const reportedEtcdVersion = findReportedEtcdVersion(cluster, node.name);
-  const answer = (argv: readonly string[]): HostQueryResult => getResult({ host: node.name, argv });
-  // `answers`: the API server responded
-  const kubeNode = hosts
-    .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
-    .find(({ name }) => name === node.hostname);
-  const [flags, work, images] = [answer(flagsQuery), answer(workDirectoryQuery), answer(controlPlaneQuery(layout))];
+  const resultOf = (argv: readonly string[]): HostQueryResult => getResult({ host: node.name, argv });
+  const apiNodes = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
+  const kubeNode = apiNodes.find(({ name }) => name === node.hostname);
+  const flags = resultOf(flagsQuery);
+  const workFiles = resultOf(workDirectoryQuery);
+  const images = resultOf(controlPlaneQuery(layout));
   const isEdited = (pod: string): boolean => {
     // a repaired manifest is newer than kubeadm's, but matches the baseline (the node's recorded file digests);
-    // an `adopted` file was recorded as it was found, so it may hold edits even if it matches
-    const { digest = '', adopted } = parseBaseline(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
-    if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
+    // a file that Barque adopted rather than wrote may have been edited before its digest was recorded
+    const { digest = '', adopted } = parseBaseline(resultOf(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
+    if (!adopted && digest !== '' && resultOf(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
     const successful = newerQueries(pod)
-      .map(answer)
+      .map(resultOf)
       .filter(({ status }) => status === 0);
     return successful.length > 0 && successful.every(({ output }) => output.trim() !== '');
   };
-  const checksums = answer(digestsQuery).output.matchAll(/^([0-9a-f]{64}) +\S*\/([\w.-]+)$/gm);
+  const checksums = resultOf(digestsQuery).output.matchAll(/^([0-9a-f]{64}) +\S*\/([\w.-]+)$/gm);
   return {
     node,
     kubelet: extractVersion(kubeNode?.version ?? ''),
     digests: new Map([...checksums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
     kubeletFlags: flags.status === 0 ? flags.output : undefined,
     pinnedImages: parsePinnedImages(node, getResult),
-    isUpgradeInProgress: work.status === 0,
+    isUpgradeInProgress: workFiles.status === 0,
     // grep finds no image in the manifests of simulated hosts that an earlier release saved
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : parseControlPlaneVersions(images.output),
-    isControlPlaneUnfinished: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
+    isControlPlaneUnfinished: workFiles.status === 0 && controlPlanePods.some((pod) => workFiles.output.includes(pod)),
     edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],
     etcd:
       reportedEtcdVersion ??
-      extractVersion(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(answer(etcdQuery(cluster)).output)?.[1] ?? ''),
+      extractVersion(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(resultOf(etcdQuery(cluster)).output)?.[1] ?? ''),
     isEtcdUnresponsive: node.master && reportedEtcdVersion === undefined,
   };
 }

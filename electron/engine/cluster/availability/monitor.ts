@@ -34,7 +34,7 @@ export function startMonitor(
   observe?: (probe: string, sample: TimedSample) => void,
 ): Monitor {
   const stopped = new AbortController();
-  const tallies = probes.map(
+  const trackers = probes.map(
     ({ id, periodMs: probePeriodMs = periodMs }) => new AvailabilityTracker(id, probePeriodMs, Date.now()),
   );
   let hosts = [...from]; // the nodes that can send probes; the first one does
@@ -67,7 +67,7 @@ export function startMonitor(
     const send = async (sent: number): Promise<void> => {
       const [result, done] = [await sample(index), Date.now()];
       if (stopped.signal.aborted) return;
-      tallies[index]?.add(result, done);
+      trackers[index]?.add(result, done);
       if (result !== 'unsent') observe?.(id, { sent, done, isOk: result === 'ok' });
     };
     return setInterval(() => void send(Date.now()), probePeriodMs);
@@ -76,7 +76,7 @@ export function startMonitor(
     onStepStart: ({ title, host }) => {
       if (disruptiveSteps.includes(title)) demoteSender(host);
     },
-    results: () => tallies.map((tally) => tally.result(Date.now())),
+    results: () => trackers.map((tracker) => tracker.result(Date.now())),
     stop: () => {
       stopped.abort();
       timers.forEach(clearInterval);

@@ -91,7 +91,6 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
  * @throws {ProblemError} `proof.failed` with the remaining reasons after the timeout
  */
 export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
-  // a problem's `amiss` lists the unmet conditions
   const { check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
   const { probe, diagnose, cleanUp } = createHealthCheckRunner(check, node, nodes);
@@ -113,16 +112,12 @@ export async function runHealthCheck(resource: HealthCheckResource, context: Res
         // failing diagnostics must not hide the original failure
         const evidence = await diagnose?.(unmet, signal).catch(() => []);
         signal.throwIfAborted();
+        const timeoutParams = { amiss: unmet, seconds: deadline.seconds };
         if (check.name === 'workloads-available') {
-          const params = { node: check.node, amiss: unmet, seconds: deadline.seconds };
+          const params = { node: check.node, ...timeoutParams };
           throw new ProblemError(problem('node.workloads-unavailable', params, { host: node.host, evidence }));
         }
-        const params = {
-          proof: releasedCheckName(check),
-          amiss: unmet,
-          seconds: deadline.seconds,
-          ...suspectedVxlan(check, unmet),
-        };
+        const params = { proof: releasedCheckName(check), ...timeoutParams, ...suspectedVxlan(check, unmet) };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
       await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });

@@ -36,8 +36,7 @@ export interface ExportInputs {
 export async function collectExportFiles(workspace: Workspace, inputs: ExportInputs): Promise<ArchiveFile[]> {
   const { spec, report, certificates, secrets, passphrase } = inputs;
   const cluster = clusterFromSpec(spec);
-  // `classic`: etcd's certificates under the file names of a manual installation with cfssl
-  const classic = layoutFiles('etcd-pem', cfsslLayout(cluster), certificates, secrets);
+  const etcdCfsslFiles = layoutFiles('etcd-pem', cfsslLayout(cluster), certificates, secrets);
   const admin = secrets === undefined ? [] : adminFiles(report.cluster.endpoint, certificates, secrets, passphrase);
   const readme = {
     cluster: spec.name,
@@ -45,7 +44,7 @@ export async function collectExportFiles(workspace: Workspace, inputs: ExportInp
     endpoint: report.cluster.endpoint,
     keys: secrets !== undefined,
     pkcs12: admin.some(({ path }) => path.endsWith('.p12')),
-    classic: classic.length > 0,
+    classic: etcdCfsslFiles.length > 0,
   };
   const files = [
     textFile('README.en.md', readmeText(readme, 'en')),
@@ -57,7 +56,7 @@ export async function collectExportFiles(workspace: Workspace, inputs: ExportInp
     })),
     textFile('cluster.yaml', await workspace.readSpec()),
     ...layoutFiles('kubeadm', kubeadmLayout(cluster), certificates, secrets),
-    ...classic,
+    ...etcdCfsslFiles,
     ...admin,
     ...(secrets === undefined
       ? []
