@@ -8,7 +8,7 @@ const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
   'resume-upgrade': () => 'An upgrade is paused. It continues from the versions that the nodes run now.',
   renew: () => `Renew the certificates: they have expired, or will within ${adviceThresholdDays.renew} days.`,
   defragment: () => 'The etcd database is at or near its quota.',
-  repair: () => 'There are findings that a repair resolves.',
+  repair: () => 'Some findings can be repaired automatically.',
   replace: (nodes) => `Bring ${nodes} back, or replace the host.`,
   inspect: (nodes) => `Resolve the findings of ${nodes}.`,
   uncordon: (nodes) => `Cordoned, so no pods are scheduled: ${nodes}.`,
@@ -17,7 +17,6 @@ const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
 };
 
 const en = {
-  // the sidebar's accessible name
   rail: 'Pages of the cluster',
   settings: 'Settings',
   settingsPages: {
@@ -52,7 +51,7 @@ const en = {
     apply: 'Apply',
     discard: 'Discard…',
     discardTitle: 'Discard the pending changes?',
-    discardLead: 'The settings return to those that the cluster runs with. Logins stay, and so do nodes that have begun to join.',
+    discardLead: 'The settings revert to the applied ones. SSH logins are kept, and so are nodes that have started to join.',
     doDiscard: 'Discard',
     requested: 'Requested changes',
     what: 'Change',
@@ -68,7 +67,6 @@ const en = {
     permanent: 'Cannot be changed after the deployment',
   },
   add: {
-    // `offer` is the label of the button that opens the dialog
     offer: 'Add nodes…',
     title: 'Add nodes',
     lead: 'The new hosts are reached with the common login. You see their preflight checks and the plan before anything changes.',

@@ -80,8 +80,8 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
     if (damage === undefined || (damage === 'missing' && !required && !(path in entries))) return [];
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markerFiles.upgrade)) return [];
-    // `user`: the unit or static pod that cannot start without the file
-    const found = problem('drift.file-lost', { path, how: damage, user: isMinor ? '' : consumer });
+    const blockedUnitOrPod = isMinor ? '' : consumer;
+    const found = problem('drift.file-lost', { path, how: damage, user: blockedUnitOrPod });
     const fix = { kind: 'file', file, reason: 'lost' } as const;
     return [
       isMinor ? advice('upkeep', found, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix }),

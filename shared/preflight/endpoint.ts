@@ -4,6 +4,10 @@ import { broadcastAddress, contains, networkCidr } from '../model/cidr.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { blocker, type Finding, type HostCheck, refusal } from './check.ts';
 
+const nicsOf = ({ facts }: SiteNode) => facts.cards;
+const clusterUidOf = ({ facts }: SiteNode) => facts.cluster;
+const addressProbesOf = ({ facts }: SiteNode) => facts.answering;
+
 /**
  * The VIP must be unused or held by this cluster, and in the network of every master's NIC (VRRP does not cross
  * routers).
@@ -25,30 +29,28 @@ export const endpoint: HostCheck = {
  */
 export function vipFindings(
   vip: string,
-  cluster: string,
+  clusterUid: string,
   nodes: readonly SiteNode[],
   candidates: readonly SiteNode[],
 ): Omit<Finding, 'check'>[] {
-  // in a host's facts, `cards` are its NICs and `cluster` is the uid of the cluster that it belongs to
-  const holders = nodes.filter((node) => node.facts.cards.some((nic) => nic.addresses.some((entry) => entry.address === vip)));
-  const foreignHolders = holders.filter((node) => node.facts.cluster !== cluster);
+  const holders = nodes.filter((node) => nicsOf(node).some((nic) => nic.addresses.some((entry) => entry.address === vip)));
+  const foreignHolders = holders.filter((node) => clusterUidOf(node) !== clusterUid);
   const onForeignHosts = foreignHolders.map((node) =>
     refusal(problem('check.vip-on-node', { address: vip }, { host: node.name })),
   );
   // ignore a stale ARP entry with the MAC of one of these hosts, which no longer has the address
-  const ownMacs = new Set(nodes.flatMap((node) => node.facts.cards.map(({ mac }) => mac)));
+  const ownMacs = new Set(nodes.flatMap((node) => nicsOf(node).map(({ mac }) => mac)));
   // hosts are not probed at the same instant: the VIP may have reached a holder after its own addresses were read
   const holderMacs = new Set(
-    candidates.flatMap(({ facts }) => (facts.cluster === cluster ? facts.cards.map(({ mac }) => mac) : [])),
+    candidates.flatMap((node) => (clusterUidOf(node) === clusterUid ? nicsOf(node).map(({ mac }) => mac) : [])),
   );
-  // `answering` has the results of probing the VIP from a host
-  const isConflict = ({ address, answers, onlyArp, mac }: SiteNode['facts']['answering'][number]) =>
-    address === vip && answers && !(mac !== undefined && (onlyArp ? ownMacs : holderMacs).has(mac));
+  const isConflict = ({ address, answers: hasReplied, onlyArp, mac }: ReturnType<typeof addressProbesOf>[number]) =>
+    address === vip && hasReplied && !(mac !== undefined && (onlyArp ? ownMacs : holderMacs).has(mac));
   const addressConflicts =
     holders.length > 0
       ? []
       : nodes
-          .flatMap((node) => node.facts.answering.filter(isConflict).map((entry) => ({ node, entry })))
+          .flatMap((node) => addressProbesOf(node).filter(isConflict).map((entry) => ({ node, entry })))
           .slice(0, 1)
           .map(({ node, entry }) =>
             refusal(problem('check.vip-taken', { address: vip, mac: entry.mac ?? '?' }, { host: node.name })),

@@ -2,7 +2,6 @@ import { kind, savedAs } from './define.ts';
 
 /** Problems with becoming root on a host that was reached. */
 export const rootProblems = {
-  // in these problems, `how` is the way to become root, such as sudo or su
   'root.refused': kind<{ user: string; how: string; secret: string }>({
     retry: false,
     en: ({ how: method, user, secret }) => ({

@@ -85,16 +85,16 @@ export const workspaceProblems = {
   }),
   'workspace.newer': kind<{ path: string; schema: string; known: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, schema, known: maxSupportedSchema }) => ({
       what: 'A file of the workspace was written by a newer Barque',
-      found: `${p.path}: ${p.schema}`,
-      expected: `at most ${p.known}, which this Barque knows; nothing in the workspace was changed`,
+      found: `${path}: ${schema}`,
+      expected: `at most ${maxSupportedSchema}, which this Barque knows; nothing in the workspace was changed`,
       remedies: ['Use the Barque that made it, or a newer one'],
     }),
-    zh: (p) => ({
+    zh: ({ path, schema, known: maxSupportedSchema }) => ({
       what: '工作区中的文件由更新版本的 Barque 创建',
-      found: `${p.path}：${p.schema}`,
-      expected: `不高于本版本支持的 ${p.known}；工作区中的内容未被修改`,
+      found: `${path}：${schema}`,
+      expected: `不高于本版本支持的 ${maxSupportedSchema}；工作区中的内容未被修改`,
       remedies: ['请使用创建它的 Barque 或更新的版本'],
     }),
   }),
@@ -135,7 +135,6 @@ export const workspaceProblems = {
       remedies: ['等待其完成，或到该机器上停止它', `如果确认该机器或进程已不存在，请删除 ${p.path} 后重试`],
     }),
   }),
-  // `was` is the deployed value, and `way` selects the remedy
   'spec.cannot-change': kind<{ path: string; was: string; wanted: string; way: keyof typeof immutableSettingRemedies }>({
     retry: false,
     en: ({ path, wanted, was: deployed, way: remedy }) => ({

@@ -43,7 +43,7 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
         yaml,
         request,
       };
-      const { steps, warnings, notes } = await planRun(options, { stage: (what) => emit({ type: 'doing', what }) }, abort);
+      const { steps, warnings, notes } = await planRun(options, { stage: (activity) => emit({ type: 'doing', what: activity }) }, abort);
       emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
     }, signal),
   'operations.begin': async ({ dir, order: request }) => {
@@ -74,7 +74,6 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
   'operations.rollBack': ({ dir, bundle, ...restoreFields }, signal) =>
     progressStream(async (emit, abort) => {
       const access = await openClusterAccess(engine, dir, emit, abort);
-      // stored in the request as `ordered`
       const requestedAt = formatBackupName(new Date());
       const { runs } = await planRollback(
         access,

@@ -69,7 +69,7 @@ export function withHealthGate(
   record: ClusterRecord,
 ): Deployment['contextOf'] {
   const waitUntilHealthy = async (
-    excused: readonly string[],
+    hostsNotAwaited: readonly string[],
     seconds: number,
     { node, emit, signal }: ResourceContext,
   ): Promise<void> => {
@@ -83,7 +83,7 @@ export function withHealthGate(
         ({ severity, mayBeTransient, problem: { host } }) => (severity === 'critical' && !mayBeTransient && host) || [],
       );
       const transient = faults.filter(
-        ({ mayBeTransient, problem: { host = '' } }) => mayBeTransient && ![...excused, ...brokenHosts].includes(host),
+        ({ mayBeTransient, problem: { host = '' } }) => mayBeTransient && ![...hostsNotAwaited, ...brokenHosts].includes(host),
       );
       deadline.recordState(transient.map(({ problem: { code, host } }) => `${code} ${host ?? ''}`).join());
       if (transient.length === 0 || deadline.passed)
@@ -104,7 +104,6 @@ export function withHealthGate(
     return {
       ...context,
       runHealthCheck: (resource, checkContext) =>
-        // the check does not wait for faults on the `excused` hosts
         resource.check.name === 'cluster-healthy'
           ? waitUntilHealthy(resource.check.excused, resource.timeoutSeconds, checkContext)
           : context.runHealthCheck(resource, checkContext),

@@ -66,18 +66,18 @@ const commandError = (host: string, command: string, results: readonly CommandRe
   );
 };
 
-/** Reads a node's details from the API server on the master `via`. @throws {ProblemError} `ssh.*`, `node.*`, `leave.unknown` */
+/** Reads a node's details from the API server on `master`. @throws {ProblemError} `ssh.*`, `node.*`, `leave.unknown` */
 export async function readNodeDetails(
   access: ClusterAccess,
   node: string,
-  via: string,
+  master: string,
   signal: AbortSignal,
 ): Promise<NodeDetails> {
   const hostname = identityOf(await readRecord(access.workspace.dir), node)?.hostname ?? node;
   const queries = nodeQueries(hostname, [...new Set(['kube-system', ...resolveNetwork(access.spec.network.plugin).namespaces])]);
-  const results = await runOnHost(access, via, (layout) => queries.map((query) => quickKubectl(layout, ...query)), signal);
+  const results = await runOnHost(access, master, (layout) => queries.map((query) => quickKubectl(layout, ...query)), signal);
   const details = parseNodeDetails(results.map(({ output }) => output));
-  if (details === undefined) throw commandError(via, 'kubectl get', results);
+  if (details === undefined) throw commandError(master, 'kubectl get', results);
   return details;
 }
 

@@ -32,7 +32,7 @@ export async function withNewHost(
   const names = applied.nodes.map(({ name }) => name);
   if (!names.includes(node)) throw new ProblemError(problem('leave.unknown', { node, nodes: names }));
   // the NIC of the lost host says nothing about the new one
-  const replaceHost = (row: NodeDraft): NodeDraft => (row.name === node ? { ...row, ...host, interface: '' } : row);
+  const replaceHost = (entry: NodeDraft): NodeDraft => (entry.name === node ? { ...entry, ...host, interface: '' } : entry);
   const replaceInDraft = (draft: Draft): Draft => ({ ...draft, nodes: draft.nodes.map(replaceHost) });
   const parsed = draftToSpec(replaceInDraft(specToDraft(applied)));
   if ('problems' in parsed) throw new ProblemError(parsed.problems[0].problem);

@@ -51,22 +51,22 @@ export async function planRollback(
 ): Promise<RollbackPlan> {
   const { workspace, connectOptions, who, allowUnsigned = false } = options;
   const backups = await listBackups(workspace);
-  const from = backups.find(({ name }) => name === restore.backup); // the backup to restore
-  if (from === undefined)
+  const backup = backups.find(({ name }) => name === restore.backup);
+  if (backup === undefined)
     throw new ProblemError(problem('restore.unknown-backup', { name: restore.backup, known: backups.map(({ name }) => name) }));
-  if (from.cluster !== workspace.cluster.uid)
-    throw new ProblemError(problem('restore.other-cluster', { found: from.cluster, expected: workspace.cluster.uid }));
+  if (backup.cluster !== workspace.cluster.uid)
+    throw new ProblemError(problem('restore.other-cluster', { found: backup.cluster, expected: workspace.cluster.uid }));
   if (restore.cluster !== options.spec.name)
     // the typed confirmation is not the cluster's name
     throw new ProblemError(problem('restore.not-named', { typed: restore.cluster, name: options.spec.name }));
   const bundle = await openBundle(path, signal);
   try {
     const { kubernetes: version } = bundle.manifest;
-    const backupVersion = inferBackupVersion(from, backups);
+    const backupVersion = inferBackupVersion(backup, backups);
     if (minorOf(backupVersion) !== minorOf(version))
       throw new ProblemError(problem('restore.other-bundle', { backup: backupVersion, bundle: version }));
     const currentSpec = await loadSpecWithAccess(workspace, options.spec);
-    const spec = buildEarlierSpec(from, currentSpec, version);
+    const spec = buildEarlierSpec(backup, currentSpec, version);
     const earlier = { spec, yaml: yaml(spec) };
     const accepted: Acceptance[] = [];
     for await (const { request } of listPastRuns(workspace))
@@ -86,14 +86,14 @@ export async function planRollback(
         const runningVersions = await readVersions(record, fleet, signal);
         if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };
-        await checkBeforeReset({ ...options, spec }, { from, bundle, allowed }, fleet, signal);
+        await checkBeforeReset({ ...options, spec }, { backup, bundle, allowed }, fleet, signal);
         const reset = {
           spec: options.spec,
           yaml: options.yaml,
           request: { operation: 'reset', cluster: restore.cluster } as const,
         };
         // the notice `restore.way-back` (a released problem code) announces the rollback
-        return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: from.name, version })] };
+        return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: backup.name, version })] };
       }),
     );
   } finally {
@@ -123,15 +123,15 @@ async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal
 /** Throws unless all hosts are reachable, the earlier bundle fits them and is trusted, and bundle and snapshot are intact. */
 async function checkBeforeReset(
   { workspace, spec }: Options,
-  { from, bundle, allowed }: { readonly from: Backup; readonly bundle: Bundle; readonly allowed: readonly Acceptance[] },
+  { backup, bundle, allowed }: { readonly backup: Backup; readonly bundle: Bundle; readonly allowed: readonly Acceptance[] },
   fleet: Fleet,
   signal: AbortSignal,
 ): Promise<void> {
-  const { uid, practice = false } = workspace.cluster;
+  const { uid, practice: isSimulated = false } = workspace.cluster;
   throwAll(fleet.unreachable);
   const { facts } = await observeCluster(spec, fleet, signal);
   throwAll(bundleCheck.run(assembleSite(spec, uid, facts, bundle.manifest)).map((finding) => finding.problem));
-  throwAll(unacceptedBlockers(await signatureFindings(bundle, practice), allowed).map((blocker) => blocker.problem));
+  throwAll(unacceptedBlockers(await signatureFindings(bundle, isSimulated), allowed).map((blocker) => blocker.problem));
   await verifyWhole(bundle, { signal });
-  await snapshotBlobs(workspace, [from]).verify([from.snapshot.digest], { signal });
+  await snapshotBlobs(workspace, [backup]).verify([backup.snapshot.digest], { signal });
 }

@@ -28,6 +28,8 @@ import { consoleMessages } from '../../locales/console.ts';
 import { hasPending } from '../../store/pending.ts';
 import { PermanentSettings, RequestedChanges } from './requested-changes.tsx';
 
+const connectingToHosts = 'reach';
+
 /** Shows the plan for confirmation. While a run is in progress the hosts cannot be diffed, so it links to that run instead. */
 export function Confirm() {
   const running = useCluster(({ summary }) => summary.stage === 'running');
@@ -76,7 +78,7 @@ function PlanPreview() {
   const titles = useMessages(shellMessages).steps;
   const language = useLanguage();
   const store = useClusterStore();
-  const { dir, name, practice, run, stands: isDeployed } = useCluster((state) => state.summary);
+  const { dir, name, practice: isSimulated, run, stands: isDeployed } = useCluster((state) => state.summary);
   const accepted = useCluster((state) => state.draft.accepted);
   const draftSpec = useSpec();
   const specText = 'text' in draftSpec ? draftSpec.text : '';
@@ -85,8 +87,7 @@ function PlanPreview() {
   const mayDiscard = useCluster(hasPending);
   useEffect(() => void store.getState().loadPendingChanges(), [store, specText]);
   const [attempt, setAttempt] = useState(0);
-  // the engine's current activity; it starts by connecting to the hosts ('reach')
-  const [activity, setActivity] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
+  const [activity, setActivity] = useState<Extract<Preview, { type: 'doing' }>['what']>(connectingToHosts);
   const [plan, setPlan] = useState<(Plan & { readonly requestKey: string }) | undefined>(undefined);
   const [confirmation, setConfirmation] = useState('');
   const [blocked, setBlocked] = useState<{ readonly blockers: readonly Finding[]; readonly requestKey: string } | undefined>(
@@ -124,7 +125,7 @@ function PlanPreview() {
   const changeSheet = useAction(async (engine, signal, planned: Plan['steps']) => {
     // the document does not show how files differ, which is most of a large plan
     const steps = planned.map((step) => ({ ...step, changes: step.changes.map((change) => ({ ...change, differences: [] })) }));
-    const input = { cluster: name, practice, steps, language };
+    const input = { cluster: name, practice: isSimulated, steps, language };
     const sheet = await engine['documents.changeSheet'](input, signal);
     saveBytes(sheet.name, [sheet.content]);
   });
@@ -195,7 +196,7 @@ function PlanPreview() {
       )}
       {currentPlan !== undefined && 'spec' in draftSpec && (
         <>
-          <PlanSummary spec={draftSpec.spec} steps={currentPlan.steps} practice={practice} />
+          <PlanSummary spec={draftSpec.spec} steps={currentPlan.steps} practice={isSimulated} />
           <PermanentSettings settings={pending?.permanent ?? []} />
           <NewFindings spec={draftSpec.spec} findings={currentPlan.warnings} onReplan={replan} />
           <Hosts steps={currentPlan.steps} />

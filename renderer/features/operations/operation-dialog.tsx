@@ -25,6 +25,8 @@ import type { Input } from '../../../shared/contract/engine-api.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
+const connectingToHosts = 'reach';
+
 interface Props {
   readonly request: OperationRequest;
   readonly close: () => void;
@@ -40,11 +42,10 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const messages = useMessages(operationDialogMessages);
   const common = useMessages(commonMessages);
   const store = useClusterStore();
-  const { dir, name, practice } = useCluster(({ summary }) => summary);
+  const { dir, name, practice: isSimulated } = useCluster(({ summary }) => summary);
   const [request, setRequest] = useState(initialRequest);
   const [attempt, setAttempt] = useState(0);
-  // the engine's current activity; it starts by connecting to the hosts ('reach')
-  const [activity, setActivity] = useState<keyof typeof messages.activities>('reach');
+  const [activity, setActivity] = useState<keyof typeof messages.activities>(connectingToHosts);
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const [confirmation, setConfirmation] = useState('');
   // the engine's calls take the operation's request as `order`
@@ -148,7 +149,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
                 saveText(
                   `${name}-${request.operation}.md`,
                   'text/markdown',
-                  renderChangeRequest({ ...plan, operation: request.operation, cluster: name, practice }),
+                  renderChangeRequest({ ...plan, operation: request.operation, cluster: name, practice: isSimulated }),
                 )
               }
             >

@@ -38,7 +38,6 @@ export const bundleApplicationProblems = {
       remedies: ['更正该行或其附近的内容', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
     }),
   }),
-  // `most`: the size limit in bytes
   'build.manifest-too-large': kind<{ path: string; size: number; most: number }>({
     retry: false,
     en: ({ path, size, most: maxSize }) => ({
@@ -57,24 +56,23 @@ export const bundleApplicationProblems = {
       remedies: ['单个文件过大时，请在 --- 处拆分；也可以改用 Helm chart', '如果只需携带而无需读取，请改用其他扩展名，例如 .txt'],
     }),
   }),
-  // `where`: the location of the error
   'build.chart-invalid': kind<{ path: string; where: string; reason: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, where: errorLocation, reason }) => ({
       what: 'A chart cannot be rendered, so its images are not known',
-      found: `${p.path} (${p.where}): ${describeReason(p.reason, 'en')}`,
+      found: `${path} (${errorLocation}): ${describeReason(reason, 'en')}`,
       expected: 'a chart that Helm renders to Kubernetes objects',
       remedies: [
-        `If it needs values, put them into ${valuesFile(p.path)}. That file is not bundled, and a placeholder will do for a password`,
+        `If it needs values, put them into ${valuesFile(path)}. That file is not bundled, and a placeholder will do for a password`,
         'Otherwise correct the chart, or use a newer Helm',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ path, where: errorLocation, reason }) => ({
       what: 'Chart 无法渲染，因此无法识别其镜像',
-      found: `${p.path}（${p.where}）：${describeReason(p.reason, 'zh')}`,
+      found: `${path}（${errorLocation}）：${describeReason(reason, 'zh')}`,
       expected: 'Helm 能渲染为 Kubernetes 对象的 chart',
       remedies: [
-        `如果它需要 values，请写入 ${valuesFile(p.path)}。该文件不会放入离线包，密码可以用占位值`,
+        `如果它需要 values，请写入 ${valuesFile(path)}。该文件不会放入离线包，密码可以用占位值`,
         '否则请更正 chart，或使用更新的 Helm',
       ],
     }),

@@ -13,16 +13,17 @@ export const isOverBudget = (probe: ProbeResult): boolean => longestOutage(probe
 export const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
 
 /** Returns the most likely reasons why an injected fault fails the failover drill; empty if it passes. */
-export function evaluateFault({ fault, host, holders, isBalanced, injectedAt, healedAt, probes }: FaultResult): Problem[] {
+export function evaluateFault(result: FaultResult): Problem[] {
+  const { fault, host, holders: vipHolders, isBalanced: usesLoadBalancer, injectedAt, healedAt, probes } = result;
   const location = { host };
   const findWorstOutage = (candidates: readonly ProbeResult[]) => {
     const [first] = candidates.filter(isOverBudget).toSorted((a, b) => longestOutage(b) - longestOutage(a));
     return first && { fault, probe: first.probe, seconds: inSeconds(longestOutage(first)), budget: first.budgetMs / 1000 };
   };
   const apiFinding = (): Problem | undefined => {
-    // `holders`: the hosts that had the VIP; `isBalanced`: the requests went through a load balancer
-    if (holders !== undefined && holders.length > 1) return problem('drill.split-brain', { fault, holders }, location);
-    if (holders?.length === 0) return problem('drill.no-vip', { fault }, location);
+    if (vipHolders !== undefined && vipHolders.length > 1)
+      return problem('drill.split-brain', { fault, holders: vipHolders }, location);
+    if (vipHolders?.length === 0) return problem('drill.no-vip', { fault }, location);
     const newConnectionProbes = probes.filter((probe) => isApiProbe(probe) && probe.probe.endsWith('-new'));
     const outage = findWorstOutage(newConnectionProbes);
     if (outage) return problem('drill.over-budget', outage, location);
@@ -31,12 +32,12 @@ export function evaluateFault({ fault, host, holders, isBalanced, injectedAt, he
     );
     if (failing)
       return problem(
-        isBalanced ? 'drill.no-health-check' : 'drill.keeps-failing',
+        usesLoadBalancer ? 'drill.no-health-check' : 'drill.keeps-failing',
         { fault, failed: failing.failed, sent: failing.sent },
         location,
       );
     const stale = findWorstOutage(probes.filter(isApiProbe));
-    return stale && problem(isBalanced ? 'drill.stale-connections' : 'drill.over-budget', stale, location);
+    return stale && problem(usesLoadBalancer ? 'drill.stale-connections' : 'drill.over-budget', stale, location);
   };
   const workloads = probes.filter((probe) => !isApiProbe(probe)).flatMap((probe) => findWorstOutage([probe]) ?? []);
   return [

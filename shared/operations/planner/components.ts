@@ -106,11 +106,11 @@ const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
     : draft;
 
 /** Applies the RBAC roles of the hardening level. */
-function roles({ spec, first }: Site): StepDraft[] {
+function roles({ spec, first: firstMaster }: Site): StepDraft[] {
   const content = resolveHardening(spec.hardening)?.roles?.();
   if (content === undefined) return [];
   const resources = [{ kind: 'manifest', path: `${layout.manifests}/roles.yaml`, content } as const];
-  return [{ phase: 'add-ons', kind: core.roles, node: first, needs: [stepId(nodesReady, first)], resources }];
+  return [{ phase: 'add-ons', kind: core.roles, node: firstMaster, needs: [stepId(nodesReady, firstMaster)], resources }];
 }
 
 function runtimeClasses({ runtime }: Site['spec']): Resource[] {
@@ -126,13 +126,13 @@ function runtimeClasses({ runtime }: Site['spec']): Resource[] {
 }
 
 /** Installs all applications in one step, because each may depend on the previous ones. */
-function applications({ spec, bundle, first }: Site): StepDraft[] {
+function applications({ spec, bundle, first: firstMaster }: Site): StepDraft[] {
   const resources = [
     ...runtimeClasses(spec),
     ...spec.applications.flatMap((application) => resolveApplication(application).resources({ bundle })),
   ];
-  const needs = [stepId(nodesReady, first), stepId(addOns.helm.step, first)];
-  return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: first, needs, resources }];
+  const needs = [stepId(nodesReady, firstMaster), stepId(addOns.helm.step, firstMaster)];
+  return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: firstMaster, needs, resources }];
 }
 
 /** The ids of these steps, for steps that wait for them. */

@@ -16,6 +16,8 @@ import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
 // Checks that a restore neither splits the cluster nor brings back data that the API servers or etcd cannot read.
 
+const apiResponded = 'answers';
+
 /** Queries the status of another master's etcd member. */
 export const memberQuery = (layout: HostLayout, spec: ClusterSpec, { nodeAddress }: NodeIdentity): string[] => [
   ...[layout.etcdctl, ...etcdctl(etcdClientPki(spec, layout), `https://${nodeAddress}:2379`)],
@@ -37,11 +39,10 @@ export function checkExcludedMasters(
   answers: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
 ): Problem[] {
-  // `api.kind` is 'answers' if the host's API server responded
   const isReady = (name: string): boolean =>
     hosts.some(
       ({ api }) =>
-        api?.kind === 'answers' && api.nodes.some((node) => node.ready && node.name === identityOf(record, name)?.hostname),
+        api?.kind === apiResponded && api.nodes.some((node) => node.ready && node.name === identityOf(record, name)?.hostname),
     );
   return excluded.flatMap((host) => {
     const answer = answers.get(host);
@@ -92,7 +93,6 @@ export function checkBackupVersions(
   backup: Backup,
   getResult: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
-  // in the problems below, `runs` is the running version
   const recorded = record.spec.kubernetes.version;
   const images = masters.map(({ name: host, layout }) => getResult({ host, argv: versionsQuery(layout) }).output);
   const runningVersion = parseControlPlaneVersions(images.join('\n')).at(-1) ?? recorded;

@@ -254,42 +254,40 @@ export const specProblems = {
       remedies: [`为 ${p.network} 选用其他网段`],
     }),
   }),
-  // a load balancer address pool (`range`) overlaps the setting at the path `other`
   'spec.pool-taken': kind<{ path: string; range: string; other: string; value: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, range: poolRange, other: conflictingPath, value: conflictingValue }) => ({
       what: 'The Service address pool has a used address',
-      found: `${p.path}: ${p.range}; ${p.other}: ${p.value}`,
+      found: `${path}: ${poolRange}; ${conflictingPath}: ${conflictingValue}`,
       expected: "free addresses in the nodes' network: a service with the address of a node or of the API makes that unreachable",
-      remedies: [`Choose other addresses in ${p.path}`],
+      remedies: [`Choose other addresses in ${path}`],
     }),
-    zh: (p) => ({
+    zh: ({ path, range: poolRange, other: conflictingPath, value: conflictingValue }) => ({
       what: '将分配给服务的地址已被占用',
-      found: `${p.path}：${p.range}；${p.other}：${p.value}`,
+      found: `${path}：${poolRange}；${conflictingPath}：${conflictingValue}`,
       expected: '节点所在网段中的空闲地址；服务若得到节点或 API 的地址，会使其无法访问',
-      remedies: [`在 ${p.path} 中改用其他地址`],
+      remedies: [`在 ${path} 中改用其他地址`],
     }),
   }),
-  // `largest`, `smallest`: the prefix lengths of the largest and the smallest allowed network
   'spec.network-size': kind<{ path: string; cidr: string; largest: number; smallest: number; why: 'nodes' | 'services' }>({
     retry: false,
-    en: (p) => ({
+    en: ({ path, cidr, why: sizedFor, largest: minPrefixLength, smallest: maxPrefixLength }) => ({
       what: 'A network of the cluster is too small or too large',
-      found: `${p.path}: ${p.cidr}`,
+      found: `${path}: ${cidr}`,
       expected:
-        p.why === 'nodes'
-          ? `/${p.largest} to /${p.smallest}: every node takes a /24 of it`
-          : `/${p.largest} to /${p.smallest}: the API server accepts no larger one, and the DNS service has the tenth address`,
-      remedies: [`Correct the prefix length of ${p.path}`],
+        sizedFor === 'nodes'
+          ? `/${minPrefixLength} to /${maxPrefixLength}: every node takes a /24 of it`
+          : `/${minPrefixLength} to /${maxPrefixLength}: the API server accepts no larger one, and the DNS service has the tenth address`,
+      remedies: [`Correct the prefix length of ${path}`],
     }),
-    zh: (p) => ({
+    zh: ({ path, cidr, why: sizedFor, largest: minPrefixLength, smallest: maxPrefixLength }) => ({
       what: '集群网段过小或过大',
-      found: `${p.path}：${p.cidr}`,
+      found: `${path}：${cidr}`,
       expected:
-        p.why === 'nodes'
-          ? `/${p.largest} 到 /${p.smallest}：每个节点占用一个 /24`
-          : `/${p.largest} 到 /${p.smallest}：API server 不接受更大的网段，DNS 服务使用第十个地址`,
-      remedies: [`更正 ${p.path} 的前缀长度`],
+        sizedFor === 'nodes'
+          ? `/${minPrefixLength} 到 /${maxPrefixLength}：每个节点占用一个 /24`
+          : `/${minPrefixLength} 到 /${maxPrefixLength}：API server 不接受更大的网段，DNS 服务使用第十个地址`,
+      remedies: [`更正 ${path} 的前缀长度`],
     }),
   }),
   'spec.api-port-in-node-ports': kind<{ port: number; range: string }>({
@@ -339,16 +337,16 @@ export const specProblems = {
   }),
   'spec.algorithm-version': kind<{ algorithm: string; version: string; since: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ algorithm, version, since: minVersion }) => ({
       what: 'This version of kubeadm does not support this type of key',
-      found: `certificates.algorithm ${p.algorithm} with Kubernetes ${p.version}`,
-      expected: `Kubernetes ${p.since} or later, so that kubeadm generates the same key type on the nodes`,
+      found: `certificates.algorithm ${algorithm} with Kubernetes ${version}`,
+      expected: `Kubernetes ${minVersion} or later, so that kubeadm generates the same key type on the nodes`,
       remedies: ['Choose rsa-2048, or a later version of Kubernetes'],
     }),
-    zh: (p) => ({
+    zh: ({ algorithm, version, since: minVersion }) => ({
       what: '该版本的 kubeadm 不支持此类密钥',
-      found: `certificates.algorithm 为 ${p.algorithm}，Kubernetes 版本为 ${p.version}`,
-      expected: `Kubernetes ${p.since} 及以上，使 kubeadm 在节点上生成的密钥与之相同`,
+      found: `certificates.algorithm 为 ${algorithm}，Kubernetes 版本为 ${version}`,
+      expected: `Kubernetes ${minVersion} 及以上，使 kubeadm 在节点上生成的密钥与之相同`,
       remedies: ['改用 rsa-2048，或使用更高版本的 Kubernetes'],
     }),
   }),
@@ -375,18 +373,17 @@ export const specProblems = {
       remedies: ['关闭 `certificates.autoRenew`，改为按时续期或选择更长的有效期'],
     }),
   }),
-  // `path`: this master's etcd directory; `others`: the cluster-wide one
   'spec.stacked-etcd-path': kind<{ node: string; path: string; others: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ node, path: nodeEtcdDir, others: clusterEtcdDir }) => ({
       what: 'With stacked etcd, all masters must use the same path',
-      found: `${p.node} has ${p.path}, the cluster ${p.others}`,
+      found: `${node} has ${nodeEtcdDir}, the cluster ${clusterEtcdDir}`,
       expected: 'the same path on every master, because kubeadm has one setting for the whole cluster',
       remedies: ['Set storage.etcd for the whole cluster', 'Or use `etcd: { topology: external }`'],
     }),
-    zh: (p) => ({
+    zh: ({ node, path: nodeEtcdDir, others: clusterEtcdDir }) => ({
       what: 'etcd 以静态 Pod 运行时，所有 master 的数据目录必须相同',
-      found: `${p.node} 为 ${p.path}，集群为 ${p.others}`,
+      found: `${node} 为 ${nodeEtcdDir}，集群为 ${clusterEtcdDir}`,
       expected: '每台 master 的路径相同，因为 kubeadm 只为整个集群保存一个路径',
       remedies: ['为整个集群设置 storage.etcd', '或使用 `etcd: { topology: external }`'],
     }),

@@ -18,6 +18,9 @@ import { connectivityCheckScript } from './attempts-script.ts';
 const timeoutSeconds = 60;
 const timeoutExitStatus = 124;
 
+/** The stored outcomes of a connection that could not be tested. */
+const untested = { timedOut: 'time', binaryMissing: 'program', consumedByListener: 'listens' } as const;
+
 /** Formats one connection test as an argument of `connectivityCheckScript`. `subject` is the port, MTU or host name to test. */
 const formatArgument = ({ kind, what: subject, to: target }: Attempt) => `${kind}:${subject}:${target.nodeAddress}`;
 
@@ -42,8 +45,7 @@ function parseFailures(sent: readonly Attempt[], { status, output }: Awaited<Ret
     const route = { flow: formatFlow(attempt), to };
     const reported =
       outcome === undefined ? undefined : missedConnection.safeParse({ ...route, outcome, ...(found && { found }) }).data;
-    // not tested: the script timed out (`time`), or a binary is missing (`program`)
-    return [reported ?? { ...route, outcome: status === timeoutExitStatus ? 'time' : 'program' }];
+    return [reported ?? { ...route, outcome: status === timeoutExitStatus ? untested.timedOut : untested.binaryMissing }];
   });
 }
 
@@ -63,18 +65,22 @@ export async function testConnectivity(
     const result = await runAttempts(node.name, sent.map(formatArgument));
     for (const [, kind = ''] of result.output.matchAll(/^listens (vrrp|ipip)$/gm))
       listening.add(`${kind.toUpperCase()} ${node.name}`);
-    // `listens`: the target would consume the test packet without replying, so it cannot be tested
+    // the target would consume the test packet without replying, so it cannot be tested
     const unsent = all
       .filter(isConsumedByListener)
-      .map((one): MissedConnection => ({ flow: formatFlow(one), to: one.to.name, outcome: 'listens' }));
+      .map((one): MissedConnection => ({ flow: formatFlow(one), to: one.to.name, outcome: untested.consumedByListener }));
     return { node, failures: [...parseFailures(sent, result), ...unsent] };
   });
   const markListening = (one: MissedConnection): MissedConnection =>
-    listening.has(`${one.flow} ${one.to}`) ? { ...one, outcome: 'listens' } : one;
-  // `neighbours` holds the failed connections; `as` identifies the settings that were tested
+    listening.has(`${one.flow} ${one.to}`) ? { ...one, outcome: untested.consumedByListener } : one;
   for (const { node, failures } of results)
-    facts.set(node.name, { ...node.facts, neighbours: { as: connectivityKey(spec, node), missed: failures.map(markListening) } });
+    facts.set(node.name, withConnectivityResults(node.facts, connectivityKey(spec, node), failures.map(markListening)));
 }
+
+const withConnectivityResults = (facts: HostFacts, testedSettingsKey: string, failures: MissedConnection[]): HostFacts => ({
+  ...facts,
+  neighbours: { as: testedSettingsKey, missed: failures },
+});
 
 /**
  * Runs the connectivity check on connected hosts: one round trip each, and none without a new host. Installs and changes nothing.

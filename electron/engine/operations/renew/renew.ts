@@ -35,8 +35,8 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   signal,
 ) => {
   const unfinished = await readRenewal(workspace.dir);
-  // a renewal is resumed only if it has already issued its certificates
-  const resumed = unfinished?.made ? unfinished : undefined;
+  const { made: hasIssuedCertificates } = unfinished ?? {};
+  const resumed = hasIssuedCertificates ? unfinished : undefined;
   const { begun: startedAt, manner: previousStrategy } = resumed ?? {};
   const requested = resumed ?? selectRenewal(request, spec);
   const storedPki = await loadClusterPki(workspace);
@@ -129,16 +129,19 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     excludedHostProblems: fleet.unreachable,
     beforeStart: async () => {
       if (!isIssued) {
-        const started = {
-          begun: new Date().toISOString(),
-          groups: [...renewal.groups],
-          nodes: [...renewal.nodes],
-          manner: strategy,
-        };
+        const beganAt = new Date().toISOString();
+        const saveProgress = (areCertificatesIssued: boolean) =>
+          saveRenewal(workspace.dir, {
+            begun: beganAt,
+            groups: [...renewal.groups],
+            nodes: [...renewal.nodes],
+            manner: strategy,
+            made: areCertificatesIssued,
+          });
         // recorded first: an apply in between would install the certificates on all masters at once
-        await saveRenewal(workspace.dir, { ...started, made: false });
+        await saveProgress(false);
         await saveClusterPki(workspace, pki, storedPki);
-        await saveRenewal(workspace.dir, { ...started, made: true });
+        await saveProgress(true);
       } else if (strategy !== previousStrategy) await saveRenewal(workspace.dir, { ...resumed, manner: strategy });
     },
     afterSuccess: () => deleteRenewal(workspace.dir),

@@ -79,9 +79,9 @@ export async function gatherReport(
       roles,
       hardware: hardware.get(name),
     })),
-    endpointHosts: endpointHostsAsNodes(spec).map((row) => ({
-      name: row.name,
-      address: endpointHostAddress(row),
+    endpointHosts: endpointHostsAsNodes(spec).map((host) => ({
+      name: host.name,
+      address: endpointHostAddress(host),
       roles: [spec.endpoint.kind],
     })),
     versions: await readVersions(request?.bundle, spec, signal),

@@ -79,7 +79,7 @@ const reset: EndpointHostPlanner['reset'] = (site) =>
   }));
 
 function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]): StepDraft[] {
-  const { spec, masters, first } = site;
+  const { spec, masters, first: firstMaster } = site;
   const hosts = desiredEndpointHosts(site).map(({ name }) => name);
   if (hosts.length === 0) return [];
   const { address, port } = spec.endpoint;
@@ -89,7 +89,7 @@ function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>
     ...(hosts.length === endpointHostAddresses(spec).length ? [{ name: 'single-vip', address, hosts } as const] : []),
   ];
   const resources = checks.map((check) => healthCheck(check, 60));
-  return [{ phase: 'verify', kind: directorSteps.verify, node: first, needs, risk: 'read-only', resources }];
+  return [{ phase: 'verify', kind: directorSteps.verify, node: firstMaster, needs, risk: 'read-only', resources }];
 }
 
 export const lvsPlanner: EndpointHostPlanner = { kind: 'lvs', reconcile, update, repairs: ['health.director'], verify, reset };
@@ -152,9 +152,9 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
   };
   const { config, script, revision: revisionFile } = directorPaths;
   const { text, revision } = directorConfiguration(virtualService, members, node);
+  const isFirewallUnmanaged = spec.firewall === 'leave';
   return [
-    // `leave`: the operator manages the firewall
-    ...(spec.firewall === 'leave' ? [] : firewallResources(node.facts.firewalls, firewallRules(virtualService, members, node))),
+    ...(isFirewallUnmanaged ? [] : firewallResources(node.facts.firewalls, firewallRules(virtualService, members, node))),
     { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService) },
     { kind: 'file', path: config, mode: 0o644, content: text },
     { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },

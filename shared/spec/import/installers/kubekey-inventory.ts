@@ -16,11 +16,11 @@ export const kubekeyInventory: DocumentFormat = {
     const root = DocumentCursor.of(document);
     for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).markRead();
     const inventory = new Inventory();
-    const rows = root
+    const hostEntries = root
       .at('spec', 'hosts')
       .entries()
       .slice(0, limits.nodes + 1);
-    rows.forEach(([name]) => inventory.host(name, ''));
+    hostEntries.forEach(([name]) => inventory.host(name, ''));
     for (const [name, group] of root.at('spec', 'groups').entries()) {
       const target = inventory.group(name);
       group
@@ -34,13 +34,13 @@ export const kubekeyInventory: DocumentFormat = {
     }
     // by host name: `nodes` has the roles, and `assumed` says how a role was inferred if the inventory does not state it
     const { nodes, assumed, skipped } = inventory.classify();
-    const hosts = rows.map(([name, row]) => {
-      const connector = row.at('connector');
+    const hosts = hostEntries.map(([name, entry]) => {
+      const connector = entry.at('connector');
       connector.at('type').markRead();
       const user = connector.at('user').text();
       const password = connector.at('password').secret();
       const host = connector.at('host').text();
-      const internalAddress = row.at('internal_ipv4').text();
+      const internalAddress = entry.at('internal_ipv4').text();
       return {
         name,
         // `connector.host` may be a host name or localhost, so the first IPv4 address of the three is used
