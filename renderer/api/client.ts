@@ -83,7 +83,7 @@ class RpcClient {
         const request = this.#request(name, input, (message) => {
           if (message === 'closed') reject(disconnectedError());
           else if (message.type === 'problems') reject(toProblemError(message.problems));
-          else if (message.type === 'answer') settle(() => resolve(parseOutput(name, message.output)), reject);
+          else if (message.type === 'answer') rejectIfThrows(() => resolve(parseOutput(name, message.output)), reject);
           else reject(engineFault(name, message.type));
         });
         const abort = () => {
@@ -143,7 +143,7 @@ function parseOutput<N extends Name>(name: N, output: unknown): Output<N> {
   );
 }
 
-function settle(action: () => void, reject: (error: unknown) => void): void {
+function rejectIfThrows(action: () => void, reject: (error: unknown) => void): void {
   try {
     action();
   } catch (error) {
@@ -157,5 +157,5 @@ const engineFault = (call: string, reason: string) => new ProblemError(problem('
 
 function toProblemError(problems: Extract<FromEngine, { type: 'problems' }>['problems']): Error {
   const [first, ...rest] = problems;
-  return first === undefined ? engineFault('', 'no problem in problems') : new ProblemError(first, ...rest);
+  return first === undefined ? engineFault('', 'an error response with an empty problem list') : new ProblemError(first, ...rest);
 }

@@ -128,10 +128,9 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
   const draft = await engine['clusters.draft']({ dir }, signal);
   const store = createClusterStore(engine, summary, draft, signal);
   store.setState({ record: await loadRecord(engine, summary, signal) });
-  // `hosts.seen` returns the stored facts of the latest survey
   if (draft.purpose === 'survey')
     await engine['hosts.seen']({ dir }, signal).then(
-      (surveyedBefore) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, surveyedBefore) }),
+      (storedHostFacts) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, storedHostFacts) }),
       (error: unknown) => store.setState({ surveyProblems: toProblems(error) }),
     );
   if (isClusterDeployed(summary)) await store.getState().loadPendingChanges();
@@ -396,7 +395,7 @@ export function createClusterStore(
   });
 }
 
-/** Whether a deployment of the cluster has finished; the summary calls this `stands`. */
+/** Whether a deployment of the cluster has finished. */
 export const isClusterDeployed = ({ stands: isDeployed }: Pick<ClusterSummary, 'stands'>): boolean => isDeployed;
 
 /** Whether a deployment of the cluster was ever started, so that its hosts may have been changed. */

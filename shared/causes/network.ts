@@ -110,14 +110,14 @@ export const vxlanMissing: KnownCause = {
       what: 'The kernel of the node has no VXLAN',
       remedies: [
         'Install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`) and load `vxlan`',
-        'Or let Flannel route without tunnels, where all nodes are in one network',
+        'Or, if all nodes are in one subnet, use Flannel’s host-gw backend, which needs no VXLAN',
       ],
     }),
     zh: () => ({
       what: '节点内核不支持 VXLAN',
       remedies: [
         '安装内核的附加模块（`kernel-modules-extra`、`linux-modules-extra`）并加载 `vxlan`',
-        '如果所有节点在同一网段，也可以让 Flannel 不使用隧道',
+        '如果所有节点在同一网段，也可以使用 Flannel 的 host-gw 后端，它不需要 VXLAN',
       ],
     }),
   },
@@ -282,7 +282,7 @@ export const upstreamDns: KnownCause = {
       what: `The nameserver ${address} does not answer CoreDNS`,
       remedies: [
         'Only names outside the cluster need it. Set a working one in `/etc/resolv.conf` of the nodes, then delete the pods of CoreDNS',
-        'If it answers the host, check that firewalls let pods reach it on port 53, by UDP and TCP',
+        'If the nameserver responds to queries from the host, check that firewalls let pods reach it on port 53, by UDP and TCP',
       ],
     }),
     zh: (address = '') => ({

@@ -26,10 +26,10 @@ export type PendingChange = z.infer<typeof pendingChange>;
  * The changes that applying this spec would request. Logins and SSH addresses take effect at once, so they are never pending.
  * Pure.
  */
-export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): PendingChange[] {
-  const spec = withFrozenDefaults(wanted, record);
+export function pendingChanges(desiredSpec: ClusterSpec, record: ClusterRecord): PendingChange[] {
+  const spec = withFrozenDefaults(desiredSpec, record);
   const joining = new Set(listJoiningNodes(spec, record));
-  const rows = new Set(spec.nodes.map(({ name }) => name));
+  const specNodeNames = new Set(spec.nodes.map(({ name }) => name));
   return [
     ...spec.nodes
       .filter(({ name }) => joining.has(name))
@@ -40,13 +40,13 @@ export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): Pend
         roles,
       })),
     ...record.nodes
-      .filter(({ name, joined }) => joined && !rows.has(name))
+      .filter(({ name, joined }) => joined && !specNodeNames.has(name))
       .map(({ name }): PendingChange => ({ kind: 'missing-row', node: name })),
     ...changedSettings(spec, record).flatMap((difference): PendingChange[] => {
       const { path, node, was, wanted: value } = difference;
       const mutability = findChangePolicy(difference);
-      // `operators-own`: no existing node depends on the setting
-      if (mutability === 'operators-own') return [];
+      const affectsNoExistingNode = mutability === 'operators-own';
+      if (affectsNoExistingNode) return [];
       const relativePath = node === undefined ? path : path.slice(`nodes.${node}.`.length);
       return [{ kind: 'setting', path: relativePath, node, was, wanted: value, applicable: isMutableSetting(mutability) }];
     }),

@@ -27,10 +27,10 @@ export function findBundleProblems(manifest: BundleManifest, spec: ClusterSpec, 
   const hostArches = distinctArches(hosts);
   const arches = hostArches.length > 0 ? hostArches : [spec.arch];
   const manifestErrors = manifestProblems(manifest, spec);
-  const wanted = requiredBundleParts(spec, manifestErrors.length === 0 ? podImages(spec, manifest) : undefined);
-  const missingParts = arches.flatMap((one) => findMissingParts(manifest, { ...wanted, arch: one }));
-  const version = missingParts.find(({ code }) => code === 'bundle.version-missing');
-  if (version) return [version];
+  const requiredParts = requiredBundleParts(spec, manifestErrors.length === 0 ? podImages(spec, manifest) : undefined);
+  const missingParts = arches.flatMap((one) => findMissingParts(manifest, { ...requiredParts, arch: one }));
+  const versionProblem = missingParts.find(({ code }) => code === 'bundle.version-missing');
+  if (versionProblem) return [versionProblem];
   return [
     ...manifestErrors,
     ...unmetRequirements(selectedComponents(spec), spec.kubernetes.version, hosts),
@@ -62,8 +62,8 @@ function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch)
   return expectedTags.flatMap(([repository, tag]) => {
     const bundled = findImage(manifest, repository, arch)?.name;
     if (tag === undefined || bundled === undefined || bundled === `${repository}:${tag}`) return [];
-    // released param names, here and below: `wanted` is what is required, `held` is what the bundle contains
-    return [problem('doctor.image-tag', { wanted: `${repository}:${tag}`, held: bundled, arch })];
+    const required = `${repository}:${tag}`;
+    return [problem('doctor.image-tag', { wanted: required, held: bundled, arch })];
   });
 }
 
@@ -91,15 +91,14 @@ function checkHostSupport(spec: ClusterSpec, hosts: readonly InventoryHost[]): P
   const release = findRelease(spec.kubernetes.version);
   if (!release) return [];
   const capabilities = effectiveCapabilities(spec, hosts);
-  const newest = findNewestSupported(capabilities).version ?? '-';
+  const newestSupported = findNewestSupported(capabilities).version ?? '-';
   const firstMaster = spec.nodes.find(({ roles }) => roles.includes('master'))?.name;
-  // `of`: the unmet requirement; `newest`: the newest Kubernetes version that all hosts support
   return findVersionBlockers(release, capabilities)
     .filter(
       ({ requirement, host }) => requirement !== 'kernel' || !ignoresVerification(spec, host === firstMaster ? 'init' : 'join'),
     )
     .map(({ host, requirement, found, needs }) =>
-      problem('doctor.host-limit', { of: requirement, found, needs, kubernetes: spec.kubernetes.version, newest }, { host }),
+      problem('doctor.host-limit', { of: requirement, found, needs, kubernetes: spec.kubernetes.version, newest: newestSupported }, { host }),
     );
 }
 

@@ -1,12 +1,12 @@
 import { bundleDefinitions } from './bundle-definitions.ts';
 import { shells } from './completion.ts';
-import { define, hosts, toDirectory, toWorkbook, workspace } from './define.ts';
+import { define, hosts as hostOptions, toDirectory, toWorkbook, workspace as workspaceOptions } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
 import { certsRenew, operationDefinitions } from './operation-definitions.ts';
 import { options } from './options.ts';
 import { workspaceDefinitions } from './workspace-definitions.ts';
 
-/** Every command, in the order of the help. `hosts` and `workspace` are shared groups of options. */
+/** Every command, in the order of the help. */
 export const definitions: readonly CommandDefinition[] = [
   {
     commandName: 'web',
@@ -102,7 +102,7 @@ export const definitions: readonly CommandDefinition[] = [
       },
       oneOf: ['file', 'workspace'],
       required: ['bundle'],
-      options: [...hosts, 'bundle', 'allow-unsigned', 'discard-edits', 'markdown', 'shell'],
+      options: [...hostOptions, 'bundle', 'allow-unsigned', 'discard-edits', 'markdown', 'shell'],
       json: ['plan'],
       examples: ['plan -f cluster.yaml -b site.barque', 'plan -f cluster.yaml -b site.barque --markdown > runbook.md'],
     },
@@ -118,7 +118,7 @@ export const definitions: readonly CommandDefinition[] = [
       oneOf: ['file', 'workspace'],
       promptsIfMissing: true,
       required: ['bundle'],
-      options: [...hosts, 'bundle', 'allow-unsigned', 'discard-edits', 'verify-after', 'until'],
+      options: [...hostOptions, 'bundle', 'allow-unsigned', 'discard-edits', 'verify-after', 'until'],
       json: ['run'],
       examples: ['apply -f cluster.yaml -b site.barque', 'apply -f cluster.yaml -b site.barque --secrets secrets.yaml --yes'],
     },
@@ -129,7 +129,7 @@ export const definitions: readonly CommandDefinition[] = [
       commandName: 'resume',
       about: { en: 'continue an interrupted or failed run', zh: '继续被中断或失败的运行' },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'bundle', 'allow-unsigned', 'skip', 'until', 'confirm', 'skip-backup'],
+      options: [...hostOptions, 'bundle', 'allow-unsigned', 'skip', 'until', 'confirm', 'skip-backup'],
       json: ['run'],
       examples: ['resume -w prod.barque', 'resume -w prod.barque --skip helm/m2'],
     },
@@ -143,7 +143,7 @@ export const definitions: readonly CommandDefinition[] = [
         zh: '执行全部验证，包括 Pod 之间的通信',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'bundle', 'allow-unsigned'],
+      options: [...hostOptions, 'bundle', 'allow-unsigned'],
       json: ['run'],
       examples: ['verify -w prod.barque', 'verify -f cluster.yaml -b site.barque'],
     },
@@ -157,7 +157,7 @@ export const definitions: readonly CommandDefinition[] = [
         zh: '检查集群是否工作正常、能否承受 master 故障、重启后能否恢复',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'metrics'],
+      options: [...hostOptions, 'metrics'],
       json: ['status'],
       examples: ['status -w prod.barque', 'status -w prod.barque --json --metrics barque.prom'],
     },
@@ -171,7 +171,7 @@ export const definitions: readonly CommandDefinition[] = [
         zh: '将节点与 CIS Kubernetes 基准比对；不做任何更改',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts],
+      options: [...hostOptions],
       json: ['scan'],
       examples: ['scan -w prod.barque', 'scan -w prod.barque --json'],
     },
@@ -186,7 +186,7 @@ export const definitions: readonly CommandDefinition[] = [
         zh: '收集主机信息，供 `barque bundle build --for` 使用；不做任何更改',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'to'],
+      options: [...hostOptions, 'to'],
       json: ['inventory'],
       examples: ['probe -f cluster.yaml', 'probe -f cluster.yaml --to site.json'],
     },
@@ -201,7 +201,7 @@ export const definitions: readonly CommandDefinition[] = [
       },
       oneOf: ['file', 'workspace'],
       required: ['bundle'],
-      options: [...hosts, 'bundle', 'inventory'],
+      options: [...hostOptions, 'bundle', 'inventory'],
       json: ['doctor'],
       examples: ['doctor -f cluster.yaml -b site.barque', 'doctor -f cluster.yaml -b site.barque --inventory site.json'],
     },
@@ -215,7 +215,7 @@ export const definitions: readonly CommandDefinition[] = [
         zh: '列出所有证书及到期日，并与工作区中的副本比对',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'within', 'notify'],
+      options: [...hostOptions, 'within', 'notify'],
       json: ['certificates'],
       examples: ['certs list -w prod.barque', 'certs list -w prod.barque --within 30'],
     },
@@ -233,7 +233,7 @@ export const definitions: readonly CommandDefinition[] = [
       oneOf: ['file', 'workspace'],
       required: ['bundle'],
       options: [
-        ...workspace,
+        ...workspaceOptions,
         'secrets',
         'bundle',
         'allow-unsigned',

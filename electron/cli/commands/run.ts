@@ -12,15 +12,15 @@ import { type Availability, availabilityLines } from '../../../shared/operations
 
 const messages = {
   en: {
-    until: (time: string) => `After ${time} no step is started that cannot be undone.`,
+    until: (time: string) => `No irreversible step will start after ${time}.`,
     connecting: (hosts: number) => `Connecting to ${hosts} hosts, checking them and comparing them with the plan …`,
-    missing: (hosts: readonly string[], minutes: number) =>
+    waitingForHosts: (hosts: readonly string[], minutes: number) =>
       `Waiting for ${hosts.join(', ')}, for ${minutes} minutes at most: power on the hosts …`,
     start: 'Start?',
     declined: 'Nothing was started.',
     done: 'Done.',
     report: (path: string) => `The report is in ${path}`,
-    skipped: (step: string, cost: string) => `Skipped: ${step}. ${cost}`,
+    skipped: (step: string, consequence: string) => `Skipped: ${step}. ${consequence}`,
     skippable: (flags: string) => `These failed steps can be skipped: ${flags}`,
     rerun: 'Finished steps are kept. After removing the cause, run the same command again',
     resume: (flags: string) => `Finished steps are kept. After removing the cause, continue with: barque resume ${flags}`,
@@ -28,13 +28,13 @@ const messages = {
   zh: {
     until: (time: string) => `${time} 之后不再开始不可撤销的步骤。`,
     connecting: (hosts: number) => `正在连接 ${hosts} 台主机，检查并与计划比对……`,
-    missing: (hosts: readonly string[], minutes: number) =>
+    waitingForHosts: (hosts: readonly string[], minutes: number) =>
       `正在等待 ${hosts.join('、')}，最多 ${minutes} 分钟：请为未开机的主机开机……`,
     start: '开始吗？',
     declined: '没有开始任何操作。',
     done: '已完成。',
     report: (path: string) => `报告位于 ${path}`,
-    skipped: (step: string, cost: string) => `已跳过：${step}。${cost}`,
+    skipped: (step: string, consequence: string) => `已跳过：${step}。${consequence}`,
     skippable: (flags: string) => `失败的步骤中可以跳过：${flags}`,
     rerun: '已完成的步骤会保留。排除故障后，再次执行同一命令即可继续',
     resume: (flags: string) => `已完成的步骤会保留。排除故障后继续：barque resume ${flags}`,
@@ -73,12 +73,12 @@ export async function runInTerminal(
   let availability: readonly Availability[] = [];
   const listener: RunListener = {
     stage: (stage) => {
-      // `reach` is the stage that connects to the hosts
-      if (stage !== 'reach') return;
+      const isConnecting = stage === 'reach';
+      if (!isConnecting) return;
       if (until) progress.note(msg.until(formatLocalTime(until.getTime(), { offset: -until.getTimezoneOffset() })));
       progress.note(msg.connecting(session.spec.nodes.length));
     },
-    missing: (hosts, timeoutMs) => progress.note(msg.missing(hosts, Math.ceil(timeoutMs / 60_000))),
+    missing: (hosts, timeoutMs) => progress.note(msg.waitingForHosts(hosts, Math.ceil(timeoutMs / 60_000))),
     planned: ({ deployment, excludedHostProblems = [], summary }) => {
       console.warnings(deployment.warnings);
       console.problems(excludedHostProblems);

@@ -49,7 +49,6 @@ export async function readDocuments(store: DocumentSource, signal: AbortSignal):
       throw invalid(store, name, `the digest is ${found}, but the manifest lists ${expected}`);
   }
   const listed = indexBlobs(manifest);
-  // `fault` describes an inconsistency in the manifest
   if ('fault' in listed) throw invalid(store, 'barque.json', listed.fault);
   return { manifest, bytes, digest: digestOf(bytes), signers, ...listed };
 }
@@ -60,7 +59,6 @@ export const digestOf = (bytes: Buffer): string => `sha256:${createHash('sha256'
 async function requireDocument(store: DocumentSource, name: DocumentName, signal: AbortSignal): Promise<Buffer> {
   const bytes = await store.document(name, signal);
   if (bytes) return bytes;
-  // `lacks`: a required document is missing
   throw new ProblemError(problem('bundle.not-a-bundle', { path: store.path, reason: 'lacks', document: name }));
 }
 

@@ -14,7 +14,7 @@ import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 /** How long to wait for a container after SIGKILL: one that is blocked on a lost disk or share never exits. */
 const KILL_TIMEOUT_MS = 30_000;
 
-/** The commands (`runs`) that observe the host: the ids of all containers and of the excluded ones, and the start times. */
+/** The commands that observe the host: the ids of all containers and of the excluded ones, and the start times. */
 const probesFor = ({ but: excluded }: NoContainersResource, layout: HostLayout): Probes => ({
   runs: [...[{}, ...excluded].map((name) => containerIdsQuery(layout, name)), containerStartsQuery(layout)],
 });
@@ -30,7 +30,7 @@ function listUnwanted({ but: excluded }: NoContainersResource, { layout, observe
   return all.filter((id) => !excludedIds.flat().includes(id));
 }
 
-/** Stops all Kubernetes containers on a host, except those that `but` selects. A `SequentialHandler` has its own reconcile loop. */
+/** Stops all Kubernetes containers on a host, except the excluded ones. */
 export const noContainers: SequentialHandler<NoContainersResource> = {
   probes: probesFor,
   differences: (resource, current) => {
@@ -44,7 +44,7 @@ export const noContainers: SequentialHandler<NoContainersResource> = {
 interface StoppingContainer extends StopPolicy {
   readonly id: string;
   /** When its grace period ends, by the clock of the operator's machine. */
-  readonly until: number;
+  readonly graceDeadline: number;
 }
 
 /** Stops the containers. If any remain, the diff of the last observation reports them. */
@@ -68,13 +68,13 @@ async function reconcile(
     const now = performance.now();
     unsignalled.forEach((id, i) => {
       const policy = parseStopPolicy(id, infos[i]?.output ?? '');
-      stopping.set(id, { id, ...policy, until: now + policy.seconds * 1000 });
+      stopping.set(id, { id, ...policy, graceDeadline: now + policy.seconds * 1000 });
     });
     const remaining = running.flatMap((id) => stopping.get(id) ?? []);
-    if (remaining.every(({ until }) => now > until + KILL_TIMEOUT_MS)) return latest;
+    if (remaining.every(({ graceDeadline }) => now > graceDeadline + KILL_TIMEOUT_MS)) return latest;
     await node.request(
-      remaining.flatMap(({ id, until, signal: stopSignal }) => {
-        if (now > until) return [kill(id, 'SIGKILL')];
+      remaining.flatMap(({ id, graceDeadline, signal: stopSignal }) => {
+        if (now > graceDeadline) return [kill(id, 'SIGKILL')];
         return unsignalled.includes(id) ? [kill(id, stopSignal)] : [];
       }),
       signal,

@@ -10,13 +10,14 @@ import { consoleMessages } from '../../locales/console.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { networkMessages } from '../../locales/network.ts';
 
+const extraYamlField = 'more';
+
 /** Returns a setting's label in the UI, or its path if it is entered as YAML. */
 function settingLabel(path: string, language: Language): string {
   if (path === 'hardening') return networkMessages[language].hardening;
   const setting = findSetting(path, language);
   const isNested = /^(labels|applications)/.test(path);
-  // 'more' is the YAML field for settings without a field of their own
-  return setting === undefined || setting.field === 'more' || isNested ? path : setting.label.join(' › ');
+  return setting === undefined || setting.field === extraYamlField || isNested ? path : setting.label.join(' › ');
 }
 
 const components = { 'endpoint.kind': endpointChoices, 'network.plugin.kind': networkChoices, 'registry.kind': registryChoices };

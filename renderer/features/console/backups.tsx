@@ -116,7 +116,6 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   const isOlderMinor = (version: string): boolean => minorOf(version) < currentMinor;
   const hasActions = mayRestore || backups.some(({ kubernetes }) => isOlderMinor(kubernetes));
-  // a `tested` backup passed a test restore; a `former` one is from a cluster that was since deleted or recreated
   return (
     <TablePanel
       title={messages.saved}
@@ -132,17 +131,17 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
       rows={backups}
       getSearchText={({ at, name }) => `${formatTimestamp(at)} ${name}`}
     >
-      {({ name, at, kubernetes, nodes, size, tested, former, path }) => (
+      {({ name, at: createdAt, kubernetes, nodes, size, tested: passedTestRestore, former: isFromDeletedCluster, path }) => (
         <tr key={name}>
           <td className="number">
-            {formatTimestamp(at)} {former && <span className="chip">{messages.former}</span>}
-            <div className="quiet">{formatTimeAgo(Date.now() - at, language)}</div>
+            {formatTimestamp(createdAt)} {isFromDeletedCluster && <span className="chip">{messages.former}</span>}
+            <div className="quiet">{formatTimeAgo(Date.now() - createdAt, language)}</div>
           </td>
           <td className="mono">{kubernetes}</td>
           <td className="right number">{nodes}</td>
           <td className="right number">{formatByteSize(size, language)}</td>
           <td>
-            <StatusLabel tone={tested ? '' : 'warn'}>{tested ? messages.passed : messages.untested}</StatusLabel>
+            <StatusLabel tone={passedTestRestore ? '' : 'warn'}>{passedTestRestore ? messages.passed : messages.untested}</StatusLabel>
           </td>
           <td className="mono whole" title={path}>
             backups/{name}
@@ -151,7 +150,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
             <td className="right">
               {mayRestore && !isOlderMinor(kubernetes) && (
                 <OperationButton
-                  label={`${restoreLabel} ${formatTimestamp(at)}`}
+                  label={`${restoreLabel} ${formatTimestamp(createdAt)}`}
                   buildRequest={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
                 >
                   {restoreLabel}
@@ -160,7 +159,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
               {(isOlderMinor(kubernetes) || (isInUpgrade && minorOf(kubernetes) === currentMinor)) && (
                 <OperationButton
                   variant="outline"
-                  label={`${messages.rollBack.offer} ${formatTimestamp(at)}`}
+                  label={`${messages.rollBack.offer} ${formatTimestamp(createdAt)}`}
                   buildRequest={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
                 >
                   {messages.rollBack.offer}

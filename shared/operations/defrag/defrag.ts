@@ -12,7 +12,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { parseEtcdQuota, etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import * as kinds from '../../plan/steps/etcd.ts';
+import * as stepKinds from '../../plan/steps/etcd.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { DefragRequest } from './request.ts';
 
@@ -66,7 +66,6 @@ function findBlockers({ unreachable }: FoundCluster, members: readonly Member[])
     ...unreachable.filter(({ master }) => master),
     ...members.filter(({ etcd }) => !isServing(etcd)).map(({ node }) => node),
   ];
-  // `member-away`: the member is unreachable or not serving
   return [...unavailable.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(checkDiskSpace)];
 }
 
@@ -81,9 +80,10 @@ function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: 
 /** Members that are done come first, and the etcd leader last. */
 const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
-/** Plans the compaction, the rolling defragmentation and the disarming of NOSPACE. `cluster.first` is a responsive master. */
+/** Plans the compaction, the rolling defragmentation and the disarming of NOSPACE. */
 function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
-  const pki = etcdClientPki(cluster.spec, cluster.first.layout);
+  const { first: responsiveMaster } = cluster;
+  const pki = etcdClientPki(cluster.spec, responsiveMaster.layout);
   const timeoutSeconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
   const nodesInOrder = members.toSorted((a, b) => sortRank(a) - sortRank(b)).map(({ node }) => node);
@@ -107,18 +107,18 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
   ];
   const compaction: StepDraft = {
     phase: 'etcd',
-    kind: kinds.compact,
-    node: cluster.first,
+    kind: stepKinds.compact,
+    node: responsiveMaster,
     resources: [healthCheck({ name: 'etcd-compacted', pki }, timeoutSeconds)],
   };
-  const update = { kind: kinds.defragment, returnStep: kinds.returnEtcdToService, needs: stepIds([compaction]) };
+  const update = { kind: stepKinds.defragment, returnStep: stepKinds.returnEtcdToService, needs: stepIds([compaction]) };
   const memberSteps = etcdRollingUpdate(cluster, nodesInOrder, update, (node) =>
     members.some((member) => member.node === node && member.isDone) ? [] : defragResources(node),
   );
   // delete the markers before the quota check: if it fails, the user deletes objects, and a resumed run must defragment again
   const markerCleanup = nodesInOrder.map((node): StepDraft => ({
     phase: 'etcd',
-    kind: kinds.clearProgress,
+    kind: stepKinds.clearProgress,
     node,
     needs: stepIds(memberSteps),
     resources: [{ kind: 'absent', path: progressDirectory }],
@@ -130,7 +130,6 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
 /** A worker that was already not Ready must not fail the defragmentation. */
 function excludeUnhealthyWorkers(cluster: FoundCluster): FoundCluster {
   const { state, nodes, unreachable } = cluster;
-  // `away` lists the unhealthy hosts
   const unhealthyHosts = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
   const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);
   return {

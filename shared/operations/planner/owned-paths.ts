@@ -154,10 +154,9 @@ export const statePaths: readonly OwnedPaths[] = [
 
 /** The directories whose entries are recorded before a node first uses them, so that a reset keeps those entries. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
-  // `traces` are what the CNI plugin leaves on a host; for a directory `tree`, `of` starts with its path
-  const cniDirectories = resolveNetwork(spec.network.plugin).traces.flatMap((one) =>
-    one.what === 'tree' ? one.of.slice(0, 1) : [],
-  );
+  const { traces: cniLeftovers } = resolveNetwork(spec.network.plugin);
+  const directoryLeftovers = cniLeftovers.filter(({ what }) => what === 'tree');
+  const cniDirectories = directoryLeftovers.flatMap(({ of: pathAndEntries }) => pathAndEntries.slice(0, 1));
   const all = [
     ...[...kubernetesPaths(spec, node), ...installationPaths(spec)].map(([directory]) => directory),
     ...cniDirectories,

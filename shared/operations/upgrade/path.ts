@@ -31,6 +31,9 @@ export interface UpgradePath {
 const sorted = (versions: readonly (string | undefined)[]): string[] =>
   versions.filter((one) => one !== undefined).sort(compareVersions);
 
+const downgradeProblem = (component: string, runningVersion: string, bundleVersion: string): Problem =>
+  problem('upgrade.downgrade', { part: component, runs: runningVersion, bundle: bundleVersion });
+
 /** The kubeadm versions in a bundle, oldest first. The bundle's own version is last. */
 export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[] =>
   sorted([...new Set(parts.map(({ kind, name }) => (kind === 'binary' ? /^kubeadm-(1\.\d+\.\d+)$/.exec(name)?.[1] : undefined)))])
@@ -38,9 +41,9 @@ export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[]
     .concat(kubernetes);
 
 /** The version of etcd that a new cluster would get from the bundle. */
-export function bundledEtcdVersion({ spec, bundle, first }: Site): string | undefined {
-  if (spec.etcd.topology === 'external') return extractVersion(findBinary(bundle, etcdBinaryName, archOf(first))?.version ?? '');
-  return extractVersion(findImage(bundle, repositories.etcd, archOf(first))?.name.split(':').at(-1) ?? '');
+export function bundledEtcdVersion({ spec, bundle, first: firstMaster }: Site): string | undefined {
+  if (spec.etcd.topology === 'external') return extractVersion(findBinary(bundle, etcdBinaryName, archOf(firstMaster))?.version ?? '');
+  return extractVersion(findImage(bundle, repositories.etcd, archOf(firstMaster))?.name.split(':').at(-1) ?? '');
 }
 
 /** Whether a master's control plane still needs this version. An interrupted master counts too, until its health checks pass. */
@@ -62,20 +65,19 @@ export function findUpgradePath(
   const { bundle } = site;
   const to = bundle.kubernetes;
   const masters = installed.filter(({ node }) => node.master);
-  const all = sorted(installed.flatMap(({ controlPlane, kubelet }) => [...controlPlane, kubelet]));
+  const installedVersions = sorted(installed.flatMap(({ controlPlane, kubelet }) => [...controlPlane, kubelet]));
   const [from = to] = sorted(masters.flatMap(({ controlPlane }) => controlPlane));
-  const [oldest = to, newest = to] = [sorted([...all, ...otherKubelets])[0], all.at(-1)];
-  // `runs` is the running version
-  if (compareVersions(newest, to) > 0)
-    return { refused: [problem('upgrade.downgrade', { part: 'Kubernetes', runs: newest, bundle: to })] };
-  // `most` is the newest version that one upgrade can reach
-  if (minorOf(to) - minorOf(oldest) > maxMinorSkew)
-    return { refused: [problem('upgrade.too-far', { from: oldest, to, most: `1.${minorOf(oldest) + maxMinorSkew}` })] };
+  const [oldest = to, newest = to] = [sorted([...installedVersions, ...otherKubelets])[0], installedVersions.at(-1)];
+  if (compareVersions(newest, to) > 0) return { refused: [downgradeProblem('Kubernetes', newest, to)] };
+  if (minorOf(to) - minorOf(oldest) > maxMinorSkew) {
+    const maxVersion = `1.${minorOf(oldest) + maxMinorSkew}`;
+    return { refused: [problem('upgrade.too-far', { from: oldest, to, most: maxVersion })] };
+  }
 
   const members = sorted(masters.map(({ etcd }) => etcd));
   const [etcdFrom, etcdNewest, etcdTo] = [members[0], members.at(-1), bundledEtcdVersion(site)];
   if (etcdNewest !== undefined && etcdTo !== undefined && minorOf(etcdNewest) > minorOf(etcdTo))
-    return { refused: [problem('upgrade.downgrade', { part: 'etcd', runs: etcdNewest, bundle: etcdTo })] };
+    return { refused: [downgradeProblem('etcd', etcdNewest, etcdTo)] };
   const changesEtcd = etcdFrom !== undefined && etcdTo !== undefined && compareVersions(etcdFrom, etcdTo) < 0;
   if (changesEtcd && minorOf(etcdTo) - minorOf(etcdFrom) > 1)
     return { refused: [problem('upgrade.etcd-too-far', { from: etcdFrom, to: etcdTo })] };
@@ -101,7 +103,7 @@ export function findUpgradePath(
     ),
   ];
   if (missing.length > 0)
-    return { refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(all[0] ?? to)}`, to })] };
+    return { refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(installedVersions[0] ?? to)}`, to })] };
   // the last member may have received the new version, and failed to start with it
   const hasUnverifiedMember = masters.some(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === etcdTo);
   return { from, kubernetes, etcdFrom, etcd: changesEtcd || hasUnverifiedMember ? sorted([intermediateEtcd, etcdTo]) : [] };

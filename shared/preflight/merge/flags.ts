@@ -92,36 +92,36 @@ export function flagFaults({ spec }: MergeInput): Fault[] {
     // a component that emulates an older version accepts that version's gates
     const emulates = flags.some(([name]) => name === 'emulated-version');
     return parseUses(flags, program).flatMap((use) =>
-      checkUse(use, configPath, version).map((fault) => (emulates && use.kind === 'gate' ? { ...fault, isFatal: false } : fault)),
+      checkUse(use, configPath, version).map((finding) => (emulates && use.kind === 'gate' ? { ...finding, isFatal: false } : finding)),
     );
   });
   const gateResults = ['kubelet.featureGates', 'kubeProxy.featureGates'].flatMap((configPath) =>
     gateUses(entriesAt(spec, configPath)).flatMap((use) => checkUse(use, configPath, version)),
   );
-  return [...flagResults, ...gateResults, ...kubeadmGateFaults(spec)];
+  return [...flagResults, ...gateResults, ...kubeadmGateFindings(spec)];
 }
 
 const history: readonly Removal[] = [earlyRemovals, ...removals];
 
-/** A fatal fault for an option that Kubernetes has removed; `instead` is its replacement, if any. */
-function removedOptionFault(kind: MergeOption, name: string, configPath: string, since: number): Fault {
+/** A fatal finding for an option that Kubernetes has removed. */
+function removedOptionFinding(kind: MergeOption, name: string, configPath: string, since: number): Fault {
   const found = { path: `merge.kubeadm.${configPath}`, kind, name, version: `1.${since}`, instead: successors.get(name) ?? '' };
   return { problem: problem('check.merge-removed', found), isFatal: true };
 }
 
-/** A warning about an option that the catalogue does not list. @param instead a similar valid name */
-function unknownOptionFault(kind: MergeOption, name: string, configPath: string, version: number, instead = ''): Fault {
-  const found = { path: `merge.kubeadm.${configPath}`, kind, name: name.slice(0, 80), version: `1.${version}`, instead };
+/** A warning about an option that the catalogue does not list. */
+function unknownOptionFinding(kind: MergeOption, name: string, configPath: string, version: number, similarName = ''): Fault {
+  const found = { path: `merge.kubeadm.${configPath}`, kind, name: name.slice(0, 80), version: `1.${version}`, instead: similarName };
   return { problem: problem('check.merge-unknown', found), isFatal: false };
 }
 
 function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: string, version: number): Fault[] {
   const past = history.filter((entry) => entry.minor <= version);
   const removal = past.find((entry) => namesIn(entry).includes(name));
-  if (removal) return [removedOptionFault(kind, name, configPath, removal.minor)];
+  if (removal) return [removedOptionFinding(kind, name, configPath, removal.minor)];
   const opposite = /^(true|t|1)$/i.test(value) ? 'false' : /^(false|f|0)$/i.test(value) ? 'true' : undefined;
   const lock = opposite && past.find(({ lockedGates }) => lockedGates[opposite].includes(name));
-  if (lock) return [removedOptionFault('locked-gate', name, configPath, lock.minor)];
+  if (lock) return [removedOptionFinding('locked-gate', name, configPath, lock.minor)];
   const added = additions.find((entry) => namesIn(entry).includes(name));
   // `additions` comes from `--help`, which omits GA gates, and may cover fewer versions than `removals`
   const isMentioned = history.some((entry) =>
@@ -129,20 +129,20 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: st
   );
   if (added ? added.minor <= Math.max(version, earlyRemovals.minor) : isMentioned) return [];
   const similar = added ? undefined : findNearestWord(name, additions.flatMap(namesIn));
-  return [unknownOptionFault(kind, name, configPath, version, similar)];
+  return [unknownOptionFinding(kind, name, configPath, version, similar)];
 }
 
 /** kubeadm has its own feature gates, and fails on those of Kubernetes, which older guides put there. */
-function kubeadmGateFaults(spec: ClusterSpec): Fault[] {
+function kubeadmGateFindings(spec: ClusterSpec): Fault[] {
   const configPath = 'cluster.featureGates';
   const isKubeadmGate = (name: string): boolean =>
     name === 'RootlessControlPlane' || history.some(({ kubeadmGates }) => kubeadmGates.includes(name));
   const isKubernetesGate = (name: string): boolean => [...history, ...additions].some(({ gates }) => gates.includes(name));
   return entriesAt(spec, configPath).flatMap(([name]): Fault[] => {
     const removal = history.find((entry) => entry.minor <= minor(spec) && entry.kubeadmGates.includes(name));
-    if (removal) return [removedOptionFault('gate', name, configPath, removal.minor)];
+    if (removal) return [removedOptionFinding('gate', name, configPath, removal.minor)];
     if (isKubeadmGate(name)) return [];
-    if (!isKubernetesGate(name)) return [unknownOptionFault('gate', name, configPath, minor(spec))];
+    if (!isKubernetesGate(name)) return [unknownOptionFinding('gate', name, configPath, minor(spec))];
     return [{ problem: problem('check.merge-foreign-gate', { path: `merge.kubeadm.${configPath}`, name }), isFatal: true }];
   });
 }

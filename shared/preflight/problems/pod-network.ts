@@ -2,13 +2,12 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Problems that keep the CNI from working. */
 export const podNetworkProblems = {
-  // `own`: the name of this cluster's CNI configuration file
   'check.cni-configuration': kind<{ files: readonly string[]; own: string }>({
     retry: true,
-    en: (p) => ({
+    en: ({ own: clusterCniConfigFile, ...p }) => ({
       what: 'Another pod network is configured on the host',
       found: `/etc/cni/net.d: ${list(p.files)}`,
-      expected: `no file there whose name comes before ${p.own}, because containerd uses the first one`,
+      expected: `no file there whose name comes before ${clusterCniConfigFile}, because containerd uses the first one`,
       remedies: ['If nothing on the host needs it any more, move it to another directory, then check again'],
     }),
     zh: (p) => ({
@@ -18,12 +17,11 @@ export const podNetworkProblems = {
       remedies: ['如果主机上不再需要它，请移到其他目录，然后重新检查'],
     }),
   }),
-  // `cards` (a released name): the network interfaces that an earlier CNI left behind
   'check.old-cards': kind<{ cards: readonly string[] }>({
     retry: true,
-    en: (p) => ({
+    en: ({ cards: staleInterfaces }) => ({
       what: 'The host has NICs of an earlier pod network',
-      found: list(p.cards),
+      found: list(staleInterfaces),
       expected: 'none: with their old addresses, new pods get no network',
       remedies: ['If nothing on the host uses them any more, delete them, then check again'],
     }),
@@ -34,12 +32,11 @@ export const podNetworkProblems = {
       remedies: ['如果主机上不再使用，请删除，然后重新检查'],
     }),
   }),
-  // `at`: where the manifest has the CIDR
   'check.manifest-pod-subnet': kind<{ file: string; at: string; found: string; podSubnet: string }>({
     retry: false,
-    en: (p) => ({
-      what: 'The manifest of the pod network has another pod subnet than the cluster',
-      found: `${p.found} in ${p.file} (${p.at})`,
+    en: ({ at: locationInManifest, ...p }) => ({
+      what: 'The pod CIDR in the CNI manifest differs from that of the cluster',
+      found: `${p.found} in ${p.file} (${locationInManifest})`,
       expected: p.podSubnet,
       remedies: [
         `Set \`network.podSubnet\` to ${p.found}`,
@@ -53,13 +50,12 @@ export const podNetworkProblems = {
       remedies: [`将 \`network.podSubnet\` 设为 ${p.found}`, `或将清单中的网段改为 ${p.podSubnet}，然后重新制作离线包`],
     }),
   }),
-  // `named`: the CNI's namespace in the spec
   'check.network-namespace': kind<{ file: string; found: readonly string[]; named: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ named: specNamespace, ...p }) => ({
       what: 'The pods of the pod network are in another namespace',
       found: `${p.file}: ${list(p.found)}`,
-      expected: `only ${list([...new Set(['kube-system', p.named])])}, because the tests look there`,
+      expected: `only ${list([...new Set(['kube-system', specNamespace])])}, because the health checks look for CNI pods only there`,
       remedies: ['Set `network.plugin.namespace` to the namespace in the manifest'],
     }),
     zh: (p) => ({
@@ -93,7 +89,7 @@ export const podNetworkProblems = {
       expected: 'VXLAN: without it, API servers do not reach webhooks and metrics on other hosts, though pods reach each other',
       remedies: [
         'Use VXLAN between all nodes',
-        'Or let Barque open it: set `firewall` to `manage`',
+        'Or let Barque add the firewall rules: set `firewall` to `manage`',
         'Or stop firewalld on all nodes: `systemctl disable --now firewalld`',
       ],
     }),
@@ -153,7 +149,7 @@ export const podNetworkProblems = {
   'check.cloud-setup': kind<{ units: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: "nm-cloud-setup may route the pods' traffic past the pod network",
+      what: 'nm-cloud-setup may make pod traffic bypass the pod network',
       found: `enabled: ${list(p.units)}`,
       expected: 'disabled: its routing rules come before the routes to pods',
       remedies: ['Disable it and restart the host, unless the host gets additional addresses from it'],

@@ -55,12 +55,15 @@ export type RegistryClient = (registryRequest: RegistryRequest, path: string) =>
 
 /** The media type of an OCI image manifest. */
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
-/** Converts an unexpected response into an error. `login`: the credentials were rejected; `project`: it does not exist. */
+/** The stored values of a failure's `outcome`. */
+const outcomes = { authFailed: 'login', projectNotFound: 'project', forbidden: 'denied', invalidResponse: 'corrupt' } as const;
+
+/** Converts an unexpected response into an error. */
 export function toRegistryError({ status, body }: RegistryResponse): RegistryError {
   const detail = `HTTP ${status} ${body.toString('utf8').slice(0, 300)}`;
-  if (status === 401) return new RegistryError('login', detail);
-  if (status === 404) return new RegistryError('project', detail);
-  return new RegistryError(status === 403 || status === 405 ? 'denied' : 'corrupt', detail);
+  if (status === 401) return new RegistryError(outcomes.authFailed, detail);
+  if (status === 404) return new RegistryError(outcomes.projectNotFound, detail);
+  return new RegistryError(status === 403 || status === 405 ? outcomes.forbidden : outcomes.invalidResponse, detail);
 }
 
 /** The account of a registry. */
@@ -108,15 +111,15 @@ export function createRegistryClient(connection: RegistryConnection): RegistryCl
   async function fetchToken(realm: URL, challenge: string): Promise<string | undefined> {
     // credentials are only sent to hosts that the spec names, and not over HTTP if the registry uses HTTPS
     if (realm.hostname !== baseUrl.hostname && realm.hostname !== registry.tokenHost)
-      throw new RegistryError('login', `the token service is on ${realm.hostname}, which is not registry.tokenHost`);
+      throw new RegistryError(outcomes.authFailed, `the token service is on ${realm.hostname}, which is not registry.tokenHost`);
     if (baseUrl.protocol === 'https:' && realm.protocol !== 'https:')
-      throw new RegistryError('login', `the token service on ${realm.host} does not use TLS`);
+      throw new RegistryError(outcomes.authFailed, `the token service on ${realm.host} does not use TLS`);
     for (const name of ['service', 'scope']) {
       const value = challengeParameter(challenge, name);
       if (value !== undefined) realm.searchParams.set(name, value);
     }
     const { status, body } = await roundTrip(connection, realm, { method: 'GET' }, basic);
-    if (status !== 200) throw new RegistryError('login', `HTTP ${status} for a token`);
+    if (status !== 200) throw new RegistryError(outcomes.authFailed, `HTTP ${status} for a token`);
     const { data } = tokenResponse.safeParse(tryParseJson(body.toString()));
     const found = data?.token ?? data?.access_token;
     return found === undefined ? undefined : `Bearer ${found}`;
@@ -205,7 +208,7 @@ function sendRequest(
       incoming.on('data', (chunk: Buffer) => {
         size += chunk.length;
         if (size > maxResponseBytes)
-          incoming.destroy(new RegistryError('corrupt', `a response of more than ${maxResponseBytes} bytes`));
+          incoming.destroy(new RegistryError(outcomes.invalidResponse, `a response of more than ${maxResponseBytes} bytes`));
         else chunks.push(chunk);
       });
       incoming.once('error', reject);
@@ -215,7 +218,7 @@ function sendRequest(
       );
     });
     // without a listener, Node.js would just close the connection and the promise would never settle
-    outgoing.once('upgrade', (incoming) => reject(new RegistryError('corrupt', `HTTP ${incoming.statusCode ?? 0}`)));
+    outgoing.once('upgrade', (incoming) => reject(new RegistryError(outcomes.invalidResponse, `HTTP ${incoming.statusCode ?? 0}`)));
     // the connection may close before its answer is read
     outgoing.once('close', () => {
       if (!hasResponse) reject(new Error('connection closed without a response'));

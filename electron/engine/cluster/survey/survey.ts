@@ -30,9 +30,9 @@ export const buildSpecFactsQuery = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' |
 /** The part of a query that differs from node to node. */
 export function buildNodeFactsQuery(
   spec: Pick<SpecHosts, 'access' | 'storage'>,
-  row: NodeSpec,
+  nodeSpec: NodeSpec,
 ): Pick<FactsQuery, 'accounts' | 'disk'> {
-  const { access, master, storage } = resolveNode(spec, row);
+  const { access, master, storage } = resolveNode(spec, nodeSpec);
   return { accounts: [...new Set([access.user, 'root'])], ...(master && { disk: storage.etcd }) };
 }
 
@@ -81,15 +81,15 @@ export async function surveyEach(
   const query = buildSpecFactsQuery(hosts);
   const probeRegistry = await createRegistryProbe(hosts, { secrets: connectOptions.secrets, addToMask });
   try {
-    await concurrently(hosts.nodes, hosts.nodes.length, async (row) => {
-      const host = row.name;
+    await concurrently(hosts.nodes, hosts.nodes.length, async (nodeSpec) => {
+      const host = nodeSpec.name;
       releaseSlot.set(host, await acquireInitialSlot());
       try {
         signal.throwIfAborted();
         emit({ type: 'connecting', host });
-        const node = await open(row, signal);
+        const node = await open(nodeSpec, signal);
         emit({ type: 'connected', host });
-        const facts = await probe(node, { ...query, ...buildNodeFactsQuery(hosts, row) }, signal);
+        const facts = await probe(node, { ...query, ...buildNodeFactsQuery(hosts, nodeSpec) }, signal);
         emit({ type: 'facts', host, facts });
         // the facts are emitted first, because an unresponsive registry takes long
         const all = probeRegistry ? { ...facts, registry: await probeRegistry(node, signal) } : facts;
@@ -105,8 +105,10 @@ export async function surveyEach(
       }
     });
     if (fullSpec) await testFleetConnectivity(fullSpec, { nodes }, factsByHost, signal);
-    // `neighbours` is the result of the connectivity check
-    for (const [host, facts] of factsByHost) if (facts.neighbours) emit({ type: 'facts', host, facts });
+    for (const [host, facts] of factsByHost) {
+      const { neighbours: connectivityResult } = facts;
+      if (connectivityResult) emit({ type: 'facts', host, facts });
+    }
   } finally {
     await close();
   }

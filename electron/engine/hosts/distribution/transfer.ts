@@ -75,11 +75,11 @@ async function runRelay(
   ready: Promise<void>,
   signal: AbortSignal,
 ): Promise<RelayResult> {
-  const { members, key, token, blobs } = context;
+  const { members, key, token: chainId, blobs } = context;
   const link = chain.links[index];
   const [self, previous, next] = [index, index - 1, index + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
   if (!link || !self) throw new Error(`relay chain host ${link?.host ?? 'nobody'} not found in the chain's members`);
-  const directory = `${barqueFiles.run}/relay.${token}`;
+  const directory = `${barqueFiles.run}/relay.${chainId}`;
   // `own`: a file of Barque, so no backup copy is kept
   const file = (name: string, text: string) => put(`${directory}/${name}`, 0o600, Buffer.from(text), 'own');
   const nextHopFiles = next
@@ -94,12 +94,14 @@ async function runRelay(
       await ready;
       yield Buffer.from('.');
       if (previous) return;
-      // `wire`: the first host receives the blob from the operator's machine, starting at the offset `from`
-      for (const { digest, from, source } of link.items) if (source === 'wire') yield* skipBytes(blobs.open(digest), from);
+      for (const { digest, from: offset, source } of link.items) {
+        const isSentByOperator = source === 'wire';
+        if (isSentByOperator) yield* skipBytes(blobs.open(digest), offset);
+      }
     },
   };
-  const [end] = await self.node.request([relay(token, sender, payload)], signal);
-  return end;
+  const [result] = await self.node.request([relay(chainId, sender, payload)], signal);
+  return result;
 }
 
 /** The part of a blob after this many bytes. */

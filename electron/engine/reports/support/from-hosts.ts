@@ -56,13 +56,13 @@ function podLogsQuery(count: number, { network }: ClusterSpec) {
 
 /** Collects the facts and logs of all reachable hosts, and the API server's lists of nodes, pods and events. */
 export async function collectFromHosts(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<SupportFile[]> {
-  const parts: SupportFile[] = [];
+  const files: SupportFile[] = [];
   const count = Math.max(logLines.min, Math.min(logLines.max, Math.floor(logLines.total / Math.max(1, fleet.nodes.size))));
   const query = buildSpecFactsQuery(spec);
   await concurrently([...fleet.nodes], concurrency, async ([host, node]) => {
     const facts = await unlessHostLost(probe(node, query, signal), signal);
     if (facts !== undefined)
-      parts.push({ path: `hosts/${host}/facts.json`, text: `${JSON.stringify(facts, undefined, 2)}\n`, isLog: false });
+      files.push({ path: `hosts/${host}/facts.json`, text: `${JSON.stringify(facts, undefined, 2)}\n`, isLog: false });
     const units = unitsOn(node);
     const queries = [
       ...units.map((unit) => journalQuery(count, '--unit', unit)),
@@ -72,14 +72,14 @@ export async function collectFromHosts(spec: ClusterSpec, fleet: Fleet, signal: 
     const outputs = await runQueries(node, queries, signal);
     outputs.forEach((output, index) => {
       const name = ([...units, 'kernel'][index] ?? 'pods').replace(/\.service$/, '');
-      if (output !== '') parts.push({ path: `hosts/${host}/${name}.log`, text: printable(output), isLog: true });
+      if (output !== '') files.push({ path: `hosts/${host}/${name}.log`, text: printable(output), isLog: true });
     });
   });
-  return [...parts, ...(await collectFromMaster(spec, fleet, signal))];
+  return [...files, ...(await collectFromMaster(spec, fleet, signal))];
 }
 
 async function collectFromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<SupportFile[]> {
-  const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).flatMap(({ name }) => fleet.nodes.get(name) ?? []);
+  const masters = spec.nodes.filter((nodeSpec) => resolveNode(spec, nodeSpec).master).flatMap(({ name }) => fleet.nodes.get(name) ?? []);
   for (const node of masters) {
     const [nodes = '', pods = '', events = ''] = await runQueries(
       node,

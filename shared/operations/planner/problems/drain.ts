@@ -110,7 +110,7 @@ export const drainProblems = {
       what: 'Pods are still terminating after their grace period, and the drain will wait for them',
       found: truncatedList(p.pods, ', '),
       expected: 'pods that are deleted after termination',
-      remedies: ['Check the controller of each finalizer in parentheses. For a pod without one, check the kubelet of the node'],
+      remedies: ['Check the controllers of the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet'],
     }),
     zh: (p) => ({
       what: '有 Pod 超过宽限期仍处于 Terminating 状态，排空会一直等待它们',

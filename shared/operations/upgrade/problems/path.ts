@@ -3,13 +3,12 @@ import { truncatedList } from './truncated-list.ts';
 
 /** The versions that an upgrade can and cannot reach. */
 export const upgradePathProblems = {
-  // `part` is Kubernetes or etcd; here and below, `runs` is the running version
   'upgrade.downgrade': kind<{ part: string; runs: string; bundle: string }>({
     retry: false,
-    en: (p) => ({
-      what: `${p.part} cannot be downgraded`,
-      found: `${p.bundle} in the bundle`,
-      expected: `${p.runs}, which the cluster runs, or newer`,
+    en: ({ part: component, runs: runningVersion, bundle: bundleVersion }) => ({
+      what: `${component} cannot be downgraded`,
+      found: `${bundleVersion} in the bundle`,
+      expected: `${runningVersion}, which the cluster runs, or newer`,
       remedies: [
         'Choose a newer bundle',
         {
@@ -31,14 +30,13 @@ export const upgradePathProblems = {
       ],
     }),
   }),
-  // `most` is the newest version that one upgrade can reach
   'upgrade.too-far': kind<{ from: string; to: string; most: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ most: maxVersion, ...p }) => ({
       what: 'One upgrade covers three minor versions at most, the largest skew that a kubelet supports',
       found: `${p.from} in the cluster, ${p.to} in the bundle`,
-      expected: `a bundle of ${p.most} at most`,
-      remedies: [`Upgrade to ${p.most} first`],
+      expected: `a bundle of ${maxVersion} at most`,
+      remedies: [`Upgrade to ${maxVersion} first`],
     }),
     zh: (p) => ({
       what: '一次升级最多跨三个次版本，这是 kubelet 支持的最大版本偏差',
@@ -72,7 +70,7 @@ export const upgradePathProblems = {
       remedies: [
         {
           cli: `Build one: barque bundle build --from ${p.from} --kubernetes ${p.to}`,
-          ui: `Build one of ${p.to}, with “Upgrade from” set to ${p.from}`,
+          ui: `Build a bundle for Kubernetes ${p.to}, with “Upgrade from” set to ${p.from}`,
         },
       ],
     }),
@@ -105,11 +103,11 @@ export const upgradePathProblems = {
   }),
   'upgrade.unfinished': kind<{ runs: string; recorded: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ runs: runningVersion, recorded: recordedVersion }) => ({
       what: "The control plane version differs from the workspace's record",
-      found: p.runs,
-      expected: `${p.recorded}; an apply would revert to that version`,
-      remedies: [`Finish the upgrade, with a bundle of ${p.runs} or newer`],
+      found: runningVersion,
+      expected: `${recordedVersion}; an apply would revert to that version`,
+      remedies: [`Finish the upgrade, with a bundle of ${runningVersion} or newer`],
     }),
     zh: (p) => ({
       what: '控制平面运行的版本与工作区记录的不同',

@@ -44,7 +44,7 @@ export interface IsoEntry {
 /** Limits beyond those of any real medium. Sizes are in bytes. */
 const limits = { descriptors: 64, directory: 32 * 1024 * 1024, depth: 32 };
 const firstDescriptor = 16;
-const chunk = 1024 * 1024;
+const chunkBytes = 1024 * 1024;
 
 type NameReader = (record: DirectoryRecord) => Promise<string | undefined>;
 
@@ -63,8 +63,8 @@ export async function openIso(path: string): Promise<IsoImage> {
   });
 
   async function read({ at, size }: ByteRange): Promise<Buffer> {
-    if (at + size > end)
-      throw new IsoFormatError(`the image is truncated: it has ${end} bytes, but refers to offset ${at + size}`);
+    if (at + size > imageSize)
+      throw new IsoFormatError(`the image is truncated: it has ${imageSize} bytes, but refers to offset ${at + size}`);
     const bytes = Buffer.alloc(size);
     for (let done = 0; done < size;) {
       const { bytesRead } = await file.read(bytes, done, size - done, at + done);
@@ -140,13 +140,13 @@ export async function openIso(path: string): Promise<IsoImage> {
         throw malformed(error);
       });
 
-  let end: number;
+  let imageSize: number;
   let root: IsoEntry;
   let nameOf: NameReader;
   try {
     const stats = await file.stat();
     if (!stats.isFile()) throw new IsoFormatError('it is not a file');
-    end = stats.size;
+    imageSize = stats.size;
     ({ root, nameOf } = await readRoot());
   } catch (error) {
     await file.close();
@@ -155,7 +155,7 @@ export async function openIso(path: string): Promise<IsoImage> {
   return {
     path,
     name: basename(path),
-    extent: { fd: file.fd, from: 0, size: end },
+    extent: { fd: file.fd, from: 0, size: imageSize },
     find: withProblems(find),
     list: withProblems(async (entryPath) => {
       const entry = await find(entryPath);
@@ -165,8 +165,8 @@ export async function openIso(path: string): Promise<IsoImage> {
       let skip = from;
       try {
         for (const { at, size } of ranges) {
-          for (let done = Math.min(skip, size); done < size; done += chunk)
-            yield await read({ at: at + done, size: Math.min(chunk, size - done) });
+          for (let done = Math.min(skip, size); done < size; done += chunkBytes)
+            yield await read({ at: at + done, size: Math.min(chunkBytes, size - done) });
           skip = Math.max(0, skip - size);
         }
       } catch (error) {
