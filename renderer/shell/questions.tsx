@@ -24,8 +24,8 @@ export function Questions() {
   const nodes = useCluster((state) => state.draft.nodes);
   const [prompts] = questions.filter(isLoginQuestion);
   if (prompts !== undefined) return <Login key={prompts.id} question={prompts} />;
-  const rows = new Map(nodes.map(({ name }, row) => [name, row]));
-  const rank = ({ host }: HostKeyQuestion) => rows.get(host) ?? -1;
+  const indexByName = new Map(nodes.map(({ name }, index) => [name, index]));
+  const rank = ({ host }: HostKeyQuestion) => indexByName.get(host) ?? -1;
   const hostKeyQuestions = questions.filter(isHostKeyQuestion).sort((a, b) => rank(a) - rank(b));
   return hostKeyQuestions.length === 0 ? null : <Fingerprints pending={hostKeyQuestions} />;
 }

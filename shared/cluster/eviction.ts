@@ -176,11 +176,11 @@ export const slowPods = ({ evictablePods }: Eviction, seconds: number): string[]
     .filter(({ graceSeconds }) => graceSeconds >= seconds)
     .map(({ name, graceSeconds }) => `${name} (${graceSeconds} s)`);
 
-/** Builds a label selector that matches all `wanted` pods, and excludes those `others` that differ from them in a label. */
-export function buildExclusionSelector(others: readonly EvictablePod[], wanted: readonly EvictablePod[]): string {
-  const terms = others.flatMap(({ labels }) =>
+/** Builds a label selector that matches all `included` pods, and none of the `excluded` ones that differ from them in a label. */
+export function buildExclusionSelector(excluded: readonly EvictablePod[], included: readonly EvictablePod[]): string {
+  const terms = excluded.flatMap(({ labels }) =>
     Object.entries(labels)
-      .filter(([key, value]) => /^[\w./-]+=[\w.-]+$/.test(`${key}=${value}`) && wanted.every((pod) => pod.labels[key] !== value))
+      .filter(([key, value]) => /^[\w./-]+=[\w.-]+$/.test(`${key}=${value}`) && included.every((pod) => pod.labels[key] !== value))
       .slice(0, 1)
       .map(([key, value]) => `${key}!=${value}`),
   );

@@ -96,10 +96,9 @@ function writesFile(layout: HostLayout, resource: Resource, path: string): boole
   if (path === layout.kubeletFlags) return false;
   if (resource.kind === 'file' || resource.kind === 'absent') return resource.path === path;
   const pod = path.replace(/^.*\/|\.yaml$/g, '');
-  return (
-    resource.kind === 'command' &&
-    (resource.donePrints === path || (path === manifestPath(layout, pod) && resource.unit === manifestCommandUnit(pod)))
-  );
+  if (resource.kind !== 'command') return false;
+  const { donePrints: expectedCheckOutput, unit } = resource;
+  return expectedCheckOutput === path || (path === manifestPath(layout, pod) && unit === manifestCommandUnit(pod));
 }
 
 /**
@@ -150,21 +149,21 @@ function blocksOperation(
   )
     return true;
   if (restarts === undefined || !changes.some(({ kind }) => ['rebooted', 'service', 'static-pods'].includes(kind))) return false;
-  // findings in the category `reboot` say that the host would not survive a reboot
-  if (isUnusableFile && category === 'reboot') return !isResumed;
+  const wouldNotSurviveReboot = category === 'reboot';
+  if (isUnusableFile && wouldNotSurviveReboot) return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
   const { lacks: withoutRedundancy } = params;
   if (code === 'health.single-point') return !isResumed && [withoutRedundancy].flat().includes('endpoint');
   // a mount may be made persistent in ways that the health check does not detect
-  if (restarts === 'hosts') return category === 'reboot' && code !== 'health.mount-transient';
+  if (restarts === 'hosts') return wouldNotSurviveReboot && code !== 'health.mount-transient';
   return blocksRestart === true || code === 'drift.manifest-copy';
 }
 
 /** Reports `health.host-renamed` as `cluster.host-renamed`, the code that released versions of apply use. */
 function withLegacyCode(finding: Problem): Problem {
   const { code, params, host } = finding;
-  // `now`: the current host name differs, not only the one after a reboot
-  return code === 'health.host-renamed' && params['where'] === 'now'
+  const currentHostnameDiffers = code === 'health.host-renamed' && params['where'] === 'now';
+  return currentHostnameDiffers
     ? problem('cluster.host-renamed', { found: String(params['found']), expected: String(params['expected']) }, { host })
     : finding;
 }

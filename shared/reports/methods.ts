@@ -25,7 +25,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   clones: { en: ['Compare the machine IDs', 'All different'], zh: ['比对各主机的 machine-id', '互不相同'] },
   clock: { en: ['Compare the clocks of the hosts and the operator', 'They agree'], zh: ['比对各主机与操作机的时钟', '时间一致'] },
   resolver: {
-    en: ['Read the nameservers', 'Usable by pods, or replaced for them'],
+    en: ['Read the nameservers', 'Usable by pods, or pods get a separate resolv.conf'],
     zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
   },
   // NICs
@@ -43,7 +43,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
   },
   ports: {
-    en: ['List the listening ports of new nodes', 'Those of the cluster are free'],
+    en: ['List the listening ports of new nodes', 'The ports that the cluster needs are free'],
     zh: ['列出新节点的监听端口', '集群所需端口空闲'],
   },
   firewall: {
@@ -51,14 +51,14 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['查找运行中的防火墙', '未运行，或由部署放行'],
   },
   leftovers: {
-    en: ['Look for files of Kubernetes and etcd', 'None of another cluster'],
+    en: ['Look for files of Kubernetes and etcd', 'No files from another cluster'],
     zh: ['查找 Kubernetes 和 etcd 的文件', '没有其他集群的文件'],
   },
   'kubelet-arguments': {
-    en: ['Read the host’s own arguments for the kubelet', 'None'],
+    en: ['Read the extra kubelet arguments set on the host', 'None'],
     zh: ['读取主机自带的 kubelet 参数', '没有额外参数'],
   },
-  'pod-network': { en: ['Look for CNI configurations and bridges', 'None in the way'], zh: ['查找 CNI 配置和网桥', '没有冲突'] },
+  'pod-network': { en: ['Look for CNI configurations and bridges', 'No conflicts'], zh: ['查找 CNI 配置和网桥', '没有冲突'] },
   // the spec's configuration overrides
   merge: {
     en: [
@@ -111,10 +111,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   kernel: { en: ['Read the version of the kernel', 'Accepted by kubeadm'], zh: ['读取内核版本', '满足 kubeadm 的要求'] },
   modules: { en: ['Look for the modules that the cluster uses', 'None is missing'], zh: ['查找集群所需的内核模块', '没有缺失'] },
   fapolicyd: {
-    en: ['Look whether fapolicyd runs', 'It does not block the cluster’s programs'],
+    en: ['Check whether fapolicyd is running', 'It does not block the cluster’s programs'],
     zh: ['查看 fapolicyd 是否运行', '不阻止集群的程序'],
   },
-  'cloud-setup': { en: ['Look whether nm-cloud-setup is enabled', 'It is not'], zh: ['查看是否启用了 nm-cloud-setup', '未启用'] },
+  'cloud-setup': { en: ['Check whether nm-cloud-setup is enabled', 'Disabled'], zh: ['查看是否启用了 nm-cloud-setup', '未启用'] },
   'disk-speed': {
     en: ['Time synced writes on new masters', '10 ms or less on average'],
     zh: ['在新 master 上测量同步写入', '平均不超过 10 ms'],
@@ -129,7 +129,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   'page-size': { en: ['Read the size of memory pages on workers', '4 KiB'], zh: ['读取 worker 的内存页大小', '4 KiB'] },
   passwords: {
-    en: ['Read when the login and root expire', 'Not within 14 days'],
+    en: ['Read the expiry dates of the SSH user and root', 'Not within 14 days'],
     zh: ['读取登录用户和 root 的有效期', '14 天内不过期'],
   },
   'security-agents': { en: ['Look for known security agents', 'None'], zh: ['查找已知的主机安全软件', '未发现'] },
@@ -156,7 +156,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Push and pull an image, if the registry is the customer’s', 'The same image comes back'],
     zh: ['使用自有仓库时，推送并拉取镜像', '取回的镜像一致'],
   },
-  certificates: { en: ['Read the validity that is set', 'A usual length'], zh: ['读取配置的有效期', '在常规范围内'] },
+  certificates: { en: ['Read the configured validity period', 'Within the usual range'], zh: ['读取配置的有效期', '在常规范围内'] },
   // simulated hosts need a simulated bundle
   practice: {
     en: ['Compare the kinds of hosts and bundle', 'Both real, or both simulated'],
@@ -172,11 +172,11 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['通过 API server 列出节点', '所有节点均存在且为 Ready'],
   },
   'cluster-healthy': {
-    en: ['Run the health check', 'No finding but advice'],
+    en: ['Run the health check', 'No findings except recommendations'],
     zh: ['执行健康检查', '除建议外没有发现问题'],
   },
   'system-pods-ready': {
-    en: ['List the pods of the control plane, kube-proxy, CoreDNS and the pod network', 'Every pod that has not ended is Ready'],
+    en: ['List the pods of the control plane, kube-proxy, CoreDNS and the pod network', 'Every pod that has not terminated is Ready'],
     zh: ['列出控制平面、kube-proxy、CoreDNS 和网络插件的 Pod', '所有未结束的 Pod 均为 Ready'],
   },
   'rolled-out': {
@@ -199,7 +199,7 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['按每台 master 三次请求负载均衡，只信任集群的 CA', '每次均由就绪的 API server 应答'],
   },
   'certificate-validity': {
-    en: ['Read the certificates on every node', 'Each is there, with the validity that was set'],
+    en: ['Read the certificates on every node', 'All exist and have the configured validity period'],
     zh: ['读取每个节点上的证书', '证书齐全，有效期与配置一致'],
   },
   'registry-serves': {
@@ -209,7 +209,7 @@ export const testMethods: Readonly<Record<string, Method>> = {
   'pod-network': {
     en: [
       'Start a pod on each node (in a large cluster on some) that calls the others, DNS and a service; then remove them',
-      'Every pod gets all answers, and so becomes Ready',
+      'Every pod reaches all targets and becomes Ready',
     ],
     zh: [
       '在每个节点（大集群为部分节点）启动一个 Pod，访问其他 Pod、DNS 和 Service，随后删除',

@@ -245,9 +245,9 @@ const changedPassword = (password: string): string =>
   `changed-${createHash('sha256').update(password).digest('base64url').slice(0, 8)}`;
 
 /** The changed password or host key fingerprint of a fault, which the UI shows to the operator. */
-function describeFault(fault: PracticeFault, password: string, otherKey: KeyPair): Pick<ActivePracticeFault, 'shows'> {
+function describeFault(fault: PracticeFault, password: string, changedKey: KeyPair): Pick<ActivePracticeFault, 'shows'> {
   if (fault === 'wrong-password') return { shows: changedPassword(password) };
-  return fault === 'host-key-changed' ? { shows: formatFingerprint(otherKey) } : {};
+  return fault === 'host-key-changed' ? { shows: formatFingerprint(changedKey) } : {};
 }
 
 const describeHost = ({ machine: { config, faults }, hostKey, otherKey, port }: RunningHost): PracticeHost => ({

@@ -37,10 +37,17 @@ async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
   const record = await readRecord(workspace.dir);
   if (record) return record;
   const spec = parseSpecOrThrow(await workspace.readSpec());
-  const nodes = spec.nodes.map((row) => buildNodeIdentity(spec, row, row.hostname ?? row.name, true, { at: 0, hosts: [] }));
-  // the stage `standing` means that the cluster is fully deployed; `founder` is the master that ran `kubeadm init`
-  return { schema: recordSchema, stage: 'standing', founder: '', nodes, spec };
+  const nodes = spec.nodes.map((node) => buildNodeIdentity(spec, node, node.hostname ?? node.name, true, { at: 0, hosts: [] }));
+  return deployedClusterRecord(spec, nodes, '');
 }
+
+const deployedClusterRecord = (spec: ClusterSpec, nodes: ClusterRecord['nodes'], bootstrapMaster: string): ClusterRecord => ({
+  schema: recordSchema,
+  stage: 'standing',
+  founder: bootstrapMaster,
+  nodes,
+  spec,
+});
 
 /**
  * Resets the draft to the cluster's applied settings, and returns it. Keeps the logins, and the nodes that have begun to join or
@@ -52,26 +59,26 @@ export async function discardPending(workspace: Workspace): Promise<Draft> {
   const stored = parseSpecOrThrow(await workspace.readSpec());
   // prefer the stored spec unless its apply has failed: the record's spec also contains defaults that nobody typed
   const isApplied = pendingChanges(stored, record).every(({ kind }) => kind === 'add-node');
-  const nodes = stored.nodes.map((row) => record.spec.nodes.find(({ name }) => name === row.name) ?? row);
+  const nodes = stored.nodes.map((node) => record.spec.nodes.find(({ name }) => name === node.name) ?? node);
   const spec: ClusterSpec = isApplied ? stored : { ...record.spec, nodes };
   const condition = await readClusterCondition(workspace);
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   const applied = specToDraft(spec);
   const deployed = edited.kubernetes === applied.kubernetes ? undefined : await latestDeployRequest(workspace);
-  // keep the row keys: the names of a node's secrets are derived from them
+  // keep the nodes' keys: the names of a node's secrets are derived from them
   const keys = new Set(edited.nodes.map(({ key }) => key));
-  const rows = applied.nodes.map((row) => {
-    const editedRow = edited.nodes.find(({ name }) => name === row.name);
-    if (editedRow === undefined) return { ...row, key: allocateRowKey(keys) };
-    if (replaced.includes(row.name)) return editedRow;
-    const isSameHost = (editedRow.nodeAddress || editedRow.address) === (row.nodeAddress || row.address);
-    const { key, address, port, nodeAddress, access } = editedRow;
-    return { ...row, key, access, ...(isSameHost && { address, port, nodeAddress }) };
+  const draftNodes = applied.nodes.map((node) => {
+    const editedNode = edited.nodes.find(({ name }) => name === node.name);
+    if (editedNode === undefined) return { ...node, key: allocateRowKey(keys) };
+    if (replaced.includes(node.name)) return editedNode;
+    const isSameHost = (editedNode.nodeAddress || editedNode.address) === (node.nodeAddress || node.address);
+    const { key, address, port, nodeAddress, access } = editedNode;
+    return { ...node, key, access, ...(isSameHost && { address, port, nodeAddress }) };
   });
   const { access, bastion } = edited;
   const draft = {
     ...applied,
-    nodes: rows,
+    nodes: draftNodes,
     access,
     bastion,
     bundle: deployed?.bundle ?? edited.bundle,

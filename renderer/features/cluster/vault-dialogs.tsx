@@ -90,11 +90,10 @@ export function HandOverDialog({ dir, close }: VaultDialogProps) {
 }
 
 /** Permanently erases the keys on this machine, after the cluster's name was typed. */
-export function EraseKeysDialog({ dir, status: { handedOver }, close }: VaultDialogProps) {
+export function EraseKeysDialog({ dir, status: { handedOver: copiesForNewOwners }, close }: VaultDialogProps) {
   const messages = useMessages(clusterMessages);
   const { name } = useCluster((state) => state.summary);
   const [confirmation, setConfirmation] = useState('');
-  // `vault.forget` erases the keys; `handedOver` lists the copies that were made for new owners
   const erase = useAction(async (engine, signal) => {
     await engine['vault.forget']({ dir, confirmed: confirmation.trim() }, signal);
     close();
@@ -109,7 +108,7 @@ export function EraseKeysDialog({ dir, status: { handedOver }, close }: VaultDia
       canSubmit={confirmation.trim() === name}
       close={close}
     >
-      {handedOver.length === 0 && <p className="banner warn">{messages.forgetCopy}</p>}
+      {copiesForNewOwners.length === 0 && <p className="banner warn">{messages.forgetCopy}</p>}
       <TextInput
         label={messages.typeName(name)}
         required

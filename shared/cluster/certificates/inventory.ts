@@ -19,6 +19,8 @@ export interface CertificateLocation {
   readonly rotates: boolean;
 }
 
+const selfSigned = 'itself';
+
 /** Lists the location of every certificate in a cluster. */
 export function listCertificateLocations(cluster: LeafCluster): CertificateLocation[] {
   const leaves = listLeafCertificates(cluster).flatMap(({ on: placement, group, names, signer }): CertificateLocation[] => {
@@ -26,10 +28,10 @@ export function listCertificateLocations(cluster: LeafCluster): CertificateLocat
     const { storage } = placement;
     const path = storage.as === 'pair' ? storage.certificate : storage.path;
     const as = storage.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
-    // a kubelet without a serving certificate generates a self-signed one (signer `itself`)
-    // `pair`: certificate and key in two files; `bundle`: both in one file
-    const signers: CertificateLocation['signers'] = group === 'kubelet' && storage.as === 'pair' ? [signer, 'itself'] : [signer];
-    const rotates = storage.as === 'bundle' || isAutoRenewed(cluster.spec, { on: placement, group });
+    const [hasSeparateKeyFile, isCombinedPem] = [storage.as === 'pair', storage.as === 'bundle'];
+    // a kubelet without a serving certificate generates a self-signed one
+    const signers: CertificateLocation['signers'] = group === 'kubelet' && hasSeparateKeyFile ? [signer, selfSigned] : [signer];
+    const rotates = isCombinedPem || isAutoRenewed(cluster.spec, { on: placement, group });
     return [{ host: placement.host, path, as, group, storedNames: [names.certificate], signers, rotates }];
   });
   return [...cluster.nodes.flatMap((node) => caLocations(cluster, node)), ...leaves];
@@ -134,5 +136,8 @@ export const daysLeft = ({ notAfter }: Pick<ParsedCertificate, 'notAfter'>, at: 
   Math.floor((Date.parse(notAfter) - at) / DAY);
 
 /** Whether the certificate is missing or wrong, has another validity period than the spec, or expires within `days`. */
-export const needsAttention = ({ certificate, match }: InventoryEntry, at: number, days: number): boolean =>
-  certificate === undefined || match === 'other' || certificate.length !== 'as-specified' || daysLeft(certificate, at) < days;
+export function needsAttention({ certificate, match }: InventoryEntry, at: number, days: number): boolean {
+  if (certificate === undefined) return true;
+  const { length: validityPeriod } = certificate;
+  return match === 'other' || validityPeriod !== 'as-specified' || daysLeft(certificate, at) < days;
+}

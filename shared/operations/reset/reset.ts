@@ -26,7 +26,7 @@ export const reset: Planner<ResetRequest> = {
   plan: (cluster, request) => {
     const { nodes, unreachable } = cluster;
     const isSelected = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
-    // a removed host that came back is dropped from the record's lost hosts (`gone`) once it is cleaned
+    // a removed host that came back is dropped from the record's lost hosts once it is cleaned
     const notCleaned = (lostAddresses: readonly string[]) =>
       lostAddresses.filter((address) => !nodes.some((node) => isSelected(node) && node.nodeAddress === address));
     const unreachableWarnings = [...unreachable, ...unreachableEndpointHosts(cluster)]
@@ -42,8 +42,11 @@ export const reset: Planner<ResetRequest> = {
           ? nodes.filter(isSelected).flatMap((node) => deleteStaleNode(cluster, node))
           : resetEndpointHosts(cluster)),
       ],
-      recordOnSuccess: (record) =>
-        request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
+      recordOnSuccess: (record) => {
+        if (request.nodes === undefined) return undefined;
+        const { gone: lostAddresses } = record;
+        return { ...record, ...(lostAddresses && { gone: notCleaned(lostAddresses) }) };
+      },
     };
   },
 };
@@ -75,9 +78,10 @@ function checkResettable(
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const observedHost = observed.hosts.find(({ host }) => host === node);
-    // `signs` are the paths of Kubernetes and etcd files found on the host
-    if (observedHost && isForeignHost(clusterUid, observedHost))
-      return [problem('reset.not-ours', { paths: observedHost.signs }, { host: node })];
+    if (observedHost && isForeignHost(clusterUid, observedHost)) {
+      const { signs: kubernetesFiles } = observedHost;
+      return [problem('reset.not-ours', { paths: kubernetesFiles }, { host: node })];
+    }
     const isMember = record.nodes.some(({ name, joined }) => name === node && joined);
     const isEtcdVoter = isServing(observedHost?.etcd);
     return isClusterAlive && (isMember || isEtcdVoter) ? [problem('reset.member', {}, { host: node })] : [];

@@ -31,7 +31,7 @@ export interface RestoreContext {
   readonly masters: readonly SiteNode[];
   /** The masters whose etcd members have the backup's data already. */
   readonly restored: ReadonlySet<SiteNode>;
-  /** The nodes that joined since the backup: Kubernetes will not know them, or only as they were before. */
+  /** The nodes that joined since the backup: after the restore their Node objects are missing or outdated. */
   readonly joined: ReadonlySet<SiteNode>;
   /** The host names of the nodes that are in the backup but no longer in the cluster. */
   readonly gone: readonly string[];
@@ -48,18 +48,19 @@ export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stopp
  * static pod manifests are moved out of the kubelet's directory.
  */
 export function restoreSteps(cluster: FoundCluster, context: RestoreContext): StepDraft[] {
-  const { backup, requestedAt, masters, restored, joined, gone: removedNodes } = context;
-  const { spec, nodes, first } = cluster;
+  const { backup, requestedAt, masters, restored, joined: joinedSinceBackup, gone: removedNodes } = context;
+  const { spec, nodes, first: respondingMaster, cluster: clusterUid } = cluster;
   const isExternal = spec.etcd.topology === 'external';
   const pending = masters.filter((node) => !restored.has(node));
-  const coordinator = masters.includes(first) ? first : (masters[0] ?? first);
+  const coordinator = masters.includes(respondingMaster) ? respondingMaster : (masters[0] ?? respondingMaster);
   const snapshot = `${barqueFiles.snapshots}/${backup.name}.db`;
   const { digest, size } = backup.snapshot;
   const pki = etcdClientPki(spec, coordinator.layout);
   const network = resolveNetwork(spec.network.plugin);
   const { podCidrState: podCidrCleanup = [] } = network;
   // while no API server runs, no pod gets an address
-  const nodesWithStalePodCidr = podCidrCleanup.length > 0 && pending.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
+  const nodesWithStalePodCidr =
+    podCidrCleanup.length > 0 && pending.length > 0 ? nodes.filter((node) => joinedSinceBackup.has(node)) : [];
   const apiWatchers = [
     ...['coredns', 'kube-proxy', ...(network.apiWatchers ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
@@ -107,7 +108,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
         restoreMemberCommand({
           node,
           members: masters,
-          cluster: cluster.cluster,
+          cluster: clusterUid,
           backup,
           snapshot,
           requestedAt,
@@ -138,7 +139,7 @@ export function restoreSteps(cluster: FoundCluster, context: RestoreContext): St
     ]),
     ...stepsOn(
       steps.restoreNodeLabels,
-      nodes.filter((node) => joined.has(node)),
+      nodes.filter((node) => joinedSinceBackup.has(node)),
       stepIds(steps.restartKubelet, nodes),
       (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), joinLabelsAndTaints(spec, node)],
     ).map((step): StepDraft => ({ ...step, node: coordinator, target: step.node })),

@@ -39,9 +39,9 @@ export function specToDraft(spec: ClusterSpec): Draft {
   const hasMergeSettings = Object.values({ ...merge, ...merge.kubeadm, kubeadm: {} }).some((map) => Object.keys(map).length > 0);
   return {
     ...fieldsOnly,
-    nodes: fieldsOnly.nodes.map((row, i) => {
-      const more = mergePatch(asJson(fromFields.nodes[i]), asJson(nodes[i]));
-      return more === undefined ? row : { ...row, more: formatYaml(more) };
+    nodes: fieldsOnly.nodes.map((node, i) => {
+      const extraSettings = mergePatch(asJson(fromFields.nodes[i]), asJson(nodes[i]));
+      return extraSettings === undefined ? node : { ...node, more: formatYaml(extraSettings) };
     }),
     more: formatYaml({
       ...mergePatch(clusterSettings(fromFields), clusterSettings(spec)),

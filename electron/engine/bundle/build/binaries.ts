@@ -82,18 +82,17 @@ async function expectedDigest(
   const pinned = isLoopbackUrl(url) ? undefined : pinnedDigest(source);
   if (pinned !== undefined) return pinned;
   const isPlainHttp = checksums.protocol === 'http:' && !isLoopbackUrl(checksums);
-  // `mirror-unproven`: no trusted checksum authenticates a download over plain HTTP
-  const unverifiedError = new ProblemError(
+  const untrustedChecksumError = new ProblemError(
     problem('build.mirror-unproven', { url: redactUrl(url), program: component.name, version, checksum }),
   );
-  if (isPlainHttp && !trustedChecksums?.size) throw unverifiedError;
+  if (isPlainHttp && !trustedChecksums?.size) throw untrustedChecksumError;
   const fileName = source.slice(source.lastIndexOf('/') + 1);
   const published = findChecksum((await client.document(checksums, {}, 1024 * 1024)).bytes.toString('utf8'), fileName);
   if (published === undefined)
     throw new ProblemError(
       problem('build.malformed', { url: redactUrl(checksums), reason: `no SHA-256 checksum for ${fileName}` }),
     );
-  if (isPlainHttp && !trustedChecksums?.has(published)) throw unverifiedError;
+  if (isPlainHttp && !trustedChecksums?.has(published)) throw untrustedChecksumError;
   return published;
 }
 

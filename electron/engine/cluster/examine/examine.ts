@@ -29,17 +29,19 @@ export async function examineCluster(
   signal: AbortSignal,
 ): Promise<ClusterExamination> {
   const { spec } = record;
+  const isSimulated = cluster.practice === true;
   const views = new Map(observation.observed.hosts.map((view) => [view.host, view]));
   const [masterName = ''] = answeringMasters(observation.observed);
   const apiQuery = ignoreProblems(queryApi(record, masterName, fleet, signal));
-  const inspections = concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<ExaminedNode[]> => {
-    const [host, facts, view] = [fleet.nodes.get(row.name), observation.facts.get(row.name), views.get(row.name)];
-    const node = facts && buildSiteNode(spec, row, facts, record);
+  const inspections = concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (nodeSpec): Promise<ExaminedNode[]> => {
+    const { name } = nodeSpec;
+    const [host, facts, view] = [fleet.nodes.get(name), observation.facts.get(name), views.get(name)];
+    const node = facts && buildSiteNode(spec, nodeSpec, facts, record);
     if (!host || !view || node?.identity === undefined) return [];
     // concurrent requests would open a second SSH session on this master
-    if (row.name === masterName) await apiQuery;
+    if (name === masterName) await apiQuery;
     const nodeToInspect = { spec, node, view, tracked: listTrackedResources(record, node) };
-    return (await ignoreProblems(inspectNode(nodeToInspect, host, cluster.practice !== true, signal).then((one) => [one]))) ?? [];
+    return (await ignoreProblems(inspectNode(nodeToInspect, host, !isSimulated, signal).then((one) => [one]))) ?? [];
   });
   const [nodes, api] = await Promise.all([inspections, apiQuery]);
   return { nodes: nodes.flat(), workloads: undefined, endpointAnswers: undefined, ...api };

@@ -2,6 +2,7 @@ import { changesBetween } from '../../../../shared/cluster/changes.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
 import { type ClusterRecord, listJoiningNodes, isDeployed } from '../../../../shared/cluster/record.ts';
 import { assembleSite } from '../../../../shared/cluster/site.ts';
+import { states } from '../../../../shared/operations/operation.ts';
 import { recordWithoutNodes } from '../../../../shared/operations/remove-node/remove-node.ts';
 import type { RemoveNodeRequest } from '../../../../shared/operations/remove-node/request.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../../shared/preflight/accept.ts';
@@ -29,8 +30,8 @@ type Successor = NonNullable<RemoveNodeRequest['successor']>;
 
 /** The inputs of the apply that follows the removal of the lost nodes. */
 interface PendingJoin extends Successor {
-  /** The desired spec, with the replacement hosts. */
-  readonly wanted: ClusterSpec;
+  /** Includes the replacement hosts. */
+  readonly desiredSpec: ClusterSpec;
   /** The record without the lost nodes. */
   readonly record: ClusterRecord;
   /** The joining nodes that have the address of a lost host. */
@@ -62,18 +63,18 @@ async function checkSuccessor(
     successor.spec === undefined ? context.spec : parseSpecOrThrow(successor.spec),
     storedRecord,
   );
-  const lostIds = lost.map((row) => knownHostId(storedRecord.spec, row));
+  const lostIds = lost.map((node) => knownHostId(storedRecord.spec, node));
   const atLostAddress = desiredSpec.nodes.filter(
-    (row) => listJoiningNodes(desiredSpec, record).includes(row.name) && lostIds.includes(knownHostId(desiredSpec, row)),
+    (node) => listJoiningNodes(desiredSpec, record).includes(node.name) && lostIds.includes(knownHostId(desiredSpec, node)),
   );
   const hostKeys = allowNewHostKeys(
     connectOptions.hostKeys,
     workspace.knownHosts,
-    atLostAddress.map((row) => knownHostId(desiredSpec, row)),
+    atLostAddress.map((node) => knownHostId(desiredSpec, node)),
   );
   const bundle = await openBundle(successor.bundle, signal);
   try {
-    const joining = { ...successor, wanted: desiredSpec, record, atLostAddress };
+    const joining = { ...successor, desiredSpec, record, atLostAddress };
     await withFleet(desiredSpec, { ...connectOptions, hostKeys }, signal, (fleet) =>
       preflightSuccessors(joining, bundle, fleet, context, signal),
     );
@@ -89,17 +90,17 @@ async function checkSuccessor(
 const persistentBlockers: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
 
 async function preflightSuccessors(
-  { wanted, record, atLostAddress, accepted, allowUnsigned = false }: PendingJoin,
+  { desiredSpec, record, atLostAddress, accepted, allowUnsigned = false }: PendingJoin,
   bundle: Bundle,
   connected: Fleet,
-  { workspace, who, stage }: PrepareContext,
+  { workspace, who: operator, stage: reportStage }: PrepareContext,
   signal: AbortSignal,
 ): Promise<void> {
-  const { uid, practice = false } = workspace.cluster;
-  const joining = listJoiningNodes(wanted, record);
-  stage('survey'); // reports that the hosts are being probed
-  const [{ facts, observed }, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(wanted), (hosts) =>
-    observeForPreflight(wanted, hosts, signal),
+  const { uid, practice: isSimulated = false } = workspace.cluster;
+  const joining = listJoiningNodes(desiredSpec, record);
+  reportStage('survey'); // the hosts are being probed
+  const [{ facts, observed }, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(desiredSpec), (hosts) =>
+    observeForPreflight(desiredSpec, hosts, signal),
   );
   // a lost host is back, and still has this cluster's marker file and node files
   const isOldHost = observed.hosts.some(
@@ -110,26 +111,27 @@ async function preflightSuccessors(
   if (isOldHost || !record.nodes.some(({ name, master }) => master && facts.has(name))) return;
   throwAll(fleet.unreachable.filter(({ host = '' }) => joining.includes(host)));
 
-  stage('check');
-  // plan as if the cluster were running normally (`standing`)
-  const { scope, refused: blockers } = changesBetween({ spec: wanted, record, state: { kind: 'standing' }, observed });
+  reportStage('check');
+  const assumedState = { kind: states.running };
+  const { scope, refused: blockers } = changesBetween({ spec: desiredSpec, record, state: assumedState, observed });
   // the input of the preflight checks: spec, host facts and bundle
-  const site = assembleSite(wanted, uid, facts, bundle.manifest, { record, scope, first: pickMasterToQuery(observed, record) });
+  const masterToQuery = pickMasterToQuery(observed, record);
+  const site = assembleSite(desiredSpec, uid, facts, bundle.manifest, { record, scope, first: masterToQuery });
   await refuseVersionMismatch({ ...site, spec: record.spec }, fleet, signal);
   throwAll(blockers.filter(({ code }) => persistentBlockers.includes(code)));
   const findings = [
-    ...(await signatureFindings(bundle, practice)),
+    ...(await signatureFindings(bundle, isSimulated)),
     ...runChecks(site).filter((finding) => finding.check === 'bundle' || joining.includes(finding.problem.host ?? '')),
   ];
   const allowed = acceptedFor(bundle.digest, [
     ...accepted,
-    ...(allowUnsigned ? unsignedBundleAcceptances(who, bundle.digest) : []),
+    ...(allowUnsigned ? unsignedBundleAcceptances(operator, bundle.digest) : []),
   ]);
   throwAll(unacceptedBlockers(findings, allowed).map((blocker) => blocker.problem));
 }
 
-function knownHostId(spec: ClusterSpec, row: NodeSpec): string {
-  const { address, port } = resolveNode(spec, row);
+function knownHostId(spec: ClusterSpec, node: NodeSpec): string {
+  const { address, port } = resolveNode(spec, node);
   return `[${address}]:${port}`;
 }
 
