@@ -17,7 +17,6 @@ const en = {
   overview: 'Overview',
   help: 'Help',
   savedAsDraft: 'Saved as a draft',
-  // the sidebar's accessible names
   rail: 'Steps of the deployment',
   surveyRail: 'Steps of the survey',
   stepState: { todo: '', done: 'done', attention: 'needs attention', busy: 'in progress', paused: 'paused', unknown: 'unknown' },
@@ -36,7 +35,6 @@ const en = {
   connect: 'Connect',
   skip: 'Skip to the content',
   opening: 'Opening the cluster…',
-  // `lost…`: the page has lost its connection to the engine
   lost: 'No connection to Barque',
   lostSince: (at: string) =>
     `Barque has ended, or this page cannot reach it. You see the state of the run at ${at}; it may still be in progress.`,

@@ -108,14 +108,14 @@ export const parseFileSizes = (output: string): Map<string, number> =>
   new Map([...output.matchAll(/^(\d{1,15}) (\/.*)$/gm)].map(([, size, path = '']) => [path, Number(size)]));
 
 /** Prints the log tail of a unit, or of a static pod's latest containers. */
-export const logQuery = (consumer: string, { storage }: SiteNode): string[] =>
-  consumer.endsWith('.service')
-    ? ['journalctl', '--unit', consumer, '--lines', '200', '--no-pager', '--output', 'cat']
+export const logQuery = (unitOrPod: string, { storage }: SiteNode): string[] =>
+  unitOrPod.endsWith('.service')
+    ? ['journalctl', '--unit', unitOrPod, '--lines', '200', '--no-pager', '--output', 'cat']
     : [
         'find',
         storage.logs,
         '-path',
-        `*/kube-system_${consumer}-*/${consumer}/*.log`,
+        `*/kube-system_${unitOrPod}-*/${unitOrPod}/*.log`,
         '-mmin',
         '-10',
         '-exec',

@@ -48,14 +48,13 @@ export const unmetRequirements = (
 export function checkVersionRequirements({ group, id, requires }: SelectedComponent, version: string): Problem[] {
   // an invalid version is rejected where it is parsed
   if (requires.kubernetes === undefined || !/^\d+\.\d+/.test(version)) return [];
-  // `outside`: whether a version outside the range fails, or is only unsupported
-  const { min: needs, max, outside } = requires.kubernetes;
-  if (!isOlderThan(version, needs) && (max === undefined || !isOlderThan(max, majorMinor(version)))) return [];
-  const range = { found: version, needs, ...(max !== undefined && { max }) };
+  const { min, max, outside: outOfRangeEffect } = requires.kubernetes;
+  if (!isOlderThan(version, min) && (max === undefined || !isOlderThan(max, majorMinor(version)))) return [];
+  const range = { found: version, needs: min, ...(max !== undefined && { max }) };
   return [
     group === 'network'
       ? problem('check.network-version', { network: id, ...range })
-      : problem('check.application-version', { application: id, ...range, outside }),
+      : problem('check.application-version', { application: id, ...range, outside: outOfRangeEffect }),
   ];
 }
 

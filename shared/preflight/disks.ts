@@ -15,7 +15,7 @@ const minBytes = { containerd: 5 * gb, etcd: 2 * gb, kubelet: gb, state: 2 * gb,
 const evictionThresholds = { containerd: 0.15, etcd: 0, kubelet: 0.1, state: 0, programs: 0 };
 /** Below this, not even the binaries or etcd's first log files fit, so the blocker cannot be overridden (`refusal`). */
 const fullDiskBytes = 0.1 * gb;
-type Part = keyof typeof minBytes;
+type DataDirectory = keyof typeof minBytes;
 /** With one decimal, rounded down: too little must never look like enough. */
 const floorToTenths = (n: number) => Math.floor(n * 10) / 10;
 const networkFileSystem = /^(nfs\d?|cifs|smb\d?|ceph|9p|fuse\.(glusterfs|sshfs|ceph|s3fs|juicefs))$/;
@@ -31,18 +31,18 @@ export const disks: HostCheck = {
       .flatMap(({ name: host, master, storage, facts: { mounts } }) => {
         const images = findMount(storage.containerd, mounts);
         const etcd = master ? findMount(storage.etcd, mounts) : undefined;
-        const paths: Partial<Record<Part, string>> = {
+        const paths: Partial<Record<DataDirectory, string>> = {
           containerd: storage.containerd,
           ...(master && { etcd: storage.etcd }),
           ...{ kubelet: storage.kubelet, state: layout.state, programs: layout.bin },
         };
         const quota = effectiveEtcdQuota(spec) ?? 0;
         const hasDefaultEviction = spec.merge.kubeadm.kubelet['evictionHard'] === undefined;
-        const tooSmall = (['containerd', 'etcd', 'kubelet', 'state', 'programs'] as const).flatMap((part) => {
-          const path = paths[part];
+        const tooSmall = (['containerd', 'etcd', 'kubelet', 'state', 'programs'] as const).flatMap((directory) => {
+          const path = paths[directory];
           const mount = path === undefined ? undefined : findMount(path, mounts);
           if (path === undefined || mount === undefined) return [];
-          const bytes = minBytes[part] + (hasDefaultEviction ? evictionThresholds[part] * mount.sizeBytes : 0);
+          const bytes = minBytes[directory] + (hasDefaultEviction ? evictionThresholds[directory] * mount.sizeBytes : 0);
           return mount.freeBytes < bytes ? [{ mount, path, bytes }] : [];
         });
         return [
@@ -50,7 +50,7 @@ export const disks: HostCheck = {
             (found.option === 'ro' ? blocker : refusal)(problem('check.mount-option', found, { host })),
           ),
           ...tooSmall
-            // parts on the same file system are one finding, for the part that needs the most
+            // directories on the same file system are one finding, for the directory that needs the most
             .filter(({ mount }, index) => tooSmall.findIndex((one) => one.mount === mount) === index)
             .map(({ mount, path, bytes }) =>
               (mount.freeBytes < fullDiskBytes ? refusal : blocker)(

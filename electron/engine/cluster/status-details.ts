@@ -30,12 +30,12 @@ export async function collectStatusDetails(
   const { virtualService, vip } = resolveEndpoint(spec.endpoint);
   const endpointHosts = await probeEndpointHosts([spec], fleet.nodes, signal);
   const nodes = await Promise.all(
-    spec.nodes.map(async (row) => {
-      const { name, storage, master } = resolveNode(spec, row);
+    spec.nodes.map(async (nodeSpec) => {
+      const { name, storage, master } = resolveNode(spec, nodeSpec);
       const [node, facts] = [fleet.nodes.get(name), observation.facts.get(name)];
       const details = node && (await (master ? queryMaster(node, vip, signal) : queryWorker(node, signal)));
       const directories = [storage.containerd, storage.kubelet, ...(master ? [storage.etcd] : [])];
-      return { ...details, name, master, usage: details && facts && parseHostUsage(details.load, facts, directories) };
+      return { ...details, name, master, usage: details && facts && parseHostUsage(details.usageOutput, facts, directories) };
     }),
   );
   const endpointHostNames = endpointHosts.map(({ name }) => name);
@@ -63,17 +63,16 @@ interface MasterDetails {
 }
 
 interface NodeDetails extends MasterDetails {
-  /** The output of `usageQuery`. */
-  readonly load: string;
+  readonly usageOutput: string;
 }
 
 async function queryWorker(node: Node, signal: AbortSignal): Promise<NodeDetails> {
   const [{ output }] = await node.request([run(5, usageQuery)], signal);
-  return { load: output };
+  return { usageOutput: output };
 }
 
 async function queryMaster(node: Node, vip: string | undefined, signal: AbortSignal): Promise<NodeDetails> {
-  const [load, snapshots, [timer], clock, ...vipResults] = await node.request(
+  const [usage, snapshots, [timer], clock, ...vipResults] = await node.request(
     [
       run(5, usageQuery),
       run(5, scheduledBackupsQuery),
@@ -84,7 +83,7 @@ async function queryMaster(node: Node, vip: string | undefined, signal: AbortSig
     signal,
   );
   const timerAge = timer?.type === 'file' ? (Number(clock.output) - timer.changed) * 1000 : NaN;
-  return { load: load.output, snapshots, timerAge, holdsVip: vipResults.includes(true) };
+  return { usageOutput: usage.output, snapshots, timerAge, holdsVip: vipResults.includes(true) };
 }
 
 /** Queries the backend quota of the etcd members whose status does not include it. */

@@ -33,9 +33,9 @@ const leaseLines = z
 const parseLease = (output: Buffer): Lease | undefined =>
   output.length === 0 ? undefined : leaseLines.parse(output.toString('utf8').trimEnd().split('\n'));
 
-const acquireRequest = (owner: string, run: string, who: string): NodeRequest<Lease | undefined> => ({
+const acquireRequest = (owner: string, run: string, holderLabel: string): NodeRequest<Lease | undefined> => ({
   verb: 'lease',
-  args: ['take', identifier.parse(owner), identifier.parse(run), printable(who).replace(/\s+/g, ' ').trim()],
+  args: ['take', identifier.parse(owner), identifier.parse(run), printable(holderLabel).replace(/\s+/g, ' ').trim()],
   seconds: 60,
   read: (answer: Answer) => (answer.status === 3 ? parseLease(answer.output) : (requireSuccess(answer), undefined)),
 });
@@ -62,12 +62,12 @@ export const queryHostLease = (): NodeRequest<Lease | undefined> => ({
  * disconnected run.
  * @throws {ProblemError} `node.held`, with the name of the holder; `node.renewing` if that is the master's automatic certificate renewal
  */
-export async function takeLease(node: Node, owner: string, run: string, who: string, signal: AbortSignal): Promise<void> {
+export async function takeLease(node: Node, owner: string, run: string, holderLabel: string, signal: AbortSignal): Promise<void> {
   for (let waited = 0; ; waited += 0.5) {
-    const [holder] = await node.request([acquireRequest(owner, run, who)], signal);
+    const [holder] = await node.request([acquireRequest(owner, run, holderLabel)], signal);
     if (!holder) return;
     if (holder.owner === renewalLease.owner) {
-      // `turn` is the run id of a renewal that has taken the lease; older renewal scripts take none and are waited for
+      // fail at once if a renewal has taken the lease; older renewal scripts take none and are waited for
       if (holder.run === renewalLease.turn || waited >= RENEWAL_WAIT_SECONDS)
         throw new ProblemError(problem('node.renewing', {}, { host: node.host }));
     } else if (holder.owner !== owner || waited >= OWN_RUN_WAIT_SECONDS)

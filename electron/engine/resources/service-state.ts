@@ -23,11 +23,11 @@ export const watchedFilesDigest = ({ watch }: ServiceResource, current: DiffInpu
 /** The timeout of a service's readiness probe. */
 const PROBE_TIMEOUT_SECONDS = 10;
 
-/** What to read from the host for a service: its unit, its files, and the result (`runs`) of its readiness probe (`serves`). */
-export const serviceProbes = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
+/** What to read from the host for a service: its unit, its files, and the result of its readiness probe. */
+export const serviceProbes = ({ unit, started, watch, serves: readinessProbe }: ServiceResource): Probes => ({
   units: [unit],
   paths: watch,
-  runs: started && serves ? [{ seconds: PROBE_TIMEOUT_SECONDS, argv: serves.argv }] : [],
+  runs: started && readinessProbe ? [{ seconds: PROBE_TIMEOUT_SECONDS, argv: readinessProbe.argv }] : [],
 });
 
 /** The differences between a service's actual and desired state. */
@@ -42,13 +42,13 @@ export function diffService(resource: ServiceResource, current: DiffInput): Diff
   return [...enabled, ...(passesProbe(resource, current) ? [] : [{ aspect: 'serves', found: 'no', wanted: 'yes' }])];
 }
 
-/** Whether a service's readiness probe (`serves`) succeeded; true if it has none. */
-function passesProbe({ serves }: ServiceResource, current: DiffInput): boolean {
-  if (serves === undefined) return true;
-  const result = current.observed.runs.get(queryKey(serves.argv));
+/** Whether a service's readiness probe succeeded; true if it has none. */
+function passesProbe({ serves: readinessProbe }: ServiceResource, current: DiffInput): boolean {
+  if (readinessProbe === undefined) return true;
+  const result = current.observed.runs.get(queryKey(readinessProbe.argv));
   if (result?.status !== 0) return false;
-  const { prints } = serves;
-  return prints === undefined || result.output.split('\n').some((line) => hasWords(line, prints));
+  const { prints: expectedWords } = readinessProbe;
+  return expectedWords === undefined || result.output.split('\n').some((line) => hasWords(line, expectedWords));
 }
 
 /** Whether a line contains these words in this order. */
@@ -81,15 +81,16 @@ const isStarting = ({ active, sub, job }: UnitState): boolean =>
   job || ((active === 'activating' || active === 'reloading') && !sub.startsWith('auto-restart'));
 
 /**
- * Finds watched files that changed after the service started. When Barque starts a service, it records their digest (`stamp`)
- * until the next reboot. Without a stamp, the files' change times are compared with the unit's start time.
+ * Finds watched files that changed after the service started. When Barque starts a service, it records their digest
+ * until the next reboot. Without that digest, the files' change times are compared with the unit's start time.
  */
 function diffWatchedFiles(resource: ServiceResource, unit: UnitState, current: DiffInput): Difference[] {
   if (resource.watch.length === 0) return [];
-  if (unit.stamp !== undefined) return differs('runs with', unit.stamp, watchedFilesDigest(resource, current));
+  const { stamp: digestAtStart, since: startedAt } = unit;
+  if (digestAtStart !== undefined) return differs('runs with', digestAtStart, watchedFilesDigest(resource, current));
   const changed = resource.watch.filter((path) => {
     const state = observedPath(current, path);
-    return state.type === 'missing' || unit.since === undefined || state.changed > unit.since;
+    return state.type === 'missing' || startedAt === undefined || state.changed > startedAt;
   });
   return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'the current file' }));
 }

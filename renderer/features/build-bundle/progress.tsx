@@ -34,9 +34,9 @@ export function BuildInProgress({ build }: { readonly build: BuildProgress }) {
 export function BuildResult({ built }: { readonly built: NonNullable<BuildProgress['built']> }) {
   const messages = useMessages(buildBundleMessages);
   const language = useLanguage();
-  // older releases stored no warnings, only the charts that could not be rendered without Helm (`unread`)
-  const { contents = [], doubts: warnings = (built.unread ?? []).map(({ chart }) => problem('build.helm-missing', { chart })) } =
-    built;
+  const { contents = [], unread: unrenderedCharts = [] } = built;
+  // older releases stored no warnings, only the charts that could not be rendered without Helm
+  const { doubts: warnings = unrenderedCharts.map(({ chart }) => problem('build.helm-missing', { chart })) } = built;
   const { parts: partCount, fetched: downloadedBytes, present: cachedBytes } = built;
   const facts: readonly (readonly [string, string])[] = [
     [messages.parts, formatCount(partCount, language)],

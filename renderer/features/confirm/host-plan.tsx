@@ -26,7 +26,6 @@ export function HostPlan({ hosts }: { readonly hosts: NonEmptyGroup<HostSteps> }
   const [first] = hosts;
   const [selectedHost, setSelectedHost] = useState(names[0] ?? '');
   const steps = hosts.find(([{ host }]) => host === selectedHost) ?? first;
-  // a `satisfied` step is already up to date
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const satisfiedSteps = steps.filter(({ satisfied }) => satisfied);
   const [impact] = changesByHost(steps, language);
@@ -133,11 +132,11 @@ export function countChanges(steps: readonly Pick<PlannedStep, 'changes'>[]): [c
 }
 
 /** A resource and its differences. */
-function Change({ change: { what, argv, differences } }: { readonly change: PlannedStep['changes'][number] }) {
+function Change({ change: { what: resourceName, argv, differences } }: { readonly change: PlannedStep['changes'][number] }) {
   const language = useLanguage();
   return (
     <div className="change">
-      <code>{translateResourceName(what, language)}</code>
+      <code>{translateResourceName(resourceName, language)}</code>
       {argv !== undefined && <pre className="listing">{commandLine(argv)}</pre>}
       {differences.length > 0 && (
         <pre className="listing diff" tabIndex={0}>

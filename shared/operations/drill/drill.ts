@@ -69,11 +69,11 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       }),
     ];
     const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, queryResult);
-    const senders = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
+    const probeNodes = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
     const setup = buildSetup(
       cluster,
       request,
-      senders,
+      probeNodes,
       monitoring.probes.filter(({ kind }) => kind !== 'api'),
     );
     const image = queryResult(imagesQuery(cluster))
@@ -86,20 +86,20 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       node: first,
       resources,
     });
-    const start = step(kinds.startTestPods, [
-      { kind: 'manifest', path: probesManifest, content: drillManifest(setup.namespace, senders, image) },
+    const startTestPods = step(kinds.startTestPods, [
+      { kind: 'manifest', path: probesManifest, content: drillManifest(setup.namespace, probeNodes, image) },
       ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
     ]);
     const healthChecks = buildHealthChecks(cluster);
-    const end = step(kinds.deleteTestPods, deleteProbeResources(first.layout));
+    const deleteTestPods = step(kinds.deleteTestPods, deleteProbeResources(first.layout));
     // named after the cluster, because the master that runs these steps need not be the fault's target
     const injections = faults.map((one) => ({
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
       target: spec,
     }));
-    const steps = [start, ...injections, end].map((one, at, all) => ({
+    const steps = [startTestPods, ...injections, deleteTestPods].map((one, index, all) => ({
       ...one,
-      needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, target = node }) => stepId(kind, target)),
+      needs: all.slice(Math.max(0, index - 1), index).map(({ kind, node, target = node }) => stepId(kind, target)),
     }));
     const cleanup = {
       ifStarted: stepId(kinds.startTestPods, first),
@@ -107,10 +107,11 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       timeoutSeconds: 60,
     };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
+    const isSimulated = first.facts.kernel.includes(practiceKernel);
     const stopsHost = request.reboot !== undefined || request.unplug !== undefined;
     return {
       // the blockers that prevent the drill
-      refused: first.facts.kernel.includes(practiceKernel)
+      refused: isSimulated
         ? [problem('drill.practice', {})]
         : [
             ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
@@ -124,7 +125,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
         ...[...nodes, ...endpointHosts]
           .filter(({ name }) => affectedHosts(faults).has(name))
           .map((node): CleanupStep => ({ ...step(kinds.healFault, [healCommand]), node, ...cleanup })),
-        { ...end, target: { name: `${first.name}@cleanup` }, ...cleanup },
+        { ...deleteTestPods, target: { name: `${first.name}@cleanup` }, ...cleanup },
       ],
       setup,
       notes: () => buildNotes(setup, faults, worker),
@@ -147,7 +148,7 @@ function checkFaultsSupported(
 function buildSetup(
   { spec, nodes, first, endpointHosts }: FoundCluster,
   { ordered: requestedAt }: DrillRequest,
-  senders: readonly SiteNode[],
+  probeNodes: readonly SiteNode[],
   probes: DrillSetup['probes'],
 ): DrillSetup {
   const budget = spec.drill ?? drillBudget.parse({});
@@ -157,7 +158,7 @@ function buildSetup(
     budget,
     seconds: Math.ceil(Math.max(budget.apiSeconds, budget.workloadSeconds)) + marginSeconds,
     nodes: nodes.map(toDrillNode),
-    senders: senders.map(({ name }) => name),
+    senders: probeNodes.map(({ name }) => name),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     isBalanced: vip === undefined || backendResources !== undefined,
     vip: vip ?? virtualService?.address,

@@ -34,16 +34,16 @@ export const etcdCertificateCheck = ({ spec }: RestartSite, { layout }: SiteNode
 export const etcdQuorum = ({ spec, masters }: RestartSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
   healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, layout) }, seconds);
 
-/** Builds a master's update: with new etcd certificates or flags (`settings`), etcd restarts before the other changes. */
+/** Builds a master's update: with new etcd certificates or flags, etcd restarts before the other changes. */
 export function withEtcdRestart(
   site: RestartSite,
   node: SiteNode,
-  settings: readonly Resource[],
+  etcdConfigChanges: readonly Resource[],
   changes: readonly Resource[],
 ): { readonly etcdChanges: readonly Resource[]; readonly changes: readonly Resource[] } {
-  if (settings.length === 0) return { etcdChanges: [], changes };
+  if (etcdConfigChanges.length === 0) return { etcdChanges: [], changes };
   const restart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod(node)]);
-  return { etcdChanges: [...settings, restart], changes: [etcdCertificateCheck(site, node), ...changes] };
+  return { etcdChanges: [...etcdConfigChanges, restart], changes: [etcdCertificateCheck(site, node), ...changes] };
 }
 
 /** Whether the API server of a node uses any of these certificates. */

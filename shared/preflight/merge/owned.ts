@@ -12,7 +12,7 @@ import { imagesPlugin, runtimePlugin } from './containerd.ts';
 import { type Fault, mergePath, type MergeInput } from './fault.ts';
 
 /** A kubeadm or containerd configuration key that Barque manages, and that the spec's `merge` (raw overrides) should not set. */
-interface OwnedKey {
+interface ManagedKey {
   readonly keys: readonly string[];
   /** The spec settings that determine it; none if it is fixed. */
   readonly settings: readonly string[];
@@ -28,15 +28,15 @@ interface OwnedKey {
 const kubeadm = (
   path: string,
   settings: string,
-  equivalents: OwnedKey['equivalents'],
-  options: Partial<OwnedKey> = {},
-): OwnedKey => ({
+  equivalents: ManagedKey['equivalents'],
+  options: Partial<ManagedKey> = {},
+): ManagedKey => ({
   keys: ['kubeadm', ...path.split('.')],
   settings: settings.split(' ').filter((one) => one !== ''),
   equivalents,
   ...options,
 });
-const containerd = (keys: readonly string[], ...rest: [string, OwnedKey['equivalents'], Partial<OwnedKey>?]): OwnedKey => ({
+const containerd = (keys: readonly string[], ...rest: [string, ManagedKey['equivalents'], Partial<ManagedKey>?]): ManagedKey => ({
   ...kubeadm('', ...rest),
   keys: ['containerd', ...keys],
 });
@@ -51,7 +51,7 @@ const commonValue = (values: readonly string[]): string[] => (new Set(values).si
 const commonDirectory = (spec: ClusterSpec, part: 'kubelet' | 'containerd' | 'logs'): string[] =>
   commonValue(spec.nodes.map((node) => resolveStorage(spec, node)[part]));
 
-function images({ spec }: MergeInput): OwnedKey[] {
+function images({ spec }: MergeInput): ManagedKey[] {
   const release = findRelease(spec.kubernetes.version);
   const tags = release && kubeadmTags(release);
   const pause = [`${registry}/pause:${tags?.pause}`];
@@ -70,7 +70,7 @@ function images({ spec }: MergeInput): OwnedKey[] {
   ];
 }
 
-function etcd({ spec }: MergeInput): OwnedKey[] {
+function etcd({ spec }: MergeInput): ManagedKey[] {
   if (spec.etcd.topology === 'stacked') {
     const memberFlags = 'name initial-cluster initial-advertise-peer-urls advertise-client-urls'.split(' ');
     const ifSingleMaster = { mayWork: masters(spec).length === 1 };
@@ -97,7 +97,7 @@ function etcd({ spec }: MergeInput): OwnedKey[] {
 const localEtcd = ['https://127.0.0.1:2379'];
 
 /** The cluster's own members work as endpoints, with a slower failover. Any others are another cluster's data. */
-function allowOwnMembers(spec: ClusterSpec): Partial<OwnedKey> {
+function allowOwnMembers(spec: ClusterSpec): Partial<ManagedKey> {
   const memberUrls = [...localEtcd, ...masters(spec).map(({ nodeAddress }) => `https://${nodeAddress}:2379`)];
   return { mayWork: (value) => splitItems(value).every((url) => memberUrls.includes(url)) };
 }
@@ -105,7 +105,7 @@ function allowOwnMembers(spec: ClusterSpec): Partial<OwnedKey> {
 const toText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 const splitItems = (value: Json): string[] => (Array.isArray(value) ? value : [value]).flatMap((one) => toText(one).split(','));
 
-function controlPlane({ spec }: MergeInput): OwnedKey[] {
+function controlPlane({ spec }: MergeInput): ManagedKey[] {
   const { network, certificates } = spec;
   const addresses = commonValue(masters(spec).map(({ nodeAddress }) => nodeAddress));
   const hours = (days: number): string[] => [`${days * 24}h`, `${days * 24}h0m0s`];
@@ -132,7 +132,7 @@ function controlPlane({ spec }: MergeInput): OwnedKey[] {
 }
 
 /** A node-local cache has a link-local address, and a cluster with CoreDNS disabled has its own DNS service. */
-function dnsAddress({ network, merge }: ClusterSpec): [string, OwnedKey['equivalents'], Partial<OwnedKey>] {
+function dnsAddress({ network, merge }: ClusterSpec): [string, ManagedKey['equivalents'], Partial<ManagedKey>] {
   const address = clusterDns(network.serviceSubnet);
   const { cluster, init } = merge.kubeadm;
   const isCoreDnsDisabled =
@@ -143,7 +143,7 @@ function dnsAddress({ network, merge }: ClusterSpec): [string, OwnedKey['equival
   return ['network.serviceSubnet', [address], { mayWork: works }];
 }
 
-function registration({ spec, firstMaster }: MergeInput, command: 'init' | 'join'): OwnedKey[] {
+function registration({ spec, firstMaster }: MergeInput, command: 'init' | 'join'): ManagedKey[] {
   const [names, addresses] = command === 'init' ? [[firstMaster.hostname], [firstMaster.nodeAddress]] : [[], []];
   const [node, flags] = [`${command}.nodeRegistration`, `${command}.nodeRegistration.kubeletExtraArgs`];
   const hasLabels = spec.nodes.some(({ labels }) => Object.keys(labels).length > 0);
@@ -169,7 +169,7 @@ function registration({ spec, firstMaster }: MergeInput, command: 'init' | 'join
   ];
 }
 
-function nodes(input: MergeInput): OwnedKey[] {
+function nodes(input: MergeInput): ManagedKey[] {
   const { spec, firstMaster } = input;
   const ca = `${layout.kubernetesPki}/ca.crt`;
   return [
@@ -194,7 +194,7 @@ function nodes(input: MergeInput): OwnedKey[] {
   ];
 }
 
-const runtime = ({ spec }: MergeInput): OwnedKey[] => [
+const runtime = ({ spec }: MergeInput): ManagedKey[] => [
   // Barque writes containerd's configuration in version 3
   containerd(['version'], '', [3], { ...required, mayWork: (value) => typeof value === 'number' && value > 3 }),
   containerd(['root'], 'storage.containerd', commonDirectory(spec, 'containerd'), required),
@@ -218,19 +218,19 @@ function settingAt(parent: Json, keys: readonly string[], depth = 0): { value: J
 export function findManagedKeyOverrides(input: MergeInput): Fault[] {
   const overrides = argumentsAsMaps(input.spec.merge);
   const faults = new Map<string, Fault>();
-  for (const owned of [images, etcd, controlPlane, nodes, runtime].flatMap((listKeys) => listKeys(input))) {
-    const found = settingAt(overrides, owned.keys);
-    if (found === undefined || matchesManagedValue(found.value, owned)) continue;
+  for (const managed of [images, etcd, controlPlane, nodes, runtime].flatMap((listKeys) => listKeys(input))) {
+    const found = settingAt(overrides, managed.keys);
+    if (found === undefined || matchesManagedValue(found.value, managed)) continue;
     const { value, depth } = found;
-    const path = mergePath(owned.keys.slice(0, depth));
-    const isFatal = !(typeof owned.mayWork === 'function' ? owned.mayWork(value) : owned.mayWork === true);
+    const path = mergePath(managed.keys.slice(0, depth));
+    const isFatal = !(typeof managed.mayWork === 'function' ? managed.mayWork(value) : managed.mayWork === true);
     if (!faults.has(path))
-      faults.set(path, { problem: problem('check.merge-owned', { path, settings: owned.settings }), isFatal, value });
+      faults.set(path, { problem: problem('check.merge-owned', { path, settings: managed.settings }), isFatal, value });
   }
   return [...faults.values()];
 }
 
-function matchesManagedValue(value: Json, { equivalents, required: isRequired }: OwnedKey): boolean {
+function matchesManagedValue(value: Json, { equivalents, required: isRequired }: ManagedKey): boolean {
   // the output of `kubeadm config print` has empty values, which kubeadm fills in
   if (value === null || value === '' || toText(value) === '[]') return isRequired !== true;
   const texts = equivalents.map(String);

@@ -15,10 +15,10 @@ export const highLatencyOptions = { autoSelectFamilyAttemptTimeout: 3000 } as co
 export class ProxyError extends Error {
   constructor(
     proxy: URL,
-    what: string,
+    reason: string,
     readonly code?: string,
   ) {
-    super(`the proxy ${proxy.host} ${what}`);
+    super(`the proxy ${proxy.host} ${reason}`);
   }
 }
 
@@ -39,11 +39,11 @@ export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal):
   const isSecure = proxy.protocol === 'https:';
   const socket = isSecure ? connectTls(to) : connectTcp(to);
   let timer: NodeJS.Timeout | undefined;
-  let stop: (() => void) | undefined;
+  let removeAbortListener: (() => void) | undefined;
   try {
     await new Promise<void>((resolve, reject) => {
       timer = setTimeout(() => reject(new ProxyError(proxy, 'did not respond', 'ETIMEDOUT')), connectTimeoutMs);
-      stop = onAbort(signal, reject);
+      removeAbortListener = onAbort(signal, reject);
       socket.on('error', (error) =>
         reject(new ProxyError(proxy, `cannot be reached (${errnoCode(error) ?? 'EPROTO'})`, errnoCode(error))),
       );
@@ -59,7 +59,7 @@ export async function connectThrough(proxy: URL, url: URL, signal: AbortSignal):
     throw error;
   } finally {
     clearTimeout(timer);
-    stop?.();
+    removeAbortListener?.();
   }
   return url.protocol === 'https:' ? connectTls({ socket, ...tlsTarget(hostOf(url)) }) : socket;
 }

@@ -38,6 +38,8 @@ export function serversReady(
 
 const epochSeconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
 
+const writeWithoutBackup = (path: string, text: string) => put(path, 0o644, Buffer.from(text), 'own');
+
 /** Releases the VIP from a master: writes a marker that fails Keepalived's check script, and passes once the VIP has moved. */
 export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'vip-released' }>): HealthProbe {
   const { deadlineFile: expiryFile, marker, address } = healthCheck;
@@ -47,13 +49,12 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
     const now = epochSeconds.safeParse(clock.output).data;
     if (now === undefined) return [unmet('no-clock')]; // the host's clock cannot be read
     const writeMarkers = [
-      // `own`: a file of Barque, so no backup copy is kept
-      put(expiryFile, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
-      put(marker, 0o644, Buffer.from(''), 'own'),
+      writeWithoutBackup(expiryFile, `${now + healthCheck.seconds}\n`),
+      writeWithoutBackup(marker, ''),
     ] as const;
     const [, , answer] = await node.request([...writeMarkers, addressQuery], signal);
-    // `still-held`: the VIP is still on this master
-    return answer.output.includes(` ${address}/`) ? [unmet('still-held', address)] : [];
+    const holdsVip = answer.output.includes(` ${address}/`);
+    return holdsVip ? [unmet('still-held', address)] : [];
   };
 }
 
@@ -67,12 +68,12 @@ export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name:
     );
     const own = parseEtcdStates(ownStatus.output)?.[0];
     if (!own) return [unmet('etcd-silent')]; // etcd does not answer
-    if (!own.leads) return []; // not the leader
+    const { leads: isLeader } = own;
+    if (!isLeader) return [];
     const other = parseEtcdStates(clusterStatus.output)?.find((member) => member.id !== own.id && !member.learner);
     if (!other) return [unmet('no-other-member')];
-    const [moved] = await node.request([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
-    // `leader-stays`: the leadership transfer failed
-    return moved.status === 0 ? [] : [extractEvidence(moved.errors, 1)[0] ?? unmet('leader-stays')];
+    const [transfer] = await node.request([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
+    return transfer.status === 0 ? [] : [extractEvidence(transfer.errors, 1)[0] ?? unmet('leader-stays')];
   };
 }
 

@@ -39,7 +39,6 @@ export async function pickVictim(
       return (await node?.request([query(node)], signal))?.[0].output ?? '';
     }),
   );
-  // `leads`: the member is the etcd leader
   const leader = hosts.find((_, index) => parseEtcdStates(states[index] ?? '')?.[0]?.leads);
   const ranked = [holder, leader, ...hosts].filter((host) => host !== undefined);
   const candidatesByFault: Partial<Record<FaultName, readonly (string | undefined)[]>> = {

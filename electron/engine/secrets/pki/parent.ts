@@ -7,7 +7,7 @@ import { bytesOf, children } from './der.ts';
 import { subjectText } from './inspect.ts';
 import { privatePem, signatureAlgorithmFor } from './key.ts';
 
-/** The company's CA, as the operator provides it. */
+/** The parent CA: the company's CA that signs the cluster's CAs, as the operator provides it. */
 export interface ParentMaterial {
   /** PEM; if there are several certificates, the first is that of the CA. */
   readonly certificate: string;
@@ -17,7 +17,7 @@ export interface ParentMaterial {
 }
 
 /**
- * Reads the company's CA, which will sign the cluster's CAs.
+ * Reads and validates the parent CA.
  * @throws {ProblemError} `pki.parent-unusable` if the CA may not sign certificates, or if clients would reject them
  */
 export function readParent({ certificate: pem, key, passphrase }: ParentMaterial, now: Date): Authority {
@@ -28,8 +28,8 @@ export function readParent({ certificate: pem, key, passphrase }: ParentMaterial
   if (!certificate.checkPrivateKey(privateKey)) throw unusableError('mismatch');
   if (!signatureAlgorithmFor(privateKey)) throw unusableError('key-kind');
   if (!certificate.ca || !maySign(certificate)) throw unusableError('not-an-authority');
-  // a path length of 0 forbids intermediate CAs
-  if (readPathLength(certificate) === 0) throw unusableError('no-room');
+  const forbidsIntermediateCas = readPathLength(certificate) === 0;
+  if (forbidsIntermediateCas) throw unusableError('no-room');
   const time = now.getTime();
   // allow a day of clock skew: a newly issued certificate may not be valid yet on the slowest host clock
   if (time + DAY < Date.parse(certificate.validFrom) || time >= Date.parse(certificate.validTo))
@@ -46,13 +46,12 @@ export function parentCertificate(pem: string): X509Certificate {
   }
 }
 
-/** Warns if the company's CA expires within `days`, the validity period of the cluster's CAs. */
+/** Warns if the parent CA expires within `days`, the validity period of the cluster's CAs. */
 export function parentWarnings(pem: string, days: number, now: Date): Problem[] {
   const certificate = parentCertificate(pem);
-  const end = new Date(certificate.validTo);
-  if (end.getTime() >= now.getTime() + days * DAY) return [];
-  // `parent-ends`: the parent CA expires first
-  return [problem('pki.parent-ends', { subject: subjectText(certificate), notAfter: end.toISOString(), days })];
+  const notAfter = new Date(certificate.validTo);
+  if (notAfter.getTime() >= now.getTime() + days * DAY) return [];
+  return [problem('pki.parent-ends', { subject: subjectText(certificate), notAfter: notAfter.toISOString(), days })];
 }
 
 const unusable = (subject: string, fault: ParentFault) => new ProblemError(problem('pki.parent-unusable', { subject, fault }));

@@ -36,8 +36,13 @@ export function reconcileEtcd(cluster: PracticeCluster): void {
   for (const machine of machines) rejoinCluster(cluster, machine);
 }
 
-/** `etcd.is` is the outcome of the process's start: a member identity or a failure. */
-const isMember = ({ etcd }: Machine): boolean => etcd !== undefined && 'member' in etcd.is;
+/** The outcome of the start of a machine's etcd process: a member identity or a failure. */
+const startOutcome = ({ etcd }: Machine) => etcd?.is;
+
+function isMember(machine: Machine): boolean {
+  const outcome = startOutcome(machine);
+  return outcome !== undefined && 'member' in outcome;
+}
 
 /** The etcd process that a machine should have: a systemd unit, or a static pod's `container`, identified by its start time. */
 function findDesiredProcess(
@@ -119,7 +124,7 @@ function rejoinCluster(cluster: PracticeCluster, machine: Machine): void {
 }
 
 function findMember(cluster: PracticeCluster, machine: Machine): RunningMember | undefined {
-  const outcome = machine.etcd?.is;
+  const outcome = startOutcome(machine);
   if (!outcome || !('member' in outcome)) return undefined;
   const etcd = cluster.etcds.get(outcome.member.etcd);
   const member = etcd?.member(outcome.member.member);
@@ -175,6 +180,6 @@ export const findServingEtcd = (cluster: PracticeCluster, machine: Machine): Etc
 /** The last line that etcd printed on a machine where it cannot start. */
 export function findEtcdFailure(cluster: PracticeCluster, machine: Machine): string | undefined {
   reconcileEtcd(cluster);
-  const outcome = machine.etcd?.is;
+  const outcome = startOutcome(machine);
   return outcome && 'failure' in outcome ? outcome.failure : undefined;
 }

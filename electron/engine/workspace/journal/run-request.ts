@@ -56,7 +56,7 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
   let [wasChanged, hasLaterSuccess] = [false, false];
   for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
-    // a transparent operation only restores the previous state, so earlier runs stay resumable
+    // such an operation only restores the previous state, so earlier runs stay resumable
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
     // an outdated run would bring back the settings that another copy of the workspace has changed
@@ -75,15 +75,16 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
 
 /** When the first unfinished attempt at this request was started, if nothing has succeeded since; in ms since the epoch. */
 export async function firstAttemptAt(workspace: Workspace, request: OperationRequest): Promise<number | undefined> {
-  // `ordered` is the time of the request, which distinguishes repetitions of the same operation
+  // the time distinguishes repetitions of the same operation
+  const requestedAt = (one: RunRequest | OperationRequest) => ('ordered' in one ? one.ordered : undefined);
   const requestKey = (one: RunRequest | OperationRequest): string =>
-    JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, 'ordered' in one ? one.ordered : undefined]);
-  let first: number | undefined;
+    JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, requestedAt(one)]);
+  let earliestStart: number | undefined;
   for await (const { request: past, outcome, at, isOutdated } of listPastRuns(workspace)) {
     if ((outcome === 'success' && !operationOf(past).isTransparent) || isOutdated) break;
-    if (requestKey(past) === requestKey(request)) first = at;
+    if (requestKey(past) === requestKey(request)) earliestStart = at;
   }
-  return first;
+  return earliestStart;
 }
 
 /** The request of the latest deployment, with the bundle of a later upgrade. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */

@@ -37,53 +37,51 @@ export const lvsProblems = {
       '先解决这些 master 的问题；如果没有，请重新应用配置',
     ],
   ),
-  // `need`: the missing prerequisite.
   'check.director-lacks': kind<{ need: DirectorPrerequisite }>({
     retry: false,
-    en: (p) => ({
+    en: ({ need: missingPrerequisite }) => ({
       what: 'This host cannot be an LVS director',
       found: {
         ip_vs: 'its kernel lacks the modules ip_vs and ip_vs_rr',
         tar: 'it lacks tar or gzip',
         nat: 'it has neither iptables nor nft',
         systemd: 'it does not run systemd',
-      }[p.need],
+      }[missingPrerequisite],
       expected: 'systemd, IPVS in the kernel, tar, gzip, and iptables or nft',
       remedies: ['Install the missing packages from the OS media', 'Or choose another host (`directors`)'],
     }),
-    zh: (p) => ({
+    zh: ({ need: missingPrerequisite }) => ({
       what: '该主机不能用作 LVS 调度器',
       found: {
         ip_vs: '内核缺少 ip_vs 和 ip_vs_rr 模块',
         tar: '缺少 tar 或 gzip',
         nat: '既没有 iptables 也没有 nft',
         systemd: '未运行 systemd',
-      }[p.need],
+      }[missingPrerequisite],
       expected: 'systemd、内核支持 IPVS、tar、gzip，以及 iptables 或 nft',
       remedies: ['从系统安装介质安装缺少的软件', '或改用其他主机（`directors`）'],
     }),
   }),
-  // `by`: what already uses the host.
   'check.director-in-use': kind<{ by: 'kubernetes' | 'ipvs' }>({
     retry: false,
-    en: (p) => ({
+    en: ({ by: usedBy }) => ({
       what: 'An LVS director needs a dedicated host',
-      found: p.by === 'ipvs' ? 'it has virtual services already, which would be deleted' : 'it is a Kubernetes node too',
+      found: usedBy === 'ipvs' ? 'it has virtual services already, which would be deleted' : 'it is a Kubernetes node too',
       expected: 'a host without Kubernetes and without other IPVS rules',
       remedies: [
         'Choose another host (`directors`)',
-        p.by === 'ipvs'
+        usedBy === 'ipvs'
           ? 'Or add the masters to that LVS yourself, and choose `external` as `endpoint.kind`'
           : 'A former director can become a node once an apply has removed it',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ by: usedBy }) => ({
       what: 'LVS 调度器需要独立的主机',
-      found: p.by === 'ipvs' ? '该主机上已有虚拟服务，部署会将其删除' : '该主机同时是 Kubernetes 节点',
+      found: usedBy === 'ipvs' ? '该主机上已有虚拟服务，部署会将其删除' : '该主机同时是 Kubernetes 节点',
       expected: '没有 Kubernetes、也没有其他 IPVS 规则的主机',
       remedies: [
         '改用其他主机（`directors`）',
-        p.by === 'ipvs'
+        usedBy === 'ipvs'
           ? '或自行将各 master 加入该 LVS，并将 `endpoint.kind` 设为 `external`'
           : '原调度器需先通过一次应用配置移除，之后才能作为节点加入',
       ],
