@@ -93,19 +93,19 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
 
 /** Whether a name quoted in a message is a path in the spec or in one of its `nodes` entries. */
 export const isSetting = (name: string): boolean => {
-  const [first = ''] = name.split('.');
-  return /^[A-Za-z.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, first) || Object.hasOwn(nodeSpec.shape, first));
+  const [rootKey = ''] = name.split('.');
+  return /^[A-Za-z.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, rootKey) || Object.hasOwn(nodeSpec.shape, rootKey));
 };
 
-/** A draft without extra YAML (`more`), so that `locateField` finds a setting's own field. */
-const noMergedSettings = { all: undefined, rows: [{ key: '', more: undefined }] };
+/** Makes `locateField` find a setting's own form field. */
+const draftWithoutExtraYaml = { all: undefined, rows: [{ key: '', more: undefined }] };
 
 /** Finds a setting by its path in the draft or in the spec; undefined for any other name. */
 export function findSetting(name: string, language: Language): Setting | undefined {
   const settings = listSettings(language);
   if (Object.hasOwn(settings, name)) return settings[name];
   if (!isSetting(name)) return undefined;
-  const [first = ''] = name.split('.');
-  const path = Object.hasOwn(clusterSpec.shape, first) ? name : `nodes[0].${name}`;
-  return settings[locateField(path, noMergedSettings).field];
+  const [rootKey = ''] = name.split('.');
+  const path = Object.hasOwn(clusterSpec.shape, rootKey) ? name : `nodes[0].${name}`;
+  return settings[locateField(path, draftWithoutExtraYaml).field];
 }

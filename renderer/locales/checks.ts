@@ -31,7 +31,7 @@ const en = {
   applyFixes: (n: number) => (n === 1 ? 'Change 1 setting' : `Change ${n} settings`),
   autoFixTitle: 'Corrected automatically by the deployment',
   autoFixLead:
-    'These are no findings. The deployment also sets kernel modules, kernel settings and /etc/hosts on every node. You see all changes before you confirm.',
+    'They are therefore not listed as findings. The deployment also sets kernel modules, kernel settings and /etc/hosts on every node. You see all changes before you confirm.',
   autoFixes: {
     swap: 'Swap is turned off',
     hostname: 'The host name is set',

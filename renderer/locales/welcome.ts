@@ -81,7 +81,7 @@ const en = {
   resume: 'Open the run',
 };
 
-/** The texts of the start page. The `later…` keys are about runs after a cluster's first deployment. */
+/** The texts of the start page. */
 export const welcomeMessages = dictionary({
   en,
   zh: {

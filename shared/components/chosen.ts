@@ -46,12 +46,12 @@ function createResolver<All extends Group, Part>(group: {
 export const resolveEndpoint = createResolver<typeof endpoints, EndpointPart>(endpoints);
 export const resolveNetwork = createResolver<typeof networks, NetworkPart>(networks);
 export const resolveApplication = createResolver<typeof applications, ApplicationPart>(applications);
-const chosenRegistry = createResolver<typeof registries, RegistryPart>(registries);
-const chosenRuntime = createResolver<typeof runtimes, RuntimePart>(runtimes);
+const registryResolver = createResolver<typeof registries, RegistryPart>(registries);
+const runtimeResolver = createResolver<typeof runtimes, RuntimePart>(runtimes);
 export const resolveRegistry = (settings: RegistrySettings | undefined) =>
-  settings ? chosenRegistry(settings) : emptyRegistryPart;
+  settings ? registryResolver(settings) : emptyRegistryPart;
 /** The selected runtime, or the default. */
-export const resolveRuntime = (settings: RuntimeSettings | undefined) => chosenRuntime(settings ?? defaultRuntime);
+export const resolveRuntime = (settings: RuntimeSettings | undefined) => runtimeResolver(settings ?? defaultRuntime);
 
 export type HardeningId = keyof typeof hardenings;
 export const hardeningSchema = z.enum(Object.values(hardenings).map(({ id }) => id));
@@ -92,12 +92,12 @@ export const findChoice = <C extends Component>(choices: readonly [C, ...C[]], i
 
 /** Describes the endpoint hosts (dedicated load balancers, not nodes) that one kind of endpoint needs. */
 export type DeclaredHosts = ExtraHosts & { readonly kind: EndpointId };
-function hostDeclarations(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
+function listEndpointHostTypes(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
   const [first, ...more] = endpointChoices.flatMap(({ id, extraHosts }) => (extraHosts ? [{ ...extraHosts, kind: id }] : []));
   if (!first) throw new Error('no endpoint component declares extraHosts');
   return [first, ...more];
 }
-export const declaredHosts = hostDeclarations();
+export const declaredHosts = listEndpointHostTypes();
 /** Undefined for a kind of endpoint that needs no dedicated hosts. */
 export const findDeclaredHosts = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
 /** The endpoint that puts nothing on any host. It is used where a spec is needed and its endpoint is not known. */

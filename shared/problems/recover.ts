@@ -32,7 +32,6 @@ export const recoverProblems = {
       remedies: ['检查配置中的地址'],
     }),
   }),
-  // `marks` are the cluster markers found on the hosts
   'recover.several': kind<{ marks: readonly string[] }>({
     retry: false,
     en: ({ marks: markers }) => ({

@@ -99,7 +99,6 @@ export const runProblems = {
       ],
     }),
   }),
-  // `may` lists the steps that can be skipped
   'run.cannot-skip': kind<{ step: string; reason: 'unknown' | 'needed' | 'not-failed'; may: readonly string[] }>({
     retry: false,
     en: ({ step, reason, may: skippable }) => ({

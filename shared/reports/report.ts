@@ -83,12 +83,12 @@ export interface Report {
 }
 
 /** Renders the cluster's handover report as Markdown. The output is deterministic. */
-export function reportText(report: Report, language: Language, reader: FrontEnd = 'cli'): string {
+export function reportText(report: Report, language: Language, frontEnd: FrontEnd = 'cli'): string {
   const msg = reportMessages[language];
   const recordMsg = recordMessages[language];
   const { generatedAt, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
-  const findings = findingRows(health, language, reader);
+  const findings = findingRows(health, language, frontEnd);
   const openIssueTables = [
     ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),
     ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.pointColumns, acceptedFindingRows(accepted, language))]),
@@ -131,9 +131,9 @@ export function reportText(report: Report, language: Language, reader: FrontEnd 
         versions.map((part) => [part.name, part.version]),
       ),
     ),
-    section(msg.certificates, msg.authoritiesNote[reader], certificateTable(report, language)),
+    section(msg.certificates, msg.authoritiesNote[frontEnd], certificateTable(report, language)),
     ...connectivitySection(report.connectivityChecks ?? [], report.generatedAt, language),
-    ...skippedSection(report, language, reader),
+    ...skippedSection(report, language, frontEnd),
     section(
       msg.runs,
       ...runs.flatMap((run) => runSection(run, report, language)),
@@ -226,7 +226,7 @@ function recordSections({ preflight, testRecords = [], health, generatedAt }: Re
   ];
 }
 
-function skippedSection({ runs, generatedAt }: Report, language: Language, reader: FrontEnd): string[] {
+function skippedSection({ runs, generatedAt }: Report, language: Language, frontEnd: FrontEnd): string[] {
   const msg = reportMessages[language];
   const lastFullRun = findLatestFullRun(runs);
   const steps = lastFullRun === undefined ? [] : skippedSteps(lastFullRun);
@@ -238,7 +238,7 @@ function skippedSection({ runs, generatedAt }: Report, language: Language, reade
     step.skip === undefined ? '' : formatLocalTime(step.skip.at, generatedAt),
     skipConsequence(step.title, language) ?? '',
   ]);
-  return [section(msg.skipped, msg.skippedNote[reader], table([msg.step, msg.node, msg.skippedBy, msg.when, msg.cost], rows))];
+  return [section(msg.skipped, msg.skippedNote[frontEnd], table([msg.step, msg.node, msg.skippedBy, msg.when, msg.cost], rows))];
 }
 
 const section = (title: string, ...paragraphs: readonly string[]): string => [`## ${title}`, ...paragraphs].join('\n\n');

@@ -5,11 +5,13 @@ import type { MaintenanceRequest } from '../../../shared/operations/node-mainten
 import { type Arguments, missingArgumentError, UsageError, invalidValueError } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
 import type { RequestBuilder } from '../commands/operation.ts';
-import { define, hosts } from './define.ts';
+import { define, hosts as connectionOptions } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
 import { monitorFields, maxMonitoredServices } from '../../../shared/operations/monitor-fields.ts';
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { drillRequest } from '../../../shared/operations/drill/request.ts';
+
+const removeNodes = 'leave';
 
 /** Lazily loads a command that runs the request that `buildRequest` builds from the arguments. */
 const operation = (buildRequest: RequestBuilder) => async (): Promise<Command> =>
@@ -32,7 +34,7 @@ const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: L
       about,
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
-      options: action === 'drain' ? [...hosts, 'lose-pods', 'dry-run'] : [...hosts],
+      options: action === 'drain' ? [...connectionOptions, 'lose-pods', 'dry-run'] : [...connectionOptions],
       json: action === 'drain' ? ['run', 'plan'] : ['run'],
       examples: [`node ${action} w1 -w prod.barque`, `node ${action} w1,w2 -f cluster.yaml --yes`],
     },
@@ -42,10 +44,7 @@ const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: L
     }),
   );
 
-/**
- * The commands that operate on an existing cluster. `hosts` stands for the options that connect to hosts; `ordered` is the
- * stored name of a request's timestamp.
- */
+/** The commands that operate on an existing cluster. */
 export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
@@ -55,7 +54,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         zh: '恢复节点上缺失、为空、已停止或未启用的内容；API 不可用时同样适用',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'bundle', 'allow-unsigned', 'node', 'discard-edits', 'dry-run'],
+      options: [...connectionOptions, 'bundle', 'allow-unsigned', 'node', 'discard-edits', 'dry-run'],
       json: ['run', 'plan'],
       examples: ['repair -w prod.barque', 'repair -w prod.barque --node w1 --discard-edits'],
     },
@@ -67,14 +66,13 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       about: { en: 'remove nodes from the cluster permanently', zh: '将节点永久移出集群' },
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'gone', 'lose-pods', 'skip-backup', 'dry-run'],
+      options: [...connectionOptions, 'gone', 'lose-pods', 'skip-backup', 'dry-run'],
       json: ['run', 'plan'],
       examples: ['node remove w2 -w prod.barque', 'node remove w2 --gone -f cluster.yaml'],
     },
-    operation(({ operand, gone, 'lose-pods': losePods }) => {
+    operation(({ operand, gone: isPermanentlyLost, 'lose-pods': losePods }) => {
       if (operand === undefined) throw missingArgumentError('NODE', '节点');
-      // `leave` is the stored name of node removal; `gone` means that the hosts are permanently lost
-      return { operation: 'leave', nodes: operand.split(','), gone, losePods };
+      return { operation: removeNodes, nodes: operand.split(','), gone: isPermanentlyLost, losePods };
     }),
   ),
   define(
@@ -87,7 +85,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
       required: ['bundle'],
-      options: [...hosts, 'bundle', 'allow-unsigned', 'skip-backup'],
+      options: [...connectionOptions, 'bundle', 'allow-unsigned', 'skip-backup'],
       json: ['run'],
       examples: ['node replace m2 -f cluster.yaml -b site.barque', 'node replace m2 -w prod.barque -b site.barque --yes'],
     },
@@ -111,7 +109,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       },
       oneOf: ['file', 'workspace'],
       options: [
-        ...([...hosts, 'bundle', 'allow-unsigned', 'stage', 'unstage', 'dry-run', 'markdown', 'until', 'batch'] as const),
+        ...([...connectionOptions, 'bundle', 'allow-unsigned', 'stage', 'unstage', 'dry-run', 'markdown', 'until', 'batch'] as const),
         ...(['service', 'skip-drain', 'lose-pods', 'discard-edits', 'allow-unmanaged', 'skip-backup'] as const),
       ],
       json: ['run', 'plan'],
@@ -145,7 +143,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       commandName: 'reboot',
       about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
+      options: [...connectionOptions, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
       json: ['run', 'plan'],
       examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
     },
@@ -160,7 +158,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       commandName: 'drill',
       about: { en: 'inject one fault at a time, and measure the failover', zh: '故障切换测试：逐个注入故障并测量中断时间' },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'fault', 'reboot', 'unplug', 'service', 'skip-backup', 'dry-run', 'markdown'],
+      options: [...connectionOptions, 'fault', 'reboot', 'unplug', 'service', 'skip-backup', 'dry-run', 'markdown'],
       json: ['run', 'plan'],
       examples: ['drill -w prod.barque', 'drill -w prod.barque --fault etcd-leader --unplug m1'],
     },
@@ -178,7 +176,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       commandName: 'backup',
       about: { en: 'save etcd into the workspace, encrypted', zh: '将 etcd 加密备份到工作区' },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'fetch'],
+      options: [...connectionOptions, 'fetch'],
       json: ['run'],
       examples: ['backup -w prod.barque', 'backup -w prod.barque --fetch --yes'],
     },
@@ -193,7 +191,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       },
       operand: { name: { en: 'BACKUP', zh: '备份' } },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'confirm', 'skip-backup', 'bundle', 'allow-unsigned', 'dry-run'],
+      options: [...connectionOptions, 'confirm', 'skip-backup', 'bundle', 'allow-unsigned', 'dry-run'],
       json: ['run', 'plan'],
       examples: ['restore 20260131-093005 -w prod.barque', 'restore 20260131-093005 -w prod.barque --confirm prod'],
     },
@@ -207,7 +205,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         zh: '压缩 etcd，逐个成员整理碎片，并解除 NOSPACE 告警',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts],
+      options: [...connectionOptions],
       json: ['run'],
       examples: ['etcd defrag -w prod.barque', 'etcd defrag -f cluster.yaml --yes'],
     },
@@ -221,7 +219,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         zh: '按顺序停止整个集群，例如在计划停电之前',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'power-off'],
+      options: [...connectionOptions, 'power-off'],
       json: ['run'],
       examples: ['shutdown -w prod.barque', 'shutdown -w prod.barque --power-off'],
     },
@@ -235,7 +233,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         zh: '启动已停机的集群并验证；请先为主机开机',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts],
+      options: [...connectionOptions],
       json: ['run'],
       examples: ['start -w prod.barque', 'start -f cluster.yaml --yes'],
     },
@@ -249,7 +247,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
         zh: '将主机恢复到部署集群之前的状态',
       },
       oneOf: ['file', 'workspace'],
-      options: [...hosts, 'node', 'all', 'confirm', 'skip-backup'],
+      options: [...connectionOptions, 'node', 'all', 'confirm', 'skip-backup'],
       json: ['run'],
       examples: ['reset --node w2 -f cluster.yaml', 'reset --all -w prod.barque'],
     },
@@ -269,7 +267,7 @@ export const certsRenew: CommandDefinition = define(
       zh: '逐台 master 更换证书；中断后再次执行即继续',
     },
     oneOf: ['file', 'workspace'],
-    options: [...hosts, 'node', 'only'],
+    options: [...connectionOptions, 'node', 'only'],
     json: ['run'],
     examples: ['certs renew -w prod.barque', 'certs renew -w prod.barque --node m1 --only etcd'],
   },

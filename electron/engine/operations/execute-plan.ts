@@ -51,7 +51,7 @@ export interface ExecutionOptions {
   readonly reconnectPolicy?: ReconnectPolicy | undefined;
   /** The steps that the operator has decided to skip. */
   readonly skipped?: readonly Skip[] | undefined;
-  /** In practice mode: how many times faster the simulated hosts are than real ones. */
+  /** Only for simulated hosts: how many times faster they are than real ones. */
   readonly speed?: number | undefined;
 }
 
@@ -133,7 +133,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       await baselines
         .begin(recordTransition.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
         .catch(unlessCancelled(runSignal));
-    distributor = needsLease ? await startBlobSupply(deployment, runSignal) : undefined;
+    distributor = needsLease ? await startBlobTransfer(deployment, runSignal) : undefined;
     monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
     const concurrency = distributor ? { ...limits, uploads: limits.overall } : limits;
     const perform = createStepRunner(
@@ -155,14 +155,13 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     let result = await runSteps(plan.steps, performInWindow, concurrency, emit, runSignal, options.pausing);
     if (stepsPastWindow.length > 0)
       result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: stepsPastWindow })] };
-    // an extension, such as the failover drill, has the last word on the result
+    // an extension, such as the failover drill, may override the result
     if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
       const ended = await reconnector
         .runWithRetry(
           async () => {
             await deployment.finish(runSignal);
-            // the record's `seen` is the cluster's uid and etcd revision; `left` lists the steps that are still to do
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
             const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
             const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
@@ -263,7 +262,7 @@ function createStepRunner(
       emit({ type: 'step-skipped', step: step.id, by: skip.by, decided: skip.at });
       return 'skipped';
     }
-    // the cluster may hold data from here on, so record that (stage `founding`) before kubeadm starts
+    // the cluster may hold data from here on, so record the start of the bootstrap before kubeadm runs
     if (step.title === launchInit.title || step.title === init.title) {
       await store.save({ ...deployment.recordTransition.atBegin, stage: 'founding' });
       await store.replicate(signal);
@@ -290,7 +289,7 @@ function neededBlobs({ plan, diffs }: Deployment): string[] {
 }
 
 /** Starts to send the blobs that a deployment needs to its hosts. */
-function startBlobSupply(deployment: Deployment, signal: AbortSignal): Promise<BlobDistributor | undefined> {
+function startBlobTransfer(deployment: Deployment, signal: AbortSignal): Promise<BlobDistributor | undefined> {
   const { fleet, site, bundle, spec } = deployment;
   const { distribution } = spec;
   return startBlobDistribution(

@@ -11,7 +11,7 @@ import { queryKey, type ResourceQuery } from './probes.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
 /** The commands of a package manager: dpkg(1), dpkg-query(1), rpm(8). */
-interface Manager {
+interface PackageManager {
   /** Prints `NAME installed` for each of these packages that is installed. */
   readonly query: (names: readonly string[]) => readonly string[];
   /** Exits with 0 if all of them are installed. */
@@ -27,7 +27,7 @@ interface Manager {
 const allInstalledScript =
   'for name; do dpkg-query -W -f "\\${db:Status-Status}\\n" "$name" 2>/dev/null | grep -qx installed || exit 1; done';
 
-const managers: Readonly<Record<PackagesResource['format'], Manager>> = {
+const managers: Readonly<Record<PackagesResource['format'], PackageManager>> = {
   deb: {
     // a package that was unpacked but not configured is not `installed`, and is installed again
     query: (names) => ['dpkg-query', '-W', '-f', '${Package} ${db:Status-Status}\\n', ...names],
@@ -62,7 +62,7 @@ function parseInstalled(result: CommandResult | undefined): ReadonlySet<string> 
   return new Set(lines.flatMap(([name, state]) => (state === 'installed' && name !== undefined ? [name] : [])));
 }
 
-/** Installs OS packages from the bundle. `probes` lists the read-only commands (`runs`) that show which are installed. */
+/** Installs OS packages from the bundle. */
 export const packages: SequentialHandler<PackagesResource> = {
   probes: (resource) => ({ runs: [statusQuery(resource)] }),
   differences: (resource, { observed }) => {
@@ -109,23 +109,23 @@ async function reconcile(resource: PackagesResource, context: ResourceContext, {
   const uploads = (delivered ? [] : unsent).map(({ digest, size }) =>
     uploadBlob(digest, 'none', { size, open: () => blobs.open(digest), progress: progress.transfer(size) }),
   );
-  // `own`: a file of Barque, so no backup copy is kept
+  // Barque owns the file, so no backup copy is kept
   const saveList = originalList?.type === 'file' ? [] : [put(originalListPath, 0o600, Buffer.from(packageList.output), 'own')];
   await node.request(saveList, signal);
   await uploadInParallel(node, uploads, signal);
-  const sent = missing.map(({ digest }) => storePath(digest));
+  const packagePaths = missing.map(({ digest }) => storePath(digest));
   if (dryRun) {
-    const [dryRunResult] = await node.request([run(60, dryRun(sent))], signal);
-    const [first] = [...`${dryRunResult.output}\n${dryRunResult.errors}`.matchAll(removalPattern)];
-    if (first) {
-      const params = { package: first[2] ?? '', removed: first[1] ?? '' };
+    const [dryRunResult] = await node.request([run(60, dryRun(packagePaths))], signal);
+    const [removal] = [...`${dryRunResult.output}\n${dryRunResult.errors}`.matchAll(removalPattern)];
+    if (removal) {
+      const params = { package: removal[2] ?? '', removed: removal[1] ?? '' };
       throw new ProblemError(problem('resource.package-removed', params, { host: node.host }));
     }
   }
   const command: CommandResource = {
     kind: 'command',
     unit: 'packages',
-    argv: install(sent),
+    argv: install(packagePaths),
     done: check(names),
     timeoutSeconds: 900,
     undo: 'none-needed',

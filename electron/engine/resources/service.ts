@@ -36,7 +36,7 @@ async function collectEvidence(unit: string, probeOutput: string, { node, signal
 /** The start timeout of a unit without a probe. */
 const START_SECONDS = 300;
 /** How long a running unit may fail its probe before it is restarted. */
-const SETTLE_SECONDS = 10;
+const RESTART_GRACE_SECONDS = 10;
 /** The pause between polls doubles, because most units are ready within a fraction of a second. */
 const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 500;
@@ -54,7 +54,7 @@ export const service: SequentialHandler<ServiceResource> = {
 };
 
 /**
- * Enables a unit, starts it unless it runs with its current files, and waits until it passes its readiness probe (`serves`).
+ * Enables a unit, starts it unless it runs with its current files, and waits until it passes its readiness probe.
  * A running unit that fails the probe is restarted once, if that may help. A unit that is already starting is only awaited.
  * @throws {ProblemError} `service.failed`, `service.silent` (fails its probe), `service.waits` (for its peers), each with the
  * unit's log; `resource.failed` if systemd refuses the unit
@@ -64,14 +64,15 @@ async function reconcile(resource: ServiceResource, context: ResourceContext, { 
     withResourceName(startService(resource.unit, action, watchedFilesDigest(resource, current)), resource, context.node.host);
   if (!resource.started) return observeBatch([serviceProbes(resource)], current.contents, context, [request('enable')]);
   const needsStart = classifyService(resource, current) === 'needs-start';
-  const mayRestart = !needsStart && resource.serves?.restart === true;
+  const { serves: readinessProbe } = resource;
+  const mayRestart = !needsStart && readinessProbe?.restart === true;
   const result = await waitUntilServing(resource, current, context, {
-    first: request(needsStart ? 'start' : 'enable'),
+    initialRequest: request(needsStart ? 'start' : 'enable'),
     mayRestart,
   });
   if (result.state === 'ready') return result.current;
   if (!mayRestart || result.state !== 'not-ready') throw await buildFailureError(resource, result, context);
-  const afterRestart = await waitUntilServing(resource, current, context, { first: request('start'), mayRestart: false });
+  const afterRestart = await waitUntilServing(resource, current, context, { initialRequest: request('start'), mayRestart: false });
   if (afterRestart.state === 'ready') return afterRestart.current;
   throw await buildFailureError(resource, afterRestart, context);
 }
@@ -83,25 +84,26 @@ interface WaitResult {
   readonly unresponsive: readonly string[];
 }
 
-/** Sends the first request, and polls the unit until it passes its probe, fails or times out. */
+/** Sends the start or enable request, and polls the unit until it passes its probe, fails or times out. */
 async function waitUntilServing(
   resource: ServiceResource,
   { contents }: DiffInput,
   context: ResourceContext,
-  { first, mayRestart }: { readonly first: NodeRequest<void>; readonly mayRestart: boolean },
+  { initialRequest, mayRestart }: { readonly initialRequest: NodeRequest<void>; readonly mayRestart: boolean },
 ): Promise<WaitResult> {
   const { node, signal, emit } = context;
-  const { unit, serves } = resource;
-  const seconds = serves?.timeoutSeconds ?? START_SECONDS;
-  const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
-  let current = await observeBatch([serviceProbes(resource)], contents, context, [first]);
+  const { unit, serves: readinessProbe } = resource;
+  const seconds = readinessProbe?.timeoutSeconds ?? START_SECONDS;
+  const [deadline, restartGrace] = [new Deadline(seconds, node), new Deadline(RESTART_GRACE_SECONDS, node)];
+  let current = await observeBatch([serviceProbes(resource)], contents, context, [initialRequest]);
+  const hasPeers = readinessProbe?.others !== undefined;
   let peersProbedAt = performance.now();
   let lastReported = '';
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const state = classifyService(resource, current);
     if (state === 'ready' || state === 'needs-start') return { state, current, unresponsive: [] };
-    const isOverdue = () => deadline.passed || (mayRestart && state === 'not-ready' && settling.passed);
-    if (serves?.others === undefined || isOverdue() || performance.now() - peersProbedAt >= PEER_INTERVAL_MS) {
+    const isOverdue = () => deadline.passed || (mayRestart && state === 'not-ready' && restartGrace.passed);
+    if (!hasPeers || isOverdue() || performance.now() - peersProbedAt >= PEER_INTERVAL_MS) {
       const unresponsive = await findUnresponsivePeers(resource, context);
       peersProbedAt = performance.now();
       deadline.recordState([state, ...unresponsive].join());
@@ -116,8 +118,8 @@ async function waitUntilServing(
 }
 
 /** Finds the unit's peers that do not respond. */
-async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
-  const peers = serves?.others ?? []; // the other members that the unit needs
+async function findUnresponsivePeers({ serves: readinessProbe }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
+  const peers = readinessProbe?.others ?? [];
   const answers = await node.request(
     peers.map(({ argv }) => run(PEER_TIMEOUT_SECONDS, argv)),
     signal,
@@ -126,19 +128,19 @@ async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal
 }
 
 async function buildFailureError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
-  const { unit, serves } = resource;
+  const { unit, serves: readinessProbe } = resource;
   const { host } = context.node;
   const probeResult =
-    serves && result.state === 'not-ready' ? result.current.observed.runs.get(queryKey(serves.argv)) : undefined;
+    readinessProbe && result.state === 'not-ready' ? result.current.observed.runs.get(queryKey(readinessProbe.argv)) : undefined;
   const evidence = await collectEvidence(unit, `${probeResult?.output ?? ''}\n${probeResult?.errors ?? ''}`, context);
   return new ProblemError({ ...toProblem(resource, result, context.node.speed.factor), host, evidence });
 }
 
-function toProblem({ unit, serves }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {
+function toProblem({ unit, serves: readinessProbe }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {
   const unitState = current.observed.units.get(unit);
-  const seconds = (serves?.timeoutSeconds ?? START_SECONDS) * factor;
-  if (serves?.others !== undefined && state !== 'needs-start')
-    return problem('service.waits', { unit, others: unresponsive, seconds });
+  const seconds = (readinessProbe?.timeoutSeconds ?? START_SECONDS) * factor;
+  const hasPeers = readinessProbe?.others !== undefined;
+  if (hasPeers && state !== 'needs-start') return problem('service.waits', { unit, others: unresponsive, seconds });
   if (state === 'not-ready') return problem('service.silent', { unit, seconds }); // it runs but fails its probe
   return problem('service.failed', { unit, state: `${unitState?.active ?? 'inactive'} (${unitState?.sub ?? ''})` });
 }

@@ -27,7 +27,7 @@ import { endpoints } from './endpoints/endpoints.ts';
 /** The Kubernetes version of practice mode, which deploys to simulated hosts. */
 export const practiceKubernetes = '1.34.4';
 
-/** The version that practice mode upgrades to: the farthest that one upgrade reaches. */
+/** The version that practice mode upgrades to: the highest that a single upgrade can reach. */
 export const practiceUpgrade = '1.37.3';
 
 const arch = 'amd64';
@@ -46,8 +46,8 @@ function createBlob(content: Buffer | string): Blob {
 
 const toDescriptor = ({ digest, size }: Blob) => ({ digest, size });
 
-/** A program of a few bytes, with a version that marks it as practice. */
-function buildProgram(name: string, version: string): { part: BinaryPart; blobs: Blob[] } {
+/** A stub binary, with a version suffix that marks it as simulated. */
+function buildStubBinary(name: string, version: string): { part: BinaryPart; blobs: Blob[] } {
   const file = createBlob(`#!/bin/sh\n# ${name} ${version} of a practice package: there is nothing in it\nexit 1\n`);
   const blob = createBlob(gzipSync(file.content));
   const part = {
@@ -63,7 +63,7 @@ function buildProgram(name: string, version: string): { part: BinaryPart; blobs:
 }
 
 /** An image with its real name, as kubeadm and manifests refer to it, and one layer with a notice. */
-function buildImage(name: string): { part: ImagePart; blobs: Blob[] } {
+function buildStubImage(name: string): { part: ImagePart; blobs: Blob[] } {
   const layer = createBlob(gzipSync(`${name} of a practice package\n`));
   const config = createBlob(
     JSON.stringify({
@@ -104,13 +104,13 @@ function buildContents(kubernetes: string) {
   const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
   return {
     programs: [
-      ...[...runtimeBinaries, ...kubernetesBinaries, ...networkPrograms].map((name) => buildProgram(name, findVersion(name))),
-      ...[etcdBinaryName, ...etcdToolBinaries].map((name) => buildProgram(name, etcd)),
-      buildProgram('crictl', programs.crictl),
-      buildProgram('helm', programs.helm),
-      buildProgram(registryBinaryName, distributionVersion),
+      ...[...runtimeBinaries, ...kubernetesBinaries, ...networkPrograms].map((name) => buildStubBinary(name, findVersion(name))),
+      ...[etcdBinaryName, ...etcdToolBinaries].map((name) => buildStubBinary(name, etcd)),
+      buildStubBinary('crictl', programs.crictl),
+      buildStubBinary('helm', programs.helm),
+      buildStubBinary(registryBinaryName, distributionVersion),
       ...listIntermediateBinaries(intermediate).map(({ name, version }) =>
-        buildProgram(versionedBinaryName(name, version), version),
+        buildStubBinary(versionedBinaryName(name, version), version),
       ),
     ],
     images: [
@@ -118,11 +118,11 @@ function buildContents(kubernetes: string) {
       ...intermediateImages(intermediate).map(({ name }) => name),
       ...endpoints.flatMap(({ images = [] }) => images),
       ...findPodRequirements(Object.values(practiceManifests).flatMap(parseKubernetesObjects)).images,
-    ].map(buildImage),
+    ].map(buildStubImage),
     files: [
       ...Object.entries(practiceManifests).map(([name, text]) => manifest(name, text)),
       manifest(`${practiceApplication}.yaml`, applicationManifest(busybox)),
-      buildChart(practiceApplication),
+      buildStubChart(practiceApplication),
     ],
   };
 }
@@ -135,8 +135,7 @@ const networkPrograms = new Set(
   }),
 );
 
-/** A Helm chart with nothing in it. */
-function buildChart(name: string): { part: BundlePart; blobs: Blob[] } {
+function buildStubChart(name: string): { part: BundlePart; blobs: Blob[] } {
   const blob = createBlob(gzipSync(`${name} of a practice package\n`));
   return { part: { kind: 'chart', name, version: `1.0.0${practiceVersion}`, arch: 'any', ...toDescriptor(blob) }, blobs: [blob] };
 }
@@ -161,13 +160,13 @@ export async function makePracticeBundle(dir: string, kubernetes = practiceKuber
   await mkdir(folder, { recursive: true });
   const blobs = new Map([...programs, ...images, ...files].flatMap((built) => built.blobs).map((blob) => [blob.digest, blob]));
   for (const { digest, content } of blobs.values()) await writeFile(join(folder, digest.replace('sha256:', '')), content);
-  const listed = images.map(({ part: { name, digest, size } }) => ({
+  const descriptors = images.map(({ part: { name, digest, size } }) => ({
     mediaType: `${oci}.manifest.v1+json`,
     digest,
     size,
     annotations: { 'io.containerd.image.name': name },
   }));
-  const index = { schemaVersion: 2, mediaType: `${oci}.index.v1+json`, manifests: listed };
+  const index = { schemaVersion: 2, mediaType: `${oci}.index.v1+json`, manifests: descriptors };
   const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes, parts });
   await writeFile(join(tempDir, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
   await writeFile(join(tempDir, 'index.json'), JSON.stringify(index));

@@ -113,8 +113,9 @@ function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificat
           {visibleRows.map((entry) => {
             const { host, path, name = path, match, certificate } = entry;
             const days = certificate === undefined ? undefined : daysUntil(certificate.notAfter, now);
-            // `match` compares the node's certificate with the workspace's copy; 'other' means that they differ
-            const isMismatch = match === 'other' || match === 'missing' || match === 'unreadable';
+            const differsFromWorkspace = match === 'other';
+            const validityVsSpec = certificate?.length;
+            const isMismatch = differsFromWorkspace || match === 'missing' || match === 'unreadable';
             return (
               <tr key={`${host ?? ''} ${path}`}>
                 <td>
@@ -131,9 +132,8 @@ function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificat
                 </td>
                 <td>
                   {isMismatch ? <span className="chip bad">{messages.match[match]}</span> : messages.match[match]}
-                  {/* `length`: how the validity period compares with the spec's */}
-                  {certificate !== undefined && certificate.length !== 'as-specified' && (
-                    <span className="chip warn">{messages.length[certificate.length]}</span>
+                  {validityVsSpec !== undefined && validityVsSpec !== 'as-specified' && (
+                    <span className="chip warn">{messages.length[validityVsSpec]}</span>
                   )}
                 </td>
               </tr>

@@ -9,13 +9,13 @@ import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { findDeclaredHosts } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
-export const dnsQuery = ({ first }: FoundCluster): HostQuery => ({
-  host: first.name,
-  argv: kubectl(first.layout, ...dnsNodesQuery),
+export const dnsQuery = ({ first: firstMaster }: FoundCluster): HostQuery => ({
+  host: firstMaster.name,
+  argv: kubectl(firstMaster.layout, ...dnsNodesQuery),
 });
-const kubeProxyQuery = ({ first }: FoundCluster): HostQuery => ({
-  host: first.name,
-  argv: kubectl(first.layout, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'),
+const kubeProxyQuery = ({ first: firstMaster }: FoundCluster): HostQuery => ({
+  host: firstMaster.name,
+  argv: kubectl(firstMaster.layout, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'),
 });
 const nodeQueries = ({ name: host, layout }: SiteNode): Record<'kubeletServer' | 'activeFault' | 'xfrmPolicies', HostQuery> => ({
   kubeletServer: { host, argv: ['sed', '-n', 's/^ *server: //p', layout.kubeletConf] },
@@ -33,33 +33,32 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  * Finds what blocks a failover drill: visible reasons why the cluster would not survive the loss of a master, and anything that
  * would keep an injected fault from healing.
  * @param isolated the hosts whose network may be cut
- * @param answerTo returns the result of one of the `preflightQueries`
+ * @param resultOf returns the result of one of the `preflightQueries`
  */
-export function findDrillBlockers(cluster: FoundCluster, isolated: ReadonlySet<string>, answerTo: AnswerTo): Problem[] {
+export function findDrillBlockers(cluster: FoundCluster, isolated: ReadonlySet<string>, resultOf: AnswerTo): Problem[] {
   const { masters, nodes } = cluster;
-  // a client is pinned if its kubeconfig names one master instead of the highly available endpoint
-  const checkPinnedClient = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
+  const checkUsesHaEndpoint = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
     const master = masters.find((one) => one !== clientNode && (one.nodeAddress === server || one.hostname === server));
     return master
       ? [problem('drill.pinned-client', { client, master: master.name }, clientNode && { host: clientNode.name })]
       : [];
   };
-  const [dnsNode, ...otherDnsNodes] = parseDnsPlacement(answerTo(dnsQuery(cluster)).output).nodes;
+  const [dnsNode, ...otherDnsNodes] = parseDnsPlacement(resultOf(dnsQuery(cluster)).output).nodes;
   const quorumProblems = checkQuorum(cluster);
   return [
     ...quorumProblems,
     ...(dnsNode !== undefined && otherDnsNodes.length === 0 && masters.length >= 3
       ? [problem('drill.dns-on-one-node', { node: dnsNode })]
       : []),
-    ...checkPinnedClient('kube-proxy', /^ *server: \S+/m.exec(answerTo(kubeProxyQuery(cluster)).output)?.[0] ?? ''),
+    ...checkUsesHaEndpoint('kube-proxy', /^ *server: \S+/m.exec(resultOf(kubeProxyQuery(cluster)).output)?.[0] ?? ''),
     ...nodes.flatMap((node) => {
       const { kubeletServer, activeFault, xfrmPolicies } = nodeQueries(node);
-      const [hasFault, policies] = [answerTo(activeFault).status === 0, answerTo(xfrmPolicies)];
+      const [hasFault, policies] = [resultOf(activeFault).status === 0, resultOf(xfrmPolicies)];
       const host = { host: node.name };
       const canIsolate = policies.status === 0 && !/^\s*dir /m.test(policies.output);
       return [
-        ...checkPinnedClient('kubelet', answerTo(kubeletServer).output, node),
+        ...checkUsesHaEndpoint('kubelet', resultOf(kubeletServer).output, node),
         ...(hasFault ? [problem('drill.fault-active', {}, host)] : []),
         ...(!hasFault && isolated.has(node.name) && !canIsolate ? [problem('drill.cannot-isolate', {}, host)] : []),
       ];
@@ -77,8 +76,8 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
   // endpoint hosts are dedicated load balancers; a drill needs at least two, and all must be reachable
   const endpointHostCount = listedEndpointHosts(spec).length;
-  const declared = findDeclaredHosts(spec.endpoint.kind);
-  if (declared && endpointHostCount === 1) return [declared.problems.single()];
+  const endpointHostType = findDeclaredHosts(spec.endpoint.kind);
+  if (endpointHostType && endpointHostCount === 1) return [endpointHostType.problems.single()];
   const isRunning = state.kind === states.running;
   return isRunning && unreachable.length === 0 && desiredEndpointHosts(cluster).length === endpointHostCount
     ? []

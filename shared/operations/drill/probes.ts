@@ -7,7 +7,7 @@ import type { DrillNode, DrillSetup } from './setup.ts';
 export const drillLabel = 'barque/drill';
 const port = 8080;
 /** The pods of a drill that was killed end after this time. */
-const podSeconds = 3600;
+const podDeadlineSeconds = 3600;
 
 /** Writes show every outage of the API, so they are sampled more often. Each new connection costs the API server a TLS handshake. */
 export const periodsMs = { write: 100, other: 250 } as const;
@@ -54,7 +54,7 @@ export function drillManifest(namespace: string, nodes: readonly DrillNode[], im
       kind: 'Job',
       metadata: { name: `probe-${index}`, namespace },
       spec: {
-        activeDeadlineSeconds: podSeconds,
+        activeDeadlineSeconds: podDeadlineSeconds,
         ttlSecondsAfterFinished: 0,
         template: { metadata: { labels }, spec: pod(hostname) },
       },
@@ -75,16 +75,16 @@ export const addressesQuery = (namespace: string): string[] => [
 ];
 
 /**
- * Builds the probes that `sender` sends during a fault on `victim`. Reused connections go to the victim if possible, which is
- * the worst case.
+ * Builds the probes that `sender` sends during a fault on `faultTarget`. Reused connections go to that node if possible, which
+ * is the worst case.
  * @param addresses the output of `addressesQuery`
  */
-export function buildDrillProbes(setup: DrillSetup, sender: DrillNode, victim: DrillNode, addresses: string): Probe[] {
+export function buildDrillProbes(setup: DrillSetup, sender: DrillNode, faultTarget: DrillNode, addresses: string): Probe[] {
   const { endpoint, namespace, isBalanced } = setup;
   const api = (['new', 'reused'] as const).flatMap((connection): Probe[] => {
     const reused = connection === 'reused' && {
       reusesConnection: true,
-      ...(isBalanced && victim.master && { servedBy: victim.nodeAddress }),
+      ...(isBalanced && faultTarget.master && { servedBy: faultTarget.nodeAddress }),
     };
     const common = { kind: 'api', ...endpoint, ...reused } as const;
     const path = `/api/v1/namespaces/${namespace}`;
@@ -98,7 +98,7 @@ export function buildDrillProbes(setup: DrillSetup, sender: DrillNode, victim: D
     .map((line) => line.split(' '))
     .flatMap(([kind, address = '', node = '']) => (ipv4.safeParse(address).success ? [{ kind, address, node }] : []));
   const service = objects.find(({ kind }) => kind === 'Service');
-  const pods = objects.filter(({ kind, node }) => kind === 'Pod' && node !== victim.hostname);
+  const pods = objects.filter(({ kind, node }) => kind === 'Pod' && node !== faultTarget.hostname);
   const [localPod, peerPod] = [
     pods.find(({ node }) => node === sender.hostname),
     pods.find(({ node }) => node !== sender.hostname),

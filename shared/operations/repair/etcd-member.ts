@@ -56,13 +56,12 @@ function buildJoinSettings({ site, source: restoreFile }: RepairContext, target:
  * Rebuilds one member from the others: it is stopped, its data is moved to a backup directory, and it rejoins as a learner with a
  * new id. Each membership change is based on etcd's current state, and waits rather than risk the quorum. Undefined if the
  * member's configuration is unavailable.
- * @param donor a master whose member is healthy
  */
 export function planMemberRebuild(
   context: RepairContext,
   target: RepairTarget,
   damage: EtcdDamage,
-  donor: SiteNode,
+  healthyMaster: SiteNode,
 ): StepDraft[] | undefined {
   const { site, requestedAt } = context;
   const { node, spec, components } = target;
@@ -74,13 +73,14 @@ export function planMemberRebuild(
     pki,
     timeoutSeconds,
   });
-  const [onTarget, onDonor] = [
+  const [onTarget, onHealthyMaster] = [
     { phase: 'etcd', node },
-    { phase: 'etcd', node: donor, target: node },
+    { phase: 'etcd', node: healthyMaster, target: node },
   ] as const;
   // while this marker exists, the member may start without data
-  const removeBootstrapMarker: Resource = { kind: 'absent', path: layout.etcdFounding };
-  const promotion: StepDraft = { ...onDonor, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
+  const bootstrapMarker = layout.etcdFounding;
+  const removeBootstrapMarker: Resource = { kind: 'absent', path: bootstrapMarker };
+  const promotion: StepDraft = { ...onHealthyMaster, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
   const path = etcdSettingsPath(spec, layout);
   // the control plane's caches hold objects of the diverged cluster
   const controlPlaneRestart =
@@ -116,7 +116,7 @@ export function planMemberRebuild(
       ];
   const startResources: Resource[] = isExternal
     ? [
-        { kind: 'file', path: layout.etcdFounding, mode: 0o600, content: `${site.cluster}\n` },
+        { kind: 'file', path: bootstrapMarker, mode: 0o600, content: `${site.cluster}\n` },
         { ...etcdService(site, node), serves: etcdLearnerProbe(site, node) },
       ]
     : [
@@ -128,8 +128,8 @@ export function planMemberRebuild(
     {
       ...{ ...onTarget, kind: kinds.retireMember },
       resources: [
-        // waits until the donor reports that etcd can accept a new member
-        healthCheck({ name: 'etcd-accepts-member', queriedMaster: donor.name, member, pki }, 120),
+        // waits until the healthy master reports that etcd can accept a new member
+        healthCheck({ name: 'etcd-accepts-member', queriedMaster: healthyMaster.name, member, pki }, 120),
         // a healthy member first transfers the leadership, if it has it
         ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
         ...stopResources,
@@ -137,7 +137,7 @@ export function planMemberRebuild(
       ],
     },
     // removes the old member, and adds it again as a learner
-    { ...onDonor, kind: kinds.replaceMember, resources: [setMembership('unstarted', 120)] },
+    { ...onHealthyMaster, kind: kinds.replaceMember, resources: [setMembership('unstarted', 120)] },
     {
       ...onTarget,
       kind: kinds.startMember,

@@ -1,28 +1,27 @@
 import { layout, unitPath } from '../../model/layout.ts';
 import { kind, list } from '../../problems/define.ts';
 
-const subnetLabel = (which: string) => (which === 'podSubnet' ? 'pods' : 'services');
-const subnetLabelZh = (which: string) => (which === 'podSubnet' ? 'Pod' : 'Service');
+const subnetLabel = (subnetKey: string) => (subnetKey === 'podSubnet' ? 'pods' : 'services');
+const subnetLabelZh = (subnetKey: string) => (subnetKey === 'podSubnet' ? 'Pod' : 'Service');
 
 const dropIn = `${unitPath(layout.containerdUnit)}.d/proxy.conf`;
 
 /** Problems with a host's network: NICs, subnets, routes, the VIP, ports, firewalls and proxies. */
 export const networkProblems = {
-  // `card`: the NIC that the spec names, or empty; `cards`: the host's NICs with their addresses
   'check.node-address': kind<{ address: string; card: string; cards: readonly string[] }>({
     retry: false,
-    en: (p) => ({
+    en: ({ address, card: specifiedNic, cards: hostNics }) => ({
       what: 'No NIC of the host has the node address',
-      found: list(p.cards) || 'no NIC with an address',
-      expected: p.card === '' ? p.address : `${p.address} on ${p.card}`,
+      found: list(hostNics) || 'no NIC with an address',
+      expected: specifiedNic === '' ? address : `${address} on ${specifiedNic}`,
       remedies: [
         'Give the address that the cluster is to use on this host (`nodeAddress`); behind NAT it differs from the SSH address',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ address, card: specifiedNic, cards: hostNics }) => ({
       what: '主机的网卡上没有节点地址',
-      found: list(p.cards, '、') || '没有带地址的网卡',
-      expected: p.card === '' ? p.address : `${p.card} 上有 ${p.address}`,
+      found: list(hostNics, '、') || '没有带地址的网卡',
+      expected: specifiedNic === '' ? address : `${specifiedNic} 上有 ${address}`,
       remedies: ['填写集群在该主机上使用的地址（`nodeAddress`）；经过 NAT 时与 SSH 地址不同'],
     }),
   }),
@@ -41,20 +40,19 @@ export const networkProblems = {
       remedies: ['将所有节点设为相同且交换机支持的 MTU'],
     }),
   }),
-  // `which`: `podSubnet` or `serviceSubnet`; `card`: the NIC in the overlapping subnet
   'check.network-overlap': kind<{ which: string; network: string; card: string; address: string }>({
     retry: false,
-    en: (p) => ({
-      what: `The network of ${subnetLabel(p.which)} overlaps a network of the host`,
-      found: `${p.network} and ${p.card} ${p.address}`,
+    en: ({ which: subnetKey, network, card: nic, address }) => ({
+      what: `The network of ${subnetLabel(subnetKey)} overlaps a network of the host`,
+      found: `${network} and ${nic} ${address}`,
       expected: 'networks that do not overlap',
-      remedies: [`Choose another network (\`network.${p.which}\`); it cannot be changed after the deployment`],
+      remedies: [`Choose another network (\`network.${subnetKey}\`); it cannot be changed after the deployment`],
     }),
-    zh: (p) => ({
-      what: `${subnetLabelZh(p.which)} 网段与主机所在网段重叠`,
-      found: `${p.network} 与 ${p.card} ${p.address}`,
+    zh: ({ which: subnetKey, network, card: nic, address }) => ({
+      what: `${subnetLabelZh(subnetKey)} 网段与主机所在网段重叠`,
+      found: `${network} 与 ${nic} ${address}`,
       expected: '两个网段没有相同的地址',
-      remedies: [`另选网段（\`network.${p.which}\`）；集群部署后不能再改`],
+      remedies: [`另选网段（\`network.${subnetKey}\`）；集群部署后不能再改`],
     }),
   }),
   'check.service-route': kind<{ network: string }>({
@@ -134,21 +132,20 @@ export const networkProblems = {
       remedies: ['为 API 地址另选地址（`endpoint.address`）'],
     }),
   }),
-  // `card`: the host's NIC; `network`: its subnet
   'check.vip-outside': kind<{ address: string; network: string; card: string }>({
     retry: false,
-    en: (p) => ({
+    en: ({ address, card: nic, network: subnet }) => ({
       what: "The VIP is not in the network of the host's NIC",
-      found: `${p.address}, and ${p.card} is in ${p.network}`,
+      found: `${address}, and ${nic} is in ${subnet}`,
       expected: 'an address in that network: Keepalived moves it between hosts of one network',
       remedies: [
         'Choose an address of that network for the endpoint (`endpoint.address`)',
         'Or give the hosts that hold the VIP addresses in its subnet (`nodeAddress`)',
       ],
     }),
-    zh: (p) => ({
+    zh: ({ address, card: nic, network: subnet }) => ({
       what: '虚拟 IP 不在该主机网卡所在的网络',
-      found: `${p.address}，而 ${p.card} 属于 ${p.network}`,
+      found: `${address}，而 ${nic} 属于 ${subnet}`,
       expected: '该网络中的地址：Keepalived 只能在同一网络的网卡之间漂移',
       remedies: [
         '为 API 地址选择该网络中的地址（`endpoint.address`）',
@@ -216,20 +213,19 @@ export const networkProblems = {
       remedies: ['删除 `merge.kubeadm.kubeProxy.mode`', '如果防火墙已允许 Pod 访问 Service 地址，也可接受此项'],
     }),
   }),
-  // `used`, `other`: the active and the inactive back end (nft or legacy); `drops`: the DROP rules in the latter
   'check.iptables-mixed': kind<{ used: string; other: string; drops: number }>({
     retry: true,
-    en: (p) => ({
+    en: ({ used: activeBackend, other: inactiveBackend, drops: dropRuleCount }) => ({
       what: 'Packets are dropped by rules that iptables does not show',
-      found: `iptables uses ${p.used}; DROP rules or policies in ${p.other}: ${p.drops}`,
+      found: `iptables uses ${activeBackend}; DROP rules or policies in ${inactiveBackend}: ${dropRuleCount}`,
       expected: 'rules in one back end: the kernel applies both, so a DROP in either takes effect',
-      remedies: [`Read them with \`iptables-${p.other}-save\`, then move or remove them`],
+      remedies: [`Read them with \`iptables-${inactiveBackend}-save\`, then move or remove them`],
     }),
-    zh: (p) => ({
+    zh: ({ used: activeBackend, other: inactiveBackend, drops: dropRuleCount }) => ({
       what: '存在 iptables 不显示的丢包规则',
-      found: `iptables 使用 ${p.used} 后端；${p.other} 后端中有 ${p.drops} 条丢包规则或策略`,
+      found: `iptables 使用 ${activeBackend} 后端；${inactiveBackend} 后端中有 ${dropRuleCount} 条丢包规则或策略`,
       expected: '规则只在一个后端中：内核会同时执行两者，一方丢弃的包另一方无法放行',
-      remedies: [`用 \`iptables-${p.other}-save\` 查看这些规则，然后迁移或删除`],
+      remedies: [`用 \`iptables-${inactiveBackend}-save\` 查看这些规则，然后迁移或删除`],
     }),
   }),
   'check.iptables-old': kind<{ version: string }>({

@@ -7,13 +7,13 @@ import { formFields } from '../form-fields.ts';
 
 // The schema of a draft: the wizard's unvalidated input. Drafts are stored, so the field names cannot change.
 
-/** Text as the user typed it, not validated yet. Empty if the field was not used. */
-const typed = z.string().max(4096);
+/** A form field's text, not validated yet. Empty if the field was not used. */
+const rawText = z.string().max(4096);
 
 const authentication = z.enum(['password', 'key', 'agent', 'keyboard-interactive']);
 
 /** Custom vault names of secrets, kept from a hand-written spec. */
-const namedSecrets = z.strictObject({
+const customSecretNames = z.strictObject({
   login: secretName.optional(),
   passphrase: secretName.optional(),
   become: secretName.optional(),
@@ -21,30 +21,30 @@ const namedSecrets = z.strictObject({
 
 /** How to log in to hosts. Passwords and keys are in the vault, under the names that `secretNames` gives them. */
 export const accessDraft = z.strictObject({
-  user: typed,
+  user: rawText,
   auth: authentication,
   /** Whether the key has a passphrase. */
   passphrase: z.boolean().optional(),
   become: z.enum(['none', 'sudo', 'su']),
   /** Whether sudo or su uses the login password. If the login has no password, sudo is assumed to be passwordless. */
   becomeSamePassword: z.boolean(),
-  secrets: namedSecrets.optional(),
+  secrets: customSecretNames.optional(),
 });
 export type AccessDraft = z.infer<typeof accessDraft>;
 
 const hopDraft = z.strictObject({
-  address: typed,
-  port: typed,
-  user: typed,
+  address: rawText,
+  port: rawText,
+  user: rawText,
   auth: authentication,
   passphrase: z.boolean().optional(),
-  secrets: namedSecrets.optional(),
+  secrets: customSecretNames.optional(),
 });
 export type HopDraft = z.infer<typeof hopDraft>;
 
 export const bastionDraft = hopDraft.extend({
   /** For a bastion that logs in to the hosts itself: the login name's template, with `{host}`, `{user}` and `{bastion}`. */
-  login: typed.optional(),
+  login: rawText.optional(),
   /** A jump host before the bastion. */
   via: hopDraft.optional(),
 });
@@ -54,23 +54,23 @@ export type BastionDraft = z.infer<typeof bastionDraft>;
 export const nodeDraft = z.strictObject({
   /** Identifies the row while its content is edited; names of its secrets are derived from it. */
   key: z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/),
-  name: typed,
-  address: typed,
-  port: typed,
+  name: rawText,
+  address: rawText,
+  port: rawText,
   roles: z.enum(['master', 'worker', 'both']),
-  nodeAddress: typed,
-  interface: typed,
+  nodeAddress: rawText,
+  interface: rawText,
   /** A host name to set; if empty, the host keeps its own. */
-  hostname: typed,
+  hostname: rawText,
   /** `key=value` entries, separated by commas or lines. */
-  labels: typed,
+  labels: rawText,
   /** `key=value:effect` entries, separated by commas or lines. */
-  taints: typed,
+  taints: rawText,
   /** Replaces the common login for this node. */
   access: accessDraft.optional(),
-  storageRoot: typed,
+  storageRoot: rawText,
   /** YAML that is merged over the node last, for settings without a column. */
-  more: typed.optional(),
+  more: rawText.optional(),
 });
 export type NodeDraft = z.infer<typeof nodeDraft>;
 
@@ -79,23 +79,23 @@ export const registryDraft = z
   .strictObject({
     kind: z.enum(['none', ...registryIds]),
     /** The port of the registry on the masters. Settings of other registry kinds are prefixed in the same way (`prefixedKey`). */
-    clusterPort: typed,
+    clusterPort: rawText,
     /** This field and the following ones are for an external registry. */
-    address: typed,
-    port: typed,
-    project: typed,
+    address: rawText,
+    port: rawText,
+    project: rawText,
     /** Who signed its certificate: a CA that every host trusts, or the one in `ca`; `none` for plain HTTP. */
     trust: z.enum(['hosts', 'ca', 'none']),
     /** PEM. */
     ca: z.string().max(65_536),
     /** The host of its token service, if that is a separate host. */
-    tokenHost: typed.optional(),
+    tokenHost: rawText.optional(),
     /** The robot account; empty if the registry needs no login. Its password is in the vault. */
-    user: typed,
+    user: rawText,
     /** The name of the password in the vault, if it is not the default. */
     secret: secretName.optional(),
   })
-  .catchall(typed.optional());
+  .catchall(rawText.optional());
 export type RegistryDraft = z.infer<typeof registryDraft>;
 
 /** A finding that the operator accepted: who, why, and for which bundle. The report lists it. */
@@ -117,30 +117,30 @@ export const acceptance = z.strictObject({
 });
 export type Acceptance = z.infer<typeof acceptance>;
 
-/** The draft fields that are declared by hand. The others are generated from the spec's schema (`settingFields`). */
-const namedFields = {
+/** The other draft fields are generated from the spec's schema. */
+const explicitFields = {
   schema: z.literal('barque-draft/v1'),
-  name: typed,
+  name: rawText,
   /** Set if the nodes are only to be probed, without a cluster. */
   purpose: z.literal('survey').optional(),
   /** The bundle's path on the operator's machine. */
-  bundle: typed,
-  kubernetes: typed,
+  bundle: rawText,
+  kubernetes: rawText,
   etcd: z.enum(['external', 'stacked']),
   access: accessDraft,
   bastion: bastionDraft.optional(),
   nodes: z.array(nodeDraft).max(limits.nodes),
   /** Includes the settings of every kind of endpoint (shared/components). */
-  endpoint: z.object({ kind: z.enum(endpointIds), address: typed, port: typed }).catchall(typed),
-  network: z.strictObject({ podSubnet: typed, serviceSubnet: typed, nodePorts: typed, dnsDomain: typed }).catchall(typed),
+  endpoint: z.object({ kind: z.enum(endpointIds), address: rawText, port: rawText }).catchall(rawText),
+  network: z.strictObject({ podSubnet: rawText, serviceSubnet: rawText, nodePorts: rawText, dnsDomain: rawText }).catchall(rawText),
   /** The CNI, if it is not the default; its settings are in `network`. */
   podNetwork: z.enum(networkIds).optional(),
-  storage: z.strictObject({ root: typed, etcd: typed, containerd: typed, kubelet: typed, logs: typed }),
-  time: z.strictObject({ source: z.enum(['host', 'servers', 'first-master']), servers: typed }),
+  storage: z.strictObject({ root: rawText, etcd: rawText, containerd: rawText, kubelet: rawText, logs: rawText }),
+  time: z.strictObject({ source: z.enum(['host', 'servers', 'first-master']), servers: rawText }),
   /** Names and addresses, separated by commas or lines. */
-  extraSans: typed,
+  extraSans: rawText,
   /** The key algorithm of all generated certificates, and the validity in days of CAs (`authorities`) and leaf certificates. */
-  certificates: z.strictObject({ algorithm: typed, authorities: typed, leaves: typed }).optional(),
+  certificates: z.strictObject({ algorithm: rawText, authorities: rawText, leaves: rawText }).optional(),
   /** The company's CA that signs the cluster's CAs: its certificate, PEM. Its key is in the vault. */
   parent: z
     .strictObject({
@@ -152,19 +152,19 @@ const namedFields = {
     })
     .optional(),
   /** Scheduled backups on the masters; disabled if the interval is empty. */
-  backup: z.strictObject({ interval: typed, retention: typed }).optional(),
+  backup: z.strictObject({ interval: rawText, retention: rawText }).optional(),
   registry: registryDraft.optional(),
   /** The bundle's manifests and charts to install, by name. Those with settings are in `more`. */
-  applications: z.array(typed).max(200).optional(),
+  applications: z.array(rawText).max(200).optional(),
   /**
    * `volumes`, `nfsExport` and `addressPool` are the only settings of local-path, NFS and MetalLB; absent if that add-on is
    * disabled.
    */
-  volumes: typed.optional(),
-  nfsExport: typed.optional(),
-  addressPool: typed.optional(),
+  volumes: rawText.optional(),
+  nfsExport: rawText.optional(),
+  addressPool: rawText.optional(),
   /** The other enabled add-ons. */
-  addOns: z.array(typed).max(20).optional(),
+  addOns: z.array(rawText).max(20).optional(),
   /**
    * YAML that is merged over the spec last, for settings without a field: maps are merged, lists and values replaced, null
    * deletes.
@@ -174,20 +174,20 @@ const namedFields = {
 };
 
 /** An optional draft field for each remaining spec setting that has a form field; form-values.ts reads and writes them. */
-const settingFields = Object.fromEntries(
+const generatedFields = Object.fromEntries(
   formFields
-    .filter(({ draftField }) => !Object.hasOwn(namedFields, draftField.replace(/\..*/, '')))
+    .filter(({ draftField }) => !Object.hasOwn(explicitFields, draftField.replace(/\..*/, '')))
     .map(({ draftField, type, choices }) => {
-      const value = type === 'boolean' ? z.boolean() : type === 'choice' ? z.enum(choices) : typed;
+      const value = type === 'boolean' ? z.boolean() : type === 'choice' ? z.enum(choices) : rawText;
       return [draftField, value.optional()];
     }),
 );
 
 /**
- * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `draftToSpec`
+ * Everything that was entered in the wizard, valid or not. It is saved as it is, so that no input is lost. `draftToSpec`
  * turns it into a spec or reports errors by field. It never contains secrets.
  */
-export const draft = z.strictObject({ ...namedFields, ...settingFields });
+export const draft = z.strictObject({ ...explicitFields, ...generatedFields });
 export type Draft = z.infer<typeof draft>;
 
 /** No registry, with all fields empty. */

@@ -4,7 +4,7 @@ import { blobName, type DocumentName, documents, maxDocumentBytes, type OpenBlob
 import type { Volumes } from './volumes.ts';
 
 interface ByteRange {
-  readonly at: number;
+  readonly offset: number;
   readonly size: number;
 }
 
@@ -19,12 +19,12 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
   const { ranges, end } = await locateDocuments(path, volumes, signal);
   const blobs = new Map<string, ByteRange>();
 
-  async function readAll({ at, size }: ByteRange): Promise<Buffer> {
+  async function readAll({ offset, size }: ByteRange): Promise<Buffer> {
     const bytes = Buffer.alloc(size);
     for (let done = 0; done < size;) {
       signal.throwIfAborted();
-      const read = await volumes.read(bytes.subarray(done), at + done);
-      if (read === 0) throw wrongFileSize(path, at + size, volumes.size);
+      const read = await volumes.read(bytes.subarray(done), offset + done);
+      if (read === 0) throw wrongFileSize(path, offset + size, volumes.size);
       done += read;
     }
     return bytes;
@@ -37,36 +37,36 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
       return range && (await readAll(range));
     },
     setBlobSizes: async (sizes) => {
-      let at = end;
+      let offset = end;
       for (const digest of [...sizes.keys()].toSorted()) {
         const size = sizes.get(digest) ?? 0;
-        blobs.set(digest, { at: at + BLOCK, size });
-        at += BLOCK + size + padding(size);
+        blobs.set(digest, { offset: offset + BLOCK, size });
+        offset += BLOCK + size + padding(size);
       }
-      const expectedSize = at + 2 * BLOCK;
+      const expectedSize = offset + 2 * BLOCK;
       if (volumes.size !== expectedSize) throw wrongFileSize(path, expectedSize, volumes.size);
-      const trailer = await readAll({ at, size: 2 * BLOCK });
-      if (trailer.some((byte) => byte !== 0)) throw notCanonical(path, at);
+      const trailer = await readAll({ offset, size: 2 * BLOCK });
+      if (trailer.some((byte) => byte !== 0)) throw notCanonical(path, offset);
     },
     displayPath: (name) => `${path}:${name}`,
     openBlob: async (digest): Promise<OpenBlob | undefined> => {
       const range = blobs.get(digest);
       if (!range) return undefined;
-      const { at, size } = range;
-      const header = await readAll({ at: at - BLOCK, size: BLOCK });
-      if (!header.equals(tarHeader(blobName(digest), size))) throw notCanonical(path, at - BLOCK);
+      const { offset, size } = range;
+      const header = await readAll({ offset: offset - BLOCK, size: BLOCK });
+      if (!header.equals(tarHeader(blobName(digest), size))) throw notCanonical(path, offset - BLOCK);
       return {
         size,
-        extents: volumes.extents(at, size),
+        extents: volumes.extents(offset, size),
         read: (into, from) =>
-          from >= size ? Promise.resolve(0) : volumes.read(into.subarray(0, Math.min(into.length, size - from)), at + from),
+          from >= size ? Promise.resolve(0) : volumes.read(into.subarray(0, Math.min(into.length, size - from)), offset + from),
         close: () => Promise.resolve(),
       };
     },
     writeSignatures: async (bytes) => {
       const range = ranges.get('barque.json.sig');
-      if (range?.size !== bytes.length) throw notCanonical(path, range?.at ?? 0);
-      await volumes.write(bytes, range.at);
+      if (range?.size !== bytes.length) throw notCanonical(path, range?.offset ?? 0);
+      await volumes.write(bytes, range.offset);
     },
     close: volumes.close,
   };
@@ -75,31 +75,29 @@ export async function singleFileStore(path: string, volumes: Volumes, signal: Ab
 /** Finds the documents (metadata files such as the manifest). They start the archive, in a fixed order; the SBOM is optional. */
 async function locateDocuments(path: string, volumes: Volumes, signal: AbortSignal) {
   const ranges = new Map<DocumentName, ByteRange>();
-  let at = 0;
+  let offset = 0;
   for (const name of documents) {
     signal.throwIfAborted();
     const header = Buffer.alloc(BLOCK);
     for (let done = 0; done < BLOCK;) {
-      const read = await volumes.read(header.subarray(done), at + done);
-      // `lacks`: the file ends before this document
-      if (read === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'lacks', document: name }));
+      const read = await volumes.read(header.subarray(done), offset + done);
+      if (read === 0) throw missingDocument(path, name);
       done += read;
     }
     const size = parseSize(header);
     if (size === undefined || !header.equals(tarHeader(name, size))) {
       if (name === 'sbom.spdx.json') break;
-      // `foreign`: the file is of another format
-      if (at === 0) throw new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'foreign', document: '' }));
-      throw notCanonical(path, at);
+      if (offset === 0) throw unknownFormat(path);
+      throw notCanonical(path, offset);
     }
     if (size > maxDocumentBytes)
       throw new ProblemError(
         problem('bundle.manifest-invalid', { path: `${path}:${name}`, issues: [`larger than ${maxDocumentBytes} bytes`] }),
       );
-    ranges.set(name, { at: at + BLOCK, size });
-    at += BLOCK + size + padding(size);
+    ranges.set(name, { offset: offset + BLOCK, size });
+    offset += BLOCK + size + padding(size);
   }
-  return { ranges, end: at };
+  return { ranges, end: offset };
 }
 
 /** The size in a header, if the header has exactly the form that Barque writes. */
@@ -108,6 +106,10 @@ function parseSize(header: Buffer): number | undefined {
   return /^[0-7]{11}\0$/.test(field) ? parseInt(field.slice(0, 11), 8) : undefined;
 }
 
+const missingDocument = (path: string, document: DocumentName) =>
+  new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'lacks', document }));
+const unknownFormat = (path: string) =>
+  new ProblemError(problem('bundle.not-a-bundle', { path, reason: 'foreign', document: '' }));
 const wrongFileSize = (path: string, expected: number, found: number) =>
   new ProblemError(problem('bundle.file-size', { path, expected, found }));
-const notCanonical = (path: string, at: number) => new ProblemError(problem('bundle.not-canonical', { path, at }));
+const notCanonical = (path: string, offset: number) => new ProblemError(problem('bundle.not-canonical', { path, at: offset }));

@@ -66,12 +66,12 @@ function authorityFiles({ spec }: Site): PkiFile[] {
 }
 
 const leafFiles = (site: Site, host: string): PkiFile[] =>
-  listLeafCertificates(site).flatMap(({ on, group, names }) =>
-    // `on` is where the certificate is installed; `pair` means separate certificate and key files
-    on?.host === host && on.storage.as === 'pair' && group !== 'kubelet'
+  listLeafCertificates(site).flatMap(({ on: location, group, names }) =>
+    // only certificates with a separate key file
+    location?.host === host && location.storage.as === 'pair' && group !== 'kubelet'
       ? [
-          { path: on.storage.certificate, certificate: names.certificate },
-          { path: on.storage.key, secret: names.key },
+          { path: location.storage.certificate, certificate: names.certificate },
+          { path: location.storage.key, secret: names.key },
         ]
       : [],
   );

@@ -73,7 +73,7 @@ export async function recover(
     const uid = findClusterUid(observation);
     throwAll(nics.run(assembleSite(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
     const observedRecord = rebuildRecord(uid, observation, spec);
-    const record = withHistory(observedRecord, await readReplicas(uid, recordedMasterNames(observedRecord), fleet, signal));
+    const record = mergeReplicatedRecord(observedRecord, await readReplicas(uid, recordedMasterNames(observedRecord), fleet, signal));
     const knownState = { record, scope: existingClusterScope, first: pickMasterToQuery(observation.observed, record) };
     const site = assembleSite(record.spec, uid, observation.facts, noBundle.manifest, knownState);
     await refuseConfigMismatch(site, fleet, signal);
@@ -129,6 +129,8 @@ async function readAppliedSpec(operatorSpec: ClusterSpec, fleet: Fleet, signal: 
   return applied && withoutLogins(applied, operatorSpec);
 }
 
+const deployedAndRunning = 'standing';
+
 const isUid = (text: string): boolean => /^[0-9a-f]{32}$/.test(text);
 
 /** The cluster uid in the hosts' markers, which must agree. @throws {ProblemError} `recover.no-cluster`, `recover.several` */
@@ -144,10 +146,10 @@ function findClusterUid({ facts }: Observation): string {
 /** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
 function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
   const state = deriveClusterState(uid, undefined, observed);
-  const isRunning = state.kind === 'standing' && answeringMasters(observed).length > 0;
+  const isRunning = state.kind === deployedAndRunning && answeringMasters(observed).length > 0;
   if (!isRunning) throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
   const objects = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
-  const isInSpec = (address: string) => spec.nodes.some((row) => nodeAddressOf(row) === address);
+  const isInSpec = (address: string) => spec.nodes.some((nodeSpec) => nodeAddressOf(nodeSpec) === address);
   // Node objects are written by kubelets, so none may claim the address or name of another node
   const isDuplicate = (node: (typeof objects)[number]) =>
     objects.some((other) => other !== node && (other.address === node.address || other.name === node.name));
@@ -156,27 +158,28 @@ function rebuildRecord(uid: string, { observed, facts }: Observation, spec: Clus
     .map(({ name, address }) => `${name} ${address}`);
   if (unknownNodes.length > 0) throw new ProblemError(problem('recover.unknown-nodes', { nodes: unknownNodes }));
   // a spec entry without a Node object was removed since, or never joined
-  const rows = spec.nodes.filter((row) => findNodeObject(row, observed) !== undefined);
-  const memberSpec = { ...spec, nodes: rows };
-  const nodes = rows.map((row) => {
-    const name = findNodeObject(row, observed)?.name ?? facts.get(row.name)?.hostname ?? row.name;
-    return buildNodeIdentity(memberSpec, row, name, true, observed);
+  const joinedNodeSpecs = spec.nodes.filter((nodeSpec) => findNodeObject(nodeSpec, observed) !== undefined);
+  const memberSpec = { ...spec, nodes: joinedNodeSpecs };
+  const nodes = joinedNodeSpecs.map((nodeSpec) => {
+    const name = findNodeObject(nodeSpec, observed)?.name ?? facts.get(nodeSpec.name)?.hostname ?? nodeSpec.name;
+    return buildNodeIdentity(memberSpec, nodeSpec, name, true, observed);
   });
   const bootstrapMaster = nodes.find(({ master }) => master)?.name ?? '';
+  const omittedSteps: ClusterRecord['left'] = [];
   const uidAndRevision = observedUidAndRevision(observed);
   return {
     schema: recordSchema,
-    stage: 'standing', // deployed
+    stage: deployedAndRunning,
     founder: bootstrapMaster,
     nodes,
     spec: memberSpec,
-    left: [], // no omitted steps
+    left: omittedSteps,
     ...(uidAndRevision && { seen: uidAndRevision }),
   };
 }
 
-/** Adds what only the masters' replica of the record knows, such as an unfinished change. */
-function withHistory(observedRecord: ClusterRecord, replicas: readonly LoadedReplica[]): ClusterRecord {
+/** Adds the state that is stored only in the masters' replica of the record, such as an unfinished change. */
+function mergeReplicatedRecord(observedRecord: ClusterRecord, replicas: readonly LoadedReplica[]): ClusterRecord {
   const replicated = findNewestReplica(replicas)?.record();
   if (replicated === undefined) return observedRecord;
   const findRecorded = ({ name, nodeAddress }: NodeIdentity) =>
@@ -199,28 +202,28 @@ function withHistory(observedRecord: ClusterRecord, replicas: readonly LoadedRep
 /** Renames the spec's nodes to their names in the applied spec, matched by address. */
 const withAppliedNames = (enteredSpec: ClusterSpec, applied: ClusterSpec): ClusterSpec => ({
   ...enteredSpec,
-  nodes: enteredSpec.nodes.map((row) => ({
-    ...row,
-    name: applied.nodes.find((node) => nodeAddressOf(node) === nodeAddressOf(row))?.name ?? row.name,
+  nodes: enteredSpec.nodes.map((nodeSpec) => ({
+    ...nodeSpec,
+    name: applied.nodes.find((node) => nodeAddressOf(node) === nodeAddressOf(nodeSpec))?.name ?? nodeSpec.name,
   })),
 });
 
 /** An entry with another node's name would connect to the wrong host. @throws {ProblemError} `recover.other-spec` */
 function refuseMisnamed(applied: ClusterSpec, operatorSpec: ClusterSpec): void {
-  const differences = operatorSpec.nodes.flatMap((row) => {
-    const appliedNode = applied.nodes.find((node) => nodeAddressOf(node) === nodeAddressOf(row));
-    return appliedNode === undefined || appliedNode.name === row.name
+  const differences = operatorSpec.nodes.flatMap((nodeSpec) => {
+    const appliedNode = applied.nodes.find((node) => nodeAddressOf(node) === nodeAddressOf(nodeSpec));
+    return appliedNode === undefined || appliedNode.name === nodeSpec.name
       ? []
-      : [`nodes.name ${nodeAddressOf(row)}: ${appliedNode.name} != ${row.name}`];
+      : [`nodes.name ${nodeAddressOf(nodeSpec)}: ${appliedNode.name} != ${nodeSpec.name}`];
   });
   if (differences.length > 0) throw new ProblemError(problem('recover.other-spec', { differences }));
 }
 
 /** @throws {ProblemError} `recover.other-spec` if the kubeadm configuration in the cluster differs from the spec */
 async function refuseConfigMismatch(site: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {
-  const [answer] =
+  const [result] =
     (await nodes.get(site.first.name)?.request([run(10, quickKubectl(site.first.layout, ...uploadedConfigQuery))], signal)) ?? [];
-  const differences = diffUploadedConfig(site, site.first, answer?.output ?? '') ?? [];
+  const differences = diffUploadedConfig(site, site.first, result?.output ?? '') ?? [];
   if (differences.length > 0) throw new ProblemError(problem('recover.other-spec', { differences }));
 }
 
@@ -228,7 +231,7 @@ async function refuseConfigMismatch(site: Site, { nodes }: Fleet, signal: AbortS
 const matchesApplied = (applied: ClusterSpec, operatorSpec: ClusterSpec): boolean => {
   const names = applied.nodes.map(({ name }) => name);
   return (
-    names.every((name) => operatorSpec.nodes.some((row) => row.name === name)) &&
+    names.every((name) => operatorSpec.nodes.some((nodeSpec) => nodeSpec.name === name)) &&
     diffSpecs(applied, operatorSpec, names).length === 0
   );
 };

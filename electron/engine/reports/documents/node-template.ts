@@ -11,7 +11,7 @@ interface ColumnHelp {
 
 const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>>> = {
   name: {
-    en: { title: 'Name', description: 'What the node is called: lower-case letters, digits and -', example: 'master01' },
+    en: { title: 'Name', description: 'The node name: lower-case letters, digits and -', example: 'master01' },
     zh: { title: '名称', description: '节点名称：小写字母、数字和 -', example: 'master01' },
   },
   address: {
@@ -23,7 +23,7 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
     zh: { title: '地址', description: 'SSH 可达的 IPv4 地址；10.0.0.11-13 这样的范围代表多个节点', example: '10.0.0.11' },
   },
   port: {
-    en: { title: 'Port', description: 'The port of SSH; empty: 22', example: '22' },
+    en: { title: 'Port', description: 'The SSH port; defaults to 22', example: '22' },
     zh: { title: '端口', description: 'SSH 端口；留空为 22', example: '22' },
   },
   roles: {
@@ -35,19 +35,19 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
     zh: { title: '角色', description: 'master、worker，或两者：master,worker。三台 master 可容忍一台故障', example: 'master' },
   },
   user: {
-    en: { title: 'User', description: 'Who logs in; empty: the same for all nodes', example: 'root' },
+    en: { title: 'User', description: 'The SSH user; defaults to the user that is set for all nodes', example: 'root' },
     zh: { title: '用户名', description: '登录用户；留空则所有节点相同', example: 'root' },
   },
   password: {
     en: {
       title: 'Password',
-      description: 'Better left empty and typed in later: whoever has this file can read it',
+      description: 'The SSH password. Preferably enter it later in Barque: anyone who has this file can read it',
       example: '',
     },
     zh: { title: '密码', description: '建议留空、之后再输入：拿到本文件的人都能看到', example: '' },
   },
   becomePassword: {
-    en: { title: 'Sudo password', description: 'Only where it is not the password of the login', example: '' },
+    en: { title: 'Sudo password', description: 'Only needed if it differs from the SSH password', example: '' },
     zh: { title: 'sudo 密码', description: '仅在与登录密码不同时填写', example: '' },
   },
   nodeAddress: {
@@ -59,11 +59,11 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
     zh: { title: '节点 IP', description: '集群内部使用的地址，仅在不同时填写（第二块网卡、NAT）', example: '' },
   },
   interface: {
-    en: { title: 'NIC', description: 'The NIC that has the node IP; empty: detected', example: 'eth0' },
+    en: { title: 'NIC', description: 'The NIC that has the node IP; detected if empty', example: 'eth0' },
     zh: { title: '网卡', description: '该地址所在的网卡；留空则自动识别', example: 'eth0' },
   },
   hostname: {
-    en: { title: 'Hostname', description: 'A host name to set; empty: the host keeps its own', example: '' },
+    en: { title: 'Hostname', description: 'The host name to set; unchanged if empty', example: '' },
     zh: { title: '主机名', description: '要设置的主机名；留空则保留原主机名', example: '' },
   },
   labels: {
@@ -77,7 +77,7 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
   storageRoot: {
     en: {
       title: 'Data directory',
-      description: 'Where the cluster keeps its data on this node; empty: below /var/lib',
+      description: 'Where the cluster keeps its data on this node; under /var/lib by default',
       example: '/data',
     },
     zh: { title: '数据目录', description: '集群在该节点上存放数据的目录；留空为 /var/lib 下', example: '/data' },

@@ -64,10 +64,10 @@ function restore(
   const revision = snapshot.revision + bump;
   const key = `restored ${created.id} ${revision} ${hexDigest(Buffer.from(JSON.stringify(snapshot))).slice(0, 16)}`;
   const { id, token, term } = created;
-  // `born` lists the bootstrapped members, and `served` is whether the cluster ever had quorum
+  const neverStarted = { born: [], served: false };
   const etcd =
     cluster.etcds.get(key) ??
-    new Etcd({ key, id, token, born: [], served: false, term }, created.members, deserializeStore({ ...snapshot, revision }));
+    new Etcd({ key, id, token, ...neverStarted, term }, created.members, deserializeStore({ ...snapshot, revision }));
   cluster.etcds.set(key, etcd);
   const member = etcd.findByPeerUrl(local.url)?.id ?? '';
   writeData(machine.files, dataDir, { etcd: key, member });

@@ -49,8 +49,8 @@ export function createSnapshotStore(
   const names = new Map<string, string>();
   return async (planned, node, signal, progress, tested) => {
     const { cluster, observed, secretsKey, masters, spec } = existingCluster;
-    const others = masters.flatMap(({ name }) => (name === node.host ? [] : (nodes.get(name) ?? [])));
-    const source = await querySnapshotSource(planned, spec, node, others, signal);
+    const otherMasters = masters.flatMap(({ name }) => (name === node.host ? [] : (nodes.get(name) ?? [])));
+    const source = await querySnapshotSource(planned, spec, node, otherMasters, signal);
     if (planned.label !== undefined && !names.has(planned.name)) {
       const earliest = Math.max(parseBackupTime(planned.name), ...[...names.values()].map((one) => parseBackupTime(one) + 1));
       names.set(planned.name, formatBackupName(new Date(Math.max(earliest, source.takenAt))));
@@ -122,7 +122,7 @@ async function saveSnapshot(
       etcd: { version, revision: snapshotInfo?.revision ?? revision, ...(snapshotInfo && { keys: snapshotInfo.totalKey }) },
     });
   }
-  // `own` declares that the path belongs to Barque
+  // Barque owns the file, so no copy of it is kept
   await node.request([remove(path, 'own')], signal);
 }
 
@@ -132,14 +132,14 @@ async function saveSnapshot(
  * @throws {ProblemError} `backup.unreadable`
  */
 export async function verifyBackupFile(file: SealedFile, signal: AbortSignal): Promise<string[]> {
-  const [sums, scan] = [new SnapshotChecksums(file.size), new EncryptionKeyScanner()];
+  const [checksums, keyScanner] = [new SnapshotChecksums(file.size), new EncryptionKeyScanner()];
   try {
     for await (const content of decryptChunks(file)) {
       signal.throwIfAborted();
-      sums.add(content);
-      scan.add(content);
+      checksums.add(content);
+      keyScanner.add(content);
     }
-    if (sums.matches(file.digest)) return scan.keys;
+    if (checksums.matches(file.digest)) return keyScanner.keys;
   } catch (error) {
     if (!(error instanceof DecryptionError)) throw error;
   }
@@ -169,8 +169,8 @@ async function download(
   signal: AbortSignal,
   onProgress: (bytes: number) => void,
 ): Promise<boolean> {
-  const sums = new SnapshotChecksums(file.size);
-  const writer = await SealedWriter.open(file, (content) => sums.add(content));
+  const checksums = new SnapshotChecksums(file.size);
+  const writer = await SealedWriter.open(file, (content) => checksums.add(content));
   try {
     onProgress(writer.written);
     while (!writer.complete) {
@@ -184,7 +184,7 @@ async function download(
       for (const chunk of chunks) {
         // the file on the host became shorter
         if (chunk?.length !== Math.min(sealedChunkSize, file.size - writer.written)) return false;
-        sums.add(chunk);
+        checksums.add(chunk);
         await writer.write(chunk);
       }
       onProgress(writer.written);
@@ -193,7 +193,7 @@ async function download(
   } finally {
     await writer.close();
   }
-  if (sums.matches(file.digest)) return true;
+  if (checksums.matches(file.digest)) return true;
   await eraseFile(file.path);
   return false;
 }

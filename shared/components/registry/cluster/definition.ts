@@ -84,12 +84,12 @@ export const cluster = registry({
         dialTimeoutSeconds: 2,
       };
     },
-    steps: ({ masters, first, bundle, arch }) =>
+    steps: ({ masters, first: firstMaster, bundle, arch }) =>
       masters.map((node) => ({
         phase: 'add-ons',
         kind: installStep,
         node,
-        needs: [stepId(nodesReady, first)],
+        needs: [stepId(nodesReady, firstMaster)],
         resources: [
           ...binaryResources(bundle, arch, [registryBinaryName]),
           ...registryFiles(listBundleImages(bundle, arch)).map((file): Resource => {
@@ -136,15 +136,17 @@ function keyPairFiles({ name }: ComponentNode): Resource[] {
   ];
 }
 
-/** The registry's service on a master, running and answering. */
-const service = (port: number, node: ComponentNode): Resource => ({
-  kind: 'service',
-  unit: layout.registryUnit,
-  started: true,
-  watch: [binary, config, certificatePath, key, unit],
-  // the readiness probe
-  serves: { argv: registryGetCommand(port, node, ''), restart: true, timeoutSeconds: 60 },
-});
+/** The registry's service on a master, started and passing its readiness probe. */
+function service(port: number, node: ComponentNode): Resource {
+  const readinessProbe = { argv: registryGetCommand(port, node, ''), restart: true, timeoutSeconds: 60 } as const;
+  return {
+    kind: 'service',
+    unit: layout.registryUnit,
+    started: true,
+    watch: [binary, config, certificatePath, key, unit],
+    serves: readinessProbe,
+  };
+}
 
 /** A health check: the registry on a master uses the certificate on the host and serves a path. */
 const registryHealthCheck = (port: number, node: ComponentNode, path: string): Resource => ({

@@ -34,12 +34,11 @@ export const maintenanceProblems = {
       remedies: ['除非其上的 Pod 可以在其他节点运行，否则请先恢复调度'],
     }),
   }),
-  // `amiss` lists the workloads with too few Ready pods
   'node.workloads-unavailable': kind<{ node: string; amiss: readonly string[]; seconds: number }>({
     retry: true,
-    en: (p) => ({
-      what: `Workloads that were evicted from ${p.node} are less available than before, so no further node is drained`,
-      found: `after ${p.seconds} s: ${list(p.amiss.map((workload) => describeUnmetCondition(workload, 'en')))}`,
+    en: ({ node, seconds, amiss: degradedWorkloads }) => ({
+      what: `Workloads that were evicted from ${node} are less available than before, so no further node is drained`,
+      found: `after ${seconds} s: ${list(degradedWorkloads.map((workload) => describeUnmetCondition(workload, 'en')))}`,
       expected: 'as many Ready pods as before the drain',
       remedies: [
         'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
@@ -47,10 +46,10 @@ export const maintenanceProblems = {
         raiseTimeoutsRemedy.en,
       ],
     }),
-    zh: (p) => ({
-      what: `从 ${p.node} 驱逐的工作负载尚未恢复到之前的可用程度，因此不再排空其他节点`,
-      found: `${p.seconds} 秒后：${list(
-        p.amiss.map((workload) => describeUnmetCondition(workload, 'zh')),
+    zh: ({ node, seconds, amiss: degradedWorkloads }) => ({
+      what: `从 ${node} 驱逐的工作负载尚未恢复到之前的可用程度，因此不再排空其他节点`,
+      found: `${seconds} 秒后：${list(
+        degradedWorkloads.map((workload) => describeUnmetCondition(workload, 'zh')),
         '、',
       )}`,
       expected: '就绪的 Pod 数量与排空前相同',

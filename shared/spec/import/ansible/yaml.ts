@@ -22,24 +22,23 @@ export const ansibleYaml: DocumentFormat = {
     // limits the number of groups that are read: with YAML aliases, a small text could repeat the same groups very often
     let remainingGroups = 4 * limits.nodes;
     const skipped: SkippedItem[] = [];
-    // `at` is a group's path in the document
-    const queue = mapEntries(document).map(([name, group]) => ({ name, group, at: name }));
+    const queue = mapEntries(document).map(([name, group]) => ({ name, group, yamlPath: name }));
     for (let next = queue.shift(); next !== undefined && remainingGroups > 0; next = queue.shift(), remainingGroups--) {
-      const { name, group, at } = next;
+      const { name, group, yamlPath } = next;
       const target = inventory.group(name);
-      if (!Array.isArray(group)) skipped.push(...findUnknownGroupKeys(group, at));
+      if (!Array.isArray(group)) skipped.push(...findUnknownGroupKeys(group, yamlPath));
       for (const [key, value] of mapEntries(getIn(group, 'vars'))) target.variables.set(key, value);
-      for (const [pattern, variables] of readMembers(Array.isArray(group) ? group : getIn(group, 'hosts'), at, skipped)) {
+      for (const [pattern, variables] of readMembers(Array.isArray(group) ? group : getIn(group, 'hosts'), yamlPath, skipped)) {
         const expanded = expandRange(pattern, limits.nodes);
         for (const host of 'all' in expanded ? expanded.all : [pattern]) {
           if (inventory.isFull) break;
           target.hosts.add(host);
-          inventory.host(host, `${at}.hosts.${pattern}`.slice(0, 120), name, mapEntries(variables));
+          inventory.host(host, `${yamlPath}.hosts.${pattern}`.slice(0, 120), name, mapEntries(variables));
         }
       }
-      for (const [child, content] of readMembers(getIn(group, 'children'), at, skipped).slice(0, limits.nodes)) {
+      for (const [child, content] of readMembers(getIn(group, 'children'), yamlPath, skipped).slice(0, limits.nodes)) {
         target.children.add(child);
-        queue.push({ name: child, group: content, at: `${at}.${child}`.slice(0, 120) });
+        queue.push({ name: child, group: content, yamlPath: `${yamlPath}.${child}`.slice(0, 120) });
       }
     }
     const result = readInventoryHosts(inventory);
@@ -48,7 +47,7 @@ export const ansibleYaml: DocumentFormat = {
 };
 
 /** The hosts or children of a group. Ansible expects a map; people also write one name, or a list of names or of maps. */
-function readMembers(members: unknown, at: string, skipped: SkippedItem[]): [string, unknown][] {
+function readMembers(members: unknown, yamlPath: string, skipped: SkippedItem[]): [string, unknown][] {
   if (isMap(members)) return mapEntries(members);
   const items = typeof members === 'string' ? members.split(/[\s,]+/) : asList(members);
   return items.slice(0, limits.nodes + 1).flatMap((item): [string, unknown][] => {
@@ -56,23 +55,23 @@ function readMembers(members: unknown, at: string, skipped: SkippedItem[]): [str
     if (typeof item === 'string' && !/[\s=]/.test(item)) return [[item, null]];
     const entries = mapEntries(item);
     const name = ['name', 'hostname', 'ansible_host', 'ip'].map((key) => asString(getIn(item, key))).find(Boolean);
-    // `- m1:` with its variables below it, or beside it
-    const [[first, content] = ['', ''], ...siblings] = entries;
-    if (isMap(content) || (content === null && first !== 'name'))
-      return siblings.every(([, value]) => isMap(value) || value === null) ? entries : [[first, Object.fromEntries(siblings)]];
+    // `- m1:` with its variables below it, or as sibling keys
+    const [[firstKey, content] = ['', ''], ...siblings] = entries;
+    if (isMap(content) || (content === null && firstKey !== 'name'))
+      return siblings.every(([, value]) => isMap(value) || value === null) ? entries : [[firstKey, Object.fromEntries(siblings)]];
     if (name !== undefined) return [[name, Object.fromEntries(entries.filter(([key]) => key !== 'name'))]];
-    skipped.push(skippedItem('group', at, 'not-understood'));
+    skipped.push(skippedItem('group', yamlPath, 'not-understood'));
     return [];
   });
 }
 
 /** Unknown keys of a group, such as `var` instead of `vars`. Ansible ignores them too. */
-export const findUnknownGroupKeys = (group: unknown, at: string): SkippedItem[] =>
+export const findUnknownGroupKeys = (group: unknown, yamlPath: string): SkippedItem[] =>
   group !== null && !isMap(group)
-    ? [skippedItem('setting', at, 'unused')]
+    ? [skippedItem('setting', yamlPath, 'unused')]
     : mapEntries(group)
         .filter(([key, value]) => value !== null && !['hosts', 'vars', 'children'].includes(key))
-        .map(([key]) => skippedItem('setting', `${at}.${key}`, 'unused'));
+        .map(([key]) => skippedItem('setting', `${yamlPath}.${key}`, 'unused'));
 
 /** A file of group_vars: only variables, at least one of them known. */
 export const ansibleVariables: DocumentFormat = {

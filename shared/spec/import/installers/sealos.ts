@@ -17,24 +17,24 @@ export const sealos: DocumentFormat = {
     const root = DocumentCursor.of(document);
     root.at('apiVersion').markRead();
     root.at('kind').markRead();
-    const common = root.at('spec', 'ssh');
-    const login = readLogin(common);
-    const port = common.at('port').text() ?? '';
-    const rows = [
+    const sharedSsh = root.at('spec', 'ssh');
+    const login = readLogin(sharedSsh);
+    const port = sharedSsh.at('port').text() ?? '';
+    const hostEntries = [
       ...root
         .at('spec', 'hosts')
         .items()
-        .map((row, i) => ({ row, ips: row.at('ips'), roles: row.at('roles').texts(), at: `spec.hosts[${i}]` })),
+        .map((group, i) => ({ group, ips: group.at('ips'), roles: group.at('roles').texts(), yamlPath: `spec.hosts[${i}]` })),
       // sealer before its v2
       ...['masters', 'nodes'].map((role) => {
-        const row = root.at('spec', role);
-        return { row, ips: row.at('ipList'), roles: [role], at: `spec.${role}` };
+        const group = root.at('spec', role);
+        return { group, ips: group.at('ipList'), roles: [role], yamlPath: `spec.${role}` };
       }),
     ]
-      .flatMap(({ row, ips, roles, at }) => {
+      .flatMap(({ group, ips, roles, yamlPath }) => {
         // a host may have custom roles: `[node, db]`
         const hostRoles = new Set(roles.flatMap((role) => [...(parseHostRoles(role) ?? [])]));
-        const hostSsh = row.at('ssh');
+        const hostSsh = group.at('ssh');
         const hostLogin = optionalLogin(readLogin(hostSsh)).login;
         const hostPort = hostSsh.at('port').text();
         return ips.texts().map((ip) => {
@@ -42,21 +42,21 @@ export const sealos: DocumentFormat = {
           const host = {
             address,
             port: inlinePort ?? hostPort ?? port,
-            at,
+            at: yamlPath,
             ...optionalLogin({ ...login, ...hostLogin }),
           };
           return { host, hostRoles };
         });
       })
       .slice(0, limits.nodes + 1);
-    const { nodes, skipped } = classifyHosts(new Map(rows.map(({ host, hostRoles }) => [host.address, hostRoles])));
-    const hosts = rows.flatMap(({ host }): FoundHost[] =>
+    const { nodes, skipped } = classifyHosts(new Map(hostEntries.map(({ host, hostRoles }) => [host.address, hostRoles])));
+    const hosts = hostEntries.flatMap(({ host }): FoundHost[] =>
       nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],
     );
     const images = root.at('spec', 'image').texts().map(imageToSetting);
     const settings = [...root.settings([['name', 'metadata', 'name']]), ...images.flatMap((one) => one ?? [])];
-    const others = images.includes(undefined) ? [skippedItem('setting', 'spec.image', 'unused')] : [];
-    return { hosts, settings, skipped: [...skipped, ...others, ...root.listUnread()], problems: [] };
+    const unusedImages = images.includes(undefined) ? [skippedItem('setting', 'spec.image', 'unused')] : [];
+    return { hosts, settings, skipped: [...skipped, ...unusedImages, ...root.listUnread()], problems: [] };
   },
 };
 
