@@ -25,8 +25,8 @@ const messages = {
     hosts: 'hosts',
     reachable: 'reachable',
     unreachable: 'UNREACHABLE',
-    // the keys of `belongs`, `members` and `apis` are the states in `barque status --json`; `silent` means not responding
-    belongs: { here: 'in this cluster', elsewhere: 'IN ANOTHER CLUSTER', nowhere: 'in no cluster', unknown: '' },
+    // the keys of `hostMembership`, `etcdMemberStates` and `apiServerStates` are the states in `barque status --json`
+    hostMembership: { here: 'in this cluster', elsewhere: 'IN ANOTHER CLUSTER', nowhere: 'in no cluster', unknown: '' },
     nodes: 'Kubernetes nodes',
     noApiServer: 'no API server answers',
     ready: 'Ready',
@@ -34,7 +34,7 @@ const messages = {
     cordoned: 'cordoned',
     diskFree: (percent: number) => `disk ${percent} % free`,
     etcd: 'etcd',
-    members: {
+    etcdMemberStates: {
       healthy: 'healthy',
       unhealthy: 'NOT HEALTHY',
       joining: 'JOINING: LEARNER',
@@ -49,7 +49,7 @@ const messages = {
     noQuota: (size: string) => `${size}, quota unknown`,
     inUse: (size: string) => `${size} in use`,
     apiServers: 'API servers',
-    apis: {
+    apiServerStates: {
       answers: 'healthy',
       refuses: 'REFUSES THE CREDENTIALS',
       silent: 'NOT RESPONDING',
@@ -78,7 +78,7 @@ const messages = {
     hosts: '主机',
     reachable: '可达',
     unreachable: '不可达',
-    belongs: { here: '属于本集群', elsewhere: '属于另一个集群', nowhere: '不属于任何集群', unknown: '' },
+    hostMembership: { here: '属于本集群', elsewhere: '属于另一个集群', nowhere: '不属于任何集群', unknown: '' },
     nodes: 'Kubernetes 节点',
     noApiServer: '没有 API server 应答',
     ready: 'Ready',
@@ -86,7 +86,7 @@ const messages = {
     cordoned: '已停止调度',
     diskFree: (percent: number) => `磁盘可用 ${percent}%`,
     etcd: 'etcd',
-    members: {
+    etcdMemberStates: {
       healthy: '健康',
       unhealthy: '异常',
       joining: '正在加入，尚无投票权',
@@ -101,7 +101,7 @@ const messages = {
     noQuota: (size: string) => `${size}，配额未知`,
     inUse: (size: string) => `实际使用 ${size}`,
     apiServers: 'API server',
-    apis: { answers: '正常', refuses: '拒绝凭据', silent: '无应答', unknown: '未知：主机不可达' },
+    apiServerStates: { answers: '正常', refuses: '拒绝凭据', silent: '无应答', unknown: '未知：主机不可达' },
     vip: '虚拟 IP',
     noHolder: '无',
     skipped: '部署时跳过的步骤',
@@ -142,7 +142,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     ...unreadableMasters.map((host) => row(host, msg.notQueried)),
   ];
   const formatMemberState = (member: MemberStatus) =>
-    alarmsOf(member).length > 0 ? msg.alarm(alarmsOf(member).join(', ')) : msg.members[member.state];
+    alarmsOf(member).length > 0 ? msg.alarm(alarmsOf(member).join(', ')) : msg.etcdMemberStates[member.state];
   const databases = etcd.flatMap((member) => {
     if (!('version' in member)) return [];
     const { host, dbSize, dbSizeInUse, quota } = member;
@@ -162,7 +162,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     ...(health ? formatHealthAnswers(health, language) : []),
     msg.hosts,
     ...hosts.map((h) =>
-      row(h.name, h.address, h.reached ? msg.reachable : msg.unreachable, msg.belongs[h.belongs], formatDisk(h)),
+      row(h.name, h.address, h.reached ? msg.reachable : msg.unreachable, msg.hostMembership[h.belongs], formatDisk(h)),
     ),
     msg.nodes,
     ...(nodes?.map((n) => row(n.name, n.ready ? msg.ready : msg.notReady, n.version, n.cordoned ? msg.cordoned : '')) ?? [
@@ -172,7 +172,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     ...etcd.map((member) => row(member.host, formatMemberState(member), ...memberDetails(member, msg.leader))),
     ...(databases.length === 0 ? [] : [msg.databases, ...databases]),
     msg.apiServers,
-    ...apiServers.map((api) => row(api.host, msg.apis[api.state])),
+    ...apiServers.map((api) => row(api.host, msg.apiServerStates[api.state])),
     ...(vip === undefined ? [] : [msg.vip, row(vip.address, vip.holders.join(', ') || msg.noHolder)]),
     // endpoint hosts are dedicated load balancers, which are not nodes
     ...endpointHostStatuses(status).flatMap((one, index) => {

@@ -19,7 +19,7 @@ const maxReportedImages = 50;
 export interface NodeImages {
   readonly name: string;
   /** Neither cordoned nor tainted. */
-  readonly takesPods: boolean;
+  readonly isSchedulable: boolean;
   /** Undefined if the reported list may be incomplete. */
   readonly images: ReadonlySet<string> | undefined;
 }
@@ -30,7 +30,7 @@ export const parseNodeImages = (output: string): NodeImages[] =>
     if (names === undefined) return [];
     const isComplete = sizes !== '' && sizes.split(' ').length < maxReportedImages;
     return [
-      { name, takesPods: !/\bNo(Schedule|Execute)\b/.test(effects), images: isComplete ? new Set(names.split(' ')) : undefined },
+      { name, isSchedulable: !/\bNo(Schedule|Execute)\b/.test(effects), images: isComplete ? new Set(names.split(' ')) : undefined },
     ];
   });
 
@@ -60,7 +60,7 @@ export function findImagesOnlyOnNode(
   podsJson: string,
   { evicted, localClaims }: Record<'evicted' | 'localClaims', readonly string[]>,
 ): string[] {
-  const others = nodes.filter(({ name, takesPods }) => takesPods && name !== hostname);
+  const others = nodes.filter(({ name, isSchedulable }) => isSchedulable && name !== hostname);
   if (others.length === 0) return [];
   const needed = (pods.safeParse(tryParseJson(podsJson)).data?.items ?? []).flatMap(({ metadata: { namespace, name }, spec }) => {
     const isPinnedToNode =

@@ -20,7 +20,6 @@ interface ReportMessages {
   readonly part: string;
   readonly version: string;
   readonly certificates: string;
-  /** The note on the table of certificates. */
   readonly authoritiesNote: PerFrontEnd;
   readonly certificate: string;
   readonly subject: string;
@@ -30,9 +29,7 @@ interface ReportMessages {
   readonly runs: string;
   readonly run: (startTime: string, duration: string, outcome: string, executed: number, steps: number) => string;
   readonly outcome: Readonly<Record<RunState['status'], string>>;
-  /** For a host that a run excluded. */
   readonly leftOut: (reason: string) => string;
-  /** For a run with a damaged journal. */
   readonly unreadable: string;
   readonly phase: string;
   readonly step: string;
@@ -45,14 +42,11 @@ interface ReportMessages {
   readonly notTested: string;
   readonly skipped: string;
   readonly skippedNote: PerFrontEnd;
-  /** The column with the consequence of a skipped step. */
   readonly cost: string;
-  /** Shown if there are no open issues. */
   readonly noneAccepted: string;
   readonly skippedBy: string;
   readonly when: string;
   readonly reason: string;
-  /** The heading of the hardening scan's results. */
   readonly scan: string;
   readonly scanned: (at: string, benchmark: string, recommended: number, all: number) => string;
   readonly setting: string;
@@ -119,8 +113,8 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     notTested: 'skipped: not tested',
     skipped: 'Skipped steps',
     skippedNote: {
-      cli: 'The cluster was finished without these steps. To do them now: `barque apply`.',
-      ui: 'The cluster was finished without these steps. To do them now, deploy again from the page “Review changes”.',
+      cli: 'The deployment completed without these steps. To run them now: `barque apply`.',
+      ui: 'The deployment completed without these steps. To run them now, deploy again from the page “Review changes”.',
     },
     cost: 'What is missing',
     noneAccepted: 'None.',

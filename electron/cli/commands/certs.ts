@@ -19,21 +19,21 @@ import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
 interface Messages {
-  readonly head: readonly string[];
+  readonly columnHeaders: readonly string[];
   readonly days: (days: number) => string;
   readonly inWorkspace: string;
   readonly signer: Readonly<Record<ParsedCertificate['signer'], string>>;
   /** How a certificate on a node compares with the workspace's copy; `not-kept` means that there is no copy. */
   readonly match: Readonly<Record<Match, string>>;
-  /** The suffix for a certificate whose validity period differs from the spec. */
-  readonly length: Readonly<Record<ValidityMatch, string>>;
+  /** For a certificate whose validity period differs from the spec. */
+  readonly validitySuffix: Readonly<Record<ValidityMatch, string>>;
   readonly allValid: (count: number) => string;
   readonly attention: (count: number, days: number) => string;
 }
 
 const messages: Readonly<Record<Language, Messages>> = {
   en: {
-    head: ['until', 'left', 'node', 'certificate', 'signed by', 'workspace'],
+    columnHeaders: ['until', 'left', 'node', 'certificate', 'signed by', 'workspace'],
     days: (days) => `${days} d`,
     inWorkspace: '(workspace)',
     signer: {
@@ -51,13 +51,13 @@ const messages: Readonly<Record<Language, Messages>> = {
       missing: 'MISSING',
       unreadable: 'NOT A CERTIFICATE',
     },
-    length: { 'as-specified': '', shorter: ', SHORTER THAN SPECIFIED', longer: ', LONGER THAN SPECIFIED' },
+    validitySuffix: { 'as-specified': '', shorter: ', SHORTER THAN SPECIFIED', longer: ', LONGER THAN SPECIFIED' },
     allValid: (count) => `${count} certificates, no problems`,
     attention: (count, days) =>
       `${count} need attention (!): they differ, are not valid for as long as the spec says, or expire within ${days} days. To renew: barque certs renew`,
   },
   zh: {
-    head: ['到期', '剩余', '节点', '证书', '签发者', '与此处比对'],
+    columnHeaders: ['到期', '剩余', '节点', '证书', '签发者', '与此处比对'],
     days: (days) => `${days} 天`,
     inWorkspace: '（工作区）',
     signer: {
@@ -75,7 +75,7 @@ const messages: Readonly<Record<Language, Messages>> = {
       missing: '不存在',
       unreadable: '不是证书',
     },
-    length: { 'as-specified': '', shorter: '，有效期短于配置', longer: '，有效期长于配置' },
+    validitySuffix: { 'as-specified': '', shorter: '，有效期短于配置', longer: '，有效期长于配置' },
     allValid: (count) => `共 ${count} 个证书，没有异常`,
     attention: (count, days) =>
       `${count} 个证书需要处理（!）：不一致、有效期与配置不符，或将在 ${days} 天内到期。续期：barque certs renew`,
@@ -123,8 +123,8 @@ function formatCertificates(entries: readonly InventoryEntry[], now: number, day
       host ?? msg.inWorkspace,
       path,
       signer,
-      `${msg.match[match]}${msg.length[certificate?.length ?? 'as-specified']}`,
+      `${msg.match[match]}${msg.validitySuffix[certificate?.length ?? 'as-specified']}`,
     ];
   });
-  return formatTable([msg.head.map((word, i) => (i === 0 ? `  ${word}` : word)), ...rows]);
+  return formatTable([msg.columnHeaders.map((word, i) => (i === 0 ? `  ${word}` : word)), ...rows]);
 }

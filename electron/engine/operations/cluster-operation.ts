@@ -105,10 +105,10 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));
   throwAll(planned.refused); // the problems that block the operation
   const intent = { ...planned, steps: ignoreDownNodesInChecks(health?.diagnoses ?? [], site.nodes, planned.steps) };
-  const material = await loadClusterPki(workspace);
+  const storedPki = await loadClusterPki(workspace);
   const pki = () => {
-    if (!material) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-    return { ...material, secrets: { ...material.secrets, ...trust?.secrets } };
+    if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
+    return { ...storedPki, secrets: { ...storedPki.secrets, ...trust?.secrets } };
   };
   const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
   const snapshotStore = createSnapshotStore(workspace, cluster, fleet.nodes);
@@ -168,8 +168,8 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
       const remaining = new Set((intent.recordOnSuccess(record) ?? record).nodes.map(({ name }) => name));
       const removed = record.nodes.map(({ name }) => name).filter((name) => !remaining.has(name));
       // a host that later answers at this address is another machine or was reinstalled, so its host key will differ
-      const lostRows = spec.nodes.filter(({ name }) => removed.includes(name) && !fleet.nodes.has(name));
-      for (const { address, port } of lostRows.map((row) => resolveNode(spec, row)))
+      const unreachableRemovedNodes = spec.nodes.filter(({ name }) => removed.includes(name) && !fleet.nodes.has(name));
+      for (const { address, port } of unreachableRemovedNodes.map((specNode) => resolveNode(spec, specNode)))
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
       await deleteNodeCredentials(workspace, removed);
       const { spec: upgraded } = intent.recordOnSuccess(record) ?? record;

@@ -74,7 +74,7 @@ async function reconcile(
   };
   const isRejection = (error: unknown) => error instanceof ProblemError && error.problems[0].code === 'node.verb-failed';
   /** Returns false if containerd rejects the image. It is then sent from the operator's machine, which reports the reason. */
-  const importStored = async (image: Image): Promise<boolean> => {
+  const importFromHostStore = async (image: Image): Promise<boolean> => {
     try {
       await node.request([importImages(socket, await segmentedOciArchive([image], blobs, existingBlobs))], signal);
       // later images share layers with this one
@@ -92,7 +92,7 @@ async function reconcile(
       context,
       progress,
     );
-    if (!isInStore || !(await importStored(image))) unsent.push(image);
+    if (!isInStore || !(await importFromHostStore(image))) unsent.push(image);
   }
   if (unsent.length > 0) {
     try {

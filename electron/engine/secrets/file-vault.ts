@@ -140,7 +140,7 @@ export class FileVault implements ProtectedVault {
       const replaced = stored.kind === 'sealed' ? stored.sealed : undefined;
       if (replaced) this.#open(replaced, await this.#unwrapKey(replaced, currentPassphrase ?? ''));
       const { sealed, key } = await sealNew(this.#readSecrets(stored), passphrase, this.#cost, replaced);
-      return { stored: { kind: 'sealed', sealed }, written: () => this.#open(sealed, key) };
+      return { stored: { kind: 'sealed', sealed }, afterWrite: () => this.#open(sealed, key) };
     });
   }
 
@@ -193,16 +193,16 @@ export class FileVault implements ProtectedVault {
   #change(
     work: (
       stored: StoredVault,
-    ) => MaybePromise<StoredVault | { readonly stored: StoredVault; readonly written: () => void } | undefined>,
+    ) => MaybePromise<StoredVault | { readonly stored: StoredVault; readonly afterWrite: () => void } | undefined>,
   ): Promise<void> {
     const write = this.#writes.then(() =>
       withVaultLocked(this.#path, async () => {
         const before = await this.#read();
         const result = await work(before);
         if (result === undefined) return;
-        const { stored, written } = 'stored' in result ? result : { stored: result, written: undefined };
+        const { stored, afterWrite } = 'stored' in result ? result : { stored: result, afterWrite: undefined };
         await writeVault(this.#path, before, stored);
-        written?.();
+        afterWrite?.();
       }),
     );
     this.#writes = write.catch(() => undefined);

@@ -44,11 +44,11 @@ export interface ProtectedVault extends Vault {
   /** Prevents the vault from being locked until the returned function is called: for the duration of a run. */
   hold(): () => void;
   /**
-   * Encrypts a plain vault, or changes the passphrase of an encrypted one, whose current passphrase is `from`. This creates a new
-   * key, so that the old one opens only old copies of the file. Protectors have to be trusted again.
+   * Encrypts a plain vault, or changes the passphrase of an encrypted one. This creates a new key, so that the old one opens only
+   * old copies of the file. Protectors have to be trusted again.
    * @throws {ProblemError} `vault.passphrase-short`, `vault.wrong-passphrase`
    */
-  protect(passphrase: string, from?: string): Promise<void>;
+  protect(passphrase: string, currentPassphrase?: string): Promise<void>;
   /** Lets a protector unlock the vault from now on, in addition to the passphrase. The vault must be unlocked. */
   trust(protector: KeyProtector): Promise<void>;
   /** Stops a protector from unlocking the vault. */

@@ -52,7 +52,6 @@ export function Checks() {
   const [fixing, setFixing] = useState(false);
   const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
-  // `missingHosts` are the unchecked hosts that the deployment needs
   const { findings, uncheckedHosts, missingHosts, details } = useMemo(
     () => (spec === undefined ? noFindings : runPreflightChecks(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],
@@ -64,9 +63,9 @@ export function Checks() {
     groupIdenticalFindings(findings, accepted).filter(([one]) => effectiveSeverity(one, accepted) === severity);
   const [warnings, acceptedGroups] = [groupsWithSeverity('warning'), groupsWithSeverity('accepted')];
 
-  // probes the hosts over SSH: all of them, or those named in `only`
-  const survey = (only?: readonly string[]) => {
-    if ('text' in draftSpec) void store.getState().survey(draftSpec.text, only);
+  // without names, all hosts are probed
+  const probeHosts = (hostNames?: readonly string[]) => {
+    if ('text' in draftSpec) void store.getState().survey(draftSpec.text, hostNames);
   };
   const checkedCount = (spec?.nodes.length ?? 0) - uncheckedHosts.length;
   const unreachableCount = uncheckedHosts.filter((name) => hosts.get(name)?.state === 'failed').length;
@@ -119,7 +118,7 @@ export function Checks() {
             variant={primaryAction === 'check' ? 'filled' : 'default'}
             loading={surveying}
             disabled={spec === undefined}
-            onClick={() => survey()}
+            onClick={() => probeHosts()}
           >
             {checkedCount > 0 ? messages.checkAll : messages.checkNow}
           </Button>
@@ -156,7 +155,7 @@ export function Checks() {
         </div>
       )}
       <ProblemList problems={surveyProblems} />
-      <UnreachableHosts problems={hostProblems} onRetry={survey} isRetrying={surveying} />
+      <UnreachableHosts problems={hostProblems} onRetry={probeHosts} isRetrying={surveying} />
       {spec !== undefined && checkedCount === 0 && hostProblems.length === 0 && (
         <EmptyState title={surveying ? messages.checking : messages.notYet} lead={messages.notYetLead} />
       )}
@@ -173,11 +172,11 @@ export function Checks() {
         groups={groupFindings(findings, grouping, accepted, spec?.nodes.map(({ name }) => name) ?? [])}
         grouping={grouping}
         surveying={surveying}
-        survey={survey}
+        survey={probeHosts}
         accept={setAccepting}
       />
       <CleanRemovedHostsButton problems={findings.map(({ problem }) => problem)} />
-      {connectivity && <ConnectionMatrix connectivity={connectivity} isTesting={surveying} onTest={() => survey()} />}
+      {connectivity && <ConnectionMatrix connectivity={connectivity} isTesting={surveying} onTest={() => probeHosts()} />}
       {spec !== undefined && checkedCount > 0 && uncheckedHosts.length === 0 && (
         <CheckResultsTable
           findings={findings}

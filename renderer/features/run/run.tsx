@@ -249,7 +249,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
             {view === 'matrix' && (
               <Matrix store={runStore} filter={filter} now={now} selected={selected} select={setUserSelection} />
             )}
-            {view === 'drawing' && <RunDrawing store={runStore} />}
+            {view === 'drawing' && <RunTopology store={runStore} />}
             {view === 'timeline' && <RunTimeline store={runStore} now={now} isOver={!isActive} />}
           </div>
           {panel}
@@ -313,7 +313,7 @@ const formatSkippedSteps = (store: RunStore, language: 'en' | 'zh'): string =>
     .join(language === 'zh' ? '、' : ', ');
 
 /** The topology diagram, with the run's progress on each host. */
-function RunDrawing({ store }: { readonly store: RunStore }) {
+function RunTopology({ store }: { readonly store: RunStore }) {
   const draft = useDraft((draft) => draft);
   const states = hostStates(useThrottledRun(store));
   return (

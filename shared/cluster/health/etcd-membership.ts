@@ -57,9 +57,8 @@ export function obstaclesToNewMember({ members, states }: Pick<Membership, 'memb
     .filter(({ peerAddresses }) => !peerAddresses.includes(address))
     .flatMap((member) => {
       const name = member.name === '' ? (member.peerAddresses[0] ?? member.id) : member.name;
-      if (member.learner) return [unmet('etcd-other-learner', name)];
-      // `etcd-away`: the voter is unreachable or has no leader
-      return states.some(({ id }) => id === member.id) ? [] : [unmet('etcd-away', name)];
+      if (member.learner) return [waitReason.otherLearnerExists(name)];
+      return states.some(({ id }) => id === member.id) ? [] : [waitReason.voterUnavailable(name)];
     });
 }
 
@@ -69,15 +68,27 @@ export type NextChange =
   | { readonly kind: 'change'; readonly args: readonly string[] }
   | { readonly kind: 'wait'; readonly unmet: readonly string[] };
 
-const nothing: NextChange = { kind: 'nothing' };
-const wait = (...what: readonly string[]): NextChange => ({ kind: 'wait', unmet: what });
+const noChange: NextChange = { kind: 'nothing' };
+const wait = (...reasons: readonly string[]): NextChange => ({ kind: 'wait', unmet: reasons });
+
+/** The reasons to wait, with their stored codes. */
+const waitReason = {
+  otherLearnerExists: (name: string) => unmet('etcd-other-learner', name),
+  voterUnavailable: (name: string) => unmet('etcd-away', name),
+  oldMemberStillRunning: (name: string) => unmet('etcd-lives', name),
+  notInMemberList: (name: string) => unmet('etcd-unlisted', name),
+  notStarted: (name: string) => unmet('etcd-unstarted', name),
+  cannotRemoveItself: (name: string) => unmet('etcd-itself', name),
+  wouldLoseQuorum: (responsiveVoters: string) => unmet('etcd-majority', responsiveVoters),
+  learnerCatchingUp: (progress: string) => unmet('etcd-learns', progress),
+};
 
 /** Decides the next action from etcd's current state. No action puts quorum at risk. */
 export function planMemberChange(desired: DesiredMember, membership: Membership): NextChange {
   const { member, wanted } = desired;
   const { members, states } = membership;
   const found = findMember(members, desired);
-  if (findMemberStage(members, desired).isWanted) return nothing;
+  if (findMemberStage(members, desired).isWanted) return noChange;
   const add = (): NextChange => {
     const obstacles = obstaclesToNewMember(membership, member.address);
     const args = ['member', 'add', member.name, `--peer-urls=${etcdPeerUrl(member.address)}`, '--learner'];
@@ -88,27 +99,27 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
       return add();
     case 'unstarted':
       if (found === undefined) return add();
-      // `etcd-lives`: the old member is still running, so it must not be replaced
-      return states.some(({ id }) => id === found.id) ? wait(unmet('etcd-lives', member.name)) : planRemoval(found, membership);
+      return states.some(({ id }) => id === found.id)
+        ? wait(waitReason.oldMemberStillRunning(member.name))
+        : planRemoval(found, membership);
     case 'voter':
-      if (found === undefined) return wait(unmet('etcd-unlisted', member.name)); // it is not in the member list
+      if (found === undefined) return wait(waitReason.notInMemberList(member.name));
       return found.name === ''
-        ? wait(unmet('etcd-unstarted', member.name))
+        ? wait(waitReason.notStarted(member.name))
         : { kind: 'change', args: ['member', 'promote', found.id] };
     case 'absent':
-      return found === undefined ? nothing : planRemoval(found, membership);
+      return found === undefined ? noChange : planRemoval(found, membership);
   }
 }
 
 /** Removes a member, unless the remaining voters would have no quorum. A learner is always removed. */
 function planRemoval(target: EtcdMember, { members, states, queriedId }: Membership): NextChange {
-  // `etcd-itself`: a member must be removed through another member
-  if (target.id === queriedId) return wait(unmet('etcd-itself', target.name));
+  if (target.id === queriedId) return wait(waitReason.cannotRemoveItself(target.name));
   const remainingVoters = members.filter(({ id, learner }) => id !== target.id && !learner);
   const responsive = remainingVoters.filter(({ id }) => states.some((state) => state.id === id));
   return target.learner || responsive.length > remainingVoters.length / 2
     ? { kind: 'change', args: ['member', 'remove', target.id] }
-    : wait(unmet('etcd-majority', `${responsive.length}/${remainingVoters.length}`)); // the removal would lose quorum
+    : wait(waitReason.wouldLoseQuorum(`${responsive.length}/${remainingVoters.length}`));
 }
 
 /** A learner's progress as a percentage of the leader's applied index; undefined if either does not answer. */
@@ -116,6 +127,5 @@ export function formatLearnerProgress({ member }: DesiredMember, { members, stat
   const learner = states.find(({ id }) => id === findByAddress(members, member.address)?.id);
   const leader = states.find(({ leads }) => leads);
   if (learner === undefined || leader === undefined || leader.applied === 0) return undefined;
-  // `etcd-learns`: the learner is catching up
-  return unmet('etcd-learns', `${member.name} ${Math.min(100, Math.floor((100 * learner.applied) / leader.applied))}%`);
+  return waitReason.learnerCatchingUp(`${member.name} ${Math.min(100, Math.floor((100 * learner.applied) / leader.applied))}%`);
 }

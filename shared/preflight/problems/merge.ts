@@ -4,18 +4,18 @@ export type MergeType = 'string' | 'boolean' | 'integer' | 'number' | 'duration'
 export type MergeOption = 'flag' | 'gate' | 'locked-gate' | 'admission-plugin';
 
 /** An invalid override at `path`. `applied` is set if the cluster was already deployed with it, so that it is tolerated. */
-type Refusable = { path: string; applied?: 'yes' };
+type InvalidOverride = { path: string; applied?: 'yes' };
 
-const ifApplied = {
-  en: ({ applied }: Refusable) =>
+const alreadyDeployedNote = {
+  en: ({ applied }: InvalidOverride) =>
     applied ? ['This cluster was deployed with it, so it is not refused. Leave it if the setting cannot be changed later'] : [],
-  zh: ({ applied }: Refusable) =>
+  zh: ({ applied }: InvalidOverride) =>
     applied ? ['该集群部署时已使用此设置，因此不会被拒绝；如果该设置之后不可更改，请保持不变'] : [],
 };
 
 const quoted = (names: readonly string[]): string[] => names.map((name) => `\`${name}\``);
 
-const options = {
+const optionKindLabels = {
   en: { flag: 'flag', gate: 'feature gate', 'locked-gate': 'feature gate', 'admission-plugin': 'admission plugin' },
   zh: { flag: '参数', gate: '特性门控', 'locked-gate': '特性门控', 'admission-plugin': '准入插件' },
 };
@@ -51,7 +51,7 @@ const types = {
  */
 export const mergeSettingProblems = {
   // an override of a key that Barque manages; `settings`: the spec settings to use for it
-  'check.merge-owned': kind<Refusable & { settings: readonly string[] }>({
+  'check.merge-owned': kind<InvalidOverride & { settings: readonly string[] }>({
     retry: false,
     en: (p) => ({
       what: 'A site setting overrides what Barque manages',
@@ -61,7 +61,7 @@ export const mergeSettingProblems = {
         p.settings.length > 0
           ? `Remove \`${p.path}\`, and use ${list(quoted(p.settings), ' and ')} instead`
           : `Remove \`${p.path}\`: the value is fixed`,
-        ...ifApplied.en(p),
+        ...alreadyDeployedNote.en(p),
       ],
     }),
     zh: (p) => ({
@@ -72,49 +72,49 @@ export const mergeSettingProblems = {
         p.settings.length > 0
           ? `删除 \`${p.path}\`，改用 ${list(quoted(p.settings), ' 和 ')}`
           : `删除 \`${p.path}\`：该值是固定的`,
-        ...ifApplied.zh(p),
+        ...alreadyDeployedNote.zh(p),
       ],
     }),
   }),
   // `other`: the path of the other component's driver setting
-  'check.merge-cgroup-driver': kind<Refusable & { other: string }>({
+  'check.merge-cgroup-driver': kind<InvalidOverride & { other: string }>({
     retry: false,
     en: (p) => ({
       what: 'The kubelet and containerd have different cgroup drivers',
       found: p.path,
       expected: 'the same driver for both; Barque chooses it for each node’s system',
-      remedies: [`Remove \`${p.path}\``, `Or set \`${p.other}\` to match`, ...ifApplied.en(p)],
+      remedies: [`Remove \`${p.path}\``, `Or set \`${p.other}\` to match`, ...alreadyDeployedNote.en(p)],
     }),
     zh: (p) => ({
       what: 'kubelet 与 containerd 的 cgroup 驱动不一致',
       found: p.path,
       expected: '两者使用相同的驱动；Barque 会按各节点的操作系统选择',
-      remedies: [`删除 \`${p.path}\``, `或相应地设置 \`${p.other}\``, ...ifApplied.zh(p)],
+      remedies: [`删除 \`${p.path}\``, `或相应地设置 \`${p.other}\``, ...alreadyDeployedNote.zh(p)],
     }),
   }),
-  'check.merge-removed': kind<Refusable & { kind: MergeOption; name: string; version: string; instead: string }>({
+  'check.merge-removed': kind<InvalidOverride & { kind: MergeOption; name: string; version: string; instead: string }>({
     retry: false,
     en: (p) => ({
       what:
         p.kind === 'locked-gate'
           ? `Kubernetes ${p.version} and later lock the feature gate ${p.name} to the other value`
-          : `Kubernetes ${p.version} and later have no ${options.en[p.kind]} ${p.name}`,
+          : `Kubernetes ${p.version} and later have no ${optionKindLabels.en[p.kind]} ${p.name}`,
       found: `${p.name} in ${p.path}`,
       expected: 'only options of this version: the component does not start otherwise',
-      remedies: [`Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`, ...ifApplied.en(p)],
+      remedies: [`Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`, ...alreadyDeployedNote.en(p)],
     }),
     zh: (p) => ({
       what:
         p.kind === 'locked-gate'
           ? `Kubernetes ${p.version} 及更高版本已将特性门控 ${p.name} 锁定为另一个值`
-          : `Kubernetes ${p.version} 及更高版本没有${options.zh[p.kind]} ${p.name}`,
+          : `Kubernetes ${p.version} 及更高版本没有${optionKindLabels.zh[p.kind]} ${p.name}`,
       found: `${p.path} 中的 ${p.name}`,
       expected: '只使用该版本接受的内容，否则组件无法启动',
-      remedies: [`从 \`${p.path}\` 中删除 ${p.name}${p.instead && `，改用 \`${p.instead}\``}`, ...ifApplied.zh(p)],
+      remedies: [`从 \`${p.path}\` 中删除 ${p.name}${p.instead && `，改用 \`${p.instead}\``}`, ...alreadyDeployedNote.zh(p)],
     }),
   }),
   // a Kubernetes feature gate in kubeadm's own `featureGates`
-  'check.merge-foreign-gate': kind<Refusable & { name: string }>({
+  'check.merge-foreign-gate': kind<InvalidOverride & { name: string }>({
     retry: false,
     en: (p) => ({
       what: `${p.name} is not a feature gate of kubeadm`,
@@ -122,35 +122,35 @@ export const mergeSettingProblems = {
       expected: 'only kubeadm’s own gates there',
       remedies: [
         'Move it to `merge.kubeadm.kubelet.featureGates`, or to `feature-gates` in the `extraArgs` of a component',
-        ...ifApplied.en(p),
+        ...alreadyDeployedNote.en(p),
       ],
     }),
     zh: (p) => ({
       what: `${p.name} 不是 kubeadm 的特性门控`,
       found: `${p.path} 中的 ${p.name}`,
       expected: '此处只写 kubeadm 自己的特性门控',
-      remedies: ['将其移到 `merge.kubeadm.kubelet.featureGates`，或组件 `extraArgs` 的 `feature-gates` 中', ...ifApplied.zh(p)],
+      remedies: ['将其移到 `merge.kubeadm.kubelet.featureGates`，或组件 `extraArgs` 的 `feature-gates` 中', ...alreadyDeployedNote.zh(p)],
     }),
   }),
-  'check.merge-type': kind<Refusable & { type: MergeType }>({
+  'check.merge-type': kind<InvalidOverride & { type: MergeType }>({
     retry: false,
     en: (p) => ({
       what: 'A site setting has a value of the wrong type',
       found: p.path,
       expected: types.en[p.type],
-      remedies: [`Correct \`${p.path}\`: the component cannot read it`, ...ifApplied.en(p)],
+      remedies: [`Correct \`${p.path}\`: the component cannot read it`, ...alreadyDeployedNote.en(p)],
     }),
     zh: (p) => ({
       what: '站点设置的取值类型错误',
       found: p.path,
       expected: types.zh[p.type],
-      remedies: [`更正 \`${p.path}\`：组件无法读取它`, ...ifApplied.zh(p)],
+      remedies: [`更正 \`${p.path}\`：组件无法读取它`, ...alreadyDeployedNote.zh(p)],
     }),
   }),
   'check.merge-unknown': kind<{ path: string; kind: MergeOption; name: string; version: string; instead: string }>({
     retry: false,
     en: (p) => ({
-      what: `Unknown ${options.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
+      what: `Unknown ${optionKindLabels.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
       found: `${p.name} in ${p.path}`,
       expected: 'a name that this component has in this version: it does not start otherwise',
       remedies: [
@@ -159,7 +159,7 @@ export const mergeSettingProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `据 Barque 所知，Kubernetes ${p.version} 没有${options.zh[p.kind]} ${p.name}`,
+      what: `据 Barque 所知，Kubernetes ${p.version} 没有${optionKindLabels.zh[p.kind]} ${p.name}`,
       found: `${p.path} 中的 ${p.name}`,
       expected: '该组件在此版本中存在的名称，否则组件无法启动',
       remedies: [

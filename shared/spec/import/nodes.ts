@@ -26,9 +26,9 @@ export function importText(text: string, existingRows: readonly NodeDraft[] = []
   const cleaned = stripPasteArtifacts(text);
   const documents = parseDocuments(cleaned);
   if ('problem' in documents) return rejectedImport(undefined, documents.problem);
-  const { kind, read } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
-  if (read === undefined) return rejectedImport(kind);
-  const imported = buildImport(read.kind ?? kind, read, existingRows);
+  const { kind, parsed } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
+  if (parsed === undefined) return rejectedImport(kind);
+  const imported = buildImport(parsed.kind ?? kind, parsed, existingRows);
   // characters that were replaced while decoding cannot be recovered
   const encodingProblems = cleaned.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
   return { ...withoutPastedSecrets(imported, text), problems: [...encodingProblems, ...imported.problems] };
@@ -40,12 +40,12 @@ export const listTooLarge = (size: number): Problem =>
 
 /** Drops the passwords that pasting or `stripPasteArtifacts` may have changed: a wrong password may lock the account. */
 function withoutPastedSecrets(imported: Imported, text: string): Imported {
-  const isChanged = ({ value }: FoundSecret): boolean =>
+  const mayBeAltered = ({ value }: FoundSecret): boolean =>
     !value.includes('-----BEGIN ') &&
     (withPlainSpaces(value) !== value ||
       /^[“‘„].*[”’“]$|\ufffd/.test(value) ||
       (!text.includes(value) && withPlainSpaces(text).includes(value)));
-  const changed = imported.secrets.filter(isChanged);
+  const changed = imported.secrets.filter(mayBeAltered);
   return {
     ...imported,
     secrets: imported.secrets.filter((one) => !changed.includes(one)),
@@ -61,14 +61,14 @@ export interface WorkbookSheet {
 
 /** Reads the nodes of a workbook, from the sheet with most addresses. The others may be a cover, or explain the columns. */
 export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: readonly NodeDraft[] = []): Imported {
-  const read = sheets.map(({ name, rows }) => ({
+  const parsedSheets = sheets.map(({ name, rows }) => ({
     name,
     isBlank: rows.length === 0,
     found: readTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${columnLetters(column)}${row + 1}` }))),
   }));
-  const countAddresses = ({ found }: (typeof read)[number]) => found.hosts.filter(({ address }) => address).length;
-  const [chosen] = read.toSorted((a, b) => countAddresses(b) - countAddresses(a) || b.found.hosts.length - a.found.hosts.length);
-  const others = read.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => skippedItem('sheet', name, 'sheet'));
+  const countAddresses = ({ found }: (typeof parsedSheets)[number]) => found.hosts.filter(({ address }) => address).length;
+  const [chosen] = parsedSheets.toSorted((a, b) => countAddresses(b) - countAddresses(a) || b.found.hosts.length - a.found.hosts.length);
+  const others = parsedSheets.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => skippedItem('sheet', name, 'sheet'));
   const found: ImportResult = chosen?.found ?? { hosts: [], skipped: [], problems: [] };
   return buildImport('workbook', { ...found, skipped: [...found.skipped, ...others] }, existingRows);
 }
@@ -86,8 +86,8 @@ export function detectForeignFormat(text: string): FileKind | undefined {
   const cleaned = stripPasteArtifacts(text);
   const documents = parseDocuments(cleaned);
   if ('problem' in documents) return undefined;
-  const { kind, read } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
-  const known = read?.kind ?? kind;
+  const { kind, parsed } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
+  const known = parsed?.kind ?? kind;
   return known === 'barque' || known === 'document' || known === 'table' ? undefined : known;
 }
 
@@ -123,30 +123,30 @@ const isListOfHosts = (document: unknown): boolean => {
   return values.length > 1 && values.every((value) => /^\d{1,3}(\.\d{1,3}){3}(\s|$)/.test(asString(value) ?? ''));
 };
 
-/** A detected file format; `read` is the parsed content, absent if the format is rejected. */
-interface Recognised {
+interface DetectedFormat {
   readonly kind: FileKind;
-  readonly read?: FormatResult | undefined;
+  /** Absent if the format is rejected. */
+  readonly parsed?: FormatResult | undefined;
 }
 
-function readText(text: string): Recognised {
+function readText(text: string): DetectedFormat {
   const format = textFormats.find(({ recognises }) => recognises(text));
-  return { kind: format?.kind ?? 'table', read: format?.read?.(text) };
+  return { kind: format?.kind ?? 'table', parsed: format?.read?.(text) };
 }
 
 /** Reads every usable document, and reports the others as skipped. */
-function readEachDocument(documents: readonly unknown[]): Recognised {
+function readEachDocument(documents: readonly unknown[]): DetectedFormat {
   const all = documents.map((document) => {
     const format = documentFormats.find(({ recognises }) => recognises(document));
-    return { document, kind: format?.kind ?? 'document', read: format?.read?.(document) };
+    return { document, kind: format?.kind ?? 'document', parsed: format?.read?.(document) };
   });
-  const usable = all.flatMap(({ kind, read }) => (read ? [{ ...read, kind: read.kind ?? kind }] : []));
+  const usable = all.flatMap(({ kind, parsed }) => (parsed ? [{ ...parsed, kind: parsed.kind ?? kind }] : []));
   const [first] = usable;
   if (first === undefined) return { kind: all[0]?.kind ?? 'document' };
-  const others = all.filter(({ read }) => read === undefined);
+  const others = all.filter(({ parsed }) => parsed === undefined);
   return {
     kind: (usable.find(({ hosts }) => hosts.length > 0) ?? first).kind,
-    read: {
+    parsed: {
       hosts: usable.flatMap(({ hosts }) => hosts),
       bastions: usable.flatMap(({ bastions = [] }) => bastions),
       settings: usable.flatMap(({ settings = [] }) => settings),

@@ -1,7 +1,7 @@
 import { kind, list } from '../../problems/define.ts';
 import { fileKinds, type FileKind } from '../../problems/file-kinds.ts';
 
-const unfitReasons = {
+const unusableDirectoryReasons = {
   volatile: {
     en: 'is emptied at the next boot, or earlier',
     zh: '最迟在主机下次启动时清空',
@@ -46,17 +46,17 @@ export const specValueProblems = {
     }),
   }),
   // a data directory is volatile, a system directory, or overlaps another one
-  'spec.directory-unfit': kind<{ path: string; directory: string; why: keyof typeof unfitReasons }>({
+  'spec.directory-unfit': kind<{ path: string; directory: string; why: keyof typeof unusableDirectoryReasons }>({
     retry: false,
     en: (p) => ({
       what: 'This directory cannot be used for data',
-      found: `${p.path}: ${p.directory}, which ${unfitReasons[p.why].en}`,
+      found: `${p.path}: ${p.directory}, which ${unusableDirectoryReasons[p.why].en}`,
       expected: 'a separate, permanent directory, such as /data/etcd',
       remedies: [`Choose another ${p.path}`],
     }),
     zh: (p) => ({
       what: '该目录不能用于存放数据',
-      found: `${p.path}：${p.directory}，${unfitReasons[p.why].zh}`,
+      found: `${p.path}：${p.directory}，${unusableDirectoryReasons[p.why].zh}`,
       expected: '独立且持久的目录，例如 /data/etcd',
       remedies: [`为 ${p.path} 另选目录`],
     }),

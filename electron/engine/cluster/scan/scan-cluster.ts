@@ -21,13 +21,13 @@ const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler
  * @throws {ProblemError} as `Node.request`
  */
 export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Scan> {
-  const nodes = spec.nodes.flatMap((row) => {
-    const node = fleet.nodes.get(row.name);
-    return node === undefined ? [] : [{ row, node }];
+  const nodes = spec.nodes.flatMap((nodeSpec) => {
+    const node = fleet.nodes.get(nodeSpec.name);
+    return node === undefined ? [] : [{ nodeSpec, node }];
   });
-  const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ row, node }) => ({
-    items: evaluateBenchmark(await readNodeSettings(spec, row, node, signal), scanLocations(spec, row, node)),
-    listeners: await scanListeners(spec, row, node, signal),
+  const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ nodeSpec, node }) => ({
+    items: evaluateBenchmark(await readNodeSettings(spec, nodeSpec, node, signal), scanLocations(spec, nodeSpec, node)),
+    listeners: await scanListeners(spec, nodeSpec, node, signal),
   }));
   return {
     schema: 'barque-scan/v1',
@@ -37,15 +37,15 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
   };
 }
 
-const scanLocations = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): ScanPaths => ({
+const scanLocations = (spec: ClusterSpec, nodeSpec: NodeSpec, { layout }: Node): ScanPaths => ({
   layout,
-  etcdData: resolveNode(spec, row).storage.etcd,
+  etcdData: resolveNode(spec, nodeSpec).storage.etcd,
   cni: `/etc/cni/net.d/${resolveNetwork(spec.network.plugin).configuration}`,
 });
 
-async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<NodeScanData> {
-  const { master } = resolveNode(spec, row);
-  const { layout, etcdData, cni } = scanLocations(spec, row, node);
+async function readNodeSettings(spec: ClusterSpec, nodeSpec: NodeSpec, node: Node, signal: AbortSignal): Promise<NodeScanData> {
+  const { master } = resolveNode(spec, nodeSpec);
+  const { layout, etcdData, cni } = scanLocations(spec, nodeSpec, node);
   const paths = [...scannedFiles(layout), etcdData, cni];
   const [states, kubelet, environment, ...manifests] = await node.request(
     [
@@ -62,7 +62,7 @@ async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, si
   });
   const externalEtcdFlags = master && environment ? [['etcd', parseEtcdEnvFlags(environment.toString('utf8'))] as const] : [];
   return {
-    host: row.name,
+    host: nodeSpec.name,
     master,
     files: new Map(paths.map((path, index) => [path, toFileStatus(states[index])])),
     flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...externalEtcdFlags]),
@@ -73,10 +73,10 @@ async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, si
 const toFileStatus = (state: PathState | undefined) =>
   state === undefined || state.type === 'missing' ? undefined : { mode: state.mode, uid: state.uid, gid: state.gid };
 
-async function scanListeners(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
-  const { master, nodeAddress: address } = resolveNode(spec, row);
+async function scanListeners(spec: ClusterSpec, nodeSpec: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
+  const { master, nodeAddress: address } = resolveNode(spec, nodeSpec);
   const target = (component: string, port: number, listenAddress = address): ListenerTarget => ({
-    host: row.name,
+    host: nodeSpec.name,
     component,
     address: listenAddress,
     port,

@@ -100,13 +100,13 @@ const masterNames = ({ nodes }: ClusterSpec): string[] =>
 
 /** The record's spec plus the nodes whose join has begun, so that the next apply finishes their join. */
 function specWithJoiningNodes({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): ClusterSpec {
-  const rows = nodes
-    .filter(({ name }) => !spec.nodes.some((row) => row.name === name))
+  const specNodes = nodes
+    .filter(({ name }) => !spec.nodes.some((specNode) => specNode.name === name))
     .map(({ name, nodeAddress, master }) => {
-      const currentRow = currentSpec.nodes.find((row) => row.name === name && nodeAddressOf(row) === nodeAddress);
-      return currentRow ?? nodeSpec.parse({ name, address: nodeAddress, roles: [master ? 'master' : 'worker'] });
+      const currentSpecNode = currentSpec.nodes.find((specNode) => specNode.name === name && nodeAddressOf(specNode) === nodeAddress);
+      return currentSpecNode ?? nodeSpec.parse({ name, address: nodeAddress, roles: [master ? 'master' : 'worker'] });
     });
-  return { ...spec, nodes: [...spec.nodes, ...rows] };
+  return { ...spec, nodes: [...spec.nodes, ...specNodes] };
 }
 
 /** The masters' newest record, unless the local one descends from it. @throws {ProblemError} if none is readable */
@@ -125,11 +125,11 @@ function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly
 
 /** A spec from the masters with the operator's SSH settings. A node keeps the operator's address unless it has moved hosts. */
 function withLocalSshSettings(replicated: ClusterSpec, currentSpec: ClusterSpec, extraHosts: readonly string[]): ClusterSpec {
-  const isMoved = (row: ClusterSpec['nodes'][number]) =>
-    replicated.nodes.some((node) => node.name === row.name && nodeAddressOf(node) !== nodeAddressOf(row));
+  const isMoved = (specNode: ClusterSpec['nodes'][number]) =>
+    replicated.nodes.some((node) => node.name === specNode.name && nodeAddressOf(node) !== nodeAddressOf(specNode));
   return withCurrentAccess(
     withoutLogins(replicated, currentSpec),
-    { ...currentSpec, nodes: currentSpec.nodes.filter((row) => !isMoved(row)) },
+    { ...currentSpec, nodes: currentSpec.nodes.filter((specNode) => !isMoved(specNode)) },
     extraHosts,
   );
 }
@@ -139,17 +139,17 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
   if (answeringMasters(observed).length === 0)
     // the cluster is not running
     throw new ProblemError(problem('recover.not-standing', { state: deriveClusterState(uid, base, observed).kind }));
-  const nodes = spec.nodes.flatMap((row) => {
-    const recorded = identityOf(base, row.name);
-    if (recorded?.nodeAddress === nodeAddressOf(row)) return [recorded];
-    const name = findNodeObject(row, observed)?.name;
+  const nodes = spec.nodes.flatMap((specNode) => {
+    const recorded = identityOf(base, specNode.name);
+    if (recorded?.nodeAddress === nodeAddressOf(specNode)) return [recorded];
+    const name = findNodeObject(specNode, observed)?.name;
     // a worker that joined with a token has no cluster marker and is not managed by Barque
-    const isOurs = observed.hosts.some(({ host, mark: marker }) => host === row.name && marker === uid);
-    return name !== undefined && isOurs ? [buildNodeIdentity(spec, row, name, true, observed)] : [];
+    const isOurs = observed.hosts.some(({ host, mark: marker }) => host === specNode.name && marker === uid);
+    return name !== undefined && isOurs ? [buildNodeIdentity(spec, specNode, name, true, observed)] : [];
   });
-  const rows = spec.nodes.filter(({ name }) => nodes.some((node) => node.name === name));
+  const specNodes = spec.nodes.filter(({ name }) => nodes.some((node) => node.name === name));
   const bootstrapMaster = identityOf({ nodes }, base.founder)?.name ?? nodes.find(({ master }) => master)?.name ?? base.founder;
-  return { ...base, founder: bootstrapMaster, nodes, spec: { ...spec, nodes: rows } };
+  return { ...base, founder: bootstrapMaster, nodes, spec: { ...spec, nodes: specNodes } };
 }
 
 const authorities = [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority, pkiNames.serviceAccount];

@@ -93,7 +93,7 @@ export const keepalived = endpoint({
       choices: {
         none: { en: 'None', zh: '无' },
         haproxy: { en: 'HAProxy: all masters serve', zh: 'HAProxy：所有 master 分担请求' },
-        nginx: { en: 'NGINX: the same', zh: 'NGINX：同上' },
+        nginx: { en: 'NGINX: all masters serve', zh: 'NGINX：所有 master 分担请求' },
       },
       advanced: true,
     },
