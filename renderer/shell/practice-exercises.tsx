@@ -14,7 +14,7 @@ import { useLiveStatus } from '../store/use-live-status.ts';
 
 type Hint = 'joinWillFail' | 'isPoweredOff' | 'isFull' | 'isDamaged';
 
-/** A menu of one-click practice exercises. Each opens the page on which the fault is handled. */
+/** A menu of one-click exercises for a practice cluster, whose hosts are simulated. Each opens the page that handles its fault. */
 export function PracticeExercises() {
   const messages = useMessages(consoleMessages).exercises;
   const language = useLanguage();
@@ -31,7 +31,7 @@ export function PracticeExercises() {
     const host = findPracticeHost(hosts, row);
     if (host === undefined || row === undefined) return;
     if (fault === 'damage') {
-      // 'damage' deletes static pod manifests on the last two masters, and disables the host's kubelet
+      // deletes static pod manifests on the last two masters, and disables the host's kubelet
       const damaged = masters.slice(-2).flatMap((master) => findPracticeHost(hosts, master)?.name ?? []);
       await engine['practice.damage']({ dir, masters: damaged, host: host.name }, signal);
     } else await engine['practice.inject']({ dir, host: host.name, fault }, signal);

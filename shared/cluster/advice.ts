@@ -52,13 +52,12 @@ export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): Readonl
 
 /** The recommended actions, most urgent first. Pure. */
 export function recommendActions(status: ClusterStatus): Advice[] {
-  const { at, state, condition, hosts, nodes = [], expires, scheduled } = status;
-  // `expires` is the next certificate expiry, and `scheduled` the status of scheduled backups
-  // `silent`: the cluster is unresponsive; `locked-out`: it rejects the masters' credentials
+  const { at: now, state, condition, hosts, nodes = [], expires: nextExpiry, scheduled: scheduledBackups } = status;
   const displayState = deriveDisplayState(status);
   if (displayState === 'shut-down') return [{ kind: 'start', nodes: [] }];
   const isUp = isWorking(state);
   const isUnresponsive = displayState === 'silent';
+  const areCredentialsRejected = displayState === 'locked-out';
   const lost = lostHosts(status);
   const faults = faultsByHost(status);
   const { findings = [] } = status.health ?? {};
@@ -71,15 +70,15 @@ export function recommendActions(status: ClusterStatus): Advice[] {
     findings.some(({ problem }) => problem.code === 'health.login-refused') &&
     !findings.some(({ severity }) => severity === 'critical');
   const cordoned = new Set(nodes.filter((node) => node.cordoned).map(({ name }) => name));
-  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
-  const expiresSoon = expires !== undefined && Date.parse(expires.until) - at < adviceThresholdDays.renew * day;
+  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduledBackups?.latest?.at ?? 0);
+  const expiresSoon = nextExpiry !== undefined && Date.parse(nextExpiry.until) - now < adviceThresholdDays.renew * day;
   const adviseIf = (applies: boolean, kind: Advice['kind']): Advice[] => (applies ? [{ kind, nodes: [] }] : []);
   const adviseForNodes = (names: readonly string[], kind: Advice['kind']): Advice[] =>
     names.length > 0 ? [{ kind, nodes: names }] : [];
   const isUpgrading = condition?.kind === 'upgrade-paused';
   const joining = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   return [
-    ...adviseIf(displayState === 'locked-out', 'renew'),
+    ...adviseIf(areCredentialsRejected, 'renew'),
     ...adviseIf(
       etcdWarnings(status).some(({ code }) => code !== 'etcd.corrupt'),
       'defragment',
@@ -101,7 +100,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
       isUpgrading ? [] : hosts.filter(({ hostname = '' }) => cordoned.has(hostname)).map(({ name }) => name),
       'uncordon',
     ),
-    ...adviseIf(isUp && (scheduled?.overdue === true || at - lastBackupAt > adviceThresholdDays.backUp * day), 'back-up'),
+    ...adviseIf(isUp && (scheduledBackups?.overdue === true || now - lastBackupAt > adviceThresholdDays.backUp * day), 'back-up'),
     ...adviseIf(isUp && !isUpgrading && findUpstreamSupport(status)?.hasEnded === true, 'upgrade'),
   ];
 }

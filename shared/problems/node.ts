@@ -1,7 +1,7 @@
 import { kind } from './define.ts';
 import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
-/** The state of the run that holds a host's lease, by the `life` parameter. */
+/** The state of the run that holds a host's lease. */
 const holderStates = { alive: 'is connected now', busy: 'disconnected, but its commands still run', gone: 'disconnected' };
 const holderStatesZh = { alive: '仍在连接中', busy: '已断开，但其命令仍在运行', gone: '已断开' };
 const describeHolder = <V>(labels: Readonly<Record<keyof typeof holderStates, V>>, key: string): V =>
@@ -102,7 +102,7 @@ export const nodeProblems = {
       ],
     }),
   }),
-  // another run holds the host's lease: `who` started it, and `life` is a key of `holderStates`
+  // another run holds the host's lease
   'node.held': kind<{ who: string; run: string; life: string; session?: string }>({
     retry: true,
     en: ({ who: holder, run, life: holderState, session }) => ({

@@ -5,7 +5,7 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 const sampleIntervalMs = 5_000;
 const minSuspendMs = 30_000;
 
-interface SleepWatch {
+interface SuspendWatch {
   /** Whether the operator's machine was suspended since the watch began. */
   readonly hasHappened: () => boolean;
   readonly stop: () => void;
@@ -15,7 +15,7 @@ interface SleepWatch {
  * Detects a suspend of the operator's machine. On Windows and macOS Node's clock advances during a suspend, so timeouts expire
  * although the process did not run.
  */
-function watchForSleep(): SleepWatch {
+function watchForSuspend(): SuspendWatch {
   let last = performance.now();
   let slept = false;
   const sample = () => {
@@ -83,20 +83,20 @@ export class Reconnector {
    */
   async runWithRetry<T>(work: () => Promise<T>, onWait: (host: string) => void, signal: AbortSignal): Promise<T> {
     for (;;) {
-      const sleep = watchForSleep();
+      const suspend = watchForSuspend();
       try {
         return await work();
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
         // the work's timeouts expired while the operator's machine was suspended
-        if (sleep.hasHappened() && !signal.aborted) continue;
+        if (suspend.hasHappened() && !signal.aborted) continue;
         const lost = this.#findLostHosts(error);
         if (lost === undefined || signal.aborted) throw error;
         if (hasNoAnswer(error) && (await this.#areAllResponsive(lost, signal))) throw error;
         lost.forEach(onWait);
         await Promise.all(lost.map((host) => this.#waitForHost(host, error, signal)));
       } finally {
-        sleep.stop();
+        suspend.stop();
       }
     }
   }
@@ -134,8 +134,8 @@ export class Reconnector {
     return loss.currentAttempt;
   }
 
-  async #retryWithBackoff(host: string, loss: Loss, first: ProblemError, signal: AbortSignal): Promise<void> {
-    for (let error = first; ;) {
+  async #retryWithBackoff(host: string, loss: Loss, initialError: ProblemError, signal: AbortSignal): Promise<void> {
+    for (let error = initialError; ;) {
       const downtimeMs = performance.now() - loss.since;
       if (downtimeMs + loss.pause > this.limits.within) throw connectionLostError(error, host, loss, downtimeMs);
       await sleep(loss.pause, undefined, { signal });
@@ -170,7 +170,8 @@ function connectionLostError(
   downtimeMs: number,
 ): ProblemError {
   const address = typeof last.params['address'] === 'string' ? last.params['address'] : host;
-  const reason = last.params['reason'] === 'closed' ? 'closed' : 'silent'; // `silent`: the host stopped answering
+  const timedOut = last.params['reason'] !== 'closed';
+  const reason = timedOut ? 'silent' : 'closed';
   const params = { address, reason, attempts, seconds: Math.round(downtimeMs / 1000) } as const;
   return new ProblemError(problem('ssh.connection-lost', params, { host, evidence: last.evidence }));
 }

@@ -18,7 +18,7 @@ import { useCluster } from '../../store/use-cluster.tsx';
  * the publisher's.
  */
 export function Signature({ path, manifest }: { readonly path: string; readonly manifest: BundleManifest }) {
-  const practice = useCluster(({ summary }) => summary.practice);
+  const isSimulatedCluster = useCluster(({ summary }) => summary.practice);
   const messages = useMessages(trustMessages);
   const common = useMessages(commonMessages);
   const [signers, refetch] = useCall(`signers ${path}`, (engine, signal) => engine['bundles.signers']({ path }, signal));
@@ -28,19 +28,19 @@ export function Signature({ path, manifest }: { readonly path: string; readonly 
     return recheckSignature();
   });
   const [managing, setManaging] = useState(false);
-  const isPractice = practice && isPracticeBundle(manifest);
+  const isSimulatedBundle = isSimulatedCluster && isPracticeBundle(manifest);
   return (
     <Panel
       title={messages.signature}
       headerExtra={
-        isPractice ? undefined : (
+        isSimulatedBundle ? undefined : (
           <Button variant="default" size="compact-sm" onClick={() => setManaging(true)}>
             {messages.manage}
           </Button>
         )
       }
     >
-      {isPractice ? (
+      {isSimulatedBundle ? (
         <p className="quiet">{messages.practice}</p>
       ) : (
         <QueryResult query={signers} onRetry={refetch}>

@@ -13,7 +13,7 @@ import { UnusableClusters } from './unusable-clusters.tsx';
 /** How often the list is requested while a run is in progress, in ms. */
 const refreshMs = 5000;
 
-/** The first screen: unfinished work, starting a deployment or practice, and the existing clusters. */
+/** The first screen: unfinished work, starting a deployment or a practice cluster (simulated hosts), and the existing clusters. */
 export function Welcome() {
   const route = useRoute();
   // a bundle that was opened with the application

@@ -9,20 +9,19 @@ const lossLabels = {
 /** Differences between a node and what Barque and kubeadm put there, and why a repair stops. */
 export const driftProblems = {
   // A `finding` lists its title, what was observed, the consequence, and the remedies.
-  // `user`: the unit or static pod that needs the file; empty if there is none.
   'drift.file-lost': finding<{ path: string; how: keyof typeof lossLabels.en; user: string }>(
-    (p) => [
-      `A file is ${lossLabels.en[p.how]}`,
-      p.path,
-      p.user === ''
-        ? 'Nothing stops now, but later operations or the next boot may need it.'
-        : `${p.user} cannot start without it.`,
+    ({ path, how: fileState, user: component }) => [
+      `A file is ${lossLabels.en[fileState]}`,
+      path,
+      component === ''
+        ? 'No running component is affected, but later operations or the next boot may need it.'
+        : `${component} cannot start without it.`,
       repairRemedy.en,
     ],
-    (p) => [
-      `文件${lossLabels.zh[p.how]}`,
-      p.path,
-      p.user === '' ? '目前没有组件因此停止，但后续操作或下次开机可能需要该文件。' : `缺少该文件，${p.user} 无法启动。`,
+    ({ path, how: fileState, user: component }) => [
+      `文件${lossLabels.zh[fileState]}`,
+      path,
+      component === '' ? '目前没有组件因此停止，但后续操作或下次开机可能需要该文件。' : `缺少该文件，${component} 无法启动。`,
       repairRemedy.zh,
     ],
   ),
@@ -153,38 +152,37 @@ export const driftProblems = {
       '先解决这些问题，再重新修复',
     ],
   ),
-  // Here and below, `what` lists the items that are not repaired.
   'repair.risks-quorum': finding<{ what: readonly string[] }>(
-    (p) => [
+    ({ what: skippedItems }) => [
       'A repair is postponed, because another master is unavailable',
-      list(p.what),
+      list(skippedItems),
       'It would interrupt an etcd member or an API server that the cluster cannot spare.',
       'Bring the other masters back, then repair again',
     ],
-    (p) => [
+    ({ what: skippedItems }) => [
       '其他 master 不可用，部分修复已推迟',
-      list(p.what, '、'),
+      list(skippedItems, '、'),
       '该修复会中断集群当前不可缺少的 etcd 成员或 API server。',
       '先恢复其他 master，再重新修复',
     ],
   ),
   'repair.needs-bundle': finding<{ what: readonly string[]; version: string }>(
-    (p) => [
+    ({ what: skippedItems, version }) => [
       'A part of the repair needs the bundle',
-      list(p.what),
+      list(skippedItems),
       'These items are skipped without it.',
       {
-        cli: `Repair again with the bundle of Kubernetes ${p.version}: \`barque repair -b BUNDLE\``,
-        ui: `Choose the bundle of Kubernetes ${p.version} in the settings, then repair again`,
+        cli: `Repair again with the bundle of Kubernetes ${version}: \`barque repair -b BUNDLE\``,
+        ui: `Choose the bundle of Kubernetes ${version} in the settings, then repair again`,
       },
     ],
-    (p) => [
+    ({ what: skippedItems, version }) => [
       '部分修复需要离线包',
-      list(p.what, '、'),
+      list(skippedItems, '、'),
       '没有离线包，这些内容保持现状。',
       {
-        cli: `使用 Kubernetes ${p.version} 的离线包重新修复：\`barque repair -b 离线包\``,
-        ui: `在设置中选择 Kubernetes ${p.version} 的离线包，再重新修复`,
+        cli: `使用 Kubernetes ${version} 的离线包重新修复：\`barque repair -b 离线包\``,
+        ui: `在设置中选择 Kubernetes ${version} 的离线包，再重新修复`,
       },
     ],
   ),

@@ -31,11 +31,10 @@ import {
 export const backUp: Planner<BackUpRequest> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledBackupsQuery })) : []),
-  // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
-  plan: (cluster, { name, fetch }, answerTo) => {
+  plan: (cluster, { name, fetch }, getResult) => {
     const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
     const planned = fetch
-      ? planFetch(cluster, answerTo)
+      ? planFetch(cluster, getResult)
       : existing
         ? planSnapshotDeletion(cluster, existing.host)
         : planBackup(cluster, name);
@@ -46,7 +45,7 @@ export const backUp: Planner<BackUpRequest> = {
       cleanup: snapshotCleanup(drafts),
       notes: (now) => (fetch ? drafts.flatMap(backupNamesInStep).map((one) => describeAge(one, now)) : []),
       warnings: [
-        ...(fetch ? fetchWarnings(cluster, findScheduled(cluster, answerTo)) : []),
+        ...(fetch ? fetchWarnings(cluster, findScheduled(cluster, getResult)) : []),
         ...(existing?.tested === false ? [problem('backup.untested', { name })] : []),
       ],
       recordOnSuccess: (record) => record,
@@ -74,9 +73,9 @@ const planSnapshotDeletion = ({ masters }: FoundCluster, host: string): StepDraf
     }));
 
 /** Downloads the newest scheduled snapshot, unless the workspace already has it. */
-function planFetch(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { readonly refused: Problem } {
+function planFetch(cluster: FoundCluster, getResult: AnswerTo): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
-  const { newest, unknown } = findScheduled(cluster, answerTo);
+  const { newest, unknown } = findScheduled(cluster, getResult);
   if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
@@ -104,10 +103,10 @@ function planFetch(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { r
 }
 
 /** Finds the newest scheduled snapshot on the masters. */
-const findScheduled = ({ masters, unreachable, observed }: FoundCluster, answerTo: AnswerTo): ScheduledSnapshots =>
+const findScheduled = ({ masters, unreachable, observed }: FoundCluster, getResult: AnswerTo): ScheduledSnapshots =>
   findNewestSnapshot(
     new Map<string, HostQueryResult | undefined>([
-      ...masters.map(({ name }) => [name, answerTo({ host: name, argv: scheduledBackupsQuery })] as const),
+      ...masters.map(({ name }) => [name, getResult({ host: name, argv: scheduledBackupsQuery })] as const),
       ...unreachable.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
     ]),
     observed.at,

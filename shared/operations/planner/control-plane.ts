@@ -39,8 +39,8 @@ import { healthCheck } from './restart.ts';
 const kubeadm = `${layout.bin}/kubeadm`;
 const kubeletConf = '/etc/kubernetes/kubelet.conf';
 /**
- * kubeadm only reports that the kubelet or a component did not answer in time. The reason is in the kubelet's log and in the exit
- * status of containers.
+ * Commands whose output explains a failure. kubeadm only reports that the kubelet or a component did not answer in time. The
+ * reason is in the kubelet's log and in the exit status of containers.
  */
 export const diagnostics: NonNullable<CommandResource['diagnostics']> = [
   ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
@@ -74,7 +74,7 @@ export function controlPlane(site: Site): StepDraft[] {
  * phases of `kubeadm init`, which must write the same files as a join. That rules out separate settings for the two commands, and
  * versions before 1.34, which configure the kubelet differently.
  */
-function startsTogether({ spec, scope, masters }: Site): boolean {
+function startsMastersInParallel({ spec, scope, masters }: Site): boolean {
   const { init, join, cluster } = spec.merge.kubeadm;
   const hasOwnSettings = Object.keys({ ...init, ...join }).length > 0 || 'featureGates' in cluster;
   const isNew = scope.kind === 'create' && !scope.initStarted;
@@ -144,8 +144,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
       // with stacked etcd kubeadm itself refuses a data directory that is not empty
       ...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(spec) }),
     },
-    // commands whose output explains a failure
-    diagnostics: diagnostics,
+    diagnostics,
     timeoutSeconds: 600,
     undo: 'irreversible',
   };
@@ -156,12 +155,12 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
     ...stepIds(reconcileEndpointHosts(site)),
   ];
   const files = [...configuration(site, first, kubeadmInit), ...leafFiles];
-  const onFirst = { phase: 'control-plane', node: first, risk: 'irreversible' } as const;
-  if (!startsTogether(site)) return [{ ...onFirst, kind: core.init, needs, resources: [...files, command] }];
+  const onFirstMaster = { phase: 'control-plane', node: first, risk: 'irreversible' } as const;
+  if (!startsMastersInParallel(site)) return [{ ...onFirstMaster, kind: core.init, needs, resources: [...files, command] }];
   // the other API servers start only after the guard has found etcd empty
   return [
-    { ...onFirst, kind: core.launchInit, needs, resources: [...files, { ...command, part: 'launch' }] },
-    { ...onFirst, kind: core.init, needs: [stepId(core.launchInit, first)], resources: [{ ...command, part: 'wait' }] },
+    { ...onFirstMaster, kind: core.launchInit, needs, resources: [...files, { ...command, part: 'launch' }] },
+    { ...onFirstMaster, kind: core.init, needs: [stepId(core.launchInit, first)], resources: [{ ...command, part: 'wait' }] },
   ];
 }
 
@@ -173,7 +172,7 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
 ];
 
 /**
- * In a new cluster with external etcd, all masters join in parallel (see `startsTogether`). Otherwise they join one at a time:
+ * In a new cluster with external etcd, all masters join in parallel (see `startsMastersInParallel`). Otherwise they join one at a time:
  * with stacked etcd each join adds a member, and two at once could lose the quorum; in a running cluster each new API server
  * reads all of etcd, and clients would notice two doing so at once.
  */
@@ -203,7 +202,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
     donePrints: `node/${node.hostname}`,
   };
   const onNode = { phase: 'control-plane', node, risk: 'irreversible' } as const;
-  if (!startsTogether(site)) {
+  if (!startsMastersInParallel(site)) {
     // an interrupted run may have started this master's control plane; `continues` makes the join wait for that unit
     const command = external && scope.kind === 'create' && scope.initStarted ? { ...join, continues: startUnit } : join;
     return [{ ...onNode, kind: core.join, needs: [predecessor, ...prerequisites(core.images)], resources: [...files, command] }];
@@ -236,7 +235,7 @@ const firstMasterPhases = [
   ...['mark-control-plane', 'bootstrap-token', 'kubelet-finalize', 'addon', 'show-join-command'],
 ];
 
-/** Writes a further master's certificates, kubeconfigs and manifests, and starts its kubelet. It sends no request to the API. */
+/** Writes an additional master's certificates, kubeconfigs and manifests, and starts its kubelet. It sends no request to the API. */
 function startControlPlane(site: Site, node: SiteNode): CommandResource {
   const path = `${layout.config}/kubeadm-start.yaml`;
   const argv = [
@@ -354,8 +353,7 @@ function joinCommand(site: Site, node: SiteNode, kind: KubeadmAttempt): Omit<Com
       { argv: retryArgv },
     ],
     inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
-    // commands whose output explains a failure
-    diagnostics: diagnostics,
+    diagnostics,
     // A load balancer may route to an API server that has just started, which denies everything until it has loaded the RBAC
     // roles, so this failure is retried
     retryOn: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },

@@ -152,7 +152,7 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
       node: first,
       target: node,
       needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdPromoteLearner, previous)])],
-      // `listed`: in the member list; `unstarted`: a learner that has never run
+      // a node with data only has to be in the member list; one without must be a learner that has never run
       resources: [change(hasData(node) ? 'listed' : 'unstarted', addMemberTimeoutSeconds)],
     },
     {
@@ -188,7 +188,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
       { kind: 'directory', path: directory, mode: 0o755 },
       ...pki,
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
-      // the bootstrap marker (`etcdFounding`) lets the member start without data; the join removes the marker again
+      // the bootstrap marker lets the member start without data; the join removes the marker again
       ...((site.scope.kind === 'create' && !site.scope.initStarted) || (isJoiningMember && !hasData(node))
         ? [{ kind: 'file', path: barqueFiles.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
         : []),

@@ -74,7 +74,7 @@ export const certificates: StepKind = {
 
 export const etcdProgram: StepKind = {
   title: 'etcd-program',
-  label: { en: 'etcd program', zh: 'etcd 程序' },
+  label: { en: 'etcd binaries', zh: 'etcd 程序' },
   typicalMs: 3_600,
 };
 
@@ -126,7 +126,7 @@ export const join: StepKind = {
 
 export const kubelet: StepKind = {
   title: 'kubelet',
-  label: { en: 'the kubelet works', zh: 'kubelet 正常工作' },
+  label: { en: 'the kubelet is healthy', zh: 'kubelet 正常工作' },
   typicalMs: 300,
 };
 

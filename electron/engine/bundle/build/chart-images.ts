@@ -47,8 +47,8 @@ export async function chartImages(
   signal: AbortSignal,
 ): Promise<ChartImages> {
   const rendered = await renderInAnyNamespace(path, name, kubernetes, signal);
-  if ('unread' in rendered)
-    return { images: [], mentions: [], warnings: [problem('build.helm-missing', { chart: name })], unread: rendered.unread };
+  if ('spawnError' in rendered)
+    return { images: [], mentions: [], warnings: [problem('build.helm-missing', { chart: name })], unread: rendered.spawnError };
   const objects = parseRendered(rendered.text, path);
   const { images, unknown } = findPodRequirements(objects);
   const hasDigest = (image: string) => image.includes('@sha256:');
@@ -64,7 +64,6 @@ export async function chartImages(
     .map(({ image }) => image);
   const alwaysPullingResources = findAlwaysPullObjects(objects);
   const { namespace } = rendered;
-  // `chart-pulls` and `resource-pulls` warn of pods and custom resources with `imagePullPolicy: Always`
   const warnings = [
     ...(namespace === 'default' ? [] : [problem('build.chart-namespace', { chart: name, namespace })]),
     ...(pinned.length > 0
@@ -80,8 +79,8 @@ export async function chartImages(
   return { images, mentions, kinds: findKindsWithImageFields(objects), warnings };
 }
 
-/** Helm's output, or the reason why Helm could not be started (`unread`). */
-type Rendered = { readonly text: string; readonly namespace: string } | { readonly unread: string };
+/** Helm's output, or the reason why Helm could not be started. */
+type Rendered = { readonly text: string; readonly namespace: string } | { readonly spawnError: string };
 
 /** Some charts refuse the namespace `default`, and the namespace that the site will use is not known at build time. */
 async function renderInAnyNamespace(path: string, name: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {
@@ -115,7 +114,7 @@ async function render(chart: string, namespace: string, kubernetes: string, sign
   } catch (error) {
     signal.throwIfAborted();
     const { message, stderr, code } = failure.parse(error);
-    if (code === 'ENOENT') return { unread: message };
+    if (code === 'ENOENT') return { spawnError: message };
     const evidence = extractEvidence(stderr || message, 30);
     // Helm prints its warnings before the error
     const reason = evidence.find((line) => line.startsWith('Error:')) ?? evidence[0] ?? '';

@@ -15,17 +15,21 @@ import type { HealthProbe, Nodes } from './probe.ts';
 import { type Diagnose, diagnosePods } from './diagnose.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-/**
- * Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. `proof` in their
- * names is the stored name for a health check.
- */
+const testManifestFile = 'proof.yaml';
+const testPodSelector = 'app=barque-proof';
+const failedLogPrefix = /^\[pod\/(\S+?)\/proof\] failed:/;
+
+const apiServerUnresponsive = () => unmet('api-silent');
+const podsNotCreated = (count: number) => unmet('pods-to-come', count);
+
+/** Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. */
 export function podNetwork(
   node: Node,
   { nodes, image, dnsDomain }: Extract<HealthCheck, { name: 'pod-network' }>,
   hosts: Nodes = new Map(),
 ): { probe: HealthProbe; diagnose: Diagnose; cleanUp: (signal: AbortSignal) => Promise<void> } {
   const targetNodes = nodes.slice(0, maxTestedNodes);
-  const path = `${barqueFiles.manifests}/proof.yaml`;
+  const path = `${barqueFiles.manifests}/${testManifestFile}`;
   let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
   let watchRequests: ReturnType<typeof watchPod> = [];
@@ -33,15 +37,15 @@ export function podNetwork(
     probe: async (signal, report) => {
       if (namespaces === undefined) {
         const [listed] = await node.request([run(10, quickKubectl(node.layout, ...namespacesQuery))], signal);
-        if (listed.status !== 0) return [unmet('api-silent')]; // the API server does not answer
+        if (listed.status !== 0) return [apiServerUnresponsive()];
         namespaces = testNamespaces(listed.output);
       }
-      const namespace = namespaces.next; // this test's namespace; `earlier` ones are left over from previous tests
+      const namespace = namespaces.next;
       if (!applied) {
         const factor = Math.max(node.speed.factor, ...[...hosts.values()].map(({ speed }) => speed.factor));
         const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
         const [, answer] = await node.request(
-          // `own`: a file of Barque, so no backup copy is kept
+          // Barque owns this file, so no backup copy is kept
           [put(path, 0o600, manifest, 'own'), run(20, quickKubectl(node.layout, 'apply', '-f', path))],
           signal,
         );
@@ -50,22 +54,21 @@ export function podNetwork(
       }
       if (!node.speed.isSlow) await node.request(watchRequests, signal);
       const [pods] = await node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
-      if (pods.status !== 0) return [unmet('api-silent')];
+      if (pods.status !== 0) return [apiServerUnresponsive()];
       report?.(`${namespace}: ${formatReadyCount(pods.output)}`);
       const waiting = podsNotReady(pods.output);
       const missing = targetNodes.length - pods.output.trim().split('\n').length;
       if (waiting.length === 0 && missing === 0) return [];
       watchRequests = watchPod(node.layout, namespace, pods.output, waiting);
       const [logs] = await node.request(
-        [run(10, quickKubectl(node.layout, '-n', namespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
+        [run(10, quickKubectl(node.layout, '-n', namespace, 'logs', '-l', testPodSelector, '--tail=1', '--prefix'))],
         signal,
       );
       const unreached = extractEvidence(logs.output, maxTestedNodes)
         .filter((line) => line.includes('failed:'))
-        .map((line) => unmet('unreached', line.replace(/^\[pod\/(\S+?)\/proof\] failed:/, '$1')))
+        .map((line) => unmet('unreached', line.replace(failedLogPrefix, '$1')))
         .sort();
-      // `pods-to-come`: test pods that do not exist yet
-      return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [unmet('pods-to-come', missing)] : [])];
+      return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [podsNotCreated(missing)] : [])];
     },
     diagnose: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
     cleanUp: async (signal) => {

@@ -45,10 +45,10 @@ export interface Policy {
 }
 export const defaultPolicy: Policy = { algorithm: 'rsa-2048', validity: { authorities: 3650, leaves: 365 } };
 
-/** Creates all CAs, signed by `parent` if there is one, and valid from `clock`, the earliest time on any host. */
-export async function createAuthorities(clock: Date, policy = defaultPolicy, parent?: Authority): Promise<Authorities> {
+/** Creates all CAs, signed by `parent` if there is one, and valid from the earliest time on any host. */
+export async function createAuthorities(earliestHostTime: Date, policy = defaultPolicy, parent?: Authority): Promise<Authorities> {
   const { algorithm } = policy;
-  const validity = validFor(policy.validity.authorities * DAY, clock);
+  const validity = validFor(policy.validity.authorities * DAY, earliestHostTime);
   const authority = (commonName: string) => createAuthority({ commonName, validity, algorithm }, parent);
   const [etcd, kubernetes, frontProxy, tokenKeys] = await Promise.all([
     authority('etcd-ca'),

@@ -12,7 +12,7 @@ export interface LogPage {
 /** Which blocks (chunks of whole lines) of the journal have a step's output, and how many output lines precede each block. */
 interface StepIndex {
   readonly blocks: number[];
-  readonly before: number[];
+  readonly linesBefore: number[];
   total: number;
 }
 
@@ -40,12 +40,12 @@ export class StepLog {
     await this.#catchUp(signal);
     const stepIndex = this.#steps.get(step);
     if (stepIndex === undefined) return { total: 0, lines: [] };
-    const { total, blocks, before } = stepIndex;
+    const { total, blocks, linesBefore } = stepIndex;
     const lines: { at: number; line: string }[] = [];
-    for (let i = lastNotAfter(before, from); i < blocks.length && lines.length < count; i++) {
+    for (let i = lastIndexAtMost(linesBefore, from); i < blocks.length && lines.length < count; i++) {
       signal.throwIfAborted();
       const blockLines = await this.#readOutputLines(blocks[i] ?? 0, step);
-      lines.push(...blockLines.slice(Math.max(0, from - (before[i] ?? 0))));
+      lines.push(...blockLines.slice(Math.max(0, from - (linesBefore[i] ?? 0))));
     }
     return { total, lines: lines.slice(0, count) };
   }
@@ -72,10 +72,10 @@ export class StepLog {
       const { type, step } = peekTypeAndStep(line);
       if (type !== 'step-output') continue;
       let stepIndex = this.#steps.get(step);
-      if (stepIndex === undefined) this.#steps.set(step, (stepIndex = { blocks: [], before: [], total: 0 }));
+      if (stepIndex === undefined) this.#steps.set(step, (stepIndex = { blocks: [], linesBefore: [], total: 0 }));
       if (stepIndex.blocks.at(-1) !== block) {
         stepIndex.blocks.push(block);
-        stepIndex.before.push(stepIndex.total);
+        stepIndex.linesBefore.push(stepIndex.total);
       }
       stepIndex.total += 1;
     }
@@ -104,7 +104,7 @@ export class StepLog {
 }
 
 /** The index of the last number that is not above `limit`, in an ascending list; 0 if all are above it. */
-function lastNotAfter(ascending: readonly number[], limit: number): number {
+function lastIndexAtMost(ascending: readonly number[], limit: number): number {
   let [low, high] = [0, ascending.length - 1];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);

@@ -98,10 +98,9 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile
     encryptsSecrets(spec)
       ? [...planEncryptionSwitch(), ...planSecretRewrite()]
       : [...planSecretRewrite(), ...planEncryptionSwitch()];
-  // `peersOnly`: the hardening level makes keepalived ignore VRRP adverts from other hosts
-  const isPeersOnly = [spec, ...site.previousSpecs].some(({ hardening }) => resolveHardening(hardening)?.peersOnly);
+  const restrictsVrrpToPeers = [spec, ...site.previousSpecs].some(({ hardening }) => resolveHardening(hardening)?.peersOnly);
   const changesEndpoint =
-    hasChanged('endpoint.balancer') || (hasChanged('hardening') && isPeersOnly && resolveEndpoint(spec.endpoint).vrrp);
+    hasChanged('endpoint.balancer') || (hasChanged('hardening') && restrictsVrrpToPeers && resolveEndpoint(spec.endpoint).vrrp);
   return [
     ...repairSteps,
     ...quotaSteps,
