@@ -18,15 +18,15 @@ import { defaultEndpointAddress } from '../../shared/spec/draft/document.ts';
 
 const messages = {
   en: {
-    intro: 'A few questions, and the spec is written to a file. An empty answer means what is in brackets.',
+    intro: 'Answer a few questions to create a spec file. Press Enter to accept the default in brackets.',
     nodes: 'The hosts, one per line: ADDRESS NAME ROLE, such as 10.0.0.11 m1 master. An empty line ends the list.',
-    masters: 'No host is named as a master, so the first ones are:',
-    secrets: 'Passwords and keys in the list were not taken. You will be asked for them.',
+    masters: 'No host has the role master, so these become masters:',
+    secrets: 'Passwords and keys in the list were not imported. You will be asked for them.',
     name: 'Name of the cluster',
     version: 'Kubernetes version',
     user: 'SSH user',
     auth: 'Log in with password, key or agent',
-    key: 'Keys do not fit into a terminal: give them with --secrets FILE, by the names in the spec.',
+    key: 'Private keys cannot be entered at a prompt: pass them with --secrets FILE, under the secret names in the spec.',
     address: "A free address of the masters' network for the API",
     file: 'File for the spec',
     exists: 'This file exists already.',
@@ -162,21 +162,21 @@ async function readHostsFile(path: string, console: Console, signal: AbortSignal
 function buildDraft(imported: Imported, console: Console): Draft {
   const { nodes, access, bastion, settings, secrets } = imported;
   const msg = messages[console.language];
-  const masters = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
+  const promotedCount = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
   // the names that the import generated all say "worker"
   const generatedNames = new Set(
-    imported.assumed.flatMap(({ why: reason, nodes: names }) => (reason === 'name' && masters > 0 ? names : [])),
+    imported.assumed.flatMap(({ why: reason, nodes: names }) => (reason === 'name' && promotedCount > 0 ? names : [])),
   );
   const finalNodes = withGeneratedNames(
     nodes.map((node, i): NodeDraft => ({
       ...node,
-      ...(i < masters && { roles: 'master' }),
+      ...(i < promotedCount && { roles: 'master' }),
       ...(generatedNames.has(node.name) && { name: '' }),
     })),
   );
   const renamed = new Map(nodes.map(({ name }, i) => [name, finalNodes[i]?.name ?? name]));
-  // `assumed` lists the import's guesses; the reason `worker` means that a host without a role became a worker
-  const promoted = new Set(nodes.slice(0, masters).map(({ name }) => name));
+  // a host that becomes a master is no longer reported as an assumed worker
+  const promoted = new Set(nodes.slice(0, promotedCount).map(({ name }) => name));
   const assumed = imported.assumed
     .map(({ why: reason, nodes: names }) => ({
       why: reason,
@@ -185,9 +185,9 @@ function buildDraft(imported: Imported, console: Console): Draft {
     .filter(({ nodes: names }) => names.length > 0);
   for (const line of importSummary({ ...imported, nodes: finalNodes, assumed }, console.language)) console.note(line);
   if (secrets.length > 0) console.note(msg.secrets);
-  if (masters > 0 && nodes.length > 0) {
+  if (promotedCount > 0 && nodes.length > 0) {
     console.note(msg.masters);
-    console.note(formatTable(finalNodes.slice(0, masters).map(({ name, address }) => [name, address])).trimEnd());
+    console.note(formatTable(finalNodes.slice(0, promotedCount).map(({ name, address }) => [name, address])).trimEnd());
   }
   return {
     ...applyImportedSettings(newDraft('prod'), settings),

@@ -44,13 +44,13 @@ export const commonMessages = dictionary({
     support: 'Support bundle…',
     supportTitle: 'Support bundle',
     supportLead:
-      'One file of at most 20 MB with the latest runs, the state of the cluster, and the facts and logs of its hosts. Passwords, keys and tokens are replaced. Look into it before you give it away.',
+      'One file of at most 20 MB with the latest runs, the state of the cluster, and the facts and logs of its hosts. Passwords, keys and tokens are redacted. Review the file before you share it.',
     hideAddresses: 'Hide addresses',
     hideAddressesMeans: 'Each address is replaced by a number. Names of hosts stay.',
     supportWithout: (hosts: number) =>
       hosts === 1
-        ? 'One host did not answer; its logs are not in it.'
-        : `${hosts} hosts did not answer; their logs are not in it.`,
+        ? 'One host did not answer; its logs are not included.'
+        : `${hosts} hosts did not answer; their logs are not included.`,
     supportMake: 'Make the file',
     noMatch: 'Nothing matches',
   },

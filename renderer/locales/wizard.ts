@@ -49,7 +49,7 @@ const en = {
     n === 1 ? '1 host not checked with the present settings' : `${n} hosts not checked with the present settings`,
   notReached: (n: number) => (n === 1 ? '1 host could not be checked' : `${n} hosts could not be checked`),
   clean: 'No problems found',
-  cleanSoFar: 'No problems found on the hosts. The connections between them were not tried yet.',
+  cleanSoFar: 'No problems found on the hosts. The connections between them have not been tested yet.',
   notYet: 'The hosts were not checked yet',
   notYetLead: 'Checking connects to every host and reads its settings. It changes nothing.',
   groupBy: 'Group',

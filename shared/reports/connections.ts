@@ -8,7 +8,7 @@ import { endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-ho
 
 /** One end of a connection: a named group, with its addresses if the spec has them. */
 interface Peer {
-  readonly who: LocalizedText;
+  readonly label: LocalizedText;
   readonly addresses: readonly string[];
 }
 
@@ -23,20 +23,20 @@ export interface Connection {
   readonly why: LocalizedText;
 }
 
-const operator: Peer = { who: { en: 'the computer that runs Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
-const users: Peer = { who: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
+const operator: Peer = { label: { en: 'the computer that runs Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
+const users: Peer = { label: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
 
-const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => ({ who: { en, zh }, addresses });
+const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => ({ label: { en, zh }, addresses });
 
 /**
  * Lists every connection between a cluster's hosts and from outside. Pod traffic to other hosts counts as coming from the pod's
  * node.
  */
 export function listConnections(spec: ClusterSpec): Connection[] {
-  const rows = spec.nodes.map((node) => resolveNode(spec, node));
+  const hosts = spec.nodes.map((node) => resolveNode(spec, node));
   const addresses = (members: readonly ResolvedNode[]) => members.map(({ nodeAddress }) => nodeAddress);
-  const masters = peer('masters', 'master 节点', ...addresses(rows.filter(({ master }) => master)));
-  const nodes = peer('all nodes', '全部节点', ...addresses(rows));
+  const masters = peer('masters', 'master 节点', ...addresses(hosts.filter(({ master }) => master)));
+  const nodes = peer('all nodes', '全部节点', ...addresses(hosts));
   const { endpoint, registry, time, network } = spec;
   const { vip, virtualService, balancer } = resolveEndpoint(endpoint);
   const peersByClientGroup = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
@@ -44,10 +44,10 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   // undefined unless the endpoint has endpoint hosts (dedicated load balancers)
   const endpointHostKind = findDeclaredHosts(endpoint.kind);
   const endpointHosts: Peer[] = endpointHostKind
-    ? [{ who: endpointHostKind.labels.plural, addresses: endpointHostAddresses(spec) }]
+    ? [{ label: endpointHostKind.labels.plural, addresses: endpointHostAddresses(spec) }]
     : [];
   const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => peer('load balancer', '负载均衡', one));
-  // SSH has rows of its own, since hosts may have different ports
+  // SSH is listed separately, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
   const workerFlows = flowsToRole('worker', flows, 0);
   const inbound = flowsToRole('master', flows, 0).map(
@@ -63,10 +63,10 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   );
   const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
   return [
-    ...listSshConnections(spec, rows),
+    ...listSshConnections(spec, hosts),
     ...listSshConnections(
       { ...spec, mutualTrust: false },
-      endpointHostsAsNodes(spec).map((row) => resolveNode(spec, row)),
+      endpointHostsAsNodes(spec).map((host) => resolveNode(spec, host)),
       endpointHostKind?.labels.plural,
     ),
     ...inbound,
@@ -100,14 +100,14 @@ export function listConnections(spec: ClusterSpec): Connection[] {
 /** The SSH connections. Their addresses and ports may differ from those inside the cluster. */
 function listSshConnections(
   { mutualTrust }: ClusterSpec,
-  rows: readonly ResolvedNode[],
-  who: LocalizedText = { en: 'nodes', zh: '节点' },
+  hosts: readonly ResolvedNode[],
+  label: LocalizedText = { en: 'nodes', zh: '节点' },
 ): Connection[] {
-  const bastions = rows.flatMap(({ access }) => access.bastion ?? []);
+  const bastions = hosts.flatMap(({ access }) => access.bastion ?? []);
   const ssh = { protocol: 'tcp', why: { en: 'SSH: deployment and maintenance', zh: 'SSH：部署与维护' } } as const;
   const chain = bastions.flatMap((one): Bastion[] => (one.via ? [one.via, one] : [one]));
   const jumps = new Map(chain.map((one) => [`${one.via?.address ?? ''} ${one.address}:${one.port}`, one]));
-  const ports = [...new Set(rows.map(({ port }) => port))].sort((a, b) => a - b);
+  const ports = [...new Set(hosts.map(({ port }) => port))].sort((a, b) => a - b);
   return [
     ...[...jumps.values()].map(({ address, port, via }) => ({
       ...ssh,
@@ -115,16 +115,16 @@ function listSshConnections(
       ...{ to: [peer('bastion', '堡垒机', address)], port: String(port) },
     })),
     ...ports.map((port) => {
-      const nodesOnPort = rows.filter((row) => row.port === port);
+      const nodesOnPort = hosts.filter((host) => host.port === port);
       const direct = nodesOnPort.some(({ access }) => access.bastion === undefined);
-      const nodes = { who, addresses: nodesOnPort.map(({ address }) => address) };
+      const nodes = { label, addresses: nodesOnPort.map(({ address }) => address) };
       const hops = [...new Set(nodesOnPort.flatMap(({ access }) => access.bastion?.address ?? []))];
       return {
         ...ssh,
         from: [
           ...(direct ? [operator] : []),
           ...hops.map((address) => peer('bastion', '堡垒机', address)),
-          ...(mutualTrust ? [peer('all nodes', '全部节点', ...rows.map(({ nodeAddress }) => nodeAddress))] : []),
+          ...(mutualTrust ? [peer('all nodes', '全部节点', ...hosts.map(({ nodeAddress }) => nodeAddress))] : []),
         ],
         to: [nodes],
         port: String(port),
@@ -144,20 +144,22 @@ function collapseRanges(addresses: readonly string[]): string[] {
     (one: string) => Number(one.slice(one.lastIndexOf('.') + 1)),
     (one: string) => one.slice(0, one.lastIndexOf('.')),
   ];
-  const rows: string[][] = [];
+  const ranges: string[][] = [];
   for (const one of addresses) {
-    const row = rows.at(-1);
-    const previous = row?.at(-1);
+    const range = ranges.at(-1);
+    const previous = range?.at(-1);
     if (
-      row &&
+      range &&
       previous !== undefined &&
       networkPrefix(one) === networkPrefix(previous) &&
       lastOctet(one) === lastOctet(previous) + 1
     )
-      row.push(one);
-    else rows.push([one]);
+      range.push(one);
+    else ranges.push([one]);
   }
-  return rows.flatMap((row) => (row.length < minRangeLength ? row : [`${row[0] ?? ''}-${lastOctet(row.at(-1) ?? '')}`]));
+  return ranges.flatMap((range) =>
+    range.length < minRangeLength ? range : [`${range[0] ?? ''}-${lastOctet(range.at(-1) ?? '')}`],
+  );
 }
 
 const messages = {
@@ -179,7 +181,7 @@ const messages = {
 export function connectionSheet(spec: ClusterSpec, language: Language): Sheet {
   const { title, head, protocols, and } = messages[language];
   const cells = (ends: readonly Peer[]) => [
-    ends.map(({ who }) => who[language]).join(and),
+    ends.map(({ label }) => label[language]).join(and),
     collapseRanges(ends.flatMap(({ addresses }) => addresses)).join(', '),
   ];
   return {

@@ -311,14 +311,14 @@ function checkAutoRenewal({ kubernetes: { version }, certificates, hardening }: 
   );
 }
 
-/** With stacked etcd, every master must use the cluster-wide data directory (the problem's `others`). */
+/** With stacked etcd, every master must use the cluster-wide data directory. */
 function checkStackedEtcdPath(spec: ClusterSpec): Problem[] {
   if (spec.etcd.topology !== 'stacked') return [];
-  const others = resolveStorage(spec).etcd;
+  const clusterWidePath = resolveStorage(spec).etcd;
   return spec.nodes
     .filter((node) => node.roles.includes('master'))
-    .map((node) => ({ node: node.name, path: resolveStorage(spec, node).etcd, others }))
-    .filter(({ path }) => path !== others)
+    .map((node) => ({ node: node.name, path: resolveStorage(spec, node).etcd, others: clusterWidePath }))
+    .filter(({ path }) => path !== clusterWidePath)
     .map((found) => problem('spec.stacked-etcd-path', found));
 }
 

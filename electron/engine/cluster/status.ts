@@ -68,7 +68,7 @@ export async function checkCluster(
       return { ...collected, observation, record, examined };
     },
   );
-  const expires = await firstToExpire(workspace, spec); // the certificate that expires first
+  const expires = await firstToExpire(workspace, spec);
   const { uid } = workspace.cluster;
   const baseStatus = buildClusterStatus(spec, uid, {
     ...details,

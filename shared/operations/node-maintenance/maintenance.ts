@@ -34,9 +34,9 @@ const selectNodes = ({ nodes, unreachable }: FoundCluster, request: MaintenanceR
 export const maintenance: Planner<MaintenanceRequest> = {
   toleratesState: () => true,
   queries: (cluster, request) => {
-    const [{ first }, nodes] = [cluster, selectNodes(cluster, request)];
-    if (request.action === 'uncordon') return nodes.map((node) => ({ host: first.name, argv: cordonQuery(first.layout, node) }));
-    return request.action === 'drain' ? drainQueries(first, nodes) : [];
+    const [{ first: master }, nodes] = [cluster, selectNodes(cluster, request)];
+    if (request.action === 'uncordon') return nodes.map((node) => ({ host: master.name, argv: cordonQuery(master.layout, node) }));
+    return request.action === 'drain' ? drainQueries(master, nodes) : [];
   },
   plan: (cluster, request, resultOf) => {
     const nodes = selectNodes(cluster, request);
@@ -54,29 +54,29 @@ export const maintenance: Planner<MaintenanceRequest> = {
 };
 
 /** Refuses to uncordon a node that somebody else cordoned: it has none of Barque's cordon labels. */
-const checkForeignCordons = ({ first }: FoundCluster, nodes: readonly NamedNode[], resultOf: AnswerTo): Problem[] =>
+const checkForeignCordons = ({ first: master }: FoundCluster, nodes: readonly NamedNode[], resultOf: AnswerTo): Problem[] =>
   nodes
-    .filter((node) => resultOf({ host: first.name, argv: cordonQuery(first.layout, node) }).output.trim() === 'true/')
+    .filter((node) => resultOf({ host: master.name, argv: cordonQuery(master.layout, node) }).output.trim() === 'true/')
     .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));
 
 function buildSteps(
-  { first }: FoundCluster,
+  { first: master }: FoundCluster,
   nodes: readonly NamedNode[],
   { action, losePods = false }: MaintenanceRequest,
 ): StepDraft[] {
-  const onMaster = { phase: 'maintenance', node: first } as const;
+  const onMaster = { phase: 'maintenance', node: master } as const;
   if (action === 'uncordon')
     return nodes.map((node) => ({
       ...onMaster,
       target: node,
       kind: kinds.uncordon,
-      resources: labels.map((label) => uncordonCommand(first.layout, node, label)),
+      resources: labels.map((label) => uncordonCommand(master.layout, node, label)),
     }));
   const cordons = nodes.map((node): StepDraft => ({
     ...onMaster,
     target: node,
     kind: kinds.cordon,
-    resources: [cordonCommand(first.layout, node, cordonLabels.maintenance)],
+    resources: [cordonCommand(master.layout, node, cordonLabels.maintenance)],
   }));
   if (action === 'cordon') return cordons;
   // all are cordoned first, so that no pod is evicted twice

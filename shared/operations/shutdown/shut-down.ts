@@ -35,7 +35,7 @@ export const shutDown: Planner<ShutDownRequest> = {
 const stopKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
 
 function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
-  const { spec, nodes, masters, first } = excludeWipedHosts(cluster);
+  const { spec, nodes, masters, first: firstMaster } = excludeWipedHosts(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
   const stepsOn = (
     kind: StepKind,
@@ -61,7 +61,7 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
     { kind: 'no-containers', but: etcd },
   ]);
   const etcdConsistencyCheck = hasAllEtcdMembers(cluster)
-    ? stepsOn(power.checkEtcdConsistency, [first], systemPods, ({ layout }) => [
+    ? stepsOn(power.checkEtcdConsistency, [firstMaster], systemPods, ({ layout }) => [
         // all members have the same data hash
         healthCheck({ name: 'etcd-hashes-match', pki: etcdClientPki(spec, layout) }, 60),
       ]).map((step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }))

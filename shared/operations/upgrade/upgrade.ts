@@ -14,7 +14,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { kubeadmConfigMap, kubeletConfigMap } from '../../templates/cluster-settings.ts';
 import { snapshotCleanup } from '../planner/snapshot/steps.ts';
 import { type BackupFirst, backupFirst } from '../planner/snapshot/backup-first.ts';
-import type { FoundCluster, Intent, Planner } from '../operation.ts';
+import { type FoundCluster, type Intent, type Planner, states } from '../operation.ts';
 import {
   cordonedNodeWarnings,
   listKubeNodes,
@@ -70,8 +70,8 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
   ...drainQueries(cluster.first, cluster.nodes),
 ];
 
-/** A planner's result (`Intent`) with only blockers (`refused`) and no steps. */
-const blockedIntent = (blockers: readonly Problem[]): Intent => ({
+/** A plan with only blockers and no steps. */
+const blockedPlan = (blockers: readonly Problem[]): Intent => ({
   refused: blockers,
   warnings: [],
   steps: [],
@@ -87,18 +87,16 @@ export interface UpgradeIntent extends Intent {
 export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
-  // `silent` is an unresponsive cluster
-  toleratesState: (state) => state !== 'silent',
+  toleratesState: (state) => state !== states.unresponsive,
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
-  // `cluster` is the observed cluster; `answerTo` returns the result of one of the `queries`
-  plan: (cluster, request, answerTo) => {
-    const cordons = answerTo(cordonsQuery(cluster.first));
+  plan: (cluster, request, resultOf) => {
+    const cordons = resultOf(cordonsQuery(cluster.first));
     const nodesInOrder = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
-    const installed = nodesInOrder.map((node) => parseInstalled(node, cluster, answerTo));
+    const installed = nodesInOrder.map((node) => parseInstalled(node, cluster, resultOf));
     const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;
     const blockers = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
-    if (blockers.length > 0) return blockedIntent(blockers);
+    if (blockers.length > 0) return blockedPlan(blockers);
     const unmanagedKubeNodes = unmanagedNodes(cluster);
     const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedNodeProblems(site, unmanagedKubeNodes);
     const path = findUpgradePath(
@@ -106,18 +104,18 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
       installed,
       unmanagedKubeNodes.flatMap((one) => extractVersion(one.version) ?? []),
     );
-    if ('refused' in path) return blockedIntent([...path.refused, ...unmanaged]);
+    if ('refused' in path) return blockedPlan([...path.refused, ...unmanaged]);
 
     const drain = drainPolicy(cluster, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
     const drainFindings =
       drained.length > 0
-        ? checkDrain(cluster.first, drained, answerTo, { ...request, now: cluster.observed.at })
+        ? checkDrain(cluster.first, drained, resultOf, { ...request, now: cluster.observed.at })
         : { refused: [], warnings: [] };
     const requirements = [
       checkUnfinishedApply(cluster, installed),
       checkUpgradeRequirements(site, installed, path),
-      requiredActions(cluster, installed, answerTo),
+      requiredActions(cluster, installed, resultOf),
     ];
     const edited = path.kubernetes.length > 0 ? editedManifests(installed) : [];
     const backups = planBackups(cluster, path, request);
@@ -140,22 +138,22 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
         drain,
         request.batch ?? Math.ceil(cluster.workers.length / 10),
       ),
-      ...addOnStages(site, answerTo),
+      ...addOnStages(site, resultOf),
       { steps: healthChecksAfter(site, []) },
       { steps: verify(site).filter(({ kind }) => kind === podNetwork) },
       ...(changesVersion ? [backupStage(finalBackupLabel)] : []),
       finalStage(site),
     ]);
     const backup = backups.get(path.kubernetes[0] ?? path.etcd.at(-1) ?? '');
-    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
-    const unready = findUnreadyPods(cluster, answerTo, isResumed);
+    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, resultOf);
+    const unready = findUnreadyPods(cluster, resultOf, isResumed);
     // a resumed upgrade accepted the unmanaged nodes when it began
     const allowsUnmanaged = request.allowUnmanaged === true || isResumed;
     // already upgraded components keep their former settings until the next apply
     const needsApplyAfterwards = settings.isReconfigured && masters.some((master) => !isBehind(master, version));
     const windowBlockers = [
       // without an API server nothing can be listed; a drain still stops at pods without a controller
-      ...(cluster.state.kind === 'silent' ? [] : drainFindings.refused),
+      ...(cluster.state.kind === states.unresponsive ? [] : drainFindings.refused),
       ...(backup?.refused ?? []),
     ];
     return {
@@ -172,16 +170,16 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
         ...settings.warnings,
         ...(needsApplyAfterwards ? [problem('upgrade.apply-afterwards', {})] : []),
         ...(allowsUnmanaged ? unmanaged : []),
-        ...customImageWarnings(site, answerTo),
+        ...customImageWarnings(site, resultOf),
         ...(request.discardEdits ? edited : []),
-        ...(minorOf(path.from) < minorOf(version) ? checkRemovedApis(cluster, version, answerTo) : []),
+        ...(minorOf(path.from) < minorOf(version) ? checkRemovedApis(cluster, version, resultOf) : []),
         ...drainFindings.warnings,
-        ...(drained.length > 0 ? [...cordonedNodeWarnings(cordons), ...singleReplicaWarnings(cluster, answerTo)] : []),
+        ...(drained.length > 0 ? [...cordonedNodeWarnings(cordons), ...singleReplicaWarnings(cluster, resultOf)] : []),
         ...unready.warnings,
         ...(path.kubernetes.length + path.etcd.length > 0 ? apiOutageWarnings(cluster) : []),
         ...(backup?.warnings ?? []),
       ],
-      steps: useStagedBinaries(unready.ignoreInSteps(steps), answerTo),
+      steps: useStagedBinaries(unready.ignoreInSteps(steps), resultOf),
       cleanup,
       monitoring,
       backup: backup ? 'none' : 'required',
@@ -200,7 +198,7 @@ function buildTarget(
   cluster: FoundCluster,
   installed: readonly Installed[],
 ): { readonly site: Site; readonly settings: UpgradeSettings } {
-  const { bundle, spec, wanted = spec } = cluster;
+  const { bundle, spec, wanted: desiredSpec = spec } = cluster;
   if (bundle === undefined) throw new Error('cannot plan the upgrade: its bundle was not opened');
   const none = new Set<never>();
   // the scope of an existing cluster in which nothing changes
@@ -212,7 +210,7 @@ function buildTarget(
     brokenMasters: none,
     skippedSteps: none,
   } as const;
-  const settings = upgradeSettings(spec, wanted, oldestMinor(installed, spec.kubernetes.version), minorOf(bundle.kubernetes));
+  const settings = upgradeSettings(spec, desiredSpec, oldestMinor(installed, spec.kubernetes.version), minorOf(bundle.kubernetes));
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
 }
 

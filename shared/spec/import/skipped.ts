@@ -77,7 +77,7 @@ export const skippedKinds = {
   sheet: { en: 'sheet', zh: '工作表' },
 } as const satisfies Record<string, LocalizedText>;
 
-/** An item of a node list that was not imported: its kind (`what`), name and skip reason (`why`). Never its value, which may be secret. */
+/** An item of a node list that was not imported: its kind, name and skip reason. Never its value, which may be secret. */
 export interface SkippedItem {
   readonly what: keyof typeof skippedKinds;
   readonly name: string;
@@ -93,16 +93,16 @@ const codes: Partial<Record<SkipReason, ProblemCode>> = {
 };
 
 /** The problem code for a skipped item, if it has one. It is not reported as a problem, which would stop the import. */
-export const skippedItemCode = ({ what, why }: SkippedItem): ProblemCode | undefined =>
-  what === 'column' && why === 'unused' ? 'import.column-unknown' : codes[why];
+export const skippedItemCode = ({ what: kind, why: reason }: SkippedItem): ProblemCode | undefined =>
+  kind === 'column' && reason === 'unused' ? 'import.column-unknown' : codes[reason];
 
 /** The maximum length of a name. */
 const maxNameLength = 120;
 
-export const skippedItem = (what: SkippedItem['what'], name: string, why: SkipReason): SkippedItem => ({
-  what,
+export const skippedItem = (kind: SkippedItem['what'], name: string, reason: SkipReason): SkippedItem => ({
+  what: kind,
   name: name.slice(0, maxNameLength),
-  why,
+  why: reason,
 });
 
 /** Removes duplicates, and keeps the order. */

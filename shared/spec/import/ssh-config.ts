@@ -5,8 +5,7 @@ import { skippedItem, type SkippedItem } from './skipped.ts';
 import { parseProxyJump, parseProxyCommand } from './proxy.ts';
 
 interface Block {
-  /** The line number. */
-  readonly at: string;
+  readonly lineNumber: string;
   readonly patterns: readonly string[];
   readonly options: Map<string, string>;
 }
@@ -74,7 +73,7 @@ function hostNames({ patterns, options }: Block, skipped: SkippedItem[]): string
 const withoutComment = (text: string): string => text.replace(/("[^"]*")|(?:^|\s)#.*/g, '$1');
 
 function parseBlocks(text: string, skipped: SkippedItem[]): Block[] {
-  const blocks: Block[] = [{ at: '1', patterns: ['*'], options: new Map() }];
+  const blocks: Block[] = [{ lineNumber: '1', patterns: ['*'], options: new Map() }];
   let isInMatchBlock = false;
   for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
     const [, keyword = '', rawValue = ''] = /^\s*([A-Za-z]+)(?:\s*=|\s)(.*)$/.exec(raw) ?? [];
@@ -85,7 +84,7 @@ function parseBlocks(text: string, skipped: SkippedItem[]): Block[] {
     if (raw.trim() === '' || raw.trim().startsWith('#')) continue;
     isInMatchBlock = name === 'match' || (isInMatchBlock && name !== 'host');
     if (name === 'host')
-      blocks.push({ at: String(i + 1), patterns: value.replaceAll('"', '').split(/[\s,]+/), options: new Map() });
+      blocks.push({ lineNumber: String(i + 1), patterns: value.replaceAll('"', '').split(/[\s,]+/), options: new Map() });
     else if (keyword === '') skipped.push(skippedItem('line', String(i + 1), 'not-understood'));
     else if (isInMatchBlock || !supportedOptions.has(name)) skipped.push(skippedItem('setting', keyword, 'unused'));
     else if (block && !block.options.has(name)) block.options.set(name, value.replace(/^"(.*)"$/, '$1'));
@@ -97,13 +96,13 @@ function resolveHost(name: string, blocks: readonly Block[]): { host: FoundHost;
   const matching = blocks.filter(({ patterns }) => matches(name, patterns));
   // for each option, the first matching block counts
   const option = (key: string): string | undefined => matching.find(({ options }) => options.has(key))?.options.get(key);
-  const at = blocks.find(({ patterns }) => patterns.includes(name))?.at ?? '1';
+  const lineNumber = blocks.find(({ patterns }) => patterns.includes(name))?.lineNumber ?? '1';
   return {
     host: {
       name,
       address: (option('hostname') ?? name).replaceAll('%h', name),
       port: option('port') ?? '',
-      at,
+      at: lineNumber,
       ...optionalLogin({ user: option('user'), keyFile: option('identityfile') }),
     },
     jump: parseJumpHost(option),
@@ -116,7 +115,7 @@ function indexBlocks(blocks: readonly Block[]): (name: string) => Block[] {
   for (const block of blocks)
     for (const key of new Set(block.patterns.map((one) => (isPattern(one) ? '*' : one.toLowerCase()))))
       if (byName.get(key)?.push(block) === undefined) byName.set(key, [block]);
-  const position = new Map(blocks.map((block, at) => [block, at]));
+  const position = new Map(blocks.map((block, index) => [block, index]));
   return (name) =>
     [name.toLowerCase(), '*']
       .flatMap((key) => byName.get(key) ?? [])

@@ -67,23 +67,22 @@ const listImages = ({ images, mentions }: Source, bundled: ReadonlySet<string>):
 ];
 
 /** A chart lists its images, because only Helm can read it; a manifest is parsed again at deployment. */
-export const toBundlePart = (source: Source, bundled: ReadonlySet<string>): BundlePart =>
-  // `unread` is the reason why a chart could not be rendered
-  source.part.kind === 'chart' && source.unread === undefined
-    ? { ...source.part, images: listImages(source, bundled) }
-    : source.part;
+export function toBundlePart(source: Source, bundled: ReadonlySet<string>): BundlePart {
+  const { part, unread: renderError } = source;
+  return part.kind === 'chart' && renderError === undefined ? { ...part, images: listImages(source, bundled) } : part;
+}
 
 /** Summarises the bundled images of each manifest and chart, and those that may be missing. */
 export function summarizeSources(
   sources: readonly Source[],
   bundled: ReadonlySet<string>,
-  lookupErrors: MentionedImages['refused'],
+  lookupErrors: ReadonlyMap<string, Problem>,
 ): Omit<BuildSummary, 'unpinned'> {
   const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(normalizeImageName(image)));
   const findWarnings = (source: Source): Problem[] => {
-    // `kinds`: the source's custom resource kinds that have an image field
-    const { part, kinds = [], mentions } = source;
-    if (kinds.length > 0 && mentions.length === 0) return [problem('build.operator-images', { source: part.name, kinds })];
+    const { part, kinds: kindsWithImageField = [], mentions } = source;
+    if (kindsWithImageField.length > 0 && mentions.length === 0)
+      return [problem('build.operator-images', { source: part.name, kinds: kindsWithImageField })];
     const all = missing(source);
     if (all.length === 0) return [];
     const evidence = all.flatMap(({ image }) => {
@@ -94,12 +93,12 @@ export function summarizeSources(
     const images = all.map(({ image, object }) => `${image} (${object})`);
     return [problem('build.image-candidates', { source: part.name, images }, evidence.length > 0 ? { evidence } : {})];
   };
+  const warnings = sources.flatMap((source) => [...source.warnings, ...findWarnings(source)]);
   return {
     contents: sources.map((source) => ({ kind: kindOf(source), name: source.part.name, images: listImages(source, bundled) })),
     candidates: sources.flatMap((source) =>
       missing(source).map(({ image, object }) => ({ image, source: source.part.name, object })),
     ),
-    // the build's warnings
-    doubts: sources.flatMap((source) => [...source.warnings, ...findWarnings(source)]),
+    doubts: warnings,
   };
 }

@@ -3,10 +3,15 @@ import type { Helper } from './helper.ts';
 
 // Backs up and restores the files that a host had before Barque changed them, as node/helper/files.sh and clean.sh do.
 
+// The directory names are those of the shell scripts.
+const originalsDir = (stateDir: string): string => `${stateDir}/before/kept`;
+const absentMarkersDir = (stateDir: string): string => `${stateDir}/before/none`;
+const writtenDigestsDir = (stateDir: string): string => `${stateDir}/before/own`;
+
 /** Backs up the file at a path before Barque first changes it, or records that there was none. */
 export function backUpOriginal({ machine: { files }, state }: Helper, path: string): void {
-  const backup = `${state}/before/kept${path}`;
-  const absentMarker = `${state}/before/none${path}`;
+  const backup = `${originalsDir(state)}${path}`;
+  const absentMarker = `${absentMarkersDir(state)}${path}`;
   if (files.at(backup) || files.at(absentMarker)) return;
   if (files.at(path)) files.copy(path, backup, 0o700);
   else files.write(absentMarker, 0o600, '', 0o700);
@@ -14,7 +19,7 @@ export function backUpOriginal({ machine: { files }, state }: Helper, path: stri
 
 /** Records the digest of a file that only Barque writes. Pass undefined for a file that other programs write too. */
 export function recordOwnership({ machine: { files }, state }: Helper, path: string, digest: string | undefined): void {
-  const file = `${state}/before/own${path}`;
+  const file = `${writtenDigestsDir(state)}${path}`;
   if (digest === undefined) files.remove(file);
   else files.write(file, 0o600, digest, 0o700);
 }
@@ -49,20 +54,17 @@ function fingerprint({ machine: { files } }: Helper, path: string): string | und
 function listRestorable(helper: Helper): { path: string; backup: string | undefined }[] {
   const { machine, state } = helper;
   const { files } = machine;
-  // `kept` has copies of the originals, `none` marks paths that had no file, and `own` has the digests of what Barque wrote
-  const listBackups = (kind: string) => {
-    const root = `${state}/before/${kind}`;
-    return [...files.entries()].flatMap(([path, { type }]) =>
+  const listPathsUnder = (root: string) =>
+    [...files.entries()].flatMap(([path, { type }]) =>
       type !== 'directory' && path.startsWith(`${root}/`) ? [path.slice(root.length)] : [],
     );
-  };
-  const isUnchanged = (path: string) => fingerprint(helper, path) === files.text(`${state}/before/own${path}`);
+  const isUnchanged = (path: string) => fingerprint(helper, path) === files.text(`${writtenDigestsDir(state)}${path}`);
   return [
-    ...listBackups('none')
+    ...listPathsUnder(absentMarkersDir(state))
       .filter((path) => files.at(path) !== undefined && (isUnchanged(path) || files.read(path)?.length === 0))
       .map((path) => ({ path, backup: undefined })),
-    ...listBackups('kept')
-      .map((path) => ({ path, backup: `${state}/before/kept${path}` }))
+    ...listPathsUnder(originalsDir(state))
+      .map((path) => ({ path, backup: `${originalsDir(state)}${path}` }))
       .filter(({ path, backup }) =>
         files.at(path) === undefined ? true : isUnchanged(path) && fingerprint(helper, path) !== fingerprint(helper, backup),
       ),
@@ -72,13 +74,13 @@ function listRestorable(helper: Helper): { path: string; backup: string | undefi
 /** For the helper request `left others`: files that somebody else has changed since Barque wrote them. */
 export function listChangedByOthers(helper: Helper): string[] {
   const { machine, state } = helper;
-  const root = `${state}/before/own`;
+  const root = writtenDigestsDir(state);
   return [...machine.files.entries().keys()]
     .filter((path) => path.startsWith(`${root}/`) && machine.files.at(path)?.type === 'file')
     .map((path) => path.slice(root.length))
     .filter((path) => {
       const current = fingerprint(helper, path);
-      const known = [machine.files.text(`${root}${path}`), fingerprint(helper, `${state}/before/kept${path}`)];
+      const known = [machine.files.text(`${root}${path}`), fingerprint(helper, `${originalsDir(state)}${path}`)];
       return current !== undefined && !known.includes(current);
     });
 }

@@ -49,7 +49,6 @@ export async function handleRequest(helper: Helper, verb: string, args: readonly
 async function dispatch(helper: Helper, verb: string, args: readonly string[], payload: Buffer): Promise<Reply> {
   const { machine, cluster, state: stateDir, run: runDir, signal } = helper;
   const { files } = machine;
-  const [first = '', second = '', third = ''] = args;
   switch (verb) {
     case 'clock':
       return { output: `${machine.date()}000000\n` };
@@ -58,10 +57,11 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
     case 'paths':
       return { output: formatPaths(machine, args) };
     case 'read': {
-      const entry = files.at(first, true);
+      const [path = '', length = '', offset = ''] = args;
+      const entry = files.at(path, true);
       if (!entry) return { status: 4 };
-      if (entry.type !== 'file') return { status: 1, errors: `head: error reading '${first}': Is a directory\n` };
-      return { output: entry.content.subarray(Number(third), Number(third) + Number(second)) };
+      if (entry.type !== 'file') return { status: 1, errors: `head: error reading '${path}': Is a directory\n` };
+      return { output: entry.content.subarray(Number(offset), Number(offset) + Number(length)) };
     }
     case 'sysctls':
       return { output: lines(args.map((key) => (machine.sysctls.has(key) ? `=${machine.sysctls.get(key) ?? ''}` : '-'))) };
@@ -69,12 +69,18 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
       return { output: lines(args.map((name) => (machine.modules.has(name) ? 'loaded' : 'missing'))) };
     case 'units':
       return { output: formatUnits(helper, args) };
-    case 'run':
-      return runProgram(helper, Number(first), args.slice(1));
-    case 'images':
-      return { output: formatImages(machine, first) };
-    case 'content':
-      return { output: hasContainerd(machine, first) ? lines([...machine.content]) : '' };
+    case 'run': {
+      const [timeout = '', ...argv] = args;
+      return runProgram(helper, Number(timeout), argv);
+    }
+    case 'images': {
+      const [socket = ''] = args;
+      return { output: formatImages(machine, socket) };
+    }
+    case 'content': {
+      const [socket = ''] = args;
+      return { output: hasContainerd(machine, socket) ? lines([...machine.content]) : '' };
+    }
     // lists the blobs in the host's store
     case 'stored':
       return { output: formatBlobs(helper) };
@@ -83,35 +89,42 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
       return {};
     case 'lease':
       return handleLease(machine, runDir, args, helper.link, () => isRunning(machine));
-    case 'wait':
-      return waitForCommand(machine, stateDir, first, Number(second), Number(third), signal);
+    case 'wait': {
+      const [unit = '', offset = '', seconds = ''] = args;
+      return waitForCommand(machine, stateDir, unit, Number(offset), Number(seconds), signal);
+    }
     case 'start':
       return startCommand(helper, args);
-    case 'stop':
-      return stopCommand(machine, first);
+    case 'stop': {
+      const [unit = ''] = args;
+      return stopCommand(machine, unit);
+    }
     case 'remove': {
-      if (first.startsWith(`${stateDir}/`) || first === layout.programStore) files.removeTree(first);
+      const [path = '', backupPolicy] = args;
+      if (path.startsWith(`${stateDir}/`) || path === layout.programStore) files.removeTree(path);
       else {
-        // `keep` asks for a backup of the original file
-        if (second === 'keep') backUpOriginal(helper, first);
-        files.remove(first);
+        if (backupPolicy === 'keep') backUpOriginal(helper, path);
+        files.remove(path);
       }
       return {};
     }
-    case 'move':
-      if (files.at(second)) return { status: 1, errors: `${second} exists\n` };
+    case 'move': {
+      const [from = '', to = ''] = args;
+      if (files.at(to)) return { status: 1, errors: `${to} exists\n` };
       reconcileEtcd(cluster);
-      files.rename(first, second);
+      files.rename(from, to);
       cluster.notify();
       return {};
+    }
     case 'link': {
-      if (files.at(first)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
-      recordCreatedDirectories(helper, dirname(first));
-      if (third === 'keep') {
-        backUpOriginal(helper, first);
-        recordOwnership(helper, first, `-> ${second}`);
+      const [path = '', target = '', backupPolicy] = args;
+      if (files.at(path)?.type === 'directory') throw new FileSystemError(`${path} is a directory`);
+      recordCreatedDirectories(helper, dirname(path));
+      if (backupPolicy === 'keep') {
+        backUpOriginal(helper, path);
+        recordOwnership(helper, path, `-> ${target}`);
       }
-      files.link(first, second);
+      files.link(path, target);
       return {};
     }
     case 'pin':
@@ -138,19 +151,21 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
     case 'note':
       recordSysctls(helper, args);
       return {};
-    case 'sysctl':
-      if (!machine.sysctls.has(first)) return { status: 1, errors: `/proc/sys/${first}: No such file or directory\n` };
-      recordSysctls(helper, [first]);
-      machine.sysctls.set(first, second);
+    case 'sysctl': {
+      const [key = '', value = ''] = args;
+      if (!machine.sysctls.has(key)) return { status: 1, errors: `/proc/sys/${key}: No such file or directory\n` };
+      recordSysctls(helper, [key]);
+      machine.sysctls.set(key, value);
       return {};
+    }
     case 'modprobe':
-      machine.loadModule(first);
+      machine.loadModule(args[0] ?? '');
       return {};
     case 'swapoff':
       machine.swapKib = 0;
       return {};
     case 'hostname':
-      machine.sysctls.set('kernel/hostname', first);
+      machine.sysctls.set('kernel/hostname', args[0] ?? '');
       return {};
     case 'put':
     case 'mkdir':
@@ -159,7 +174,7 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
     case 'import':
     case 'service':
       // requests that need free space on the disk
-      if (machine.isDiskFull) return { status: 1, errors: `${first}: ${noSpace}\n` };
+      if (machine.isDiskFull) return { status: 1, errors: `${args[0] ?? ''}: ${noSpace}\n` };
       return handleWrite(helper, verb, args, payload);
     default:
       return { status: 127 };
@@ -174,56 +189,60 @@ async function handleWrite(
 ): Promise<Reply> {
   const { machine, state, signal } = helper;
   const { files, clock } = machine;
-  const [first = '', second = '', third = ''] = args;
   switch (verb) {
     case 'put': {
-      const [, , , ownership, expected = '-'] = args;
-      if (files.at(first, true)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
-      const before = files.read(first);
+      const [path = '', mode = '', , backupPolicy, expected = '-'] = args;
+      if (files.at(path, true)?.type === 'directory') throw new FileSystemError(`${path} is a directory`);
+      const before = files.read(path);
       if (expected !== '-' && (before === undefined || hexDigest(before) !== expected))
-        throw new FileSystemError(`${first} was modified concurrently`);
-      recordCreatedDirectories(helper, dirname(first));
-      if (ownership === 'keep') {
-        backUpOriginal(helper, first);
-        recordOwnership(helper, first, expected === '-' ? hexDigest(payload) : undefined);
+        throw new FileSystemError(`${path} was modified concurrently`);
+      recordCreatedDirectories(helper, dirname(path));
+      if (backupPolicy === 'keep') {
+        backUpOriginal(helper, path);
+        recordOwnership(helper, path, expected === '-' ? hexDigest(payload) : undefined);
       }
-      files.write(first, parseInt(second, 8), payload);
+      files.write(path, parseInt(mode, 8), payload);
       return {};
     }
-    case 'mkdir':
-      recordCreatedDirectories(helper, first);
-      files.makeDirectories(first, 0o755);
-      files.changeMode(first, parseInt(second, 8));
+    case 'mkdir': {
+      const [path = '', mode = ''] = args;
+      recordCreatedDirectories(helper, path);
+      files.makeDirectories(path, 0o755);
+      files.changeMode(path, parseInt(mode, 8));
       return {};
+    }
     case 'blob': {
-      const packed = args[3] === undefined ? payload : (files.read(`${state}/blobs/${args[3]}`) ?? payload);
-      const content = second === 'gzip' ? gunzip(packed) : packed;
+      const [, encoding, blob = '', sourceBlob] = args;
+      const packed = sourceBlob === undefined ? payload : (files.read(`${state}/blobs/${sourceBlob}`) ?? payload);
+      const content = encoding === 'gzip' ? gunzip(packed) : packed;
       const digest = content && hexDigest(content);
-      if (!content || digest !== baseName(third))
+      if (!content || digest !== baseName(blob))
         return { status: 1, errors: `has the digest ${digest ?? '(none: not in gzip format)'}\n` };
       await clock.wait(durations.blob, signal);
-      const storeParent = dirname(dirname(blobPath(state, third)));
+      const storeParent = dirname(dirname(blobPath(state, blob)));
       recordCreatedDirectories(helper, storeParent);
       files.makeDirectories(storeParent, 0o755);
-      files.write(blobPath(state, third), 0o755, content, 0o700);
+      files.write(blobPath(state, blob), 0o755, content, 0o700);
       return {};
     }
     case 'install': {
-      if (files.at(first, true)?.type === 'directory') throw new FileSystemError(`${first} is a directory`);
-      recordCreatedDirectories(helper, dirname(first));
-      if (third === 'keep') {
-        backUpOriginal(helper, first);
-        recordOwnership(helper, first, baseName(second));
+      const [path = '', blob = '', backupPolicy, mode = ''] = args;
+      if (files.at(path, true)?.type === 'directory') throw new FileSystemError(`${path} is a directory`);
+      recordCreatedDirectories(helper, dirname(path));
+      if (backupPolicy === 'keep') {
+        backUpOriginal(helper, path);
+        recordOwnership(helper, path, baseName(blob));
       }
       // as if a security tool deleted the helm binary right after its installation
-      if (machine.faults.has('helm-removed') && first === `${layout.bin}/helm`) return {};
-      files.changeMode(blobPath(state, second), parseInt(args[3] ?? '', 8));
-      files.copy(blobPath(state, second), first);
+      if (machine.faults.has('helm-removed') && path === `${layout.bin}/helm`) return {};
+      files.changeMode(blobPath(state, blob), parseInt(mode, 8));
+      files.copy(blobPath(state, blob), path);
       return {};
     }
     case 'import': {
-      if (!hasContainerd(machine, second)) return { status: 1, errors: `ctr: failed to dial "${second}": connection refused\n` };
-      const imported = importArchive(assembleArchive(helper, payload, args.slice(2)), machine.content);
+      const [, socket = '', ...pieces] = args;
+      if (!hasContainerd(machine, socket)) return { status: 1, errors: `ctr: failed to dial "${socket}": connection refused\n` };
+      const imported = importArchive(assembleArchive(helper, payload, pieces), machine.content);
       if (typeof imported === 'string') return { status: 1, errors: `ctr: ${imported}\n` };
       await clock.wait(durations.imageImport * imported.images.size, signal);
       for (const digest of imported.blobs) machine.content.add(digest);
@@ -237,9 +256,9 @@ async function handleWrite(
 
 /**
  * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records its config
- * hash (`stamp`). Failures show in the unit's state and journal.
+ * hash. Failures show in the unit's state and journal.
  */
-export async function handleService(helper: Helper, [name = '', action = '', stamp = '']: readonly string[]): Promise<Reply> {
+export async function handleService(helper: Helper, [name = '', action = '', configHash = '']: readonly string[]): Promise<Reply> {
   const { machine, run: runDir } = helper;
   if (action === 'stop') {
     stopUnit(helper, name);
@@ -255,7 +274,7 @@ export async function handleService(helper: Helper, [name = '', action = '', sta
   machine.enable(name);
   if (action === 'start') {
     await startUnit(helper, name);
-    machine.stamps.set(unitKey(runDir, name), stamp);
+    machine.stamps.set(unitKey(runDir, name), configHash);
   }
   return {};
 }
@@ -302,7 +321,7 @@ function formatPaths({ files }: Machine, paths: readonly string[]): string {
 }
 
 function formatUnits({ machine, run: runDir }: Helper, units: readonly string[]): string {
-  const stamps = units.map((unit) => machine.stamps.get(unitKey(runDir, unit)) ?? '-');
+  const configHashes = units.map((unit) => machine.stamps.get(unitKey(runDir, unit)) ?? '-');
   const blocks = units.map((name) => {
     const unit = machine.unit(name);
     const exists = machine.unitText(name) !== undefined;
@@ -319,7 +338,7 @@ function formatUnits({ machine, run: runDir }: Helper, units: readonly string[])
       `ActiveEnterTimestamp=${entered}`,
     ]);
   });
-  return lines(stamps) + blocks.join('\n');
+  return lines(configHashes) + blocks.join('\n');
 }
 
 const hasContainerd = (machine: Machine, socket: string): boolean =>

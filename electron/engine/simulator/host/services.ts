@@ -36,14 +36,13 @@ export async function startUnit({ machine, cluster, programs, signal }: Host, na
   if (name === layout.kubeletUnit) preserveContainers(machine);
   const text = machine.unitText(name) ?? '';
   const argv = parseExecStart(text);
-  // a unit stores its command line as `runs`
-  const runs = argv.join(' ');
+  const commandLine = argv.join(' ');
   const markFailed = (journal: string): void => {
-    machine.setUnit(name, { active: 'failed', runs });
+    machine.setUnit(name, { active: 'failed', runs: commandLine });
     machine.journals.set(name, journal);
   };
   if (!passesAssertions(machine, text)) {
-    machine.setUnit(name, { active: 'inactive', runs });
+    machine.setUnit(name, { active: 'inactive', runs: commandLine });
     machine.journals.set(name, `${name}: Starting requested but asserts failed.\n`);
     cluster.notify();
     return;
@@ -64,7 +63,7 @@ export async function startUnit({ machine, cluster, programs, signal }: Host, na
   } else if (name === layout.etcdUnit) {
     reconcileEtcd(cluster);
     machine.etcd = undefined;
-    machine.setUnit(name, { active: 'activating', runs });
+    machine.setUnit(name, { active: 'activating', runs: commandLine });
     cluster.notify();
     await clock.wait(durations.etcd, signal);
     const failure = findEtcdFailure(cluster, machine);
@@ -72,7 +71,7 @@ export async function startUnit({ machine, cluster, programs, signal }: Host, na
     cluster.notify();
     return;
   } else await clock.wait(name === layout.containerdUnit ? durations.containerd : durations.anyService, signal);
-  machine.setUnit(name, { active: 'active', runs });
+  machine.setUnit(name, { active: 'active', runs: commandLine });
   if (name === layout.kubeletUnit) registerKubelet(cluster, machine);
   cluster.notify();
 }

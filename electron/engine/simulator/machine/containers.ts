@@ -22,8 +22,9 @@ export function findContainer(machine: Machine, component: string): Container | 
   const tracked = machine.containers.get(component);
   if (tracked && (tracked.since >= manifest.since || kubelet.active !== 'active')) return tracked;
   if (kubelet.active !== 'active') return undefined;
-  // the start time: `since` on the simulated clock, `entered` in seconds since the epoch
-  return { since: Math.max(kubelet.since, manifest.since), entered: Math.max(kubelet.entered, manifest.changed) };
+  const simulatedStartMs = Math.max(kubelet.since, manifest.since);
+  const epochStartSeconds = Math.max(kubelet.entered, manifest.changed);
+  return { since: simulatedStartMs, entered: epochStartSeconds };
 }
 
 const pod = z.object({ spec: z.object({ containers: z.array(z.object({ command: z.array(z.string()).default([]) })) }) });

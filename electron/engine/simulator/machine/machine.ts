@@ -4,12 +4,12 @@ import type { Clock } from './clock.ts';
 import { FileTree } from './file-tree.ts';
 import { z } from 'zod';
 
-/** The fixed properties of a practice host: a simulated host, on which Barque can be tried without servers. */
+/** The fixed properties of a simulated host, on which Barque can be tried without servers. */
 export interface MachineConfig {
   /** The host's name, also in the spec. */
   readonly name: string;
   readonly role: 'master' | 'worker';
-  /** Its address in the practice network, and the prefix length of that network. */
+  /** Its address in the simulated network, and the prefix length of that network. */
   readonly address: string;
   readonly prefix: number;
   readonly gateway: string;
@@ -23,14 +23,14 @@ export interface MachineConfig {
 export interface Unit {
   readonly active: 'active' | 'activating' | 'inactive' | 'failed';
   readonly enabled: boolean;
-  /** When the unit entered this state: `since` in practice time (the simulator's clock), `entered` in seconds since the epoch. */
+  /** When the unit entered this state: `since` in simulated time, `entered` in seconds since the epoch. */
   readonly since: number;
   readonly entered: number;
   /** The ExecStart command line that it was started with. */
   readonly runs: string;
 }
 
-/** When a static pod's container started: `since` in practice time, `entered` in seconds since the epoch. */
+/** When a static pod's container started: `since` in simulated time, `entered` in seconds since the epoch. */
 export type Container = Pick<Unit, 'since' | 'entered'>;
 
 /** An image in containerd's namespace k8s.io. */
@@ -45,9 +45,9 @@ export type MemberData = z.infer<typeof memberData>;
 
 /** The etcd process on a machine, with its settings. */
 export interface EtcdProcess {
-  /** The start time of etcd's container, in practice time; undefined for a systemd unit. A new container is a new process. */
+  /** The start time of etcd's container, in simulated time; undefined for a systemd unit. A new container is a new process. */
   readonly container?: number | undefined;
-  /** When the member started, in practice time. */
+  /** When the member started, in simulated time. */
   readonly since?: number | undefined;
   readonly name: string;
   readonly dataDir: string;
