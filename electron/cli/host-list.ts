@@ -1,7 +1,7 @@
 import { assumptions } from '../../shared/spec/import/assumptions.ts';
 import { clusterFields } from '../../shared/spec/import/found.ts';
 import { skippedItemCode, reasons, skippedKinds } from '../../shared/spec/import/skipped.ts';
-import type { Imported } from '../../shared/spec/import/rows.ts';
+import type { ImportedHostList } from '../../shared/spec/import/rows.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { formatTable } from './columns.ts';
 
@@ -17,7 +17,7 @@ const messages = {
 };
 
 /** Summarises what an import used, assumed and skipped, like the UI's preview. Contains no secret. */
-export function importSummary({ nodes, settings, assumed, skipped }: Imported, language: Language): string[] {
+export function importSummary({ nodes, settings, assumed, skipped }: ImportedHostList, language: Language): string[] {
   const msg = messages[language];
   const table = (rows: readonly (readonly string[])[]): string[] => formatTable(rows).split('\n').filter(Boolean);
   const section = (title: string, lines: readonly string[]): string[] =>

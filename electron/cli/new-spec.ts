@@ -5,7 +5,7 @@ import { newDraft, withoutImpossibleRenewal } from '../../shared/spec/draft/new-
 import type { FieldLocation } from '../../shared/spec/draft/field-location.ts';
 import { draftToSpec } from '../../shared/spec/draft/to-spec.ts';
 import { importText } from '../../shared/spec/import/nodes.ts';
-import { type Imported, withGeneratedNames } from '../../shared/spec/import/rows.ts';
+import { type ImportedHostList, withGeneratedNames } from '../../shared/spec/import/rows.ts';
 import { applyImportedSettings } from '../../shared/spec/import/with-settings.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import { throwAll } from '../../shared/problems/problem.ts';
@@ -159,7 +159,7 @@ async function readHostsFile(path: string, console: Console, signal: AbortSignal
 }
 
 /** Builds a draft from an imported list. If it names no master, the first three hosts (or the first one) become masters. */
-function buildDraft(imported: Imported, console: Console): Draft {
+function buildDraft(imported: ImportedHostList, console: Console): Draft {
   const { nodes, access, bastion, settings, secrets } = imported;
   const msg = messages[console.language];
   const promotedCount = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
@@ -198,7 +198,7 @@ function buildDraft(imported: Imported, console: Console): Draft {
 }
 
 /** The problems of a host list: import errors if there are any, otherwise node errors in the resulting spec. */
-const findHostProblems = ({ problems }: Imported, draft: Draft): readonly Problem[] =>
+const findHostProblems = ({ problems }: ImportedHostList, draft: Draft): readonly Problem[] =>
   problems.length > 0 ? problems : findProblemsAt(draft, ({ node }) => node !== undefined);
 
 function findProblemsAt(draft: Draft, matches: (location: FieldLocation) => boolean): readonly Problem[] {

@@ -36,6 +36,6 @@ test('only --local, never the workspace, selects the node that Barque itself run
   const open = async (...argv: string[]) =>
     await openSession(parseTestArguments('status', '-w', dir, ...argv), nonInteractiveConsole, false, signal);
   expect((await open()).connectOptions.local).toBeUndefined();
-  expect((await open()).deployed?.bundle).toBe('/media/site.barque');
+  expect((await open()).lastDeployRequest?.bundle).toBe('/media/site.barque');
   expect((await open('--local', 'master-2')).connectOptions.local).toBe('master-2');
 });

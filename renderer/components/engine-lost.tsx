@@ -14,11 +14,13 @@ export function DisconnectedNotice({ lastEventAt }: { readonly lastEventAt: numb
   const language = useLanguage();
   const inBrowser = window.location.protocol.startsWith('http');
   return (
-    <article className="problem warning" role="alert" aria-label={messages.lost}>
-      <p>{lastEventAt > 0 ? messages.lostSince(formatClockTime(lastEventAt, language)) : messages.lostNothing}</p>
+    <article className="problem warning" role="alert" aria-label={messages.disconnected}>
+      <p>
+        {lastEventAt > 0 ? messages.disconnectedSince(formatClockTime(lastEventAt, language)) : messages.disconnectedWithoutState}
+      </p>
       <ul className="remedies">
-        <li>{messages.lostStart}</li>
-        {inBrowser && <li>{messages.lostAddress}</li>}
+        <li>{messages.restartHint}</li>
+        {inBrowser && <li>{messages.reopenAddressHint}</li>}
       </ul>
       {!inBrowser && (
         <div className="do">

@@ -35,7 +35,7 @@ export function NewPassphrase({
         required
         autoComplete="new-password"
         value={confirmation}
-        error={confirmation !== '' && entered !== confirmation ? messages.differ : undefined}
+        error={confirmation !== '' && entered !== confirmation ? messages.passphraseMismatch : undefined}
         onChange={({ currentTarget: { value } }) => {
           setConfirmation(value);
           notify(entered, value);

@@ -1,4 +1,4 @@
-import { declaredHosts, endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
+import { endpointHostTypes, endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
 import { fieldsOf } from '../../shared/components/fields.ts';
 import { locateField } from '../../shared/spec/draft/field-location.ts';
 import type { Language } from '../../shared/model/language.ts';
@@ -63,7 +63,9 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     networkField('endpoint.address', endpoint, network.address),
     networkField('endpoint.name', endpoint, network.name),
     // the address lists of dedicated load balancer hosts, such as LVS directors
-    ...declaredHosts.map(({ labels }) => networkField(`endpoint.${endpointHostsKey}`, endpoint, labels.field.label[language])),
+    ...endpointHostTypes.map(({ labels }) =>
+      networkField(`endpoint.${endpointHostsKey}`, endpoint, labels.field.label[language]),
+    ),
     networkField('endpoint.port', endpoint, network.port),
     // the field is only shown if there are several CNI plugins
     ...(networkChoices.length > 1 ? [networkField('podNetwork', network.podNetwork)] : []),

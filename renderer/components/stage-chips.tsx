@@ -25,7 +25,7 @@ export function StageChips({
 }: {
   readonly cluster: Pick<ClusterSummary, 'stage' | 'stands' | 'run' | 'condition' | 'health'>;
 }) {
-  const { stage: stages, laterRun, verdicts, wasHealthy, neverChecked } = useMessages(welcomeMessages);
+  const { stage: stages, operationStatus: laterRun, verdicts, wasHealthy, neverChecked } = useMessages(welcomeMessages);
   const language = useLanguage();
   const now = useNow(health !== undefined);
   // a `condition` (such as shut down or a paused upgrade) replaces the health; 'deleted' only until the next deployment starts

@@ -43,19 +43,21 @@ export function SupportButton() {
           <p>{messages.supportLead}</p>
           <Checkbox
             label={messages.hideAddresses}
-            description={messages.hideAddressesMeans}
+            description={messages.hideAddressesHint}
             checked={hideAddresses}
             onChange={(event) => setHideAddresses(event.currentTarget.checked)}
           />
           <ProblemList problems={create.problems} />
           {created !== undefined && <SavedPath path={created.path} />}
-          {created !== undefined && created.missing > 0 && <p className="quiet">{messages.supportWithout(created.missing)}</p>}
+          {created !== undefined && created.missing > 0 && (
+            <p className="quiet">{messages.supportMissingHosts(created.missing)}</p>
+          )}
           <div className="dialog-actions">
             <Button variant="default" onClick={() => setOpened(false)}>
               {messages.close}
             </Button>
             <Button loading={create.busy} onClick={() => create.run()}>
-              {messages.supportMake}
+              {messages.createSupportBundle}
             </Button>
           </div>
         </div>

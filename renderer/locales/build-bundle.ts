@@ -19,8 +19,8 @@ const en = {
   splits: { whole: 'One file', fat32: 'Parts of 4000 MiB (FAT32)', cd: 'Parts of 600 MiB' },
   key: 'Signing key',
   keyHint: 'Without a key the bundle is not signed. To deploy it, an operator must enter their name and accept the risk.',
-  keyMake: 'Create a key pair',
-  keyMade: (files: string) =>
+  createKeyPair: 'Create a key pair',
+  keyPairCreated: (files: string) =>
     `Created: ${files}. Keep the private key (.key) secret: it signs bundles. Give the public key (.pub) to the operators who verify them.`,
   downloads: 'Downloads',
   from: 'Upgrade from',
@@ -71,7 +71,7 @@ const en = {
   isoChoose: 'ISO image of a DVD (.iso)',
   isoSums: 'SHA-256 of the ISO image, or the list that the distribution publishes (SHA256SUMS)',
   isoSumsHint: 'Needed if nothing in the image is signed, as on the DVDs of Debian and the RHEL family.',
-  make: 'Make the bundle',
+  startBuild: 'Make the bundle',
   resume: 'Resume',
   another: 'Make another',
   stop: 'Stop',
@@ -96,7 +96,8 @@ const en = {
   cached: 'Already cached',
   signedBy: 'Signed by',
   unsigned: 'Nobody. To deploy it, an operator must enter their name and accept the risk.',
-  shareKeyHint: 'Operators at the site must verify this public key before they trust it. Send it through a separate channel from the bundle.',
+  shareKeyHint:
+    'Operators at the site must verify this public key before they trust it. Send it through a separate channel from the bundle.',
   nextStep: 'Carry the file, or all of its parts, to the site, and select it there as the bundle.',
 };
 
@@ -122,8 +123,8 @@ export const buildBundleMessages = dictionary({
     splits: { whole: '单个文件', fat32: '每卷 4000 MiB（FAT32）', cd: '每卷 600 MiB' },
     key: '签名密钥',
     keyHint: '不指定则离线包没有签名，部署者必须填写姓名并接受。',
-    keyMake: '生成一对密钥',
-    keyMade: (files) => `已生成：${files}。前者用于签名，请妥善保密；后者交给需要信任这些离线包的人。`,
+    createKeyPair: '生成一对密钥',
+    keyPairCreated: (files) => `已生成：${files}。前者用于签名，请妥善保密；后者交给需要信任这些离线包的人。`,
     downloads: '获取方式',
     from: '升级起点',
     fromHint: '包含中间版本，最多跨三个次版本。',
@@ -169,7 +170,7 @@ export const buildBundleMessages = dictionary({
     isoChoose: 'DVD 的 ISO 映像（.iso）',
     isoSums: 'ISO 映像的 SHA-256，或发行版公布的列表（SHA256SUMS）',
     isoSumsHint: '映像中没有签名时必须提供，例如 Debian 和 RHEL 系列的 DVD。',
-    make: '制作离线包',
+    startBuild: '制作离线包',
     resume: '继续制作',
     another: '再制作一个',
     stop: '停止',

@@ -29,9 +29,9 @@ export const networkMessages = dictionary({
     servers: 'NTP servers',
     skew: (ms: number) => `The clocks of the connected hosts differ from this machine's by up to ${ms} ms`,
     validity: 'Validity of the certificates',
-    terms: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
-    otherTerm: 'other',
-    termHints: {
+    validityPeriods: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
+    otherValidity: 'other',
+    validityHints: {
       'year-1':
         'The certificates must be renewed every year, on the page “Certificates”. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
@@ -40,7 +40,8 @@ export const networkMessages = dictionary({
         'No renewal is ever needed. A stolen key works for as long as the cluster exists: Kubernetes cannot revoke certificates.',
       other: 'As entered under Advanced.',
     },
-    termOfParent: 'The company’s CA signs the CAs of this cluster, so no certificate is valid for longer than the company’s.',
+    validityLimitedByParentCa:
+      'The company’s CA signs the CAs of this cluster, so no certificate is valid for longer than the company’s.',
     backup: 'Scheduled backups',
     interval: 'The masters back up etcd',
     never: 'never',
@@ -94,16 +95,16 @@ export const networkMessages = dictionary({
     servers: 'NTP 服务器',
     skew: (ms: number) => `已连接主机的时钟与本机最多相差 ${ms} 毫秒`,
     validity: '证书有效期',
-    terms: { 'year-1': '1 年', 'years-10': '10 年', 'years-100': '100 年' },
-    otherTerm: '其他',
-    termHints: {
+    validityPeriods: { 'year-1': '1 年', 'years-10': '10 年', 'years-100': '100 年' },
+    otherValidity: '其他',
+    validityHints: {
       'year-1': '每年需要有人续期一次，可在“证书”页面完成，期间集群持续可用。私钥一旦泄露，最多一年后失效。CA 有效期为 10 年。',
       'years-10':
         '10 年内无需续期。10 年后所有证书在同一天到期，集群随之不可用。私钥一旦泄露，在此之前一直有效：Kubernetes 不能吊销证书。',
       'years-100': '无需续期。私钥一旦泄露，在集群的整个使用期内一直有效：Kubernetes 不能吊销证书。',
       other: '以“高级”中填写的天数为准。',
     },
-    termOfParent: '集群的 CA 由企业 CA 签发，因此所有证书的有效期都不会超过企业 CA 的证书。',
+    validityLimitedByParentCa: '集群的 CA 由企业 CA 签发，因此所有证书的有效期都不会超过企业 CA 的证书。',
     backup: '定时备份',
     interval: 'master 自动备份 etcd',
     never: '不备份',

@@ -46,12 +46,12 @@ export const commonMessages = dictionary({
     supportLead:
       'One file of at most 20 MB with the latest runs, the state of the cluster, and the facts and logs of its hosts. Passwords, keys and tokens are redacted. Review the file before you share it.',
     hideAddresses: 'Hide addresses',
-    hideAddressesMeans: 'Each address is replaced by a number. Names of hosts stay.',
-    supportWithout: (hosts: number) =>
+    hideAddressesHint: 'Each address is replaced by a number. Names of hosts stay.',
+    supportMissingHosts: (hosts: number) =>
       hosts === 1
         ? 'One host did not answer; its logs are not included.'
         : `${hosts} hosts did not answer; their logs are not included.`,
-    supportMake: 'Make the file',
+    createSupportBundle: 'Make the file',
     noMatch: 'Nothing matches',
   },
   zh: {
@@ -98,9 +98,9 @@ export const commonMessages = dictionary({
     supportLead:
       '一个不超过 20 MB 的文件，包含最近的运行记录、集群状态、主机信息和日志。密码、私钥和令牌已替换。发送前请先查看内容。',
     hideAddresses: '隐藏地址',
-    hideAddressesMeans: '每个地址替换为编号；主机名保留。',
-    supportWithout: (hosts) => `${hosts} 台主机没有应答，不包含其日志。`,
-    supportMake: '生成文件',
+    hideAddressesHint: '每个地址替换为编号；主机名保留。',
+    supportMissingHosts: (hosts) => `${hosts} 台主机没有应答，不包含其日志。`,
+    createSupportBundle: '生成文件',
     noMatch: '没有匹配项',
   },
 });

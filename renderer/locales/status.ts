@@ -20,7 +20,10 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
     'Resume the deployment with the same settings.',
   ],
   standing: ['All nodes are Ready, and etcd and the API server answer on every master.', 'There is nothing to do.'],
-  unhealthy: ['The API works, but a health check fails.', 'Fix the problems shown below and on the Nodes page, then check again.'],
+  unhealthy: [
+    'The API works, but a health check fails.',
+    'Fix the problems shown below and on the Nodes page, then check again.',
+  ],
   'shut-down': ['The cluster was shut down gracefully.', 'Start the cluster.'],
   'upgrade-paused': ['The cluster works, but its nodes may run different versions.', 'Resume the upgrade.'],
   'replacement-unfinished': ['A lost node was removed, and its new host has not joined yet.', 'Continue the replacement.'],

@@ -4,14 +4,14 @@ const en = {
   beginTitle: 'Survey a site',
   beginLead:
     'Name the site, then enter its servers. Barque logs in to each and reports what would block a deployment. It changes nothing on them, and needs no bundle.',
-  real: 'Survey servers',
-  realLead: 'You need their addresses and a login. If you deploy a cluster later, it gets this name.',
+  realServersTitle: 'Survey servers',
+  realServersLead: 'You need their addresses and a login. If you deploy a cluster later, it gets this name.',
   name: 'Name of the site',
   begin: 'Begin',
   practise: 'Practise',
   practiseLead: 'Run the same survey on simulated nodes.',
-  practiseDo: 'Survey practice nodes',
-  earlier: 'Surveys on this computer',
+  startPractice: 'Survey practice nodes',
+  previousSurveys: 'Surveys on this computer',
 
   lead: 'The hosts, and what would block a deployment. Nothing was changed on them.',
   probe: 'Probe the hosts',
@@ -22,14 +22,14 @@ const en = {
   empty: 'No host was probed yet',
   emptyLead: 'Enter the servers and their login. They are probed as soon as they are reached.',
   toNodes: 'To the nodes',
-  notAll: 'Some hosts were not probed',
+  notAllProbed: 'Some hosts were not probed',
   noMaster: 'No node is a master yet, so all are checked as workers. You can choose roles on the nodes screen.',
 
   kubernetes: 'Newest Kubernetes for all hosts',
   newest: 'This is the newest version in the catalogue.',
   noVersion: 'None',
   noVersionLead: (minor: string) => `Not even ${minor} runs on all of them:`,
-  notNewer: (minor: string) => `${minor} does not run on all of them:`,
+  unsupportedMinorLead: (minor: string) => `${minor} does not run on all of them:`,
   more: (n: number) => (n === 1 ? 'and 1 more host' : `and ${n} more hosts`),
 
   saveResults: 'Save the results',
@@ -53,8 +53,8 @@ const en = {
   selinuxOff: 'SELinux off',
   nothing: 'nothing',
   findings: 'What would block a deployment',
-  clean: 'No problems found',
-  cleanLead: 'The content of a bundle is checked when you choose one.',
+  noFindings: 'No problems found',
+  noFindingsLead: 'The content of a bundle is checked when you choose one.',
 };
 
 /** The site survey. */
@@ -63,14 +63,14 @@ export const surveyPageMessages = dictionary({
   zh: {
     beginTitle: '勘察现场',
     beginLead: '输入服务器后，Barque 会逐台登录查看，指出部署集群前需要解决的问题。不对服务器做任何更改，也不需要离线包。',
-    real: '勘察服务器',
-    realLead: '需要服务器的地址和登录方式。此名称也用于之后可能部署的集群。',
+    realServersTitle: '勘察服务器',
+    realServersLead: '需要服务器的地址和登录方式。此名称也用于之后可能部署的集群。',
     name: '现场名称',
     begin: '开始',
     practise: '演练勘察',
     practiseLead: '流程相同，但节点只存在于本程序中。',
-    practiseDo: '勘察演练节点',
-    earlier: '本机上的勘察记录',
+    startPractice: '勘察演练节点',
+    previousSurveys: '本机上的勘察记录',
 
     lead: '各主机的现状，以及部署集群前需要解决的问题。未对主机做任何更改。',
     probe: '勘察主机',
@@ -81,14 +81,14 @@ export const surveyPageMessages = dictionary({
     empty: '尚未勘察任何主机',
     emptyLead: '请输入服务器及其登录方式；一旦能够连接，即自动勘察。',
     toNodes: '前往节点',
-    notAll: '部分主机尚未勘察',
+    notAllProbed: '部分主机尚未勘察',
     noMaster: '还没有 master 节点，因此全部按 worker 检查。角色在“节点”中选择。',
 
     kubernetes: '所有主机均支持的最新 Kubernetes 版本',
     newest: '已是版本目录中的最新版本。',
     noVersion: '无',
     noVersionLead: (minor) => `部分主机不支持 ${minor}，更早的版本不在目录中：`,
-    notNewer: (minor) => `部分主机不支持 ${minor}：`,
+    unsupportedMinorLead: (minor) => `部分主机不支持 ${minor}：`,
     more: (n) => `另有 ${n} 台主机`,
 
     saveResults: '导出结果',
@@ -111,7 +111,7 @@ export const surveyPageMessages = dictionary({
     selinuxOff: 'SELinux 未启用',
     nothing: '无',
     findings: '需要解决的问题',
-    clean: '没有需要解决的问题',
-    cleanLead: '选择离线包之后，还会检查其内容是否齐全。',
+    noFindings: '没有需要解决的问题',
+    noFindingsLead: '选择离线包之后，还会检查其内容是否齐全。',
   },
 });

@@ -39,7 +39,7 @@ function Crashed({ error, retry }: { readonly error: string; readonly retry: () 
   return (
     <div role="alert">
       <EmptyState title={messages.crashed} lead={messages.crashedLead(error)}>
-        <Button onClick={retry}>{messages.showAgain}</Button>
+        <Button onClick={retry}>{messages.tryAgain}</Button>
       </EmptyState>
     </div>
   );

@@ -36,7 +36,7 @@ export function Frame({
   return (
     <div className={sidebar === undefined ? 'shell alone' : 'shell'}>
       <button type="button" className="skip" onClick={() => mainRef.current?.focus()}>
-        {messages.skip}
+        {messages.skipToContent}
       </button>
       <Header cluster={cluster} />
       {sidebar}

@@ -41,7 +41,7 @@ export function NoAccess() {
                 placeholder="http://127.0.0.1:…/#…"
                 value={url}
                 onChange={(event) => setUrl(event.currentTarget.value)}
-                error={isSubmitted && isInvalid ? messages.noAddress : undefined}
+                error={isSubmitted && isInvalid ? messages.invalidAddress : undefined}
                 data-autofocus
               />
               <Button type="submit">{messages.connect}</Button>

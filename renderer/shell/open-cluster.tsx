@@ -114,9 +114,10 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
   const isPending = useCluster(hasPending);
   const operationDialog = useCluster((state) => state.flow);
-  const markVisited = useCluster((state) => state.visit);
+  const markVisited = useCluster((state) => state.markVisited);
   useEffect(() => step && markVisited(step), [step, markVisited]);
-  const showsLiveStatus = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
+  const showsLiveStatus =
+    run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
   const live = useStatusPolling(dir, showsLiveStatus && hasDeploymentStarted(summary));
   const Page = step === undefined ? OverviewPage : screens[step];
   const simulatorControls = (

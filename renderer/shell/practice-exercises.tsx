@@ -74,7 +74,7 @@ export function PracticeExercises() {
             {messages.fullDisk}
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => inject.run(nodes.at(-1), 'damage', 'isDamaged')}>
-            {messages.loseFiles}
+            {messages.loseRedundancy}
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => openDialog?.({ operation: 'add-nodes' })}>
             {messages.scaleOut}

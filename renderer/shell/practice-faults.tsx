@@ -19,7 +19,7 @@ export function PracticeFaults() {
   return (
     <>
       <button type="button" className="faults-open" onClick={() => setOpened(true)}>
-        {messages.faultsOpen}
+        {messages.openFaultsDialog}
       </button>
       <Modal
         opened={opened}

@@ -30,7 +30,7 @@ export function Sidebar(props: Props) {
       ? ([undefined, 'backups', 'security', 'history'] as const)
       : (['security'] as const);
   return (
-    <nav className="rail" aria-label={isSurvey ? messages.surveyRail : messages.rail}>
+    <nav className="rail" aria-label={isSurvey ? messages.surveySidebarLabel : messages.deploySidebarLabel}>
       <WizardSteps {...props} />
       {extraPages.map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
@@ -52,7 +52,7 @@ function ConsolePages(props: Props) {
   const state = runState({ summary, isDisconnected });
   const inSettings = settingsSteps.some((step) => step === current);
   return (
-    <nav className="rail" aria-label={messages.rail}>
+    <nav className="rail" aria-label={messages.sidebarLabel}>
       {[undefined, ...consolePageNames.filter((name) => name !== 'history')].map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
       ))}

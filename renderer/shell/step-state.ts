@@ -108,7 +108,7 @@ function checksState(cluster: WizardState): StepState {
   if (wasChecked(cluster.summary) && cluster.hosts.size === 0) return 'done';
   const draftSpec = cachedSpec(cluster.draft);
   if (!('spec' in draftSpec) || cluster.hosts.size === 0 || cluster.surveying) return 'todo';
-  const { findings, missingHosts } = runPreflightChecks(draftSpec.spec, cluster);
+  const { findings, uncheckedRequiredHosts: missingHosts } = runPreflightChecks(draftSpec.spec, cluster);
   if (unacceptedBlockers(findings, currentAcceptances(cluster)).length > 0) return 'attention';
   return missingHosts.length === 0 ? 'done' : 'todo';
 }

@@ -42,7 +42,7 @@ export interface ChangedKey {
 }
 
 /** A request to open the dialog that starts an operation, with its initial values. */
-export type Flow =
+export type OperationDialogRequest =
   | OperationRequest
   | { readonly operation: 'add-nodes' }
   | { readonly operation: 'discard' }
@@ -65,7 +65,7 @@ export interface ClusterState {
   /** The saved draft's pending changes, as computed by the engine; undefined until loaded. */
   readonly pending: Output<'clusters.pending'> | undefined;
   /** The open operation dialog. */
-  readonly flow: Flow | undefined;
+  readonly flow: OperationDialogRequest | undefined;
   /** The screens that were shown since the cluster was opened. */
   readonly visited: ReadonlySet<ScreenName>;
   readonly bundle: OpenedBundle;
@@ -86,8 +86,8 @@ export interface ClusterState {
   /** Saves the draft, and reloads its pending changes. */
   readonly loadPendingChanges: () => Promise<void>;
   /** Opens the dialog of an operation, or closes it. */
-  readonly openDialog: (flow: Flow | undefined) => void;
-  readonly visit: (screen: ScreenName) => void;
+  readonly openDialog: (flow: OperationDialogRequest | undefined) => void;
+  readonly markVisited: (screen: ScreenName) => void;
   /** Changes the draft, which is saved a moment later. */
   readonly edit: (change: (draft: Draft) => Draft) => void;
   /** Saves unsaved changes now. */
@@ -270,7 +270,7 @@ export function createClusterStore(
 
       loadPendingChanges: () => saver.flush().then(loadPendingChanges),
       openDialog: (flow) => set({ flow }),
-      visit: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
+      markVisited: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
 
       edit: (change) => {
         set((previous) => ({ draft: change(previous.draft), isPlanRefused: false }));

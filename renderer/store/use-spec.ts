@@ -34,7 +34,7 @@ export interface PreflightResult {
   /** Hosts of the spec without facts, or without a test of the customer's registry. */
   readonly uncheckedHosts: readonly string[];
   /** The unchecked hosts that the deployment needs: all of them, or only the joining ones for an existing cluster. */
-  readonly missingHosts: readonly string[];
+  readonly uncheckedRequiredHosts: readonly string[];
   /** Computed lazily for the *Checks* page: the sidebar does not need them, and must not delay a frame. */
   readonly details: () => PreflightDetails;
 }
@@ -74,7 +74,12 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
     if (host.state === 'probed' && (!needsRegistryTest || host.facts.registry !== undefined)) facts.set(name, host.facts);
   const uncheckedHosts = spec.nodes.filter(({ name }) => !facts.has(name)).map(({ name }) => name);
   if (bundle.state !== 'open' || !spec.nodes.some(({ name, roles }) => facts.has(name) && roles.includes('master')))
-    return { findings: [], uncheckedHosts, missingHosts: uncheckedHosts, details: () => ({ skippedChecks: [], autoFixes: [] }) };
+    return {
+      findings: [],
+      uncheckedHosts,
+      uncheckedRequiredHosts: uncheckedHosts,
+      details: () => ({ skippedChecks: [], autoFixes: [] }),
+    };
   // if all hosts were reinstalled, a new cluster is created
   const record =
     isDeployed(storedRecord) && [...facts.values()].some((one) => isJoined(one, summary.uid)) ? storedRecord : undefined;
@@ -103,7 +108,7 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
     // The number of masters is only certain when all hosts are known.
     findings: uncheckedHosts.length === 0 ? findings : findings.filter(({ check }) => check !== 'quorum'),
     uncheckedHosts,
-    missingHosts: joining.size > 0 ? uncheckedHosts.filter((name) => joining.has(name)) : uncheckedHosts,
+    uncheckedRequiredHosts: joining.size > 0 ? uncheckedHosts.filter((name) => joining.has(name)) : uncheckedHosts,
     details,
   };
 }

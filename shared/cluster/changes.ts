@@ -15,7 +15,7 @@ import {
 import { fitsQuota } from './health/etcd-space.ts';
 import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
-import { type UnreachableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
+import { type UnavailableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
 
 /** What a plan may change. The plan leaves everything else untouched. */
 export type Scope =
@@ -177,7 +177,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
  * Whether the nodes may be down because an unfinished run gave them settings that they cannot run with. A rollout goes node by
  * node and stops at the first failure, so at most one node is affected.
  */
-const mayBeCausedByUnfinishedRun = (unreachable: readonly UnreachableNode[], { attempted = [] }: ClusterRecord): boolean =>
+const mayBeCausedByUnfinishedRun = (unreachable: readonly UnavailableNode[], { attempted = [] }: ClusterRecord): boolean =>
   attempted.length > 0 &&
   unreachable.length === 1 &&
   unreachable.every(({ how: reason }) => reason === 'not-ready' || reason === 'api-silent');
@@ -186,7 +186,7 @@ const isApiServerDown = ({ hosts }: Observed, { nodes }: ClusterRecord, name: st
   nodes.some((node) => node.name === name && node.master) && hosts.find(({ host }) => host === name)?.api?.kind !== 'answers';
 
 /** The master of a single-master cluster, if its etcd is healthy and an unfinished run may have broken its API server. */
-function findBrokenSingleMaster({ hosts }: Observed, { nodes, attempted = [] }: ClusterRecord): UnreachableNode | undefined {
+function findBrokenSingleMaster({ hosts }: Observed, { nodes, attempted = [] }: ClusterRecord): UnavailableNode | undefined {
   const [singleMaster, ...others] = nodes.filter(({ master }) => master);
   const view = hosts.find(({ host }) => host === singleMaster?.name);
   return view && others.length === 0 && attempted.length > 0 && isServing(view.etcd)

@@ -77,7 +77,7 @@ export interface EvictablePod {
   /** Its termination grace period, in seconds. */
   readonly graceSeconds: number;
   /** If it is terminating: when its grace period ends, in ms since the epoch. */
-  readonly endsAt: number | undefined;
+  readonly deletionTime: number | undefined;
   readonly finalizers: readonly string[];
 }
 
@@ -123,7 +123,7 @@ function toEvictablePod(pod: Pod): EvictablePod {
   const { uid = fullName(pod), labels = {}, deletionTimestamp, finalizers = [] } = pod.metadata;
   const graceSeconds = hasCompleted(pod) ? 0 : (pod.spec.terminationGracePeriodSeconds ?? 30);
   const endsAt = deletionTimestamp === undefined ? undefined : Date.parse(deletionTimestamp);
-  return { name: fullName(pod), uid, labels, graceSeconds, endsAt, finalizers };
+  return { name: fullName(pod), uid, labels, graceSeconds, deletionTime: endsAt, finalizers };
 }
 
 /**
@@ -167,7 +167,7 @@ const stuckAfterMs = 60_000;
 /** The pods that should have terminated by `now`, each with its finalizers in parentheses. */
 export const stuckPods = ({ evictablePods }: Eviction, now: number): string[] =>
   evictablePods
-    .filter(({ endsAt }) => endsAt !== undefined && endsAt + stuckAfterMs < now)
+    .filter(({ deletionTime: endsAt }) => endsAt !== undefined && endsAt + stuckAfterMs < now)
     .map(({ name, finalizers }) => (finalizers.length > 0 ? `${name} (${finalizers.join(', ')})` : name));
 
 /** The pods whose grace period is as long as the drain timeout or longer, each with that period. */
@@ -180,7 +180,9 @@ export const slowPods = ({ evictablePods }: Eviction, seconds: number): string[]
 export function buildExclusionSelector(excluded: readonly EvictablePod[], included: readonly EvictablePod[]): string {
   const terms = excluded.flatMap(({ labels }) =>
     Object.entries(labels)
-      .filter(([key, value]) => /^[\w./-]+=[\w.-]+$/.test(`${key}=${value}`) && included.every((pod) => pod.labels[key] !== value))
+      .filter(
+        ([key, value]) => /^[\w./-]+=[\w.-]+$/.test(`${key}=${value}`) && included.every((pod) => pod.labels[key] !== value),
+      )
       .slice(0, 1)
       .map(([key, value]) => `${key}!=${value}`),
   );

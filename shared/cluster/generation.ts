@@ -52,7 +52,7 @@ export function nextGeneration(
  * The paths of the cluster settings that differ between two specs. Ignores what is local to an operator: SSH access and secret
  * names.
  */
-export const settingsChanged = (previous: ClusterSpec, next: ClusterSpec): string[] =>
+export const changedSettingPaths = (previous: ClusterSpec, next: ClusterSpec): string[] =>
   diffSpecs(
     previous,
     next,
@@ -96,7 +96,7 @@ export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | u
   return (
     sharedFields(a) !== sharedFields(b) ||
     a.spec.kubernetes.version !== b.spec.kubernetes.version ||
-    settingsChanged(a.spec, b.spec).length > 0
+    changedSettingPaths(a.spec, b.spec).length > 0
   );
 }
 
@@ -122,7 +122,7 @@ export function findSpecAppliedElsewhere(
   const recorded = new Set(record.nodes.map(({ name }) => name));
   const live = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0];
   const isKnown = (applied: ClusterSpec): boolean =>
-    [record.spec, ...(record.attempted ?? [])].some((own) => settingsChanged(own, applied).length === 0) &&
+    [record.spec, ...(record.attempted ?? [])].some((own) => changedSettingPaths(own, applied).length === 0) &&
     applied.nodes.every(
       ({ name, address, nodeAddress = address }) =>
         recorded.has(name) || live?.some((node) => node.address === nodeAddress) === false,
@@ -149,7 +149,7 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
   const localGeneration = generationOf(record)?.number ?? 0;
   const params = {
     ...{ own: localGeneration, generation: newest?.number ?? 0, by: newest?.by ?? '' },
-    ...{ nodes, settings: applied ? settingsChanged(record.spec, applied) : [] },
+    ...{ nodes, settings: applied ? changedSettingPaths(record.spec, applied) : [] },
   };
   return [problem('workspace.stale', params), ...unrecordedMembers(record, observed)];
 }

@@ -30,7 +30,11 @@ export const parseNodeImages = (output: string): NodeImages[] =>
     if (names === undefined) return [];
     const isComplete = sizes !== '' && sizes.split(' ').length < maxReportedImages;
     return [
-      { name, isSchedulable: !/\bNo(Schedule|Execute)\b/.test(effects), images: isComplete ? new Set(names.split(' ')) : undefined },
+      {
+        name,
+        isSchedulable: !/\bNo(Schedule|Execute)\b/.test(effects),
+        images: isComplete ? new Set(names.split(' ')) : undefined,
+      },
     ];
   });
 

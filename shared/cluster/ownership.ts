@@ -89,7 +89,7 @@ export function findUndefinedKind(errors: string, objects: readonly KubernetesOb
 }
 
 /** The objects to be applied that already exist, and the existing classes of each kind that gets a default class. */
-export interface Existing {
+export interface ExistingObjectsAndClasses {
   readonly objects: readonly ExistingObject[];
   readonly classes: readonly ExistingObject[];
 }
@@ -98,7 +98,10 @@ export interface Existing {
 const MAX_LISTED = 30;
 
 /** Why these objects must not be applied: they would overwrite objects of another owner, or add a second default class. */
-export function findOwnershipConflicts(desired: readonly KubernetesObject[], { objects, classes }: Existing): Problem[] {
+export function findOwnershipConflicts(
+  desired: readonly KubernetesObject[],
+  { objects, classes }: ExistingObjectsAndClasses,
+): Problem[] {
   const foreign = objects
     .filter(({ isOwn }) => !isOwn)
     .map(({ kind, namespace, name }) => `${kind}/${name}${namespace === '' ? '' : ` (${namespace})`}`);

@@ -13,7 +13,7 @@ export const unavailabilityReasons = ['unreached', 'emptied', 'no-node', 'not-re
  * not serve.
  */
 const unavailableNode = z.strictObject({ host: hostText(), how: z.enum(unavailabilityReasons) });
-export type UnreachableNode = z.infer<typeof unavailableNode>;
+export type UnavailableNode = z.infer<typeof unavailableNode>;
 
 /** The evidence from the hosts, one line each. */
 const evidence = truncatedArray(1000, hostText(500));
@@ -46,7 +46,7 @@ export type StateKind = ClusterState['kind'];
 const notDeployed: ClusterState = { kind: 'absent' };
 const partlyDeployed = (hasInitStarted: boolean): ClusterState => ({ kind: 'begun', founded: hasInitStarted });
 const running: ClusterState = { kind: 'standing' };
-const degraded = (unavailable: UnreachableNode[]): ClusterState => ({ kind: 'degraded', away: unavailable });
+const degraded = (unavailable: UnavailableNode[]): ClusterState => ({ kind: 'degraded', away: unavailable });
 const unauthorized = (errors: string[]): ClusterState => ({ kind: 'locked-out', said: errors });
 const unresponsive = (errors: string[]): ClusterState => ({ kind: 'silent', said: errors });
 const splitBrain = (conflicts: string[]): ClusterState => ({ kind: 'split', said: conflicts });
@@ -57,7 +57,7 @@ export const isUnresponsive = (state: ClusterState): state is Extract<ClusterSta
   state.kind === 'silent';
 
 /** The unavailable nodes of a running cluster. */
-export const unavailableNodes = (state: ClusterState): readonly UnreachableNode[] =>
+export const unavailableNodes = (state: ClusterState): readonly UnavailableNode[] =>
   state.kind === 'degraded' ? state.away : [];
 
 /** The hosts of a running cluster that have lost their data. */
@@ -149,16 +149,16 @@ const describeOutage = (hosts: readonly HostView[]): string[] =>
     ...(etcd && !etcd.hasLeader ? [`${host}: etcd has no leader`] : []),
   ]);
 
-function findUnavailableNodes(hosts: readonly HostView[], identities: readonly NodeIdentity[]): UnreachableNode[] {
+function findUnavailableNodes(hosts: readonly HostView[], identities: readonly NodeIdentity[]): UnavailableNode[] {
   const objects = new Map(
     hosts.filter(hasAnsweringApi).flatMap(({ api }) => api.nodes.map((node) => [node.name, node] as const)),
   );
   const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
   return identities
     .filter((node) => node.joined)
-    .flatMap((node): UnreachableNode[] => {
+    .flatMap((node): UnavailableNode[] => {
       const view = hosts.find(({ host }) => host === node.name);
-      const unavailable = (reason: UnreachableNode['how']): UnreachableNode[] => [{ host: node.name, how: reason }];
+      const unavailable = (reason: UnavailableNode['how']): UnavailableNode[] => [{ host: node.name, how: reason }];
       if (view?.reached !== true) return unavailable('unreached');
       if (!isMember(view)) return unavailable('emptied');
       const object = objects.get(node.hostname);

@@ -91,15 +91,16 @@ export const findChoice = <C extends Component>(choices: readonly [C, ...C[]], i
   choices.find((one) => one.id === id) ?? choices[0];
 
 /** Describes the endpoint hosts (dedicated load balancers, not nodes) that one kind of endpoint needs. */
-export type DeclaredHosts = ExtraHosts & { readonly kind: EndpointId };
-function listEndpointHostTypes(): readonly [DeclaredHosts, ...DeclaredHosts[]] {
+export type EndpointHostType = ExtraHosts & { readonly kind: EndpointId };
+function listEndpointHostTypes(): readonly [EndpointHostType, ...EndpointHostType[]] {
   const [first, ...more] = endpointChoices.flatMap(({ id, extraHosts }) => (extraHosts ? [{ ...extraHosts, kind: id }] : []));
   if (!first) throw new Error('no endpoint component declares extraHosts');
   return [first, ...more];
 }
-export const declaredHosts = listEndpointHostTypes();
+export const endpointHostTypes = listEndpointHostTypes();
 /** Undefined for a kind of endpoint that needs no dedicated hosts. */
-export const findDeclaredHosts = (kind: EndpointId): DeclaredHosts | undefined => declaredHosts.find((one) => one.kind === kind);
+export const findEndpointHostType = (kind: EndpointId): EndpointHostType | undefined =>
+  endpointHostTypes.find((one) => one.kind === kind);
 /** The endpoint that puts nothing on any host. It is used where a spec is needed and its endpoint is not known. */
 export const placeholderEndpoint: EndpointId = endpoints.external.id;
 

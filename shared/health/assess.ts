@@ -19,7 +19,7 @@ import { clockFindings, endpointHostFindings, nodeObjectFindings, onHost, unreac
 import {
   type ControlPlane,
   assessMasterLosses,
-  type MasterParts,
+  type MasterComponentHealth,
   componentsWithout,
   countTolerableLosses,
 } from './redundancy.ts';
@@ -77,7 +77,9 @@ export function assessHealth(evidence: Evidence): Assessment {
   const sorted = diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
   const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
   const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
-  const availabilityFindings = sorted.filter(({ question: category, severity }) => category === availability && severity !== 'advice');
+  const availabilityFindings = sorted.filter(
+    ({ question: category, severity }) => category === availability && severity !== 'advice',
+  );
   const masters = record.nodes.filter(({ master }) => master);
   return {
     diagnoses: sorted,
@@ -97,8 +99,12 @@ export function assessHealth(evidence: Evidence): Assessment {
 }
 
 /** Whether the host of a finding would not come back from a reboot. */
-export const preventsReboot = ({ question: category, severity, blocksRestart, outlastsReboot }: Diagnosis): boolean =>
-  (category === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
+export const preventsReboot = ({
+  question: category,
+  severity,
+  blocksRestart,
+  blocksReboot: outlastsReboot,
+}: Diagnosis): boolean => (category === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
 
 /** The single master whose etcd has formed a separate cluster, while the other masters still form the recorded cluster. */
 function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
@@ -179,7 +185,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
       damage === 'learner' ? others.some(({ votes }) => votes === 'yes') : componentsWithout(plane, [name]).quorum === 'yes';
     const damaged = (damage === undefined ? [] : [damage]).map((kind) =>
       critical('redundancy', problem('health.etcd-member-damaged', { how: kind, quorum: canRebuild ? 'kept' : 'lost' }), {
-        outlastsReboot: true,
+        blocksReboot: true,
         ...(canRebuild && { fix: { kind: 'etcd-member', how: kind } }),
         // a restore needs the etcd manifest in place, and a kubelet would start the member without data
         ...(!canRebuild && kind !== 'learner' && spec.etcd.topology === 'stacked' && { blocksRestart: true }),
@@ -222,7 +228,7 @@ function assessMaster(
   host: string,
   running: Components | undefined,
   object: KubeNode | undefined,
-): MasterParts {
+): MasterComponentHealth {
   const { pods = [], virtualService } = resolveEndpoint(record.spec.endpoint);
   const isWiped = wipedHosts(status.state).includes(host);
   const healthOf = (component: string): Answer =>
@@ -294,7 +300,9 @@ function apiFindings(
       () => critical(availability, problem('health.api-down', {}), transient),
     );
   return [
-    ...when(workloads === undefined, () => unknown(availability, problem('health.not-observed', { what: 'kube-system' }), transient)),
+    ...when(workloads === undefined, () =>
+      unknown(availability, problem('health.not-observed', { what: 'kube-system' }), transient),
+    ),
     ...when(endpointAnswers === false || isVipUnheld, () =>
       critical(availability, problem('health.endpoint-down', { address: `${address}:${port}` }), transient),
     ),

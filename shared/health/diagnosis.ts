@@ -20,13 +20,13 @@ export type Fix =
 export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
   readonly fix?: Fix | undefined;
   /** The fix reverts a manual change, so it is applied only on request. */
-  readonly isEdit?: true;
+  readonly revertsManualEdit?: true;
   /** The finding may be transient, for example while a host boots. */
   readonly mayBeTransient?: true;
   /** The host's kubelet would not survive a restart, and a repair does not fix that automatically. */
   readonly blocksRestart?: true;
   /** The host would not survive a reboot either, although the finding's `question` is not `reboot`. */
-  readonly outlastsReboot?: true;
+  readonly blocksReboot?: true;
 }
 
 type Details = Omit<Diagnosis, 'question' | 'severity' | 'problem'>;
@@ -48,7 +48,7 @@ export const advice = diagnosis('advice');
 
 export const when = <T>(condition: boolean, value: () => T): T[] => (condition ? [value()] : []);
 
-export const toHealthFinding = ({ question, severity, problem, fix, isEdit }: Diagnosis): HealthFinding => ({
+export const toHealthFinding = ({ question, severity, problem, fix, revertsManualEdit: isEdit }: Diagnosis): HealthFinding => ({
   question,
   severity,
   ...(fix && { repair: isEdit ? 'discard-edits' : 'automatic' }),

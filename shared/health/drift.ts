@@ -61,7 +61,7 @@ export const detectDrift = (examined: ExaminedNode, now: number): Diagnosis[] =>
   ...editedFiles(examined).map((file) =>
     advice('upkeep', problem('drift.file-edited', { path: file.path }), {
       fix: { kind: 'file', file, reason: 'edited' },
-      isEdit: true,
+      revertsManualEdit: true,
     }),
   ),
   ...strayManifestFindings(examined),
@@ -106,7 +106,7 @@ const strayManifestFindings = ({ node, tracked, inspection }: ExaminedNode): Dia
     if (!tracked.staticPods.includes(name)) return advice('upkeep', problem('drift.manifest-foreign', { path: safePath }));
     return warning('reboot', problem('drift.manifest-copy', { path: safePath, pod: name }), {
       fix: { kind: 'manifest-copy', path, pod: name },
-      isEdit: true,
+      revertsManualEdit: true,
     });
   });
 
@@ -153,7 +153,7 @@ function unitFindings(examined: ExaminedNode): Diagnosis[] {
       ...when(isFailing(status), () =>
         critical('works', problem('health.unit-failing', { unit }, { evidence: logEvidence(inspection, unit) }), {
           mayBeTransient: true,
-          outlastsReboot: true,
+          blocksReboot: true,
         }),
       ),
       // a unit without a unit file has no state, and the missing file is reported instead

@@ -33,7 +33,7 @@ function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode):
   return when(isRenamedNow || atBoot !== hostname, () =>
     warning('reboot', problem('health.host-renamed', params), {
       fix: { kind: 'host', resources: [{ kind: 'hostname', hostname }] },
-      isEdit: true,
+      revertsManualEdit: true,
       ...(isRenamedNow && { blocksRestart: true }),
     }),
   );
@@ -134,7 +134,7 @@ function checkSwap(examined: ExaminedNode): Diagnosis[] {
   return when(sources.length > 0 && !isTolerated, () =>
     warning('reboot', problem('health.swap', { sources }), {
       fix: { kind: 'host', resources: [{ kind: 'swap-off' }] },
-      isEdit: true,
+      revertsManualEdit: true,
       ...(node.facts.swapBytes > 0 && { blocksRestart: true }),
     }),
   );
@@ -160,13 +160,13 @@ function checkKernel({ node: { facts }, inspection }: ExaminedNode): Diagnosis[]
     return when(keys.length > 0, () =>
       warning('reboot', problem('health.sysctl-overridden', { path: sanitize(path), keys }), {
         fix: { kind: 'host', resources: [{ kind: 'sysctl-conf', path, settings: sysctls }] },
-        isEdit: true,
+        revertsManualEdit: true,
       }),
     );
   });
   return [
     ...when(unavailable.length > 0, () =>
-      critical('works', problem('health.module-unavailable', { names: unavailable }), { outlastsReboot: true }),
+      critical('works', problem('health.module-unavailable', { names: unavailable }), { blocksReboot: true }),
     ),
     ...when(resources.length > 0, () =>
       critical('works', problem('health.kernel-off', { names: [...loadable, ...disabledSysctls.map(({ key }) => key)] }), {

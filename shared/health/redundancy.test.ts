@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type ControlPlane, assessMasterLosses, type MasterParts, countTolerableLosses } from './redundancy.ts';
+import { type ControlPlane, assessMasterLosses, type MasterComponentHealth, countTolerableLosses } from './redundancy.ts';
 
 const healthy = {
   votes: 'yes',
@@ -10,7 +10,7 @@ const healthy = {
   takesTraffic: 'yes',
   forwards: 'no',
 } as const;
-const buildPlane = (masters: readonly Partial<MasterParts>[], more: Partial<ControlPlane> = {}): ControlPlane => ({
+const buildPlane = (masters: readonly Partial<MasterComponentHealth>[], more: Partial<ControlPlane> = {}): ControlPlane => ({
   masters: masters.map((own, at) => ({ host: `m${at + 1}`, ...healthy, ...own })),
   voters: masters.length,
   dns: 'any',

@@ -1,7 +1,7 @@
 import { allOf, type Answer, type ControlPlanePart, controlPlaneParts, type MasterLoss } from '../cluster/health-report.ts';
 
 /** Whether each component of one master works. An `Answer` is yes, no or unknown. */
-export interface MasterParts {
+export interface MasterComponentHealth {
   readonly host: string;
   /** Its etcd member votes and has a leader. */
   readonly votes: Answer;
@@ -15,7 +15,7 @@ export interface MasterParts {
 }
 
 export interface ControlPlane {
-  readonly masters: readonly MasterParts[];
+  readonly masters: readonly MasterComponentHealth[];
   /** The number of voters in etcd's member list, whether they answer or not. */
   readonly voters: number;
   /** The nodes with a Ready CoreDNS pod, by their names in the spec; `any` (always passes) if the cluster has no CoreDNS. */
@@ -31,7 +31,7 @@ export function componentsWithout(
   lost: readonly string[],
 ): Record<ControlPlanePart, Answer> {
   const remaining = masters.filter(({ host }) => !lost.includes(host));
-  const anyMasterHas = (select: (master: MasterParts) => readonly Answer[]): Answer =>
+  const anyMasterHas = (select: (master: MasterComponentHealth) => readonly Answer[]): Answer =>
     anyOf(remaining.map((master) => allOf(select(master))));
   const hasQuorum = (...answers: Answer[]): boolean =>
     remaining.filter(({ votes }) => answers.includes(votes)).length > voters / 2;

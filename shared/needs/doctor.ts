@@ -98,7 +98,11 @@ function checkHostSupport(spec: ClusterSpec, hosts: readonly InventoryHost[]): P
       ({ requirement, host }) => requirement !== 'kernel' || !ignoresVerification(spec, host === firstMaster ? 'init' : 'join'),
     )
     .map(({ host, requirement, found, needs }) =>
-      problem('doctor.host-limit', { of: requirement, found, needs, kubernetes: spec.kubernetes.version, newest: newestSupported }, { host }),
+      problem(
+        'doctor.host-limit',
+        { of: requirement, found, needs, kubernetes: spec.kubernetes.version, newest: newestSupported },
+        { host },
+      ),
     );
 }
 

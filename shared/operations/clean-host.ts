@@ -81,7 +81,7 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
     noService(layout.kubeletUnit),
     noLeftovers('pods', layout.containerdSocket),
     removeIptablesRules('KUBE-|CNI-'),
-    ...resolveNetwork(network.plugin).traces,
+    ...resolveNetwork(network.plugin).hostCleanup,
     removeNetworkInterfaces('kube-ipvs0'),
     noService(layout.etcdUnit),
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),

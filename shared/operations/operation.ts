@@ -67,7 +67,7 @@ export interface CleanupStep extends Omit<StepDraft, 'needs'> {
 }
 
 /** The result of planning an operation. */
-export interface Intent {
+export interface PlannedOperation {
   /** The blockers of the operation; empty if it may start. */
   readonly refused: readonly Problem[];
   /** What the user should know before the operation starts: its consequences, and what remains to be done by hand. */
@@ -92,11 +92,11 @@ export interface Intent {
 }
 
 /** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
-export interface Planner<Request, Result extends Intent = Intent> {
+export interface Planner<Request, Result extends PlannedOperation = PlannedOperation> {
   /** The nodes that the operation targets, even if they are in the spec but have not joined. They must be reachable. */
   readonly targetNodes?: (request: Request) => readonly string[];
   /** Target nodes that have joined the cluster may be unreachable. */
-  readonly nodesMayBeGone?: true;
+  readonly allowsUnreachableTargets?: true;
   /** Hosts may be booting, so the operation waits for those that do not answer yet. */
   readonly awaitsHosts?: true;
   /** The operation also connects to the endpoint hosts (dedicated load balancers). */
@@ -157,7 +157,7 @@ export interface Operation<Request> {
   /** It does not change the cluster. */
   readonly readOnly?: true;
   /** It only restores the previous state, so an earlier run can still be resumed after it. */
-  readonly isTransparent?: true;
+  readonly keepsEarlierRunsResumable?: true;
   /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
   /** After its success no earlier run can be resumed, because that would undo it. */

@@ -1,10 +1,10 @@
-import type { FoundCluster, Intent, Planner } from './operation.ts';
+import type { FoundCluster, PlannedOperation, Planner } from './operation.ts';
 import { type HostQuery, type HostQueryResult, indexAnswers } from './queries.ts';
 
 export type Respond = (query: HostQuery) => HostQueryResult | undefined;
 
 /** Plans as the engine does: only the queries that the planner declares get a result. */
-export const planWith = <Request, Planned extends Intent>(
+export const planWith = <Request, Planned extends PlannedOperation>(
   planner: Planner<Request, Planned>,
   cluster: FoundCluster,
   request: Request,

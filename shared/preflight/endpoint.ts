@@ -50,7 +50,11 @@ export function vipFindings(
     holders.length > 0
       ? []
       : nodes
-          .flatMap((node) => addressProbesOf(node).filter(isConflict).map((entry) => ({ node, entry })))
+          .flatMap((node) =>
+            addressProbesOf(node)
+              .filter(isConflict)
+              .map((entry) => ({ node, entry })),
+          )
           .slice(0, 1)
           .map(({ node, entry }) =>
             refusal(problem('check.vip-taken', { address: vip, mac: entry.mac ?? '?' }, { host: node.name })),

@@ -10,7 +10,7 @@ export const podNetwork: HostCheck = {
   name: { en: 'Earlier pod networks', zh: '以前的 Pod 网络' },
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
-    const { configuration, traces } = resolveNetwork(spec.network.plugin);
+    const { configuration, hostCleanup: traces } = resolveNetwork(spec.network.plugin);
     // `traces` is what a CNI leaves on a host; `cards` are network interfaces
     const bridges = traces.flatMap(({ what, of: names }) => (what === 'cards' ? names : []));
     return nodes

@@ -88,7 +88,10 @@ const kinds = {
     zh: (host) => `与 ${host} 的连接已断开`,
   },
   // the next two are shown during a failover drill
-  'fault-heals': { en: (host) => `the injected fault on ${host} reverts automatically`, zh: (host) => `${host} 上的故障将自行恢复` },
+  'fault-heals': {
+    en: (host) => `the injected fault on ${host} reverts automatically`,
+    zh: (host) => `${host} 上的故障将自行恢复`,
+  },
   'pull-the-plug': {
     en: (host) => `CUT THE POWER OF ${host} NOW, and switch it on again after 30 s`,
     zh: (host) => `请现在切断 ${host} 的电源，30 秒后重新开机`,

@@ -1,4 +1,4 @@
-import { findDeclaredHosts, resolveEndpoint } from '../components/chosen.ts';
+import { findEndpointHostType, resolveEndpoint } from '../components/chosen.ts';
 import type { Sheet } from '../contract/documents.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
 import { flowsToRole } from '../needs/flows.ts';
@@ -42,7 +42,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
   const peersByClientGroup = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
   const vips = vip === undefined ? [] : [peer('VIP', '虚拟 IP', vip)];
   // undefined unless the endpoint has endpoint hosts (dedicated load balancers)
-  const endpointHostKind = findDeclaredHosts(endpoint.kind);
+  const endpointHostKind = findEndpointHostType(endpoint.kind);
   const endpointHosts: Peer[] = endpointHostKind
     ? [{ label: endpointHostKind.labels.plural, addresses: endpointHostAddresses(spec) }]
     : [];

@@ -41,11 +41,11 @@ export function healthDetails(health: CurrentHealth, language: Language): string
   const { answers, ...questions } = healthLabels[language];
   const { length: faults } = listFaults(report);
   return [
-    msg.answered(questions.works, answers[report.works]),
-    msg.answered(questions.redundancy, answers[allOf(report.masters.map(({ survives }) => survives))]),
-    msg.answered(questions.reboot, answers[allOf(report.reboots.map(({ comesBack }) => comesBack))]),
+    msg.questionAndAnswer(questions.works, answers[report.works]),
+    msg.questionAndAnswer(questions.redundancy, answers[allOf(report.masters.map(({ survives }) => survives))]),
+    msg.questionAndAnswer(questions.reboot, answers[allOf(report.reboots.map(({ comesBack }) => comesBack))]),
     ...(nodes ? [msg.nodes(nodes.ready, nodes.all)] : []),
-    ...(faults > 0 ? [msg.faults(faults), msg.earlierTests] : []),
+    ...(faults > 0 ? [msg.openFindingCount(faults), msg.earlierTests] : []),
   ];
 }
 

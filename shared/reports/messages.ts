@@ -20,7 +20,7 @@ interface ReportMessages {
   readonly part: string;
   readonly version: string;
   readonly certificates: string;
-  readonly authoritiesNote: PerFrontEnd;
+  readonly certificatesNote: PerFrontEnd;
   readonly certificate: string;
   readonly subject: string;
   readonly issuer: string;
@@ -29,8 +29,8 @@ interface ReportMessages {
   readonly runs: string;
   readonly run: (startTime: string, duration: string, outcome: string, executed: number, steps: number) => string;
   readonly outcome: Readonly<Record<RunState['status'], string>>;
-  readonly leftOut: (reason: string) => string;
-  readonly unreadable: string;
+  readonly hostExcluded: (reason: string) => string;
+  readonly journalDamaged: string;
   readonly phase: string;
   readonly step: string;
   readonly result: string;
@@ -42,12 +42,12 @@ interface ReportMessages {
   readonly notTested: string;
   readonly skipped: string;
   readonly skippedNote: PerFrontEnd;
-  readonly cost: string;
-  readonly noneAccepted: string;
+  readonly skipConsequence: string;
+  readonly noOpenIssues: string;
   readonly skippedBy: string;
   readonly when: string;
   readonly reason: string;
-  readonly scan: string;
+  readonly hardeningScanHeading: string;
   readonly scanned: (at: string, benchmark: string, recommended: number, all: number) => string;
   readonly setting: string;
   readonly recommended: string;
@@ -75,7 +75,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     part: 'Part',
     version: 'Version',
     certificates: 'Certificates',
-    authoritiesNote: {
+    certificatesNote: {
       cli: 'The certificates in this workspace, sorted by expiry. For those on the nodes run `barque certs list`. To renew: `barque certs renew`.',
       ui: 'The certificates in this workspace, sorted by expiry. The page “Certificates” lists those on the nodes, and renews them.',
     },
@@ -94,8 +94,8 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
       failed: 'failed',
       cancelled: 'cancelled',
     },
-    leftOut: (reason) => `Left out: ${reason}`,
-    unreadable: 'The journal of this run is damaged: its result is not known.',
+    hostExcluded: (reason) => `Left out: ${reason}`,
+    journalDamaged: 'The journal of this run is damaged: its result is not known.',
     phase: 'Phase',
     step: 'Step',
     result: 'Result',
@@ -116,11 +116,11 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
       cli: 'The deployment completed without these steps. To run them now: `barque apply`.',
       ui: 'The deployment completed without these steps. To run them now, deploy again from the page “Review changes”.',
     },
-    cost: 'What is missing',
-    noneAccepted: 'None.',
+    skipConsequence: 'What is missing',
+    noOpenIssues: 'None.',
     skippedBy: 'Skipped by',
     when: 'When',
-    scan: 'Hardening',
+    hardeningScanHeading: 'Hardening',
     scanned: (at, benchmark, recommended, all) =>
       `On ${at} the nodes were compared with the ${benchmark}. ${recommended} of ${all} settings were as recommended. These differ:`,
     setting: 'Setting',
@@ -147,7 +147,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     part: '组件',
     version: '版本',
     certificates: '证书',
-    authoritiesNote: {
+    certificatesNote: {
       cli: '本工作区保存的证书，最早到期的排在最前。查看节点上当前的证书：`barque certs list`。续期：`barque certs renew`。',
       ui: '本工作区保存的证书，最早到期的排在最前。可在“证书”页面查看节点上当前的证书并续期。',
     },
@@ -160,8 +160,8 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     run: (startTime, duration, outcome, executed, steps) =>
       `开始于 ${startTime}，用时 ${duration}，结果：${outcome}。共 ${steps} 个步骤，其中 ${executed} 个执行了操作。`,
     outcome: { 'not-started': '未开始', running: '未结束', success: '成功', failed: '失败', cancelled: '已取消' },
-    leftOut: (reason) => `未参与：${reason}`,
-    unreadable: '此次执行的日志已损坏，无法得知其结果。',
+    hostExcluded: (reason) => `未参与：${reason}`,
+    journalDamaged: '此次执行的日志已损坏，无法得知其结果。',
     phase: '阶段',
     step: '步骤',
     result: '结果',
@@ -182,11 +182,11 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
       cli: '建成集群的那次执行跳过了以下步骤。如需补做：`barque apply`。',
       ui: '建成集群的那次执行跳过了以下步骤。如需补做，请在“审核变更”页面再次部署。',
     },
-    cost: '影响',
-    noneAccepted: '无。',
+    skipConsequence: '影响',
+    noOpenIssues: '无。',
     skippedBy: '跳过人',
     when: '时间',
-    scan: '安全加固',
+    hardeningScanHeading: '安全加固',
     scanned: (at, benchmark, recommended, all) =>
       `${at} 将节点与 ${benchmark} 进行了比对，${all} 项设置中有 ${recommended} 项符合建议。以下各项不同：`,
     setting: '设置',

@@ -1,9 +1,9 @@
-import { declaredHosts } from '../components/chosen.ts';
+import { endpointHostTypes } from '../components/chosen.ts';
 import type { Method } from '../components/endpoint/extra-hosts.ts';
 
 /** The entries that endpoints with dedicated load balancer hosts, such as LVS, add to the tables below. */
 const collectEndpointMethods = (methods: 'checkMethods' | 'testMethods'): Record<string, Method> =>
-  Object.fromEntries(declaredHosts.flatMap(({ labels }) => Object.entries(labels[methods])));
+  Object.fromEntries(endpointHostTypes.flatMap(({ labels }) => Object.entries(labels[methods])));
 
 /** The method and the expected result of each preflight check, by its id. */
 export const checkMethods: Readonly<Record<string, Method>> = {
@@ -156,7 +156,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Push and pull an image, if the registry is the customer’s', 'The same image comes back'],
     zh: ['使用自有仓库时，推送并拉取镜像', '取回的镜像一致'],
   },
-  certificates: { en: ['Read the configured validity period', 'Within the usual range'], zh: ['读取配置的有效期', '在常规范围内'] },
+  certificates: {
+    en: ['Read the configured validity period', 'Within the usual range'],
+    zh: ['读取配置的有效期', '在常规范围内'],
+  },
   // simulated hosts need a simulated bundle
   practice: {
     en: ['Compare the kinds of hosts and bundle', 'Both real, or both simulated'],
@@ -176,7 +179,10 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['执行健康检查', '除建议外没有发现问题'],
   },
   'system-pods-ready': {
-    en: ['List the pods of the control plane, kube-proxy, CoreDNS and the pod network', 'Every pod that has not terminated is Ready'],
+    en: [
+      'List the pods of the control plane, kube-proxy, CoreDNS and the pod network',
+      'Every pod that has not terminated is Ready',
+    ],
     zh: ['列出控制平面、kube-proxy、CoreDNS 和网络插件的 Pod', '所有未结束的 Pod 均为 Ready'],
   },
   'rolled-out': {

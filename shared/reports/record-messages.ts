@@ -1,7 +1,7 @@
 import type { Language } from '../model/language.ts';
 
 const en = {
-  made: (date: string, zone: string) => `Made on ${date}. Dates and times are in ${zone}.`,
+  generatedOn: (date: string, zone: string) => `Made on ${date}. Dates and times are in ${zone}.`,
   nodeColumns: { name: 'Node', address: 'Address', roles: 'Roles', system: 'Operating system', cpus: 'CPUs', memory: 'Memory' },
   customer: 'Customer',
   project: 'Project',
@@ -16,7 +16,7 @@ const en = {
     then: 'If the date passes',
   },
   noOwner: 'not named',
-  expiring: {
+  expiryConsequences: {
     cluster: {
       what: 'Components and administrator',
       then: 'The API stops answering: nothing can be deployed, and failed pods are not replaced. Running containers go on. Barque can still renew the certificates.',
@@ -30,22 +30,22 @@ const en = {
   health: {
     checked: (at: string, verdict: string) => `Health check at ${at}: ${verdict}.`,
     unchecked: (at: string) => `The cluster could not be checked at ${at}. Its health is unknown.`,
-    answered: (question: string, answer: string) => `${question} ${answer.charAt(0).toUpperCase()}${answer.slice(1)}.`,
+    questionAndAnswer: (question: string, answer: string) => `${question} ${answer.charAt(0).toUpperCase()}${answer.slice(1)}.`,
     nodes: (ready: number, all: number) => `Nodes Ready: ${ready} of ${all}.`,
-    faults: (count: number) => `${count} ${count === 1 ? 'finding is an open point' : 'findings are open points'}.`,
+    openFindingCount: (count: number) => `${count} ${count === 1 ? 'finding is an open point' : 'findings are open points'}.`,
     earlierTests: 'The tests in this document are from earlier runs. They do not describe the present state.',
     latestRun: (operation: string, outcome: string) => `The latest run${operation && ` (${operation})`}: ${outcome}.`,
     unknownState: 'The present state of the cluster is unknown.',
     checkAgain: 'Fix the cause, and generate this document again.',
-    foundThen: (at: string, found: string) => `at ${at}: ${found}`,
-    passedThen: (at: string) => `passed at ${at}; not confirmed by the present health check`,
+    earlierResult: (at: string, found: string) => `at ${at}: ${found}`,
+    passedEarlier: (at: string) => `passed at ${at}; not confirmed by the present health check`,
     notAccepted: 'not accepted',
     sentences: (all: readonly string[]) => all.map((one) => `${one}.`).join(' '),
   },
   findingColumns: { severity: 'Severity', host: 'Node', cause: 'Finding', consequence: 'Consequence', cure: 'What to do' },
   // "open points" are unresolved issues: current findings, and preflight findings that the operator accepted
   openPoints: 'Open points',
-  pointColumns: {
+  acceptedFindingColumns: {
     finding: 'Finding',
     host: 'Node',
     by: 'Accepted by',
@@ -75,7 +75,7 @@ const en = {
 export const recordMessages: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {
-    made: (date, zone) => `生成于 ${date}。日期和时间均为 ${zone}。`,
+    generatedOn: (date, zone) => `生成于 ${date}。日期和时间均为 ${zone}。`,
     nodeColumns: { name: '节点', address: '地址', roles: '角色', system: '操作系统', cpus: 'CPU', memory: '内存' },
     customer: '客户',
     project: '项目',
@@ -83,7 +83,7 @@ export const recordMessages: Readonly<Record<Language, typeof en>> = {
     renewals: '续期日期',
     renewalColumns: { what: '证书', renewBy: '续期期限', until: '最早到期', owner: '负责人', then: '过期的后果' },
     noOwner: '未指定',
-    expiring: {
+    expiryConsequences: {
       cluster: {
         what: '组件与管理员',
         then: 'API 不再应答：无法部署应用，故障的 Pod 不会被替换。运行中的容器继续运行。此时仍可用 Barque 续期。',
@@ -94,21 +94,21 @@ export const recordMessages: Readonly<Record<Language, typeof en>> = {
     health: {
       checked: (at, verdict) => `${at} 的健康检查结果：${verdict}。`,
       unchecked: (at) => `${at} 未能检查集群，其健康状况未知。`,
-      answered: (question, answer) => `${question}${answer}。`,
+      questionAndAnswer: (question, answer) => `${question}${answer}。`,
       nodes: (ready, all) => `就绪节点：${ready} / ${all}。`,
-      faults: (count) => `发现 ${count} 个问题，列为遗留事项。`,
+      openFindingCount: (count) => `发现 ${count} 个问题，列为遗留事项。`,
       earlierTests: '本文档中的测试来自此前的运行，不代表当前状态。',
       latestRun: (operation, outcome) => `最近一次运行${operation && `（${operation}）`}：${outcome}。`,
       unknownState: '集群的当前状态未知。',
       checkAgain: '排除原因后重新生成本文档。',
-      foundThen: (at, found) => `${at} 时：${found}`,
-      passedThen: (at) => `${at} 时通过；本次健康检查未能确认`,
+      earlierResult: (at, found) => `${at} 时：${found}`,
+      passedEarlier: (at) => `${at} 时通过；本次健康检查未能确认`,
       notAccepted: '未接受',
       sentences: (all) => all.map((one) => `${one}。`).join(''),
     },
     findingColumns: { severity: '级别', host: '节点', cause: '问题', consequence: '影响', cure: '处理方法' },
     openPoints: '遗留事项',
-    pointColumns: {
+    acceptedFindingColumns: {
       finding: '检查结果',
       host: '节点',
       by: '接受人',

@@ -80,7 +80,7 @@ export function renewalRows(
     const due = Math.max(end - renewalLeadDays[kind] * 86_400_000, (Date.parse(first.notBefore) + end) / 2);
     return [
       {
-        ...msg.expiring[kind],
+        ...msg.expiryConsequences[kind],
         renewBy: formatLocalDate(due, generatedAt),
         until: formatLocalDate(end, generatedAt),
         owner: owner === '' ? msg.noOwner : owner,
@@ -178,8 +178,8 @@ export const testRows = (tests: readonly TestRecord[], health: CurrentHealth, ge
       when,
       steps,
       expected,
-      found: isPast ? msg.health.foundThen(when, found) : found,
-      result: isPast ? msg.health.passedThen(when) : formatStepResult(step, language),
+      found: isPast ? msg.health.earlierResult(when, found) : found,
+      result: isPast ? msg.health.passedEarlier(when) : formatStepResult(step, language),
       evidence: msg.inExport(evidenceFiles(run).journal, digest),
     };
   });

@@ -91,12 +91,12 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
   const findings = findingRows(health, language, frontEnd);
   const openIssueTables = [
     ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),
-    ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.pointColumns, acceptedFindingRows(accepted, language))]),
+    ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.acceptedFindingColumns, acceptedFindingRows(accepted, language))]),
   ];
   const sections = [
     `# ${msg.title(markdownCell(cluster.name))}`,
     ...(practice === true ? [`**${practiceLabels[language].note}**`] : []),
-    recordMsg.made(formatLocalDate(generatedAt.at, generatedAt), formatTimeZone(generatedAt)),
+    recordMsg.generatedOn(formatLocalDate(generatedAt.at, generatedAt), formatTimeZone(generatedAt)),
     `**${formatHealthResult(health, generatedAt, language)}**`,
     ...healthSummaryLines(report, language).map(markdownCell),
     section(
@@ -118,7 +118,7 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
       ),
     ),
     section(msg.nodes, tableFromRows(recordMsg.nodeColumns, hostRows(report))),
-    section(recordMsg.openPoints, ...(openIssueTables.length === 0 ? [msg.noneAccepted] : openIssueTables)),
+    section(recordMsg.openPoints, ...(openIssueTables.length === 0 ? [msg.noOpenIssues] : openIssueTables)),
     section(recordMsg.renewals, tableFromRows(recordMsg.renewalColumns, renewalRows(certificates, owner, generatedAt, language))),
     ...recordSections(report, language),
     ...latestRunReports(runs).map(({ report: { messages, content }, run }) =>
@@ -131,19 +131,19 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
         versions.map((part) => [part.name, part.version]),
       ),
     ),
-    section(msg.certificates, msg.authoritiesNote[frontEnd], certificateTable(report, language)),
+    section(msg.certificates, msg.certificatesNote[frontEnd], certificateTable(report, language)),
     ...connectivitySection(report.connectivityChecks ?? [], report.generatedAt, language),
     ...skippedSection(report, language, frontEnd),
     section(
       msg.runs,
       ...runs.flatMap((run) => runSection(run, report, language)),
-      ...unreadable.flatMap((run) => [`### ${run}`, msg.unreadable]),
+      ...unreadable.flatMap((run) => [`### ${run}`, msg.journalDamaged]),
     ),
     ...(scan === undefined
       ? []
       : [
           section(
-            msg.scan,
+            msg.hardeningScanHeading,
             msg.scanned(
               formatLocalTime(scan.at, generatedAt),
               benchmark,
@@ -238,7 +238,13 @@ function skippedSection({ runs, generatedAt }: Report, language: Language, front
     step.skip === undefined ? '' : formatLocalTime(step.skip.at, generatedAt),
     skipConsequence(step.title, language) ?? '',
   ]);
-  return [section(msg.skipped, msg.skippedNote[frontEnd], table([msg.step, msg.node, msg.skippedBy, msg.when, msg.cost], rows))];
+  return [
+    section(
+      msg.skipped,
+      msg.skippedNote[frontEnd],
+      table([msg.step, msg.node, msg.skippedBy, msg.when, msg.skipConsequence], rows),
+    ),
+  ];
 }
 
 const section = (title: string, ...paragraphs: readonly string[]): string => [`## ${title}`, ...paragraphs].join('\n\n');
@@ -284,7 +290,7 @@ function runSection(run: RunState, report: Report, language: Language): string[]
   return [
     `### ${run.run} ${markdownCell(runOperationName(report, run, language))}`.trimEnd(),
     msg.run(startTime, formatSeconds(elapsed(run, run.at)), msg.outcome[run.status], executedCount, steps.length),
-    ...run.leftOut.map((one) => msg.leftOut(markdownCell(formatProblemLine(one, language)))),
+    ...run.leftOut.map((one) => msg.hostExcluded(markdownCell(formatProblemLine(one, language)))),
     ...availabilityLines(run.availability ?? [], language).map(markdownCell),
     ...(listed.length === 0 ? [] : [stepTable(listed, run.at, language)]),
     ...(run.problems.length === 0

@@ -1,8 +1,8 @@
-import { type DeclaredHosts, declaredHosts, findDeclaredHosts, type EndpointId } from '../components/chosen.ts';
+import { type EndpointHostType, endpointHostTypes, findEndpointHostType, type EndpointId } from '../components/chosen.ts';
 import type { ClusterSpec, EndpointHostSpec, NodeSpec } from './cluster-spec.ts';
 
 // Endpoint hosts are machines outside the cluster that serve its API endpoint, such as LVS directors. A kind of endpoint that needs
-// them has a declaration (`DeclaredHosts`) with their limits and labels.
+// them has a declaration (`EndpointHostType`) with their limits and labels.
 
 /** The key under which a spec, and the endpoint of a draft, list the hosts of any kind of endpoint. */
 export const endpointHostsKey = 'directors';
@@ -20,8 +20,8 @@ export const endpointHostsSetting = (hosts: readonly EndpointHostSpec[]): HostsS
  * The limits and labels that a spec's endpoint hosts are validated against. If this kind of endpoint has no hosts, falls back to
  * the first kind that does.
  */
-export const declarationFor = ({ kind }: { readonly kind: EndpointId }): DeclaredHosts =>
-  findDeclaredHosts(kind) ?? declaredHosts[0];
+export const declarationFor = ({ kind }: { readonly kind: EndpointId }): EndpointHostType =>
+  findEndpointHostType(kind) ?? endpointHostTypes[0];
 
 /** A host's address in the VIP's network, which is its identity. */
 export const endpointHostAddress = ({
@@ -35,8 +35,8 @@ export const endpointHostAddresses = (spec: HostsSetting): string[] => listedEnd
 export const endpointHostName = (kind: EndpointId, address: string): string => `${kind}-${address.replaceAll('.', '-')}`;
 
 /** Finds a host's declaration by its name prefix: callers may have no spec, and a removed host may belong to an earlier endpoint kind. */
-export const declarationOfHost = (name: string): DeclaredHosts =>
-  declaredHosts.find(({ kind }) => name.startsWith(`${kind}-`)) ?? declaredHosts[0];
+export const declarationOfHost = (name: string): EndpointHostType =>
+  endpointHostTypes.find(({ kind }) => name.startsWith(`${kind}-`)) ?? endpointHostTypes[0];
 
 /** The endpoint hosts of these specs as node specs without roles. If several specs list a host, the first spec's entry wins. */
 export const endpointHostsAsNodes = (...specs: readonly WithHosts[]): NodeSpec[] =>

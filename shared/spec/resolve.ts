@@ -92,7 +92,7 @@ export const endpointUrl = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string
 /** The API server URL for clients outside the cluster: the endpoint's, or the first master's if the endpoint is node-local. */
 export function externalApiUrl(spec: ClusterSpec): string {
   const [first] = masters(spec);
-  return first !== undefined && resolveEndpoint(spec.endpoint).onNodesOnly
+  return first !== undefined && resolveEndpoint(spec.endpoint).isNodeLocal
     ? `https://${first.nodeAddress}:${apiPort(spec)}`
     : endpointUrl(spec);
 }

@@ -1,4 +1,4 @@
-import { resolveApplication, findDeclaredHosts, resolveEndpoint, resolveRegistry } from '../components/chosen.ts';
+import { resolveApplication, findEndpointHostType, resolveEndpoint, resolveRegistry } from '../components/chosen.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { listeningPorts } from './ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
@@ -109,7 +109,7 @@ function checkEndpointHostCount(spec: ClusterSpec): Problem[] {
   const { kind } = spec.endpoint;
   const found = listedEndpointHosts(spec).length;
   const { max: limit, problems } = declarationFor(spec.endpoint);
-  const isValid = findDeclaredHosts(kind) ? found > 0 && found <= limit : found === 0;
+  const isValid = findEndpointHostType(kind) ? found > 0 && found <= limit : found === 0;
   return isValid ? [] : [problems.count({ path: endpointHostsKey, found, kind, limit })];
 }
 

@@ -43,7 +43,7 @@ const http2KeepAlive = 'Environment=HTTP2_READ_IDLE_TIMEOUT_SECONDS=10 HTTP2_PIN
 
 /** kubeadm's drop-in: the flags that kubeadm writes at run time, then the administrator's KUBELET_EXTRA_ARGS. */
 export const kubeletDropIn = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string => `[Service]
-${resolveEndpoint(endpoint).onNodesOnly ? http2KeepAlive : ''}\
+${resolveEndpoint(endpoint).isNodeLocal ? http2KeepAlive : ''}\
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
 # Written by kubeadm init and join.

@@ -44,7 +44,7 @@ try {
   const from = performance.now();
   if (mode === 'chain') {
     const wants = new Map(nodes.map(({ name }) => [name, digests]));
-    const supply = await startBlobDistribution({ nodes, fleet, blobs, wants, distribution: 'chain' }, signal);
+    const supply = await startBlobDistribution({ nodes, fleet, blobs, requiredByHost: wants, distribution: 'chain' }, signal);
     if (!supply) throw new Error('no host can relay to another');
     const sources = await Promise.all(nodes.map(({ name }) => supply.waitForBlobs(name, digests, signal)));
     for (const source of sources) if (source.from !== 'store') throw new Error(`not relayed: ${source.why ?? ''}`);

@@ -136,7 +136,7 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     },
     images: (host) => Promise.resolve(practice.onHost(host).images()),
     importImages: (host, names) => applyChange(() => names.forEach(practice.onHost(host).importImage)),
-    joinByHand: () => applyChange(() => practice.onHost('worker-3').joinLike('worker-1')),
+    joinByHand: () => applyChange(() => practice.onHost('worker-3').joinWithCredentialsOf('worker-1')),
     powerOff: (host) => applyChange(practice.onHost(host).cutPower),
     powerOn: (host) => practice.onHost(host).start(),
     reinstall: (host) => practice.onHost(host).reinstall(),

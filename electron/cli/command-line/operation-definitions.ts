@@ -109,7 +109,17 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       },
       oneOf: ['file', 'workspace'],
       options: [
-        ...([...connectionOptions, 'bundle', 'allow-unsigned', 'stage', 'unstage', 'dry-run', 'markdown', 'until', 'batch'] as const),
+        ...([
+          ...connectionOptions,
+          'bundle',
+          'allow-unsigned',
+          'stage',
+          'unstage',
+          'dry-run',
+          'markdown',
+          'until',
+          'batch',
+        ] as const),
         ...(['service', 'skip-drain', 'lose-pods', 'discard-edits', 'allow-unmanaged', 'skip-backup'] as const),
       ],
       json: ['run', 'plan'],

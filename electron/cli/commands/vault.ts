@@ -89,7 +89,10 @@ export const vaultPassphrase: Command = async (invocation) => {
   if ((await workspace.vault.state()) === 'plain') return vaultProtect(invocation);
   if (args.passphrase === undefined && !console.interactive)
     throw missingArgumentError('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
-  const current = args.passphrase === undefined ? { ask: () => console.secret(msg.currentPassphrasePrompt, signal) } : { file: args.passphrase };
+  const current =
+    args.passphrase === undefined
+      ? { ask: () => console.secret(msg.currentPassphrasePrompt, signal) }
+      : { file: args.passphrase };
   const passphrase = newPassphrase(invocation, args['new-passphrase'], msg.newPassphrasePrompt);
   await vaults.protectVault(workspace, { current, passphrase }, signal);
   console.print(`${msg.protected}\n`);

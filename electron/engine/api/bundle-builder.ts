@@ -90,9 +90,7 @@ export class BundleBuilder {
     } catch (error) {
       const problems: readonly Problem[] =
         error instanceof ProblemError ? error.problems : [problem('build.defect', { reason: String(error) })];
-      end = signal.aborted
-        ? progressOf(request, 'cancelled')
-        : { ...progressOf(request, 'failed'), problems: [...problems] };
+      end = signal.aborted ? progressOf(request, 'cancelled') : { ...progressOf(request, 'failed'), problems: [...problems] };
     }
     await this.#save(request, end).catch(() => undefined);
     this.#publish(end);

@@ -3,7 +3,7 @@ import type { hosts, SurveyEvent } from '../../../shared/contract/hosts.ts';
 import type { SurveyProgressEvent } from '../cluster/survey/survey.ts';
 import { removeHostKey } from '../use-cases/host-keys.ts';
 import { surveyHosts } from '../use-cases/probe.ts';
-import { readSeenHosts } from '../workspace/seen-hosts.ts';
+import { readSurveyedHosts } from '../workspace/seen-hosts.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { prepareConnections } from './operator.ts';
@@ -18,7 +18,7 @@ export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
       await surveyHosts(access, { spec, hosts: hostNames }, (event) => emit(toContractEvent(event)), abort);
     }, signal),
   // the facts saved by the latest survey
-  'hosts.seen': async ({ dir }) => readSeenHosts((await engine.clusters.get(dir)).dir),
+  'hosts.seen': async ({ dir }) => readSurveyedHosts((await engine.clusters.get(dir)).dir),
   'questions.answer': ({ id, answers }) => {
     engine.questions.answer(id, answers);
     return Promise.resolve({});

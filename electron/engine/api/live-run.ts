@@ -81,7 +81,7 @@ export class LiveRun {
         skipped: newRequest.skipped,
         openConnection: () => openConnectionContext(workspace, operator, signal),
         pausing: this.#pause,
-        journalRefusal: true, // the UI reads errors from the journal
+        writesErrorsToJournal: true, // the UI reads errors from the journal
       },
       // the UI has already shown the plan and asked for confirmation
       {

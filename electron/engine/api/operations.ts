@@ -43,7 +43,11 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
         yaml,
         request,
       };
-      const { steps, warnings, notes } = await planRun(options, { stage: (activity) => emit({ type: 'doing', what: activity }) }, abort);
+      const { steps, warnings, notes } = await planRun(
+        options,
+        { stage: (activity) => emit({ type: 'doing', what: activity }) },
+        abort,
+      );
       emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
     }, signal),
   'operations.begin': async ({ dir, order: request }) => {

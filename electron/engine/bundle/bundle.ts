@@ -2,7 +2,7 @@ import type { ListedBlob } from '../../../shared/bundle/blobs.ts';
 import type { BundleManifest } from '../../../shared/model/bundle.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { concurrently } from '../util/concurrently.ts';
-import { type Documents, readDocuments } from './documents.ts';
+import { type BundleMetadata, readDocuments } from './documents.ts';
 import { type HashStreams, openHashStreams } from './hash/hash-streams.ts';
 import { unreadable } from './plain-file.ts';
 import { readAhead } from './read-ahead.ts';
@@ -98,7 +98,7 @@ class StoredBundle implements Bundle {
   readonly #store: Store;
   readonly #blobs: ReadonlyMap<string, ListedBlob>;
 
-  constructor(store: Store, { manifest, digest, signers, blobs }: Documents) {
+  constructor(store: Store, { manifest, digest, signers, blobs }: BundleMetadata) {
     this.path = store.path;
     this.manifest = manifest;
     this.digest = digest;
@@ -145,7 +145,7 @@ class StoredBundle implements Bundle {
     let done = 0;
     const streams = openHashStreams(wanted.length, total, signal);
     try {
-      await concurrently(wanted, streams.width, async (digest) => {
+      await concurrently(wanted, streams.concurrency, async (digest) => {
         const found = await this.#hash(digest, streams, signal, (bytes) => onProgress?.({ done: (done += bytes), total }));
         if (found === digest) return;
         const { part } = this.#listed(digest);

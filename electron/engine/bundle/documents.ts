@@ -20,7 +20,7 @@ const maxIssues = 5;
 type DocumentSource = Pick<Store, 'path' | 'document' | 'displayPath'>;
 
 /** The parsed metadata files (documents) of a bundle: its manifest `barque.json`, its blob list and its signatures. */
-export interface Documents {
+export interface BundleMetadata {
   readonly manifest: BundleManifest;
   /** `barque.json` as it was read: what is checked here and signed. */
   readonly bytes: Buffer;
@@ -35,7 +35,7 @@ export interface Documents {
  * Reads the documents of a bundle and checks their format, that they agree with each other, and the signatures.
  * @throws {ProblemError} `bundle.not-a-bundle`, `bundle.manifest-invalid`, `bundle.signature-wrong`, and those of the store
  */
-export async function readDocuments(store: DocumentSource, signal: AbortSignal): Promise<Documents> {
+export async function readDocuments(store: DocumentSource, signal: AbortSignal): Promise<BundleMetadata> {
   parseDocument(store, 'oci-layout', ociLayout, await requireDocument(store, 'oci-layout', signal));
   const index = await requireDocument(store, 'index.json', signal);
   parseDocument(store, 'index.json', ociIndex, index);

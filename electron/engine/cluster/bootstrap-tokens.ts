@@ -95,7 +95,7 @@ export async function deleteToken(fleet: Fleet, id: string, signal: AbortSignal)
 export function joinCommand(spec: ClusterSpec, secretToken: string, caCertHash: string): string {
   const { address, port } = spec.endpoint;
   const join = `kubeadm join ${address}:${port} --token ${secretToken} --discovery-token-ca-cert-hash ${caCertHash}`;
-  if (!resolveEndpoint(spec.endpoint).onNodesOnly) return join;
+  if (!resolveEndpoint(spec.endpoint).isNodeLocal) return join;
   const lines = masters(spec).map(({ nodeAddress }) => `${nodeAddress} ${address}`);
   return `${commandLine(['printf', '%s\\n', ...lines])} >>/etc/hosts && ${join}`;
 }

@@ -4,7 +4,7 @@ import { planSite } from '../../../shared/operations/planner/plan.ts';
 import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
 import { buildTestSite } from '../../../test/fixtures/findings.ts';
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
-import { recordAtBegin } from './record.ts';
+import { recordAtDeployStart } from './record.ts';
 
 const same = { machineId: 'x' };
 const change = { spec: { clones: 'renew' }, facts: { m1: same, m2: same, w1: same } } as const;
@@ -18,7 +18,7 @@ test('cloned hosts get new machine IDs, which the cluster record stores so that 
   );
   expect(clones.run(site)).toEqual([]);
   expect([...planned.values()].join()).toMatch(/^[0-9a-f]{32},[0-9a-f]{32}$/);
-  expect(recordAtBegin(site, undefined).nodes.map(({ machineId }) => machineId)).toEqual([
+  expect(recordAtDeployStart(site, undefined).nodes.map(({ machineId }) => machineId)).toEqual([
     'x',
     planned.get('m2'),
     'id-of-m3',

@@ -4,12 +4,12 @@ import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
 import { buildTestSite } from '../../../test/fixtures/findings.ts';
 import { buildFollowScope } from '../../../test/fixtures/scope.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { recordAtEnd } from './record.ts';
+import { recordAfterDeploy } from './record.ts';
 
 /** Returns the record after an apply that specifies the `wanted` LVS directors and can reach only those in `reached`. */
 function recordAfterApply(record: ClusterRecord, wanted: readonly number[], reached: readonly number[]): ClusterRecord {
   const site = buildTestSite({ spec: lvsSpec(...wanted), known: { record, scope: buildFollowScope() } });
-  return recordAtEnd({ ...site, endpointHosts: reached.map((host) => runningDirector(host)) }, record, {});
+  return recordAfterDeploy({ ...site, endpointHosts: reached.map((host) => runningDirector(host)) }, record, {});
 }
 
 test('an LVS director that is removed while unreachable stays in the cluster record until its address is reused by a director', () => {

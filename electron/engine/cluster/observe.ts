@@ -52,7 +52,12 @@ export const observeForPreflight = (spec: ClusterSpec, fleet: Fleet, signal: Abo
  * otherwise, and the probe takes a second on a host without ping, or if ICMP is dropped.
  */
 export async function observeDeployedForPreflight(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> {
-  const observation = await observeWith(spec, fleet, (nodeSpec) => ({ ...buildNodeFactsQuery(spec, nodeSpec), addresses: [] }), signal);
+  const observation = await observeWith(
+    spec,
+    fleet,
+    (nodeSpec) => ({ ...buildNodeFactsQuery(spec, nodeSpec), addresses: [] }),
+    signal,
+  );
   const nics = [...observation.facts.values()].flatMap(({ cards: hostNics }) => hostNics);
   const held = new Set(nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isVipHeld = buildSpecFactsQuery(spec).addresses.every((address) => held.has(address));

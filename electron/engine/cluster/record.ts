@@ -104,7 +104,15 @@ export function buildNodeIdentity(
 ): NodeIdentity {
   const { nodeAddress, master, storage } = resolveNode(spec, nodeSpec);
   const machineId = observed.hosts.find(({ host }) => host === nodeSpec.name)?.machineId;
-  return { name: nodeSpec.name, hostname: name, nodeAddress, master, storage, ...(machineId !== undefined && { machineId }), joined };
+  return {
+    name: nodeSpec.name,
+    hostname: name,
+    nodeAddress,
+    master,
+    storage,
+    ...(machineId !== undefined && { machineId }),
+    joined,
+  };
 }
 
 const identityBuilder =
@@ -123,7 +131,7 @@ const identityBuilder =
  * The cluster record at the beginning of a deployment, with the identities of new nodes. Until `kubeadm init` has started, the
  * record is rebuilt from the spec and the hosts each time.
  */
-export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
+export function recordAtDeployStart(site: Site, before: ClusterRecord | undefined): ClusterRecord {
   // the scope is `create` for a new cluster (`initStarted` once kubeadm init has started), `reconcile` for an existing one
   const { scope, spec, nodes, first: firstMaster } = site;
   const toIdentity = identityBuilder(newMachineIds(site));
@@ -154,7 +162,7 @@ const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): Clus
   attempted.some((one) => isDeepStrictEqual(one, spec)) ? attempted : [...attempted, spec];
 
 /** The record after a successful deployment. */
-export const recordAtEnd = (
+export const recordAfterDeploy = (
   site: Site,
   started: ClusterRecord,
   { seen: uidAndRevision, left: omittedSteps }: Pick<ClusterRecord, 'seen' | 'left'>,

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
-import type { ClusterOperation, FoundCluster, Intent, Planner } from '../../../shared/operations/operation.ts';
+import type { ClusterOperation, FoundCluster, PlannedOperation, Planner } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
@@ -44,7 +44,7 @@ import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 import { type HostQuery, type AnswerTo, indexAnswers } from '../../../shared/operations/queries.ts';
 
 /** Plans an operation on an existing cluster and diffs the plan against the hosts. @throws {ProblemError} if it is refused */
-export async function prepareClusterOperation<Request extends OperationRequest, Planned extends Intent>(
+export async function prepareClusterOperation<Request extends OperationRequest, Planned extends PlannedOperation>(
   operation: ClusterOperation<Request>,
   planner: Planner<Request, Planned>,
   request: Request,
@@ -60,10 +60,10 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     planner.needsEndpointHosts && listRecordedSpecs((await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)));
   const connected = await context.connect(recordedSpecs ? withEndpointHosts(spec, recordedSpecs) : spec, planner);
   stage('survey'); // gather the host facts and the cluster's state
-  const storedRecord = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
+  const storedRecord = planner.allowsUnreachableTargets ? await readRecord(workspace.dir) : undefined;
   // a workspace from an older release has no record yet; every node in its spec counts as a member
   const mayBeGone = (host: string) =>
-    planner.nodesMayBeGone && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
+    planner.allowsUnreachableTargets && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
   throwAll(connected.unreachable.filter(({ host = '' }) => extraHosts.includes(host) && !mayBeGone(host)));
   const deletedRecord = planner.worksOnDeleted ? await readResetRecord(workspace) : undefined;
   const optionalWorkers = new Set(

@@ -26,7 +26,7 @@ import { type Mask, maskEvent } from '../workspace/journal/mask.ts';
 import type { PauseGate } from '../util/scheduler/pause.ts';
 import { runSteps } from '../util/scheduler/scheduler.ts';
 import { type RunResult, summarizeSteps } from '../util/scheduler/steps.ts';
-import { savePreviousRecord, retireRecord } from '../workspace/record.ts';
+import { savePreviousRecord, archiveRecord } from '../workspace/record.ts';
 import { RecordStore } from '../cluster/replicas.ts';
 import { changesRecord, refuseSupersededRecord, refuseStaleRecord, refuseUnsafeRecordChange } from './current-record.ts';
 import { readAdminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
@@ -165,7 +165,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
             const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
             const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
-            await (record === undefined ? retireRecord(workspace, options.run) : store.save(record));
+            await (record === undefined ? archiveRecord(workspace, options.run) : store.save(record));
             // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
             return { problems: needsLease && record ? await store.replicate(new AbortController().signal) : [] };
           },
@@ -293,7 +293,7 @@ function startBlobTransfer(deployment: Deployment, signal: AbortSignal): Promise
   const { fleet, site, bundle, spec } = deployment;
   const { distribution } = spec;
   return startBlobDistribution(
-    { nodes: site.nodes, fleet, blobs: bundle, wants: listMissingBlobs(deployment), distribution },
+    { nodes: site.nodes, fleet, blobs: bundle, requiredByHost: listMissingBlobs(deployment), distribution },
     signal,
   );
 }

@@ -124,7 +124,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
     if (elapsedSeconds >= seconds) throw failure(blockedProblem(remaining, seconds));
 
     // each round lists the pods again, so exclude replacement pods that tolerate the cordon, or they would be evicted repeatedly
-    const notYetEvicted = remaining?.evictablePods.filter(({ endsAt }) => endsAt === undefined) ?? [];
+    const notYetEvicted = remaining?.evictablePods.filter(({ deletionTime: endsAt }) => endsAt === undefined) ?? [];
     const replacements = all?.evictablePods.filter(({ uid }) => evicting?.has(uid) === false) ?? [];
     const result =
       evicting && notYetEvicted.length > 0
@@ -152,7 +152,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
 
 function blockedProblem(remaining: Eviction | undefined, seconds: number): Problem {
   const { evictablePods: podsToEvict = [], budgets = [], overlapping = [] } = remaining ?? {};
-  const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined);
+  const terminating = podsToEvict.filter(({ deletionTime: endsAt }) => endsAt !== undefined);
   const finalizers = [...new Set(terminating.flatMap((pod) => pod.finalizers))];
   // the drain is blocked
   return problem('leave.held-up', { pods: podsToEvict.map(({ name }) => name), budgets, seconds, overlapping, finalizers });

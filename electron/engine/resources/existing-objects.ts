@@ -1,6 +1,6 @@
 import {
   classesQuery,
-  type Existing,
+  type ExistingObjectsAndClasses,
   parseExistingObjects,
   type ExistingObject,
   isDefaultClass,
@@ -30,7 +30,7 @@ export async function queryExistingObjects(
   node: Node,
   desired: readonly KubernetesObject[],
   signal: AbortSignal,
-): Promise<Existing | FailedQuery> {
+): Promise<ExistingObjectsAndClasses | FailedQuery> {
   const runQuery = async (query: readonly string[]): Promise<{ result: CommandResult; found: ExistingObject[] | undefined }> => {
     const [result] = await node.request([run(40, kubectl(node.layout, ...query))], signal);
     return { result, found: result.status === 0 ? parseExistingObjects(result.output) : undefined };

@@ -72,7 +72,10 @@ async function reconcile(resource: ServiceResource, context: ResourceContext, { 
   });
   if (result.state === 'ready') return result.current;
   if (!mayRestart || result.state !== 'not-ready') throw await buildFailureError(resource, result, context);
-  const afterRestart = await waitUntilServing(resource, current, context, { initialRequest: request('start'), mayRestart: false });
+  const afterRestart = await waitUntilServing(resource, current, context, {
+    initialRequest: request('start'),
+    mayRestart: false,
+  });
   if (afterRestart.state === 'ready') return afterRestart.current;
   throw await buildFailureError(resource, afterRestart, context);
 }
@@ -118,7 +121,10 @@ async function waitUntilServing(
 }
 
 /** Finds the unit's peers that do not respond. */
-async function findUnresponsivePeers({ serves: readinessProbe }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
+async function findUnresponsivePeers(
+  { serves: readinessProbe }: ServiceResource,
+  { node, signal }: ResourceContext,
+): Promise<string[]> {
   const peers = readinessProbe?.others ?? [];
   const answers = await node.request(
     peers.map(({ argv }) => run(PEER_TIMEOUT_SECONDS, argv)),
@@ -136,7 +142,11 @@ async function buildFailureError(resource: ServiceResource, result: WaitResult, 
   return new ProblemError({ ...toProblem(resource, result, context.node.speed.factor), host, evidence });
 }
 
-function toProblem({ unit, serves: readinessProbe }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {
+function toProblem(
+  { unit, serves: readinessProbe }: ServiceResource,
+  { state, current, unresponsive }: WaitResult,
+  factor: number,
+): Problem {
   const unitState = current.observed.units.get(unit);
   const seconds = (readinessProbe?.timeoutSeconds ?? START_SECONDS) * factor;
   const hasPeers = readinessProbe?.others !== undefined;

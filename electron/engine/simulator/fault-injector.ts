@@ -38,7 +38,7 @@ export interface FaultInjector {
   readonly images: () => string[];
   readonly importImage: (name: string) => void;
   /** Joins the cluster without Barque, with the kubelet, the credentials and the images of a worker. */
-  readonly joinLike: (worker: string) => void;
+  readonly joinWithCredentialsOf: (worker: string) => void;
   readonly cutPower: () => void;
   /** Turns the power on again; resolves when the host has booted. */
   readonly start: () => Promise<void>;
@@ -104,7 +104,7 @@ export const createFaultInjector = (host: Host): FaultInjector => {
     rename: (hostname) => change(() => void machine.sysctls.set('kernel/hostname', hostname)),
     images: () => [...machine.images.keys()],
     importImage: (name) => change(() => void machine.images.set(name, { digest: `sha256:${'0'.repeat(64)}`, pinned: false })),
-    joinLike: (worker) => change(() => joinWithoutBarque(host, worker)),
+    joinWithCredentialsOf: (worker) => change(() => joinWithoutBarque(host, worker)),
     cutPower: () => cutPower(cluster, machine),
     start: () => powerOn(host),
     reinstall: async () => {

@@ -67,7 +67,7 @@ export class RootShell {
     const credential = { use: 'become', user, kind: become.kind, secret: become.secret } as const;
     let attempt = await gate.enter(credential, host, signal);
     // sudo did not prompt on another host, so try without the password first
-    if (attempt.tryWithout) {
+    if (attempt.tryWithoutCredential) {
       try {
         return await this.#escalate(script, { kind: 'sudo' }, undefined, signal);
       } catch (error) {
@@ -94,7 +94,7 @@ export class RootShell {
       const escalation: Escalation = {
         host,
         user: this.options.user,
-        how: become.kind,
+        method: become.kind,
         secret: (become.kind === 'none' ? undefined : become.secret) ?? '',
         password,
         prompt: PROMPT,

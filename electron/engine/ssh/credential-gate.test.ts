@@ -44,7 +44,7 @@ describe('CredentialGate', () => {
     const first = await gate.enter(credential, 'm1', neverAborted);
     const others = ['m2', 'm3'].map((host) => gate.enter(credential, host, neverAborted));
     first.settle('not-prompted');
-    expect((await Promise.all(others)).map(({ tryWithout }) => tryWithout)).toEqual([true, true]);
+    expect((await Promise.all(others)).map(({ tryWithoutCredential: tryWithout }) => tryWithout)).toEqual([true, true]);
     // hosts that do prompt for it still try one at a time
     const prompting = await gate.enter(credential, 'm2', neverAborted, true);
     const alsoPrompting = problemOf(gate.enter(credential, 'm3', neverAborted, true));

@@ -36,7 +36,7 @@ export interface Attempt {
   /** Whether this attempt had to wait for others. */
   readonly waited: boolean;
   /** Set if another host did not prompt for the credential. Trying without it never counts as a failed attempt. */
-  readonly tryWithout: boolean;
+  readonly tryWithoutCredential: boolean;
   readonly settle: (outcome: Outcome) => void;
 }
 
@@ -57,18 +57,18 @@ export class CredentialGate {
   async enter(credential: Credential, host: string, signal: AbortSignal, isRequired = false): Promise<Attempt> {
     const { use, user, kind, secret } = credential;
     signal.throwIfAborted();
-    if (!locksAccounts[kind]) return { waited: false, tryWithout: false, settle: () => undefined };
+    if (!locksAccounts[kind]) return { waited: false, tryWithoutCredential: false, settle: () => undefined };
     const refused = (refusedBy: string) =>
       new ProblemError(problem('ssh.credential-refused', { user, secret: secret || kind, refusedBy }, { host }));
     const allHosts = this.#limiterFor([use, user, kind, secret]);
     const thisHost = this.#limiterFor([use, user, kind, secret, host]);
     const allHostsAttempt = await allHosts.enter(host, signal, refused, isRequired);
-    if (allHostsAttempt.tryWithout) return allHostsAttempt;
+    if (allHostsAttempt.tryWithoutCredential) return allHostsAttempt;
     try {
       const thisHostAttempt = await thisHost.enter(host, signal, refused, true);
       return {
         waited: allHostsAttempt.waited || thisHostAttempt.waited,
-        tryWithout: false,
+        tryWithoutCredential: false,
         settle: (outcome) => {
           thisHostAttempt.settle(outcome);
           allHostsAttempt.settle(outcome);
@@ -99,8 +99,8 @@ class AttemptLimiter {
       signal.throwIfAborted();
       if (typeof this.#state === 'object') throw refused(this.#state.refusedBy);
       const tryWithout = this.#state === 'not-prompted' && !isRequired;
-      if (this.#state === 'open' || tryWithout) return { waited, tryWithout, settle: () => undefined };
-      if (this.#currentAttempt === undefined) return { waited, tryWithout, settle: this.#begin(host) };
+      if (this.#state === 'open' || tryWithout) return { waited, tryWithoutCredential: tryWithout, settle: () => undefined };
+      if (this.#currentAttempt === undefined) return { waited, tryWithoutCredential: tryWithout, settle: this.#begin(host) };
       waited = true;
       await raceAbort(this.#currentAttempt, signal);
     }

@@ -8,7 +8,7 @@ import { findHostEntries, isHashed, isValidHostKey, type KnownHost, plainNames, 
 const maxFileBytes = 16 * 1024 * 1024;
 
 /** The result of importing a file. */
-export interface Imported {
+export interface HostKeyImportResult {
   /** The number of newly trusted keys. */
   readonly added: number;
   /** The number of keys that were trusted before. */
@@ -24,11 +24,11 @@ export interface Imported {
  * hashed names are kept as they are.
  * @throws {ProblemError} `workspace.unusable`
  */
-export async function importHostKeys(workspaceFile: string, from: string): Promise<Imported> {
+export async function importHostKeys(workspaceFile: string, from: string): Promise<HostKeyImportResult> {
   const text = await readFile(from, 'utf8').catch((error: unknown) => Promise.reject(unreadable(from, fsErrorReason(error))));
   if (text.length > maxFileBytes) throw unreadable(from, `${text.length} bytes`);
   const importedLines = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'));
-  let result: Imported = { added: 0, known: 0, skipped: 0, conflicts: [] };
+  let result: HostKeyImportResult = { added: 0, known: 0, skipped: 0, conflicts: [] };
   await changeKnownHosts(workspaceFile, (lines) => {
     let [known, skipped] = [0, 0];
     const conflicts = new Set<string>();

@@ -21,7 +21,7 @@ export interface Escalation {
   readonly host: string;
   readonly user: string;
   /** The method of becoming root. */
-  readonly how: 'none' | 'sudo' | 'su';
+  readonly method: 'none' | 'sudo' | 'su';
   /** The name of the secret that holds the password. */
   readonly secret: string;
   readonly password: string | undefined;
@@ -129,13 +129,15 @@ class PromptHandler {
 
   /** Scans the output of sudo or su for their password prompt, and for other prompts that would block forever. */
   #scanOutput(output: string): void {
-    const { how: method, prompt, terminal, user, host } = this.escalation;
+    const { method, prompt, terminal, user, host } = this.escalation;
     const text = truncateOutput(output);
     const prompts = text.split(prompt).length - 1;
     const isPrompting = terminal && (prompts > 0 || PASSWORD_PROMPT.test(text));
     this.#prompted ||= prompts > 0 || isPrompting || (method === 'su' && PASSWORD_PROMPT.test(text));
     if (EXPIRED.test(text)) {
-      this.#fail(new ProblemError(problem('ssh.password-expired', { user: method === 'su' ? 'root' : user }, this.#context(host))));
+      this.#fail(
+        new ProblemError(problem('ssh.password-expired', { user: method === 'su' ? 'root' : user }, this.#context(host))),
+      );
     } else if (this.#passwordSent && (REFUSED[method].test(text) || prompts > 1 || isPrompting)) {
       this.#fail(this.#passwordRefusedError());
     } else if (isPrompting && !this.#passwordSent) {
@@ -186,7 +188,7 @@ class PromptHandler {
   }
 
   #classifyExit(exit: string): Error {
-    const { how: method, user, host, terminal } = this.escalation;
+    const { method, user, host, terminal } = this.escalation;
     const text = truncateOutput(this.#errorOutput());
     const toError = (p: Problem) => new ProblemError(p);
     const context = this.#context(host);
@@ -208,7 +210,7 @@ class PromptHandler {
   }
 
   #passwordRefusedError(): ProblemError {
-    const { user, how: method, secret, host } = this.escalation;
+    const { user, method, secret, host } = this.escalation;
     return new ProblemError(problem('root.refused', { user, how: method, secret }, this.#context(host)));
   }
 

@@ -166,7 +166,7 @@ export class Authentication {
   }
 
   /** The error for a connection that ended after the credential was sent and before the host answered. */
-  cutOff(): ProblemError {
+  interruptedError(): ProblemError {
     return this.#problem('ssh.login-cut-off');
   }
 

@@ -56,7 +56,7 @@ export class Connection {
   }
 
   /** Resolves when the connection has ended, for any reason. */
-  get gone(): Promise<void> {
+  get whenClosed(): Promise<void> {
     return this.#gone;
   }
 

@@ -254,7 +254,7 @@ class LoginAttempt {
   /** The error for a connection that was closed or timed out after the credential was sent. */
   #interruptedAuthError(): ProblemError {
     // `only-root`: the host is booting or shutting down, and rejects other users (pam_nologin)
-    return this.#onlyRootAllowed ? unreachable(this.to, 'only-root') : this.#authentication.cutOff();
+    return this.#onlyRootAllowed ? unreachable(this.to, 'only-root') : this.#authentication.interruptedError();
   }
 
   #startTimeout(phase: 'connect' | 'authenticate'): void {

@@ -99,7 +99,7 @@ function channelProcess(connection: Connection, channel: ClientChannel): HostPro
     resolveExited(exit);
   });
   channel.on('close', settle);
-  void connection.gone.then(settle);
+  void connection.whenClosed.then(settle);
   return {
     stdin: channel,
     stdout: channel,

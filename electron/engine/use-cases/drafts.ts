@@ -3,7 +3,7 @@ import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import { type Draft, emptyDraft } from '../../../shared/spec/draft/draft.ts';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { importText, importWorkbook, listTooLarge, rejectedImport } from '../../../shared/spec/import/nodes.ts';
-import type { Imported } from '../../../shared/spec/import/rows.ts';
+import type { ImportedHostList } from '../../../shared/spec/import/rows.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
@@ -40,7 +40,7 @@ async function readValidSpec(workspace: Workspace): Promise<ClusterSpec | undefi
 }
 
 /** Reads a file with hosts, in any format that the UI imports. @throws {ProblemError} `import.*` */
-export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
+export async function readHostList(path: string, signal: AbortSignal): Promise<ImportedHostList> {
   const content = await readUpToLimit(path, limits.fileBytes, signal).catch((error: unknown) => {
     signal.throwIfAborted();
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);

@@ -18,7 +18,7 @@ export async function listHostKeys(workspace: Workspace): ReturnType<typeof know
 }
 
 /** Trusts the keys in an OpenSSH known_hosts file. A key that is known already is never replaced. */
-export const importHostKeys = (workspace: Workspace, from: string): Promise<knownHosts.Imported> =>
+export const importHostKeys = (workspace: Workspace, from: string): Promise<knownHosts.HostKeyImportResult> =>
   knownHosts.importHostKeys(workspace.knownHosts, from);
 
 /** The trusted keys, as lines of an OpenSSH known_hosts file. */

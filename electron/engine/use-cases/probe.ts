@@ -12,7 +12,7 @@ import { writeDurably } from '../util/durable-file.ts';
 import { openFleet } from '../hosts/fleet.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
 import { type SurveyProgressEvent, survey, surveyEach } from '../cluster/survey/survey.ts';
-import { saveSeenHosts } from '../workspace/seen-hosts.ts';
+import { saveSurveyedHosts } from '../workspace/seen-hosts.ts';
 import { inspectBundle } from './bundles.ts';
 import { currentDraft } from './drafts.ts';
 import type { ClusterAccess } from './session.ts';
@@ -84,6 +84,6 @@ export async function surveyHosts(
   } finally {
     // for a survey without a cluster, the facts are the only result
     if (probed.length > 0 && (await workspace.readDraft())?.purpose === 'survey')
-      await saveSeenHosts(workspace.dir, probed, new Set(all.nodes.map(({ name }) => name)));
+      await saveSurveyedHosts(workspace.dir, probed, new Set(all.nodes.map(({ name }) => name)));
   }
 }

@@ -19,7 +19,7 @@ export interface StartOptions extends Omit<RunOptions, keyof ConnectionContext |
   /** The language of the webhook's message. */
   readonly language: Language | undefined;
   /** Whether to write the error to the journal if the run throws, for callers that do not await `ended`. */
-  readonly journalRefusal?: true;
+  readonly writesErrorsToJournal?: true;
 }
 
 export interface StartedRun {
@@ -73,7 +73,7 @@ async function execute(
       signal,
     );
   } catch (error) {
-    if (options.journalRefusal) await finishJournal(workspace, run, journal.isStarted, toProblems(error, signal));
+    if (options.writesErrorsToJournal) await finishJournal(workspace, run, journal.isStarted, toProblems(error, signal));
     throw error;
   }
 }

@@ -15,13 +15,13 @@ export interface ClusterAccess extends Cluster, ConnectionContext {}
 /** Cluster access, plus what a run needs. */
 export interface Session extends ClusterAccess {
   /** The request of the latest deployment. The preflight findings accepted in it stay accepted only with the same bundle. */
-  readonly deployed: DeployRequest | undefined;
+  readonly lastDeployRequest: DeployRequest | undefined;
 }
 
 /** Starts a session for an open workspace. No host is contacted yet. */
 export async function startSession(cluster: Cluster, operator: Operator, signal: AbortSignal): Promise<Session> {
   const deployed = await latestDeployRequest(cluster.workspace);
-  return { ...(await openConnectionContext(cluster.workspace, operator, signal)), ...cluster, deployed };
+  return { ...(await openConnectionContext(cluster.workspace, operator, signal)), ...cluster, lastDeployRequest: deployed };
 }
 
 export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {

@@ -23,7 +23,7 @@ import { loadCertificates } from '../cluster/material/cluster-material.ts';
 import { readRenewal } from './renewal-record.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { saveRecord, readRecord } from './record.ts';
-import { saveSeenHosts, readSeenHosts } from './seen-hosts.ts';
+import { saveSurveyedHosts, readSurveyedHosts } from './seen-hosts.ts';
 import { parseSpecOrThrow } from './spec-text.ts';
 import { createWorkspace, openWorkspace } from './workspace.ts';
 
@@ -44,7 +44,7 @@ beforeAll(async () => {
   const created = await createWorkspace(dir, 'demo', { spec: text, draft: emptyDraft('demo') }, { cost });
   await created.vault.set('pki.kubernetes-ca.key', 'key of demo');
   await saveRecord(dir, buildTestRecord(spec));
-  await saveSeenHosts(dir, [{ host: 'm1', address: 'demo', facts: buildHostFacts('m1', '10.0.0.11') }], new Set(['m1']));
+  await saveSurveyedHosts(dir, [{ host: 'm1', address: 'demo', facts: buildHostFacts('m1', '10.0.0.11') }], new Set(['m1']));
   const run = await created.newRun();
   await saveRunRequest(created, run, { operation: 'deploy', by, spec: text, bundle: '/demo', accepted: [], skipped: [] });
   const journal = await openJournal(created.journalOf(run), (line) => line);
@@ -81,7 +81,7 @@ async function readAll(): Promise<PromiseSettledResult<unknown>[]> {
     workspace.readDraft(),
     workspace.vault.names(),
     readRecord(dir),
-    readSeenHosts(dir),
+    readSurveyedHosts(dir),
     readRenewal(dir),
     latestRequest(workspace),
     listBackups(workspace),

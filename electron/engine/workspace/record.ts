@@ -56,14 +56,17 @@ const restartedMarkerFile = (workspace: Workspace, run: string) => join(dirname(
 export const markStartedAgain = (workspace: Workspace, run: string): Promise<void> =>
   writeDurably(restartedMarkerFile(workspace, run), '', 0o600);
 
-export const isStartedAgain = (workspace: Workspace, run: string): Promise<boolean> => exists(restartedMarkerFile(workspace, run));
+export const isStartedAgain = (workspace: Workspace, run: string): Promise<boolean> =>
+  exists(restartedMarkerFile(workspace, run));
 
 const archivedRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');
 
 /** Moves the record of a cluster that was reset into the directory of that run. */
-export const retireRecord = (workspace: Workspace, run: string): Promise<void> => {
+export const archiveRecord = (workspace: Workspace, run: string): Promise<void> => {
   const file = fileOf(workspace.dir);
-  return rename(file, archivedRecordFile(workspace, run)).catch((error: unknown) => Promise.reject(unusablePathError(file, error)));
+  return rename(file, archivedRecordFile(workspace, run)).catch((error: unknown) =>
+    Promise.reject(unusablePathError(file, error)),
+  );
 };
 
 /** The record of the cluster that was reset last; undefined if there is none, or if a new one was deployed since. */
@@ -75,7 +78,8 @@ export async function readResetRecord(workspace: Workspace): Promise<ClusterReco
 }
 
 /** Whether a run reset the workspace's cluster. That run and earlier ones do not describe the current cluster. */
-export const hasResetCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(archivedRecordFile(workspace, run));
+export const hasResetCluster = (workspace: Workspace, run: string): Promise<boolean> =>
+  exists(archivedRecordFile(workspace, run));
 
 /** Whether this workspace was used by an earlier Barque, which stored no record. */
 export const isLegacyWorkspace = (dir: string): Promise<boolean> => exists(legacyFile(dir));

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { buildHostFacts } from '../../../test/fixtures/site.ts';
-import { saveSeenHosts, readSeenHosts } from './seen-hosts.ts';
+import { saveSurveyedHosts, readSurveyedHosts } from './seen-hosts.ts';
 
 let dir: string;
 beforeEach(async () => (dir = await mkdtemp(join(tmpdir(), 'barque-seen-'))));
@@ -12,20 +12,20 @@ afterEach(() => rm(dir, { recursive: true }));
 const surveyed = (host: string, address: string) => ({ host, address, facts: buildHostFacts(host, address) });
 
 it('stores the latest gathered facts of each host that still exists, with mode 0600', async () => {
-  expect(await readSeenHosts(dir)).toEqual([]);
-  await saveSeenHosts(
+  expect(await readSurveyedHosts(dir)).toEqual([]);
+  await saveSurveyedHosts(
     dir,
     [surveyed('a', '10.0.0.1'), surveyed('b', '10.0.0.2'), surveyed('c', '10.0.0.3')],
     new Set(['a', 'b', 'c']),
   );
-  await saveSeenHosts(dir, [surveyed('a', '10.0.0.9')], new Set(['a', 'b']));
-  expect(await readSeenHosts(dir)).toEqual([surveyed('b', '10.0.0.2'), surveyed('a', '10.0.0.9')]);
+  await saveSurveyedHosts(dir, [surveyed('a', '10.0.0.9')], new Set(['a', 'b']));
+  expect(await readSurveyedHosts(dir)).toEqual([surveyed('b', '10.0.0.2'), surveyed('a', '10.0.0.9')]);
   expect((await stat(join(dir, 'seen-hosts.json'))).mode & 0o777).toBe(0o600);
 });
 
 it('reports a damaged file of host facts, which the next survey replaces', async () => {
   await writeFile(join(dir, 'seen-hosts.json'), '{"hosts":');
-  await expect(readSeenHosts(dir)).rejects.toMatchObject({ problems: [{ code: 'workspace.broken' }] });
-  await saveSeenHosts(dir, [surveyed('a', '10.0.0.1')], new Set(['a']));
-  expect(await readSeenHosts(dir)).toEqual([surveyed('a', '10.0.0.1')]);
+  await expect(readSurveyedHosts(dir)).rejects.toMatchObject({ problems: [{ code: 'workspace.broken' }] });
+  await saveSurveyedHosts(dir, [surveyed('a', '10.0.0.1')], new Set(['a']));
+  expect(await readSurveyedHosts(dir)).toEqual([surveyed('a', '10.0.0.1')]);
 });

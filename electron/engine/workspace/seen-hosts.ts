@@ -14,20 +14,20 @@ const seenHosts = z.strictObject({
 const fileOf = (dir: string) => join(dir, 'seen-hosts.json');
 
 /** The hosts' facts from their latest survey (a read-only probe); empty if no host was probed yet. */
-export const readSeenHosts = async (dir: string): Promise<StoredHostFacts[]> =>
+export const readSurveyedHosts = async (dir: string): Promise<StoredHostFacts[]> =>
   (await readOwnedJson(fileOf(dir), seenHosts))?.hosts ?? [];
 
 /**
  * Saves the facts of the surveyed hosts, and keeps the stored facts of the others in `allHosts`. An unreadable file is replaced.
  * @param allHosts the names of all hosts
  */
-export async function saveSeenHosts(
+export async function saveSurveyedHosts(
   dir: string,
   surveyed: readonly StoredHostFacts[],
   allHosts: ReadonlySet<string>,
 ): Promise<void> {
   const updated = new Set(surveyed.map(({ host }) => host));
-  const known = await readSeenHosts(dir).catch((error: unknown) => {
+  const known = await readSurveyedHosts(dir).catch((error: unknown) => {
     if (error instanceof ProblemError) return [];
     throw error;
   });

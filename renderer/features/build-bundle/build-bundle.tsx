@@ -131,7 +131,7 @@ function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readon
         <>
           <Back />
           <Button disabled={'missing' in parsed} loading={start.busy} onClick={() => start.run()}>
-            {canResume ? messages.resume : messages.make}
+            {canResume ? messages.resume : messages.startBuild}
           </Button>
         </>
       }

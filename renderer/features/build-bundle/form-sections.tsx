@@ -126,12 +126,12 @@ export function DestinationSection({ form, change }: FormSectionProps) {
             loading={createKeyPair.busy}
             onClick={() => createKeyPair.run(`${folder}package`)}
           >
-            {messages.keyMake}
+            {messages.createKeyPair}
           </Button>
         </div>
         {keyFiles.length > 0 && (
           <p className="quiet" role="status">
-            {messages.keyMade(keyFiles.join(', '))}
+            {messages.keyPairCreated(keyFiles.join(', '))}
           </p>
         )}
         <ProblemList problems={createKeyPair.problems} />

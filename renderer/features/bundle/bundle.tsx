@@ -183,7 +183,7 @@ function Parts({
   const messages = useMessages(wizardMessages);
   const language = useLanguage();
   return (
-    <TablePanel title={title} headers={[messages.part, messages.version, { right: messages.size }]} rows={rows}>
+    <TablePanel title={title} headers={[messages.partName, messages.version, { right: messages.size }]} rows={rows}>
       {([name, version, arch, size]) => (
         <tr key={`${name} ${version} ${arch}`}>
           <td className="mono long">{name}</td>

@@ -52,7 +52,12 @@ export function Checks() {
   const [fixing, setFixing] = useState(false);
   const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
-  const { findings, uncheckedHosts, missingHosts, details } = useMemo(
+  const {
+    findings,
+    uncheckedHosts,
+    uncheckedRequiredHosts: missingHosts,
+    details,
+  } = useMemo(
     () => (spec === undefined ? noFindings : runPreflightChecks(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],
   );
@@ -80,9 +85,9 @@ export function Checks() {
     bundle.state !== 'open'
       ? messages.bundleFirst
       : unreachableRequired > 0
-        ? messages.notReached(unreachableRequired)
+        ? messages.unreachableCount(unreachableRequired)
         : missingHosts.length > 0
-          ? messages.unknown(missingHosts.length)
+          ? messages.uncheckedCount(missingHosts.length)
           : blockers.length > 0
             ? messages.blocked
             : undefined;
@@ -135,13 +140,13 @@ export function Checks() {
       {'problems' in draftSpec && <DraftErrors problems={draftSpec.problems} />}
       {checkedCount > 0 && (
         <div className="counts" role="status">
-          {unreachableCount > 0 && <span className="chip bad">{messages.notReached(unreachableCount)}</span>}
+          {unreachableCount > 0 && <span className="chip bad">{messages.unreachableCount(unreachableCount)}</span>}
           <span className={blockers.length > 0 ? 'chip bad' : canContinue ? 'chip ok' : 'chip'}>
             {messages.blockers(blockers.length)}
           </span>
           <span className={warnings.length > 0 ? 'chip warn' : 'chip'}>{messages.warnings(warnings.length)}</span>
           {acceptedGroups.length > 0 && <span className="chip">{messages.acceptedCount(acceptedGroups.length)}</span>}
-          {unprobedCount > 0 && <span className="chip">{messages.unknown(unprobedCount)}</span>}
+          {unprobedCount > 0 && <span className="chip">{messages.uncheckedCount(unprobedCount)}</span>}
           {findings.length + autoFixes.length > 0 && (
             <Button
               className="end"
@@ -157,7 +162,7 @@ export function Checks() {
       <ProblemList problems={surveyProblems} />
       <UnreachableHosts problems={hostProblems} onRetry={probeHosts} isRetrying={surveying} />
       {spec !== undefined && checkedCount === 0 && hostProblems.length === 0 && (
-        <EmptyState title={surveying ? messages.checking : messages.notYet} lead={messages.notYetLead} />
+        <EmptyState title={surveying ? messages.checking : messages.notChecked} lead={messages.notCheckedLead} />
       )}
       {spec !== undefined &&
         checkedCount > 0 &&
@@ -165,7 +170,7 @@ export function Checks() {
         hostProblems.length === 0 &&
         uncheckedHosts.length === 0 && (
           <div className={connectivity === 'not-tried' ? 'banner' : 'banner ok'} role="status">
-            <strong>{connectivity === 'not-tried' ? messages.cleanSoFar : messages.clean}</strong>
+            <strong>{connectivity === 'not-tried' ? messages.noHostFindings : messages.clean}</strong>
           </div>
         )}
       <FindingGroups
@@ -195,6 +200,6 @@ export function Checks() {
 const noFindings: PreflightResult = {
   findings: [],
   uncheckedHosts: [],
-  missingHosts: [],
+  uncheckedRequiredHosts: [],
   details: () => ({ skippedChecks: [], autoFixes: [] }),
 };

@@ -23,7 +23,7 @@ export function ConnectionMatrix({
 }) {
   const language = useLanguage();
   const messages = connectivityLabels[language];
-  const { notTriedYet, tryConnections } = useMessages(checksMessages);
+  const { notTestedYet: notTriedYet, testConnectivity: tryConnections } = useMessages(checksMessages);
   const matrix = useMemo(
     () => (connectivity === 'not-tried' ? undefined : buildConnectivityMatrix(connectivity, language)),
     [connectivity, language],

@@ -48,7 +48,7 @@ export function FindingCard({
         </>
       ) : finding.severity !== 'blocker' || accept === undefined ? null : finding.acceptable ? (
         <Button size="xs" variant="subtle" onClick={() => accept(group)}>
-          {messages.acceptIt}
+          {messages.openAcceptDialog}
         </Button>
       ) : (
         <span className="quiet">{messages.notAcceptable}</span>

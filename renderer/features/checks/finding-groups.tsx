@@ -29,7 +29,7 @@ export function FindingGroups({
       ? checkLabel(group, language)
       : grouping === 'host'
         ? group === ''
-          ? messages.everywhere
+          ? messages.siteWideGroup
           : group
         : group === 'blocker' || group === 'warning' || group === 'accepted'
           ? checksLabels.groups[group]

@@ -100,15 +100,15 @@ export function EraseKeysDialog({ dir, status: { handedOver: copiesForNewOwners 
   });
   return (
     <FormDialog
-      title={messages.forgetTitle}
-      lead={messages.forgetLead}
+      title={messages.eraseKeysTitle}
+      lead={messages.eraseKeysLead}
       action={erase}
-      submitLabel={messages.doForget}
+      submitLabel={messages.confirmErase}
       dangerous
       canSubmit={confirmation.trim() === name}
       close={close}
     >
-      {copiesForNewOwners.length === 0 && <p className="banner warn">{messages.forgetCopy}</p>}
+      {copiesForNewOwners.length === 0 && <p className="banner warn">{messages.noCopyWarning}</p>}
       <TextInput
         label={messages.typeName(name)}
         required

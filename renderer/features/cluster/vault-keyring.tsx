@@ -26,13 +26,13 @@ export function VaultKeyringButton({ dir, status: { state, system, protectors },
   });
   if (system === undefined || state === 'plain' || (state === 'locked' && !trusted)) return null;
   const action = state === 'locked' ? unlock : trust;
-  const keyringName = messages.system(system);
-  const trustLabel = trusted ? messages.distrustSystem : messages.trustSystem;
+  const keyringName = messages.keyringName(system);
+  const trustLabel = trusted ? messages.disableKeyring : messages.enableKeyring;
   return (
     <>
       <ProblemList problems={action.problems} />
       <Button size="xs" variant="default" loading={action.busy} onClick={() => action.run()}>
-        {state === 'locked' ? messages.unlockBySystem(keyringName) : trustLabel(keyringName)}
+        {state === 'locked' ? messages.unlockWithKeyring(keyringName) : trustLabel(keyringName)}
       </Button>
     </>
   );

@@ -71,7 +71,7 @@ function Vault({ dir, status, refetch }: { readonly dir: string; readonly status
           <span className={`chip ${state === 'plain' ? 'warn' : 'ok'}`}>{messages.vaultStates[state]}</span>
           {secrets !== undefined && <span className="quiet"> {messages.secrets(secrets)}</span>}
           {protectors.length > 0 && (
-            <span className="quiet"> · {messages.protectors(protectors.map(messages.system).join(', '))}</span>
+            <span className="quiet"> · {messages.otherUnlockMethods(protectors.map(messages.keyringName).join(', '))}</span>
           )}
         </p>
       )}
@@ -107,7 +107,7 @@ function Vault({ dir, status, refetch }: { readonly dir: string; readonly status
           )}
           <VaultKeyringButton dir={dir} status={status} onChanged={refetch} />
           <Button size="xs" variant="subtle" color="red" onClick={() => setDialog('forget')}>
-            {messages.forget}
+            {messages.eraseKeys}
           </Button>
         </div>
       )}

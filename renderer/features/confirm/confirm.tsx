@@ -134,7 +134,7 @@ function PlanPreview() {
   return (
     <Screen
       title={isDeployed ? consoleLabels.settingsPages.confirm : titles.confirm}
-      lead={run === undefined && !isDeployed ? messages.confirmLead : messages.confirmLeadAgain}
+      lead={run === undefined && !isDeployed ? messages.confirmLead : messages.confirmRemainingLead}
       headerExtra={
         currentPlan !== undefined && (
           <Menu>

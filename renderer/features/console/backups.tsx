@@ -120,7 +120,7 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
     <TablePanel
       title={messages.saved}
       headers={[
-        messages.made,
+        messages.createdAt,
         'Kubernetes',
         { right: messages.nodes },
         { right: messages.size },
@@ -134,14 +134,16 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
       {({ name, at: createdAt, kubernetes, nodes, size, tested: passedTestRestore, former: isFromDeletedCluster, path }) => (
         <tr key={name}>
           <td className="number">
-            {formatTimestamp(createdAt)} {isFromDeletedCluster && <span className="chip">{messages.former}</span>}
+            {formatTimestamp(createdAt)} {isFromDeletedCluster && <span className="chip">{messages.fromPreviousCluster}</span>}
             <div className="quiet">{formatTimeAgo(Date.now() - createdAt, language)}</div>
           </td>
           <td className="mono">{kubernetes}</td>
           <td className="right number">{nodes}</td>
           <td className="right number">{formatByteSize(size, language)}</td>
           <td>
-            <StatusLabel tone={passedTestRestore ? '' : 'warn'}>{passedTestRestore ? messages.passed : messages.untested}</StatusLabel>
+            <StatusLabel tone={passedTestRestore ? '' : 'warn'}>
+              {passedTestRestore ? messages.passed : messages.untested}
+            </StatusLabel>
           </td>
           <td className="mono whole" title={path}>
             backups/{name}
@@ -159,10 +161,10 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
               {(isOlderMinor(kubernetes) || (isInUpgrade && minorOf(kubernetes) === currentMinor)) && (
                 <OperationButton
                   variant="outline"
-                  label={`${messages.rollBack.offer} ${formatTimestamp(createdAt)}`}
+                  label={`${messages.rollBack.openDialogButton} ${formatTimestamp(createdAt)}`}
                   buildRequest={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
                 >
-                  {messages.rollBack.offer}
+                  {messages.rollBack.openDialogButton}
                 </OperationButton>
               )}
             </td>

@@ -41,7 +41,7 @@ function Runs({ dir, runs }: { readonly dir: string; readonly runs: readonly Run
   const runOutcome = ({ id, outcome, live }: RunSummary): keyof typeof tones =>
     latest?.id === id && latest.paused === true ? 'paused' : (outcome ?? (live ? 'live' : 'interrupted'));
   // the first release did not store a run's operation
-  const runLabel = (run: RunSummary) => (run.operation === undefined ? messages.someRun : runTitles(run, language).name);
+  const runLabel = (run: RunSummary) => (run.operation === undefined ? messages.unnamedRun : runTitles(run, language).name);
   return (
     <TablePanel
       title={messages.runs}

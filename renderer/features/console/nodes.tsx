@@ -36,7 +36,7 @@ export function NodeStatus() {
             {messages.nodes.rebootAll}
           </OperationButton>
           <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
-            {messages.add.offer}
+            {messages.add.openDialogButton}
           </OperationButton>
         </span>
       }

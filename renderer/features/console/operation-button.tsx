@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
-import type { Flow } from '../../store/cluster.ts';
+import type { OperationDialogRequest } from '../../store/cluster.ts';
 import { useOpenDialog } from '../../store/use-cluster.tsx';
 
 /** A button that opens an operation's dialog. `buildRequest` receives the current time, formatted like a backup's name. */
@@ -13,7 +13,7 @@ export function OperationButton({
   children,
 }: {
   /** Returns the operation and the initial values of its dialog (a `Flow`). */
-  readonly buildRequest: (now: string) => Flow;
+  readonly buildRequest: (now: string) => OperationDialogRequest;
   /** `outline` marks a destructive action. */
   readonly variant?: 'default' | 'filled' | 'outline';
   readonly label?: string;

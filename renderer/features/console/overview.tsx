@@ -87,7 +87,7 @@ export function Overview() {
                 {operationButtonLabel('back-up', language)}
               </OperationButton>
               <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
-                {consoleLabels.add.offer}
+                {consoleLabels.add.openDialogButton}
               </OperationButton>
             </>
           )}

@@ -73,7 +73,7 @@ export function ExportForm({ dir, onExported }: { readonly dir: string; readonly
             loading={exportZip.busy}
             disabled={needsPassphrase || isMismatch || passphraseError !== undefined}
           >
-            {messages.doExport}
+            {messages.exportButton}
           </Button>
         </div>
       </form>

@@ -164,7 +164,7 @@ function DeliveryDocument({
         {path !== undefined && <SavedPath path={path} />}
         <div className="buttons">
           <Button variant="default" loading={createDocument.busy} onClick={() => createDocument.run()}>
-            {messages.doDocument}
+            {messages.createDocument}
           </Button>
           <BrowseButton title={messages.ownTemplate} target="file" onSelect={setTemplate} variant="default">
             {messages.ownTemplate}

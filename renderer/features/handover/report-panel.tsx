@@ -40,7 +40,7 @@ export function ReportPanel({ cacheKey, onWritten }: { readonly cacheKey: string
     if (format === 'print') printPage(text);
     else saveText(`${name}-report.${format}`, format === 'md' ? 'text/markdown' : 'text/html', text);
   });
-  const labels = { print: messages.print, html: messages.savePage, md: messages.saveReport };
+  const labels = { print: messages.print, html: messages.saveAsHtml, md: messages.saveAsMarkdown };
   return (
     <Panel
       title={messages.report}

@@ -39,17 +39,17 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
     case 'spec.network-size':
       return formatExpected(problem, language);
     case 'spec.endpoint-is-node':
-      return messages.isNode;
+      return messages.addressUsedByNode;
     case 'spec.networks-overlap':
       return messages.overlap(param('pods'), param('services'));
     case 'spec.address-in-network':
       return fieldPath === param('network') ? messages.containsAddress(param('address')) : messages.insideCidr(param('cidr'));
     case 'spec.address-reserved':
-      return messages.reserved;
+      return messages.reservedAddress;
     case 'spec.api-port-in-node-ports':
       return messages.amongNodePorts(Number(params['port']), param('range'));
     case 'spec.port-taken':
-      return (fieldPath === 'network.nodePorts' ? messages.covers : messages.portTaken)(
+      return (fieldPath === 'network.nodePorts' ? messages.rangeIncludesPort : messages.portTaken)(
         Number(params['port']),
         param('component'),
       );
@@ -57,13 +57,13 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
       // the directory is emptied on reboot ('volatile'), belongs to the OS ('system'), or overlaps another data directory
       const reason = param('why');
       return reason === 'volatile' || reason === 'system' || reason === 'shared'
-        ? messages.unfit[reason]
+        ? messages.unsuitableDirectory[reason]
         : formatExpected(problem, language);
     }
     case 'spec.logs-version':
-      return messages.since('1.30');
+      return messages.needsKubernetesVersion('1.30');
     case 'spec.algorithm-version':
-      return messages.since(param('since'));
+      return messages.needsKubernetesVersion(param('since'));
     default: {
       const { what, found } = explainForUi(problem, language);
       return `${what}${language === 'zh' ? '：' : ': '}${found}`.replaceAll('`', '');
@@ -77,7 +77,7 @@ function describeValue({ params: { path, found, format } }: Problem, expected: s
   if (value === undefined) return expected;
   const mistake = isFormat(format) ? diagnoseInput(format, value) : undefined;
   const text = mistake === undefined ? expected : describeMistake(mistake, format === 'path', messages);
-  return String(path).endsWith(']') ? messages.entry(value, text) : text;
+  return String(path).endsWith(']') ? messages.invalidListEntry(value, text) : text;
 }
 
 const isFormat = (format: unknown): format is Format => typeof format === 'string' && Object.hasOwn(formatsEn, format);
@@ -97,9 +97,9 @@ function describeMistake(mistake: InputMistake, isPath: boolean, messages: Messa
     case 'host-bits':
       return messages.hostBits(mistake.suggestion);
     case 'reversed':
-      return messages.reversed(mistake.suggestion);
+      return messages.reversedRange(mistake.suggestion);
     case 'whole-disk':
-      return messages.wholeDisk;
+      return messages.rootDirectory;
     case 'characters':
       return isPath ? messages.pathCharacters : messages.characters;
     case 'ipv6':

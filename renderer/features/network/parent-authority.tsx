@@ -1,6 +1,6 @@
 import { Checkbox } from '@mantine/core';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
-import { parentSecrets } from '../../../shared/spec/draft/secret-names.ts';
+import { parentCaSecrets } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useMessages } from '../../locales/language.tsx';
@@ -21,7 +21,7 @@ export function ParentAuthority({ draft, edit, errors }: DraftEditing) {
   const { parent } = draft;
   const [storedSecrets, refetch] = useStoredSecrets();
   const setParent = (to: Draft['parent']) => edit((previous) => ({ ...previous, parent: to }));
-  const [key] = parentSecrets(draft);
+  const [key] = parentCaSecrets(draft);
   const certificateFile = useAction(async (_engine, _signal, file: File) => {
     const certificate = await readPemFile(file);
     edit((previous) => ({ ...previous, parent: previous.parent && { ...previous.parent, certificate } }));
@@ -49,7 +49,7 @@ export function ParentAuthority({ draft, edit, errors }: DraftEditing) {
             fieldPath="parent"
             change={(certificate) => setParent({ ...parent, certificate })}
           />
-          {parentSecrets(draft).map((secret) => (
+          {parentCaSecrets(draft).map((secret) => (
             <SecretInput
               key={secret.name}
               secret={secret}

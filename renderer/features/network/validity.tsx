@@ -32,7 +32,7 @@ export function Validity({ draft, edit, errors }: Pick<DraftEditing, 'draft' | '
       },
     }));
   const offered: readonly ValidityPreset[] = ['year-1', 'years-10', 'years-100'];
-  const other = { value: 'other', label: messages.otherTerm };
+  const other = { value: 'other', label: messages.otherValidity };
   const offersRenewal = preset === 'year-1' || preset === undefined || isChecked(draft, autoRenew);
   const fields = fieldsIn('validity').filter((field) => field !== autoRenew || offersRenewal);
   return (
@@ -40,14 +40,17 @@ export function Validity({ draft, edit, errors }: Pick<DraftEditing, 'draft' | '
       <SegmentedControl
         aria-label={messages.validity}
         value={preset ?? other.value}
-        data={[...offered.map((value) => ({ value, label: messages.terms[value] })), ...(preset === undefined ? [other] : [])]}
+        data={[
+          ...offered.map((value) => ({ value, label: messages.validityPeriods[value] })),
+          ...(preset === undefined ? [other] : []),
+        ]}
         onChange={(value) => {
           const chosen = offered.find((one) => one === value);
           if (chosen) choose(chosen);
         }}
       />
-      <p className="quiet hint">{messages.termHints[preset ?? 'other']}</p>
-      {draft.parent !== undefined && <p className="quiet hint">{messages.termOfParent}</p>}
+      <p className="quiet hint">{messages.validityHints[preset ?? 'other']}</p>
+      {draft.parent !== undefined && <p className="quiet hint">{messages.validityLimitedByParentCa}</p>}
       {fields.map((field) => (
         <Box key={field.path} mt="md">
           <SettingField field={field} draft={draft} edit={edit} errors={errors} />

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import * as model from './grid-model.ts';
-import { blockBetween, type Block, type Cell } from './grid-model.ts';
+import { cellRangeBetween, type CellRange, type Cell } from './grid-model.ts';
 import type { NodeEdits } from './use-node-edits.ts';
 
 /** The active cell (`at`), and the opposite corner of the selection (`anchor`). */
@@ -9,7 +9,7 @@ export interface Cursor {
   readonly at: Cell;
   readonly anchor: Cell;
 }
-export const selectedBlock = ({ at, anchor }: Cursor): Block => blockBetween(at, anchor);
+export const selectedBlock = ({ at, anchor }: Cursor): CellRange => cellRangeBetween(at, anchor);
 
 /** The grid state and operations that key handling needs. */
 export interface GridKeyContext {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { emptyNode, nodeDraft, type NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import {
-  blockBetween,
+  cellRangeBetween,
   cellText,
   clear,
   copy,
@@ -65,7 +65,7 @@ test('copied cells are pasted unchanged', () => {
   fc.assert(
     fc.property(fc.array(node, { minLength: 1, maxLength: 5 }), (all) => {
       const nodes = all.map((n, i) => row(`n${i + 1}`, { ...n, name: `x${n.name}`, labels: n.labels.replaceAll('\r', '') }));
-      const block = blockBetween({ row: 0, column: 0 }, { row: nodes.length - 1, column: gridColumns.length - 1 });
+      const block = cellRangeBetween({ row: 0, column: 0 }, { row: nodes.length - 1, column: gridColumns.length - 1 });
       const pasted = paste([], { row: 0, column: 0 }, copy(nodes, block));
       for (const [i, n] of nodes.entries())
         for (const column of gridColumns) expect(cellText(pasted[i], column)).toBe(cellText(n, column).replaceAll('\r', ''));
@@ -75,7 +75,7 @@ test('copied cells are pasted unchanged', () => {
 
 test('filling down continues the numbers in names and addresses, and repeats everything else', () => {
   const nodes = [row('n1', { name: 'n09', address: '10.0.0.9', labels: 'a=b' }), row('n2'), row('n3')];
-  const filled = fillDown(nodes, blockBetween({ row: 0, column: 0 }, { row: 2, column: gridColumns.length - 1 }));
+  const filled = fillDown(nodes, cellRangeBetween({ row: 0, column: 0 }, { row: 2, column: gridColumns.length - 1 }));
   expect(filled.map((n) => [n.name, n.address, n.labels])).toEqual([
     ['n09', '10.0.0.9', 'a=b'],
     ['n10', '10.0.0.10', 'a=b'],
@@ -85,8 +85,8 @@ test('filling down continues the numbers in names and addresses, and repeats eve
 });
 
 test('cells can be cleared and rows removed', () => {
-  expect(clear(twoNodes, blockBetween(cellAt(0, 'address'), cellAt(1, 'address'))).map((n) => n.address)).toEqual(['', '']);
-  expect(describeRows(withoutRows(twoNodes, blockBetween(cellAt(0, 'name'), cellAt(0, 'name'))))).toEqual([
+  expect(clear(twoNodes, cellRangeBetween(cellAt(0, 'address'), cellAt(1, 'address'))).map((n) => n.address)).toEqual(['', '']);
+  expect(describeRows(withoutRows(twoNodes, cellRangeBetween(cellAt(0, 'name'), cellAt(0, 'name'))))).toEqual([
     'n2 w1 10.0.0.21 worker',
   ]);
 });

@@ -27,16 +27,16 @@ export interface Cell {
   readonly column: number;
 }
 /** A rectangle of cells, including both corners. */
-export interface Block {
+export interface CellRange {
   readonly from: Cell;
   readonly to: Cell;
 }
 
-export const blockBetween = (a: Cell, b: Cell): Block => ({
+export const cellRangeBetween = (a: Cell, b: Cell): CellRange => ({
   from: { row: Math.min(a.row, b.row), column: Math.min(a.column, b.column) },
   to: { row: Math.max(a.row, b.row), column: Math.max(a.column, b.column) },
 });
-export const inBlock = ({ from, to }: Block, row: number, column: number): boolean =>
+export const inCellRange = ({ from, to }: CellRange, row: number, column: number): boolean =>
   row >= from.row && row <= to.row && column >= from.column && column <= to.column;
 
 type Nodes = readonly NodeDraft[];
@@ -121,7 +121,7 @@ export function paste(nodes: Nodes, start: Cell, text: string): NodeDraft[] {
 }
 
 /** The cells of a block as text for a spreadsheet. */
-export const copy = (nodes: Nodes, { from, to }: Block): string =>
+export const copy = (nodes: Nodes, { from, to }: CellRange): string =>
   nodes
     .slice(from.row, to.row + 1)
     .map((node) =>
@@ -135,10 +135,10 @@ export const copy = (nodes: Nodes, { from, to }: Block): string =>
 const quotedCell = (text: string): string => (/["\t\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 
 /** Clears the cells of a block. */
-export const clear = (nodes: Nodes, block: Block): NodeDraft[] =>
+export const clear = (nodes: Nodes, block: CellRange): NodeDraft[] =>
   nodes.map((node, row) =>
     gridColumns.reduce(
-      (updated, column, i) => (inBlock(block, row, i) && column !== 'roles' ? withText(updated, column, '') : updated),
+      (updated, column, i) => (inCellRange(block, row, i) && column !== 'roles' ? withText(updated, column, '') : updated),
       node,
     ),
   );
@@ -147,7 +147,7 @@ export const clear = (nodes: Nodes, block: Block): NodeDraft[] =>
 const numbered: ReadonlySet<GridColumn> = new Set(['name', 'address', 'nodeAddress', 'hostname']);
 
 /** Copies the first row of a block into the rows below; names and addresses are numbered. */
-export function fillDown(nodes: Nodes, { from, to }: Block): NodeDraft[] {
+export function fillDown(nodes: Nodes, { from, to }: CellRange): NodeDraft[] {
   const source = nodes[from.row];
   if (!source) return [...nodes];
   return padRows(nodes, to.row + 1).map((node, row) => {
@@ -166,5 +166,5 @@ export const incrementNumber = (text: string, by: number): string =>
     (_, digits: string, rest: string) => String(Number(digits) + by).padStart(digits.length, '0') + rest,
   );
 
-export const withoutRows = (nodes: Nodes, { from, to }: Block): NodeDraft[] =>
+export const withoutRows = (nodes: Nodes, { from, to }: CellRange): NodeDraft[] =>
   nodes.filter((_, row) => row < from.row || row > to.row);

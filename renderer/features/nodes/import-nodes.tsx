@@ -8,7 +8,7 @@ import {
   rejectedImport,
   type WorkbookSheet,
 } from '../../../shared/spec/import/nodes.ts';
-import { isEmptyImport, type Imported } from '../../../shared/spec/import/rows.ts';
+import { isEmptyImport, type ImportedHostList } from '../../../shared/spec/import/rows.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import type { FileKind } from '../../../shared/problems/file-kinds.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
@@ -31,13 +31,13 @@ export type ImportSource =
 
 interface Props {
   readonly existingNodes: readonly NodeDraft[];
-  readonly add: (imported: Imported) => void;
+  readonly add: (imported: ImportedHostList) => void;
   /** The dialog is open while this is set. */
   readonly source: ImportSource | undefined;
   readonly onSourceChange: (source: ImportSource | undefined) => void;
 }
 
-function importFromSource(source: ImportSource, existingNodes: readonly NodeDraft[]): Imported {
+function importFromSource(source: ImportSource, existingNodes: readonly NodeDraft[]): ImportedHostList {
   if ('refused' in source) return rejectedImport(source.refused);
   return 'sheets' in source ? importWorkbook(source.sheets, existingNodes) : importText(source.text, existingNodes);
 }

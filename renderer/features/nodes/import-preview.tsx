@@ -2,9 +2,9 @@ import { Checkbox } from '@mantine/core';
 import { Fragment } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { assumptions, type Assumed } from '../../../shared/spec/import/assumptions.ts';
-import { clusterFields, type FoundSetting } from '../../../shared/spec/import/found.ts';
+import { clusterFields, type ImportedSetting } from '../../../shared/spec/import/found.ts';
 import { skippedItemCode, reasons, skippedKinds, type SkippedItem } from '../../../shared/spec/import/skipped.ts';
-import type { Imported } from '../../../shared/spec/import/rows.ts';
+import type { ImportedHostList } from '../../../shared/spec/import/rows.ts';
 import type { ProblemText } from '../../../shared/problems/define.ts';
 import { fileKinds } from '../../../shared/problems/file-kinds.ts';
 import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
@@ -25,7 +25,7 @@ export function ImportPreview({
   withSettings,
   onWithSettingsChange,
 }: {
-  readonly imported: Imported;
+  readonly imported: ImportedHostList;
   readonly withSettings: boolean;
   readonly onWithSettingsChange: (checked: boolean) => void;
 }) {
@@ -128,7 +128,7 @@ function Settings({
   isIncluded,
   onChange,
 }: {
-  readonly settings: readonly FoundSetting[];
+  readonly settings: readonly ImportedSetting[];
   readonly isIncluded: boolean;
   readonly onChange: (checked: boolean) => void;
 }) {

@@ -6,7 +6,7 @@ import type { FieldProblems } from './field-problems.ts';
 import { GridCell } from './grid-cell.tsx';
 import { handleGridKey, selectedBlock, type Cursor } from './grid-keys.ts';
 import * as model from './grid-model.ts';
-import { basicColumnCount, gridColumns, inBlock } from './grid-model.ts';
+import { basicColumnCount, gridColumns, inCellRange } from './grid-model.ts';
 import { HostChip } from './host-state.tsx';
 import type { NodeEdits } from './use-node-edits.ts';
 
@@ -49,7 +49,9 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
 
   useEffect(() => rows.scrollToIndex(activeCell.row), [rows, activeCell.row]);
   useEffect(() => {
-    document.getElementById(`${id}-${activeCell.row}-${activeCell.column}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    document
+      .getElementById(`${id}-${activeCell.row}-${activeCell.column}`)
+      ?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [id, activeCell.row, activeCell.column, hasRows]);
 
   const moveTo = (row: number, column: number, extend = false) => {
@@ -160,7 +162,7 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
                         column={column}
                         problems={node ? errors.get(`${node.key}/${column}`) : undefined}
                         active={activeCell.row === index && activeCell.column === i}
-                        isSelected={inBlock(block, index, i)}
+                        isSelected={inCellRange(block, index, i)}
                         editing={activeCell.row === index && activeCell.column === i ? editing : undefined}
                         onSelect={(extend) => select(index, i, extend)}
                         onStartEditing={() => startEditing(model.cellText(node, column))}

@@ -1,7 +1,7 @@
 import { Button, Checkbox, CloseButton } from '@mantine/core';
 import { useState } from 'react';
 import { draftQuorum } from '../../../shared/spec/draft/to-spec.ts';
-import type { Imported } from '../../../shared/spec/import/rows.ts';
+import type { ImportedHostList } from '../../../shared/spec/import/rows.ts';
 import { applyImportedSettings } from '../../../shared/spec/import/with-settings.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useMessages } from '../../locales/language.tsx';
@@ -46,7 +46,7 @@ export function NodeTable({
   // a link may lead to a column that is not shown
   const isWide = wide || cursor.at.column >= basicColumnCount;
   const { survives: toleratedFailures, ...quorum } = draftQuorum(draft);
-  const add = ({ nodes: rows, access, bastion, settings }: Imported) => {
+  const add = ({ nodes: rows, access, bastion, settings }: ImportedHostList) => {
     change((previous) => [...previous, ...rows]);
     edit((current) => ({ ...applyImportedSettings(current, settings), ...(access && { access }), ...(bastion && { bastion }) }));
     storedSecrets.refresh();

@@ -109,7 +109,7 @@ export function Nodes() {
         storedSecrets={storedSecrets}
         errors={errors}
         edits={edits}
-        survey={probeHosts}
+        probeHosts={probeHosts}
       />
     </Screen>
   );

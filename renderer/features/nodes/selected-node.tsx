@@ -43,21 +43,21 @@ export function SelectedNodePanel({
   storedSecrets,
   errors,
   edits,
-  survey: probeHosts,
+  probeHosts,
 }: {
   readonly node: NodeDraft | undefined;
   readonly storedSecrets: StoredSecrets;
   readonly errors: FieldProblems;
   readonly edits: NodeEdits;
   /** Probes the named hosts again. */
-  readonly survey: (names: readonly string[]) => void;
+  readonly probeHosts: (names: readonly string[]) => void;
 }) {
   const messages = useMessages(nodesMessages);
   const commonAccess = useDraft((draft) => draft.access);
   const host = useCluster((state) => (node ? state.hosts.get(node.name) : undefined));
   const forgetHosts = useCluster((state) => state.forgetHosts);
   const requiredSecrets = useRequiredSecrets();
-  if (!node) return edits.nodes.length > 0 && <p className="quiet">{messages.noneChosen}</p>;
+  if (!node) return edits.nodes.length > 0 && <p className="quiet">{messages.noNodeSelected}</p>;
   const change = (access: NodeDraft['access']) =>
     edits.change((previous) =>
       previous.map((row) => {
@@ -71,7 +71,7 @@ export function SelectedNodePanel({
   };
   return (
     <Panel
-      title={messages.chosen(node.name === '' ? node.address : node.name)}
+      title={messages.selectedNodeTitle(node.name === '' ? node.address : node.name)}
       headerExtra={
         <Checkbox
           label={messages.ownAccess}

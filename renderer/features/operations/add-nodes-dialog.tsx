@@ -78,7 +78,7 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
           onChange={(value) => setRoles(value ?? 'worker')}
         />
       </div>
-      {added.length > 1 && <p role="status">{messages.several(added.length)}</p>}
+      {added.length > 1 && <p role="status">{messages.nodeCountHint(added.length)}</p>}
       <a href={routeToHash({ page: 'cluster', dir, step: 'nodes' })} onClick={close}>
         {messages.table}
       </a>

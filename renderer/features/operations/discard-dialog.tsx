@@ -23,7 +23,7 @@ export function DiscardDialog({ close }: { readonly close: () => void }) {
       title={messages.discardTitle}
       lead={messages.discardLead}
       action={discard}
-      submitLabel={messages.doDiscard}
+      submitLabel={messages.confirmDiscard}
       dangerous
       canSubmit
       close={close}

@@ -4,13 +4,13 @@ import type { Language } from '../../../shared/model/language.ts';
 import type { OperationId, RunName } from '../../../shared/operations/requests.ts';
 import type { RunState } from '../../../shared/operations/run/state.ts';
 import type { Engine } from '../../api/engine.tsx';
-import type { Flow } from '../../store/cluster.ts';
+import type { OperationDialogRequest } from '../../store/cluster.ts';
 
 /** The operations that need their own dialog. A `Flow` is a request to open an operation's dialog. */
-export type CustomFlow = Exclude<Flow['operation'], OperationId>;
+export type CustomFlow = Exclude<OperationDialogRequest['operation'], OperationId>;
 
 export interface DialogProps<K extends CustomFlow> {
-  readonly flow: { [P in K]: Extract<Flow, { operation: P }> & { readonly operation: P } }[K];
+  readonly flow: { [P in K]: Extract<OperationDialogRequest, { operation: P }> & { readonly operation: P } }[K];
   readonly close: () => void;
 }
 

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { Flow } from '../../store/cluster.ts';
+import type { OperationDialogRequest } from '../../store/cluster.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { AddNodesDialog } from './add-nodes-dialog.tsx';
 import { DiscardDialog } from './discard-dialog.tsx';
@@ -18,10 +18,11 @@ const dialogs: Dialogs = {
   'roll-back': RollBackDialog,
 };
 
-const isCustom = (flow: Flow): flow is Extract<Flow, { operation: CustomFlow }> => Object.hasOwn(dialogs, flow.operation);
+const isCustom = (flow: OperationDialogRequest): flow is Extract<OperationDialogRequest, { operation: CustomFlow }> =>
+  Object.hasOwn(dialogs, flow.operation);
 
 /** Renders the dialog that starts an operation; `flow` names the operation and has its initial values. */
-export function FlowDialog({ flow }: { readonly flow: Flow }) {
+export function FlowDialog({ flow }: { readonly flow: OperationDialogRequest }) {
   const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);
   return isCustom(flow) ? (

@@ -53,7 +53,7 @@ export function RunSummary({
         {skipped > 0 && <span className="chip warn">{messages.skipped(skipped)}</span>}
         <span className="quiet">{(isOver ? messages.took : messages.elapsed)(formatTimeSpan(elapsedMs, language))}</span>
         {isOver && <SinceFirstAttempt run={state.run} endedAt={state.at} />}
-        {remainingMs !== undefined && <span className="quiet">{messages.left(Math.ceil(remainingMs / 60_000))}</span>}
+        {remainingMs !== undefined && <span className="quiet">{messages.timeRemaining(Math.ceil(remainingMs / 60_000))}</span>}
         {!isOver && <NotifyMe />}
       </div>
       <span className="unseen" role="status">

@@ -23,7 +23,7 @@ export function RunTimeline({
   const start = state.startedAt ?? end;
   const toPercent = (ms: number) => `${(100 * ms) / Math.max(1, end - start)}%`;
   return (
-    <ol className="run-drawing timeline" aria-label={messages.asTimeline} tabIndex={0}>
+    <ol className="run-drawing timeline" aria-label={messages.timelineView} tabIndex={0}>
       {phaseTimes(state, end).map(({ phase, status, time }) => {
         const [label, colour] =
           isOver && status === 'running' ? [messages.unfinished, 'warn'] : [messages.status[status], stepTones[status]];

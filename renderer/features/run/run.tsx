@@ -86,7 +86,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const [userSelection, setUserSelection] = useState<SelectedCell | null | undefined>(undefined);
   const [timeoutFactor, setTimeoutFactor] = useState(1);
   const { skipBackup } = useMessages(operationDialogMessages);
-  const { lost: lostTitle } = useMessages(shellMessages);
+  const { disconnected: lostTitle } = useMessages(shellMessages);
   const [filter, setFilter] = useState('');
   const [view, setView] = useState<'matrix' | 'drawing' | 'timeline'>('matrix');
   const isOver = stream.state === 'ended';
@@ -143,7 +143,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     canResume && interrupted ? messages.interruptedLead : '',
     canResume && status === 'cancelled' ? messages.cancelledLead : '',
     hasChangedSettings ? messages.changedLead : '',
-    isLatest || startedAt === undefined ? '' : messages.past(formatDayAndTime(startedAt, language)),
+    isLatest || startedAt === undefined ? '' : messages.olderRunNotice(formatDayAndTime(startedAt, language)),
     skipped > 0 && status === 'success' ? messages.skippedLead(formatSkippedSteps(runStore, language)) : '',
   ].filter((lead) => lead !== '');
   const selected = userSelection === undefined ? findFailedCell(runStore) : (userSelection ?? undefined);
@@ -240,9 +240,9 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
                 value={view}
                 onChange={setView}
                 data={[
-                  { value: 'matrix', label: messages.asMatrix },
-                  { value: 'drawing', label: messages.asDrawing },
-                  { value: 'timeline', label: messages.asTimeline },
+                  { value: 'matrix', label: messages.stepsView },
+                  { value: 'drawing', label: messages.topologyView },
+                  { value: 'timeline', label: messages.timelineView },
                 ]}
               />
             </div>

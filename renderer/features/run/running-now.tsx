@@ -33,7 +33,7 @@ export function RunningNow({
             open={() => select({ host: step.host, phase: step.phase })}
           />
         ))}
-        {steps.length === 0 && <li className="blank">{messages.nothingRuns}</li>}
+        {steps.length === 0 && <li className="blank">{messages.noRunningSteps}</li>}
         {steps.length > maxVisibleSteps && <li className="blank">{messages.more(steps.length - maxVisibleSteps)}</li>}
       </ul>
     </Panel>

@@ -65,7 +65,7 @@ export function SkipStep({
               skip((skipAll ? similarSteps : [step]).map(({ id }) => id));
             }}
           >
-            {messages.doSkip}
+            {messages.confirmSkip}
           </Button>
         </div>
       </Modal>

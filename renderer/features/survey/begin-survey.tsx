@@ -34,8 +34,8 @@ export function BeginSurvey() {
     >
       <div className="choices">
         <NewCluster
-          title={messages.real}
-          lead={messages.realLead}
+          title={messages.realServersTitle}
+          lead={messages.realServersLead}
           label={messages.name}
           submitLabel={messages.begin}
           firstStep="nodes"
@@ -45,13 +45,13 @@ export function BeginSurvey() {
           <h2 id="practise">{messages.practise}</h2>
           <p className="quiet">{messages.practiseLead}</p>
           <Button variant="default" onClick={() => startPractice.run()} loading={startPractice.busy}>
-            {messages.practiseDo}
+            {messages.startPractice}
           </Button>
         </section>
       </div>
       <ProblemList problems={startPractice.problems} />
       {surveys.length > 0 && (
-        <RecentClusters title={messages.earlier} clusters={{ state: 'answered', answer: surveys }} refetch={refetch} />
+        <RecentClusters title={messages.previousSurveys} clusters={{ state: 'answered', answer: surveys }} refetch={refetch} />
       )}
     </Screen>
   );

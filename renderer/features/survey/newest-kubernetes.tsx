@@ -11,7 +11,7 @@ const maxReasons = 4;
 /** Shows the newest Kubernetes version that all hosts support, and what prevents a newer one. */
 export function NewestKubernetes({ newest: { version, next } }: { readonly newest: NewestSupported }) {
   const messages = useMessages(surveyPageMessages);
-  const { limit: describeBlocker } = surveyMessages[useLanguage()];
+  const { describeBlocker } = surveyMessages[useLanguage()];
   // `next` is the next newer minor version, with the host requirements that rule it out
   const blockers = next?.blockers ?? [];
   return (
@@ -22,7 +22,7 @@ export function NewestKubernetes({ newest: { version, next } }: { readonly newes
           <p className="quiet">{messages.newest}</p>
         ) : (
           <div className="quiet">
-            {version === undefined ? messages.noVersionLead(next.minor) : messages.notNewer(next.minor)}
+            {version === undefined ? messages.noVersionLead(next.minor) : messages.unsupportedMinorLead(next.minor)}
             <ul className="reasons">
               {blockers.slice(0, maxReasons).map((one) => (
                 <li key={`${one.host} ${one.requirement}`}>{describeBlocker(one)}</li>

@@ -19,7 +19,7 @@ export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; rea
   const collectResults = (): SurveyData => {
     const { draft, summary, hosts } = store.getState();
     const probeResults = new Map([...hosts].map(([name, host]) => [name, toProbeResult(host)]));
-    return { ...survey, site: summary.name, cluster: summary.uid, nodes: draft.nodes, found: probeResults };
+    return { ...survey, site: summary.name, cluster: summary.uid, nodes: draft.nodes, probeResults };
   };
   const { inventory } = survey;
   const { name } = store.getState().summary;

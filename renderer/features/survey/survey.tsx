@@ -68,7 +68,7 @@ export function Survey() {
     <Screen
       title={title}
       lead={messages.lead}
-      actionHint={nodes.length > 0 && !areAllProbed ? messages.notAll : undefined}
+      actionHint={nodes.length > 0 && !areAllProbed ? messages.notAllProbed : undefined}
       actions={
         nodes.length === 0 ? (
           <Button onClick={toNodes}>{messages.toNodes}</Button>
@@ -110,7 +110,7 @@ export function Survey() {
         <section className="problems" aria-label={messages.findings}>
           <h2>{messages.findings}</h2>
           {!nodes.some(({ roles }) => roles !== 'worker') && <p className="quiet">{messages.noMaster}</p>}
-          {survey.findings.length === 0 && <EmptyState title={messages.clean} lead={messages.cleanLead} />}
+          {survey.findings.length === 0 && <EmptyState title={messages.noFindings} lead={messages.noFindingsLead} />}
           {cards.map((card) => (
             <FindingCard
               key={JSON.stringify([card[0].check, card[0].problem.code, card[0].problem.host, card[0].problem.params])}

@@ -18,7 +18,7 @@ export function ForgetCell({ name, forget }: { readonly name: string; readonly f
   const messages = useMessages(welcomeMessages);
   return (
     <td className="right">
-      <CloseButton size="sm" aria-label={messages.forgetName(name)} title={messages.forget} onClick={forget} />
+      <CloseButton size="sm" aria-label={messages.removeFromListLabel(name)} title={messages.removeFromList} onClick={forget} />
     </td>
   );
 }

@@ -28,7 +28,7 @@ const diagramNodes = (role: 'master' | 'worker', count: string): DrawnNode[] =>
 /** Starts simulated nodes in the engine's process, and opens the same steps as for real ones. */
 export function Practice() {
   const messages = useMessages(startMessages);
-  const { practiseDo } = useMessages(welcomeMessages);
+  const { startPractice: practiseDo } = useMessages(welcomeMessages);
   const common = useMessages(commonMessages);
   const [masters, setMasters] = useState('3');
   const [workers, setWorkers] = useState('2');
@@ -43,7 +43,7 @@ export function Practice() {
     <Screen
       title={messages.practiceTitle}
       lead={messages.practiceLead}
-      actionHint={messages.from}
+      actionHint={messages.durationHint}
       actions={
         <>
           <Button variant="default" component="a" href={routeToHash(welcomeRoute)}>

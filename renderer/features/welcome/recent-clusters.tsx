@@ -76,10 +76,10 @@ function Unfinished({ cluster, isPrimary }: { readonly cluster: ClusterSummary; 
   const stopped = run?.outcome === 'cancelled' ? 'cancelled' : 'interrupted';
   const runState = stage === 'interrupted' ? stopped : run?.paused === true ? 'paused' : 'running';
   const { title, lead } = {
-    interrupted: { title: isDeployed ? messages.laterInterrupted : messages.interrupted, lead: messages.interruptedLead },
-    cancelled: { title: isDeployed ? messages.laterCancelled : messages.cancelled, lead: messages.interruptedLead },
-    paused: { title: isDeployed ? messages.laterPaused : messages.paused, lead: messages.pausedLead },
-    running: { title: isDeployed ? messages.laterRunning : messages.running, lead: messages.runningLead },
+    interrupted: { title: isDeployed ? messages.operationInterrupted : messages.interrupted, lead: messages.interruptedLead },
+    cancelled: { title: isDeployed ? messages.operationCancelled : messages.cancelled, lead: messages.interruptedLead },
+    paused: { title: isDeployed ? messages.operationPaused : messages.paused, lead: messages.pausedLead },
+    running: { title: isDeployed ? messages.operationRunning : messages.running, lead: messages.runningLead },
   }[runState];
   return (
     <div className={needsResume(cluster) ? 'banner warn' : 'banner run'} role="status">
@@ -112,7 +112,7 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
             <th>{messages.lastBackup}</th>
             <th>{messages.certificates}</th>
             <th>
-              <span className="unseen">{messages.forget}</span>
+              <span className="unseen">{messages.removeFromList}</span>
             </th>
           </tr>
         </thead>

@@ -24,9 +24,9 @@ export function UnusableClusters({
         <thead>
           <tr>
             <th>{messages.folder}</th>
-            <th>{messages.why}</th>
+            <th>{messages.reason}</th>
             <th>
-              <span className="unseen">{messages.forget}</span>
+              <span className="unseen">{messages.removeFromList}</span>
             </th>
           </tr>
         </thead>

@@ -44,7 +44,7 @@ export function Welcome() {
           title={messages.deploy}
           lead={bundle === undefined ? messages.deployLead : messages.deployWith(bundle.replace(/^.*[/\\]/, ''))}
           label={messages.deployName}
-          submitLabel={messages.deployDo}
+          submitLabel={messages.startDeployment}
           firstStep={bundleStep}
           bundle={bundle}
           existingNames={clusters.state === 'answered' ? clusters.answer.map(({ name }) => name) : []}
@@ -54,7 +54,7 @@ export function Welcome() {
           <h2 id="practise">{messages.practise}</h2>
           <p className="quiet">{messages.practiseLead}</p>
           <Button variant="default" component="a" href={routeToHash({ page: 'practice' })}>
-            {messages.practiseDo}
+            {messages.startPractice}
           </Button>
         </section>
       </div>

@@ -10,7 +10,7 @@ export const startMessages = dictionary({
     workers: 'Workers',
     speed: 'Speed',
     speeds: { '1': 'As long as a real cluster takes', '10': 'Ten times as fast', '50': 'Fifty times as fast' },
-    from: 'It takes a few minutes.',
+    durationHint: 'It takes a few minutes.',
     openTitle: 'Open a cluster',
     openIntro: 'Each cluster has a folder, its workspace, with the settings, the certificates and all runs.',
     openWays: [
@@ -34,7 +34,7 @@ export const startMessages = dictionary({
     workers: 'worker 数量',
     speed: '速度',
     speeds: { '1': '与真实集群相同', '10': '10 倍速', '50': '50 倍速' },
-    from: '从开始到生成报告只需几分钟。',
+    durationHint: '从开始到生成报告只需几分钟。',
     openTitle: '打开集群',
     openIntro: '一个集群对应一个文件夹（工作区），其中保存配置、证书和每次运行的记录。',
     openWays: [

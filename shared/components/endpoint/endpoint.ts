@@ -37,7 +37,7 @@ export interface EndpointPart {
   /** The lines for the nodes' /etc/hosts that resolve the endpoint's name. */
   readonly hosts?: (masters: readonly Peer[]) => readonly string[];
   /** Whether the endpoint is reachable only from the nodes; other clients use a master's address. */
-  readonly onNodesOnly?: true;
+  readonly isNodeLocal?: true;
   /** The address of the external load balancer, which has to know every master. */
   readonly balancer?: string;
   /** Present if dedicated load balancers (`extraHosts`) hold the VIP. */

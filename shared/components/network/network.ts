@@ -43,7 +43,7 @@ export interface NetworkPart {
   /**
    * What the plugin leaves on a host, in addition to what all pod networks leave. It is removed when the host leaves the cluster.
    */
-  readonly traces: readonly NoLeftoversResource[];
+  readonly hostCleanup: readonly NoLeftoversResource[];
   /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */
   readonly podCidrState?: readonly NoLeftoversResource[];
 }

@@ -6,7 +6,7 @@ import type { EtcdView } from '../../model/observed.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
 import { defrag } from './defrag.ts';
 import { planWith } from '../queries.fixture.ts';
 import { etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
@@ -16,7 +16,7 @@ const member = (host: string, change: Partial<EtcdView>) => ({
   [host]: { etcd: { ...buildEtcdMember(host, ['m1', 'm2', 'm3']), ...change } },
 });
 
-const planDefrag = (cluster: FoundCluster, done: readonly string[] = []): Intent =>
+const planDefrag = (cluster: FoundCluster, done: readonly string[] = []): PlannedOperation =>
   planWith(defrag, cluster, { operation: 'defrag', ordered: '20260131-093005' }, ({ host, argv }) =>
     argv.join() === etcdQuotaQuery(barqueLayout).join()
       ? { status: 0, output: 'etcd_server_quota_backend_bytes 2.147483648e+09\n' }

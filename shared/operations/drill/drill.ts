@@ -14,7 +14,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { drillBudget } from '../../spec/cluster-spec.ts';
-import type { CleanupStep, FoundCluster, Intent, Planner } from '../operation.ts';
+import type { CleanupStep, FoundCluster, PlannedOperation, Planner } from '../operation.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
@@ -44,7 +44,7 @@ const imagesQuery = ({ first }: FoundCluster): HostQuery => ({
 });
 
 /** Plans a failover drill: injects one fault after the other, each into a cluster that has just passed its health checks. */
-export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup }> = {
+export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: DrillSetup }> = {
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
   queries: (cluster) => [servicesQuery(cluster), imagesQuery(cluster), ...preflightQueries(cluster)],

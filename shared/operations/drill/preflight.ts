@@ -6,7 +6,7 @@ import { faultDirectory } from './scripts.ts';
 import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
-import { findDeclaredHosts } from '../../components/chosen.ts';
+import { findEndpointHostType } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
 export const dnsQuery = ({ first: firstMaster }: FoundCluster): HostQuery => ({
@@ -76,7 +76,7 @@ function checkQuorum(cluster: FoundCluster): Problem[] {
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
   // endpoint hosts are dedicated load balancers; a drill needs at least two, and all must be reachable
   const endpointHostCount = listedEndpointHosts(spec).length;
-  const endpointHostType = findDeclaredHosts(spec.endpoint.kind);
+  const endpointHostType = findEndpointHostType(spec.endpoint.kind);
   if (endpointHostType && endpointHostCount === 1) return [endpointHostType.problems.single()];
   const isRunning = state.kind === states.running;
   return isRunning && unreachable.length === 0 && desiredEndpointHosts(cluster).length === endpointHostCount

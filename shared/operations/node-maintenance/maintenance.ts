@@ -35,7 +35,8 @@ export const maintenance: Planner<MaintenanceRequest> = {
   toleratesState: () => true,
   queries: (cluster, request) => {
     const [{ first: master }, nodes] = [cluster, selectNodes(cluster, request)];
-    if (request.action === 'uncordon') return nodes.map((node) => ({ host: master.name, argv: cordonQuery(master.layout, node) }));
+    if (request.action === 'uncordon')
+      return nodes.map((node) => ({ host: master.name, argv: cordonQuery(master.layout, node) }));
     return request.action === 'drain' ? drainQueries(master, nodes) : [];
   },
   plan: (cluster, request, resultOf) => {

@@ -21,7 +21,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import type { DrainFields } from '../drain-fields.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
 import type { StepDraft } from './step.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 import { healthCheck } from './restart.ts';
@@ -75,7 +75,7 @@ export function checkDrain(
   nodes: readonly DrainedNode[],
   resultOf: AnswerTo,
   { losePods = false, isHostLost = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
-): Pick<Intent, 'refused' | 'warnings'> {
+): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const answer = (argv: readonly string[]): HostQueryResult => resultOf({ host: master, argv });
   const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
   const nodeImages = parseNodeImages(answer(nodeImagesQuery(layout)).output);

@@ -60,7 +60,7 @@ export function handoverSteps(site: Site): StepDraft[] {
       cleanupStep,
       {
         phase: 'hand-over',
-        kind: core.emptyStores,
+        kind: core.emptyBlobStores,
         node,
         needs: stepIds([cleanupStep, ...delayedAddOns]),
         resources: removeBlobStores,

@@ -154,7 +154,7 @@ export const statePaths: readonly OwnedPaths[] = [
 
 /** The directories whose entries are recorded before a node first uses them, so that a reset keeps those entries. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
-  const { traces: cniLeftovers } = resolveNetwork(spec.network.plugin);
+  const { hostCleanup: cniLeftovers } = resolveNetwork(spec.network.plugin);
   const directoryLeftovers = cniLeftovers.filter(({ what }) => what === 'tree');
   const cniDirectories = directoryLeftovers.flatMap(({ of: pathAndEntries }) => pathAndEntries.slice(0, 1));
   const all = [

@@ -6,7 +6,7 @@ import * as healthChecks from '../../plan/steps/health-checks.ts';
 import * as core from '../../plan/steps/core.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
-import { type CertificatePlace, type HealthCheck, healthCheckHosts } from '../../plan/resources/health-check.ts';
+import { type CertificateLocation, type HealthCheck, healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Site } from '../../cluster/site.ts';
 import { etcdClientPki } from './etcd.ts';
 import { archOf, requireImage } from '../../bundle/resources.ts';
@@ -38,7 +38,7 @@ export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' 
 });
 
 /** The certificate files on the nodes, with their expected validity. */
-const certificatePlaces = (site: Site): CertificatePlace[] =>
+const certificatePlaces = (site: Site): CertificateLocation[] =>
   listCertificateLocations(site).map(({ host, path, as: format, group }) => {
     const days = expectedValidityDays(group, site.spec.certificates);
     return { host, path, as: format, ...(days !== undefined && { days }) };

@@ -29,7 +29,7 @@ const drainSeconds = 300;
 export const removeNodes: Planner<RemoveNodeRequest> = {
   // a node whose join was interrupted may already have an etcd member and a running kubelet
   targetNodes: ({ nodes }) => nodes,
-  nodesMayBeGone: true,
+  allowsUnreachableTargets: true,
   needsEndpointHosts: true,
   queries: (cluster, request) => [...drainQueries(cluster.first, selectNodes(cluster, request)), unreadyPodsQuery(cluster.first)],
   plan: (cluster, request, getQueryResult) => {
@@ -41,7 +41,12 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       ? [...new Set([...(previouslyLostAddresses ?? []), ...masters.map((node) => node.nodeAddress)])]
       : previouslyLostAddresses;
     const site = remaining && { ...remaining, gone: lostAddresses };
-    const options = { losePods: request.losePods, isHostLost: areHostsLost(request), seconds: drainSeconds, now: cluster.observed.at };
+    const options = {
+      losePods: request.losePods,
+      isHostLost: areHostsLost(request),
+      seconds: drainSeconds,
+      now: cluster.observed.at,
+    };
     const drainFindings = checkDrain(firstMaster, nodes, getQueryResult, options);
     const unready = findUnreadyPods(cluster, getQueryResult, false);
     const blockers = [

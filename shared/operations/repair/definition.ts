@@ -26,7 +26,7 @@ export const repairOperation = engineOperation(repairRequest, {
   // a repair is planned from the hosts' current state, so it is rerun rather than resumed
   resumable: 'never',
   // an earlier failed run can still be resumed after a repair
-  isTransparent: true,
+  keepsEarlierRunsResumable: true,
   display: { restoresHealth: true },
   successMessage: () => ({ en: 'The cluster is healthy.', zh: '集群健康。' }),
 });

@@ -36,7 +36,7 @@ export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
     : [];
 
 /** Builds the member's configuration for rejoining; undefined if the file is missing and restoring it needs a bundle. */
-function buildJoinSettings({ site, source: restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
+function buildJoinSettings({ site, restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
   const path = etcdSettingsPath(site.spec, layout);
   const members = initialCluster(site.masters.map(memberName));
   const current = findEtcdSettings(target);

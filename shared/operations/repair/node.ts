@@ -20,7 +20,7 @@ import { type FileSource, workDirectory } from './sources.ts';
 export interface RepairContext {
   readonly site: Site;
   /** Builds the resources that restore a file. */
-  readonly source: FileSource;
+  readonly restoreFile: FileSource;
   /** When the repair was planned, in the format of a backup's name. */
   readonly requestedAt: string;
 }
@@ -92,7 +92,7 @@ export function planNodeFixes(
   fixes: readonly Fix[],
   markerName: string,
 ): Resource[] {
-  const { site, source } = context;
+  const { site, restoreFile: source } = context;
   const { node, tracked, inspection, components } = target;
   // a manifest starts its pod at once, so everything that the pod reads comes first
   const isManifest = (path: string): number => Number(path.startsWith(`${layout.staticPods}/`));
@@ -109,9 +109,7 @@ export function planNodeFixes(
     const changed = filesUsedBy(unit).filter(({ file }) => file.kind !== 'program' && !file.isMinor);
     const isEtcd = unit === layout.etcdUnit;
     // a healthy etcd member keeps running with the files that it has read; a failed member is started in a later step
-    const restarts = isEtcd
-      ? components.get('etcd') !== 'no' && !changed.every(isFileMissing)
-      : changed.length > 0;
+    const restarts = isEtcd ? components.get('etcd') !== 'no' && !changed.every(isFileMissing) : changed.length > 0;
     if (hasFix('start', unit) && !isEtcd) return [startService(site, unit)];
     if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restartUnitOnce(context, unit, markerName);
     const needsEnabling = hasFix('enable', unit) || files.some(({ file }) => file.path === unitPath(unit));

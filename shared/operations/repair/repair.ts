@@ -44,7 +44,7 @@ export interface RepairPlan {
   /** The certificates that its steps install. */
   readonly leaves: readonly Leaf[];
   /** The hosts that the repair leaves out. The final health check does not wait for their findings to clear. */
-  readonly excused: readonly string[];
+  readonly excludedHosts: readonly string[];
 }
 
 /** A node with the fixes to apply to it. */
@@ -73,7 +73,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const { requestedAt, nodes: selectedNodes = [], discardEdits = false } = options;
   const hasUniformVersion = health.status.condition?.kind !== 'upgrade-paused';
   const hasBundle = options.hasBundle && hasUniformVersion;
-  const shouldFix = ({ fix, isEdit, problem: { host } }: Diagnosis): boolean =>
+  const shouldFix = ({ fix, revertsManualEdit: isEdit, problem: { host } }: Diagnosis): boolean =>
     fix !== undefined &&
     (discardEdits || !isEdit) &&
     (selectedNodes.length === 0 || host === undefined || selectedNodes.includes(host));
@@ -90,7 +90,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     return one && components && blockersOn(node.name).length === 0 ? [{ ...one, node, components }] : [];
   });
   const site = restrictSite(fullSite, targets);
-  const context: RepairContext = { site, requestedAt, source: createFileSource(site, hasBundle, hasUniformVersion) };
+  const context: RepairContext = { site, requestedAt, restoreFile: createFileSource(site, hasBundle, hasUniformVersion) };
   const skippedHosts = site.unreachable.map(({ name }) => name);
   const warnings = skippedHosts
     .filter((host) => fixesOn(host).length > 0)
@@ -106,7 +106,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     const hasNoSource = (fix: Fix): boolean =>
       fix.kind === 'images'
         ? !hasBundle
-        : fix.kind === 'file' && fix.file.kind !== 'cni' && context.source(target, fix.file) === undefined;
+        : fix.kind === 'file' && fix.file.kind !== 'cni' && context.restoreFile(target, fix.file) === undefined;
     const risksQuorum = (fix: Fix): boolean =>
       !hasAllMasters && (findDisruption(target, fix) !== undefined || rebuildsEtcdMember(fix));
     warnNeedsBundle(all.filter(hasNoSource).map(describeFix), host);
@@ -222,7 +222,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     warnings,
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
     leaves: [...new Set(repairs.flatMap(({ fixes }) => fixes.flatMap((fix) => (fix.kind === 'file' && fix.file.leaf) || [])))],
-    excused: [
+    excludedHosts: [
       ...skippedHosts,
       ...(selectedNodes.length === 0 ? [] : site.nodes.map(({ name }) => name).filter((name) => !selectedNodes.includes(name))),
     ],

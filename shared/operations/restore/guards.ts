@@ -10,7 +10,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { type Backup, isScheduled, inferBackupVersion } from '../../cluster/backups/backup.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
 import { stoppedManifestPath } from './steps.ts';
 import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
@@ -92,7 +92,7 @@ export function checkBackupVersions(
   { record, backups, observed, masters }: FoundCluster,
   backup: Backup,
   getResult: AnswerTo,
-): Pick<Intent, 'refused' | 'warnings'> {
+): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const recorded = record.spec.kubernetes.version;
   const images = masters.map(({ name: host, layout }) => getResult({ host, argv: versionsQuery(layout) }).output);
   const runningVersion = parseControlPlaneVersions(images.join('\n')).at(-1) ?? recorded;

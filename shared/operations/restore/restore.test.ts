@@ -9,7 +9,7 @@ import { buildPlan } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
 import { assembleSite } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
 import { restore } from './restore.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { versionsQuery } from './guards.ts';
@@ -53,8 +53,9 @@ const respondWithPeers =
 const respondRestored = (...restored: readonly boolean[]): Respond =>
   respondWithPeers(...restored.map((isRestored) => (isRestored ? addresses : undefined)));
 const noneRestored = respondRestored(false, false, false);
-const codes = ({ refused }: Intent): string[] => refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
-const stepIds = (cluster: FoundCluster, { steps }: Intent): string[] => buildPlan(cluster, steps).steps.map(({ id }) => id);
+const codes = ({ refused }: PlannedOperation): string[] => refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
+const stepIds = (cluster: FoundCluster, { steps }: PlannedOperation): string[] =>
+  buildPlan(cluster, steps).steps.map(({ id }) => id);
 
 describe('the plan of a restore', () => {
   test.each(['external', 'stacked'] as const)('has steps that match the snapshot (%s etcd)', async (topology) => {

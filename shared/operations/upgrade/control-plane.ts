@@ -23,7 +23,7 @@ import {
 import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
 import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
-import { type Installed, previousManifestPath } from './installed.ts';
+import { type InstalledVersions, previousManifestPath } from './installed.ts';
 import { isBehind } from './path.ts';
 import * as stepKinds from './steps.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
@@ -55,7 +55,7 @@ const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}
  * for a new cluster (docs/operations/upgrade.md says why this is not `kubeadm upgrade`). A master that does not become healthy gets
  * its previous manifests back.
  */
-export function controlPlaneStage(targetSite: Site, masters: readonly Installed[], version: string): Stage {
+export function controlPlaneStage(targetSite: Site, masters: readonly InstalledVersions[], version: string): Stage {
   const site = { ...targetSite, spec: withVersion(targetSite.spec, version) };
   const outdatedMasters = masters.filter((master) => isBehind(master, version)).map(({ node }) => node);
   const changesMinor = masters.some(({ controlPlane: [oldest = version] }) => minorOf(oldest) < minorOf(version));
@@ -88,7 +88,7 @@ const awaitControlPlane = (site: Site, node: SiteNode): Resource[] => [
       node,
       controlPlanePods.map((pod) => ({ component: pod, watch: [manifestPath(layout, pod)] })),
     ),
-    replaceTimeoutSeconds: replaceTimeoutSeconds,
+    replaceTimeoutSeconds,
   },
   healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 120),
 ];

@@ -16,7 +16,7 @@ import { etcdQuorum, healthCheck, staticPods } from '../planner/restart.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { kubeadmPath, replaceManifest, restoreManifest, withVersion } from './control-plane.ts';
-import { type Installed, previousManifestPath, workDirectory } from './installed.ts';
+import { type InstalledVersions, previousManifestPath, workDirectory } from './installed.ts';
 import { bundledEtcdVersion, kubeadmVersions } from './path.ts';
 import * as kinds from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -38,7 +38,7 @@ export const etcdImageName = (site: Site, node: SiteNode, version: string): stri
  * Upgrades the etcd members to one version, in the order of `masters`. A newer member is skipped. A member that has the version
  * but does not answer is retried first, without waiting for a quorum that may need this very member.
  */
-export function etcdStage(site: Site, masters: readonly Installed[], version: string): Stage {
+export function etcdStage(site: Site, masters: readonly InstalledVersions[], version: string): Stage {
   const failed = masters.filter(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === version).map(({ node }) => node);
   const outdated = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
   const changesMinor = outdated.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
@@ -81,7 +81,7 @@ const etcdImageTag = (site: Site, node: SiteNode, version: string): string =>
 
 const awaitEtcdPod = (node: SiteNode): Resource => ({
   ...staticPods(node, [{ component: 'etcd', watch: [manifestPath(layout, 'etcd')] }]),
-  replaceTimeoutSeconds: replaceTimeoutSeconds,
+  replaceTimeoutSeconds,
 });
 
 /** Restores the previous manifest of a stacked member whose upgrade has failed. */

@@ -19,7 +19,7 @@ export const serviceBinaries = ['containerd', 'containerd-shim-runc-v2', 'runc',
 /**
  * The versions that are actually installed on a node. An upgrade resumes from these, not from what an earlier run has recorded.
  */
-export interface Installed {
+export interface InstalledVersions {
   readonly node: SiteNode;
   /** The version that its kubelet reports. */
   readonly kubelet: string | undefined;
@@ -63,7 +63,7 @@ const etcdQuery = ({ spec }: FoundCluster): string[] =>
 const findReportedEtcdVersion = ({ observed }: FoundCluster, name: string): string | undefined =>
   extractVersion(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
 
-export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
+export const installedVersionQueries = (cluster: FoundCluster): HostQuery[] =>
   cluster.nodes.flatMap(({ name: host, master }) =>
     [
       ...[digestsQuery, flagsQuery, workDirectoryQuery],
@@ -72,7 +72,7 @@ export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
     ].map((argv) => ({ host, argv })),
   );
 
-export function parseInstalled(node: SiteNode, cluster: FoundCluster, getResult: AnswerTo): Installed {
+export function parseInstalledVersions(node: SiteNode, cluster: FoundCluster, getResult: AnswerTo): InstalledVersions {
   const {
     observed: { hosts },
     record,

@@ -19,23 +19,23 @@ import { writeKubeletConfig } from '../planner/reconfigure/kubelets.ts';
 import { healthCheck } from '../planner/restart.ts';
 import { nodePodsReady, type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
-import { type Installed, serviceBinaries, workDirectory } from './installed.ts';
+import { type InstalledVersions, serviceBinaries, workDirectory } from './installed.ts';
 import { removedKubeletFlags } from './removed-settings.ts';
 import { changedKubeletFlags } from './settings.ts';
 import * as kinds from './steps.ts';
 
-const binaryDiffers = ({ bundle }: Site, { node, digests }: Installed, binary: string): boolean =>
+const binaryDiffers = ({ bundle }: Site, { node, digests }: InstalledVersions, binary: string): boolean =>
   digests.get(binary) !== findBinary(bundle, binary, archOf(node))?.installed.digest;
 
 /** Kubernetes requires a drain for a kubelet's new minor version. A kubelet patch release or a new runc leaves pods running. */
-export const needsDrain = (site: Site, installed: Installed): boolean =>
+export const needsDrain = (site: Site, installed: InstalledVersions): boolean =>
   minorOf(installed.kubelet ?? '') !== minorOf(site.bundle.kubernetes) || binaryDiffers(site, installed, 'containerd');
 
 /**
  * Replaces the binaries of every node, in the order of `all`. Each node goes straight to the target, skipping any minor versions
  * between.
  */
-export function nodesStage(site: Site, all: readonly Installed[], drain: Drain | undefined, batch: number): Stage {
+export function nodesStage(site: Site, all: readonly InstalledVersions[], drain: Drain | undefined, batch: number): Stage {
   const updates = new Map(all.map((installed) => [installed.node, planNodeUpgrade(site, installed)]));
   const update = {
     phase: 'maintenance',
@@ -54,7 +54,7 @@ export function nodesStage(site: Site, all: readonly Installed[], drain: Drain |
   return { steps, cleanup: uncordonAfterFailedDrain(steps) };
 }
 
-function planNodeUpgrade(site: Site, installed: Installed): NodeUpdate {
+function planNodeUpgrade(site: Site, installed: InstalledVersions): NodeUpdate {
   const { node, kubelet } = installed;
   const isNewKubelet = kubelet !== site.bundle.kubernetes || binaryDiffers(site, installed, 'kubelet');
   const restarts = isNewKubelet || serviceBinaries.some((binary) => binaryDiffers(site, installed, binary));
@@ -98,7 +98,7 @@ const isRegistryFile = (path: string): boolean => path.startsWith(layout.registr
  * Builds the files that kubeadm would write for this kubelet. `kubeadm upgrade` changes some of them only at certain minor
  * versions, which nodes skip here.
  */
-function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: Installed): Resource[] {
+function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: InstalledVersions): Resource[] {
   const { spec, bundle } = site;
   const minor = minorOf(bundle.kubernetes);
   const file = (path: string, content: string, mode = 0o644): FileResource => ({ kind: 'file', path, mode, content });

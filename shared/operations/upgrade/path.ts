@@ -14,7 +14,7 @@ import type { Site } from '../../cluster/site.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
 import { controlPlaneImages, etcdImage } from '../../needs/intermediate-versions.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { Installed } from './installed.ts';
+import type { InstalledVersions } from './installed.ts';
 
 /** The versions that an upgrade passes through. */
 export interface UpgradePath {
@@ -42,12 +42,13 @@ export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[]
 
 /** The version of etcd that a new cluster would get from the bundle. */
 export function bundledEtcdVersion({ spec, bundle, first: firstMaster }: Site): string | undefined {
-  if (spec.etcd.topology === 'external') return extractVersion(findBinary(bundle, etcdBinaryName, archOf(firstMaster))?.version ?? '');
+  if (spec.etcd.topology === 'external')
+    return extractVersion(findBinary(bundle, etcdBinaryName, archOf(firstMaster))?.version ?? '');
   return extractVersion(findImage(bundle, repositories.etcd, archOf(firstMaster))?.name.split(':').at(-1) ?? '');
 }
 
 /** Whether a master's control plane still needs this version. An interrupted master counts too, until its health checks pass. */
-export function isBehind({ controlPlane: [oldest = ''], isControlPlaneUnfinished }: Installed, version: string): boolean {
+export function isBehind({ controlPlane: [oldest = ''], isControlPlaneUnfinished }: InstalledVersions, version: string): boolean {
   const order = compareVersions(oldest, version);
   return order < 0 || (order === 0 && isControlPlaneUnfinished);
 }
@@ -59,7 +60,7 @@ export function isBehind({ controlPlane: [oldest = ''], isControlPlaneUnfinished
  */
 export function findUpgradePath(
   site: Site,
-  installed: readonly Installed[],
+  installed: readonly InstalledVersions[],
   otherKubelets: readonly string[] = [],
 ): UpgradePath | { readonly refused: readonly Problem[] } {
   const { bundle } = site;
@@ -103,7 +104,9 @@ export function findUpgradePath(
     ),
   ];
   if (missing.length > 0)
-    return { refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(installedVersions[0] ?? to)}`, to })] };
+    return {
+      refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(installedVersions[0] ?? to)}`, to })],
+    };
   // the last member may have received the new version, and failed to start with it
   const hasUnverifiedMember = masters.some(({ etcd, isEtcdUnresponsive }) => isEtcdUnresponsive && etcd === etcdTo);
   return { from, kubernetes, etcdFrom, etcd: changesEtcd || hasUnverifiedMember ? sorted([intermediateEtcd, etcdTo]) : [] };

@@ -14,18 +14,18 @@ import { imagesForNode, podImages } from '../../needs/images.ts';
 import { selectedComponents, checkHostRequirements, checkVersionRequirements } from '../../needs/requirements.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { refusesCgroup } from '../../spec/system-verification.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
 import { listKubeNodes } from '../planner/drain.ts';
 import { apiServerUrl } from '../planner/restart.ts';
 import { withVersion } from './control-plane.ts';
-import type { Installed } from './installed.ts';
+import type { InstalledVersions } from './installed.ts';
 import type { UpgradePath } from './path.ts';
 import { parseRemovedApis } from './removed-apis.ts';
 import { removedSettings } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
 /** The blockers (`refused`) and the warnings of a check. */
-type Findings = Pick<Intent, 'refused' | 'warnings'>;
+type Findings = Pick<PlannedOperation, 'refused' | 'warnings'>;
 
 const startMetric = 'process_start_time_seconds';
 /**
@@ -54,7 +54,10 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  * Reports unavailable nodes, which block a rolling update. Unhealthy nodes are accepted in an unfinished upgrade, which may be
  * the cause.
  */
-export function unavailableNodes({ unreachable, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
+export function unavailableNodes(
+  { unreachable, state, nodes }: FoundCluster,
+  installed: readonly InstalledVersions[],
+): Problem[] {
   const isResumed = installed.some((one) => one.isUpgradeInProgress);
   const unhealthy = isUnresponsive(state)
     ? nodes.filter(({ master }) => master).map(({ name }) => name)
@@ -72,14 +75,14 @@ export function unavailableNodes({ unreachable, state, nodes }: FoundCluster, in
 }
 
 /** The oldest minor version among the kubelets' versions and `from`, the control plane's version before the upgrade. */
-export const oldestMinor = (installed: readonly Installed[], from: string): number =>
+export const oldestMinor = (installed: readonly InstalledVersions[], from: string): number =>
   Math.min(...installed.map(({ kubelet = from }) => minorOf(kubelet)), minorOf(from));
 
 /**
  * Reports an unfinished apply: an upgrade writes the last fully applied settings, which would undo its changes. This blocks the
  * upgrade only while the apply can still be finished, that is, before any master was upgraded.
  */
-export function checkUnfinishedApply({ record }: FoundCluster, installed: readonly Installed[]): Findings {
+export function checkUnfinishedApply({ record }: FoundCluster, installed: readonly InstalledVersions[]): Findings {
   const attempted = (record.attempted ?? []).map((spec) => withVersion(spec, record.spec.kubernetes.version));
   const paths = [...new Set(attempted.flatMap((spec) => diffSpecs(record.spec, spec, []).map(({ path }) => path)))];
   const problems = paths.length === 0 ? [] : [problem('upgrade.apply-unfinished', { paths })];
@@ -115,7 +118,7 @@ export function unmanagedNodeProblems({ spec, bundle, first: master }: Site, nod
  * Checks the hosts and the spec against the target version's requirements.
  * @param site the hosts, with the spec and the bundle of the target version
  */
-export function checkUpgradeRequirements(site: Site, installed: readonly Installed[], { from }: UpgradePath): Findings {
+export function checkUpgradeRequirements(site: Site, installed: readonly InstalledVersions[], { from }: UpgradePath): Findings {
   const { spec, nodes } = site;
   const { version } = spec.kubernetes;
   const { least: minKernel, below: onOlderKernel } = findRelease(version)?.kernel ?? {};
@@ -161,7 +164,7 @@ export function imageDiskBytes(images: readonly ImagePart[]): number {
   return 5 * [...sizes.values()].reduce((sum, size) => sum + size, 0);
 }
 
-function checkDiskSpace({ spec, bundle }: Site, { node, pinnedImages }: Installed): Problem[] {
+function checkDiskSpace({ spec, bundle }: Site, { node, pinnedImages }: InstalledVersions): Problem[] {
   const missingImages = imagesForNode(node, spec, podImages(spec, bundle))
     .map((name) => requireImage(bundle, archOf(node), name))
     .filter(({ name }) => pinnedImages?.has(name) !== true);
@@ -172,7 +175,7 @@ function checkDiskSpace({ spec, bundle }: Site, { node, pinnedImages }: Installe
 }
 
 /** Reports static pod manifests that were edited after kubeadm wrote them. */
-export const editedManifests = (installed: readonly Installed[]): Problem[] =>
+export const editedManifests = (installed: readonly InstalledVersions[]): Problem[] =>
   installed
     .filter(({ edited, isControlPlaneUnfinished }) => edited.length > 0 && !isControlPlaneUnfinished)
     .map(({ node, edited: paths }) => problem('upgrade.edited-manifests', { paths }, { host: node.name }));
@@ -191,8 +194,8 @@ export function checkRemovedApis(cluster: FoundCluster, version: string, resultO
 
 /** The workloads that are down while their only pod moves. */
 export function singleReplicaWarnings(cluster: FoundCluster, resultOf: AnswerTo): Problem[] {
-  const workloads = [
-    ...resultOf(workloadsQuery(cluster)).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm),
-  ].map(([, name = '']) => name);
+  const workloads = [...resultOf(workloadsQuery(cluster)).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm)].map(
+    ([, name = '']) => name,
+  );
   return workloads.length === 0 ? [] : [problem('upgrade.single-replicas', { workloads })];
 }

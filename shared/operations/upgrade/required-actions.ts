@@ -4,8 +4,8 @@ import { tryParseJson } from '../../model/text/json.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
-import type { Installed } from './installed.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { InstalledVersions } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
@@ -46,9 +46,9 @@ export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
 /** Finds what blocks the upgrade (`refused`), and what deserves a warning. */
 export function requiredActions(
   cluster: FoundCluster,
-  installed: readonly Installed[],
+  installed: readonly InstalledVersions[],
   queryResult: AnswerTo,
-): Pick<Intent, 'refused' | 'warnings'> {
+): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const alphaObjectFindings = alphaApis.flatMap(({ api, resources, minor, storedUntil }) => {
     // an API that is not served answers with an error
     const found = resources.filter(
@@ -76,7 +76,7 @@ export function requiredActions(
 
 function removedExtraArgs(
   { spec, bundle }: FoundCluster,
-  { node, kubelet = spec.kubernetes.version }: Installed,
+  { node, kubelet = spec.kubernetes.version }: InstalledVersions,
   queryResult: AnswerTo,
 ): Problem[] {
   const assigned = environmentFiles.map((path) => ({

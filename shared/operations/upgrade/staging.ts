@@ -8,7 +8,7 @@ import type { BinaryResource } from '../../plan/resources/binary.ts';
 import type { ImagesResource } from '../../plan/resources/images.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import { emptyStores } from '../../plan/steps/core.ts';
+import { emptyBlobStores } from '../../plan/steps/core.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import { removeBlobStores } from '../planner/handover.ts';
@@ -139,7 +139,7 @@ function stagingStep({ node, binaries, images }: Transfers, masters: readonly Si
 /** A separate step, because the blob stores do not exist yet when the staging step observes the node. */
 const emptyStoresStep = (node: SiteNode): StepDraft => ({
   phase: 'hand-over',
-  kind: emptyStores,
+  kind: emptyBlobStores,
   node,
   needs: [stepId(kinds.stageFiles, node)],
   resources: removeBlobStores,

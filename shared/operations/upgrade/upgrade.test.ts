@@ -9,13 +9,13 @@ import { controlPlaneImages, intermediateImages, listIntermediateBinaries } from
 import { problem } from '../../problems/problem.ts';
 import { renderChangeRequest } from '../../reports/change-request.ts';
 import { clusterSpec, type ClusterSpec } from '../../spec/cluster-spec.ts';
-import type { FoundCluster, Intent } from '../operation.ts';
+import type { FoundCluster, PlannedOperation } from '../operation.ts';
 import { stepIds } from '../planner/components.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { planMonitoring } from '../planner/monitoring.ts';
 import { controlPlaneStage, withVersion } from './control-plane.ts';
 import { etcdStage } from './etcd.ts';
-import type { Installed } from './installed.ts';
+import type { InstalledVersions } from './installed.ts';
 import { nodesStage, upgradeKubeletFlags } from './nodes.ts';
 import { findUpgradePath } from './path.ts';
 import { checkRemovedApis, checkUpgradeRequirements } from './preflight.ts';
@@ -52,7 +52,12 @@ function buildTargetSite(
   });
 }
 
-const installed = (site: Site, version: string, etcd = '3.6.5', change: Record<string, Partial<Installed>> = {}): Installed[] =>
+const installed = (
+  site: Site,
+  version: string,
+  etcd = '3.6.5',
+  change: Record<string, Partial<InstalledVersions>> = {},
+): InstalledVersions[] =>
   site.nodes.map((node) => ({
     ...{
       node,
@@ -193,7 +198,7 @@ describe('upgrading a customised cluster', () => {
     change = (cluster) => cluster,
     request,
     isStaging,
-  }: Case): Intent {
+  }: Case): PlannedOperation {
     const cluster = change({
       ...buildFoundCluster(withVersion(spec, '1.34.4')),
       bundle: buildTargetSite('1.34', { spec }).bundle,
@@ -214,7 +219,7 @@ describe('upgrading a customised cluster', () => {
       ? planWith(stageUpgrade, cluster, { ...fullRequest, operation: 'stage-upgrade' }, respond)
       : planWith(upgrade, cluster, fullRequest, respond);
   }
-  const codes = (problems: Intent['refused']): string[] => problems.map(({ code }) => code);
+  const codes = (problems: PlannedOperation['refused']): string[] => problems.map(({ code }) => code);
 
   test('refuses nothing if nothing was customised', () => {
     expect(planUpgrade({}).refused).toEqual([]);
@@ -306,7 +311,7 @@ describe('upgrading a customised cluster', () => {
         'deployment/coredns': JSON.stringify({ spec: { template: { spec: { containers: [{ name: 'coredns', image }] } } } }),
       },
     });
-    const findDnsPatches = (steps: readonly Pick<Intent['steps'][number], 'resources'>[] = []): unknown[] =>
+    const findDnsPatches = (steps: readonly Pick<PlannedOperation['steps'][number], 'resources'>[] = []): unknown[] =>
       steps
         .flatMap(({ resources }) => resources)
         .flatMap((one): unknown[] =>
@@ -361,7 +366,8 @@ describe('upgrading a customised cluster', () => {
 
 describe('after a failure', () => {
   const stacked = buildTargetSite('1.36', { spec: buildTestSpec({ topology: 'stacked' }) });
-  const masters = (change: Record<string, Partial<Installed>> = {}) => installed(stacked, '1.37.3', '3.6.16', change).slice(0, 3);
+  const masters = (change: Record<string, Partial<InstalledVersions>> = {}) =>
+    installed(stacked, '1.37.3', '3.6.16', change).slice(0, 3);
 
   test('a stacked etcd member is rolled back, unless it is the last to get a new minor version', () => {
     const { cleanup = [] } = etcdStage(stacked, masters(), '3.7.0');

@@ -14,7 +14,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { kubeadmConfigMap, kubeletConfigMap } from '../../templates/cluster-settings.ts';
 import { snapshotCleanup } from '../planner/snapshot/steps.ts';
 import { type BackupFirst, backupFirst } from '../planner/snapshot/backup-first.ts';
-import { type FoundCluster, type Intent, type Planner, states } from '../operation.ts';
+import { type FoundCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
 import {
   cordonedNodeWarnings,
   listKubeNodes,
@@ -34,7 +34,7 @@ import { addOnQueries, addOnStages, customImageWarnings } from './add-ons.ts';
 import { controlPlaneStage, versionedKubeadmBinary, kubeadmPath, withVersion } from './control-plane.ts';
 import { restoreApiServerManifest, etcdImageName, etcdStage, kubeadmForEtcd } from './etcd.ts';
 import { buildUpgradeNotes } from './forecast.ts';
-import { type Installed, parseInstalled, installedQueries, workDirectory } from './installed.ts';
+import { type InstalledVersions, parseInstalledVersions, installedVersionQueries, workDirectory } from './installed.ts';
 import { needsDrain, nodesStage } from './nodes.ts';
 import { isBehind, kubeadmVersions, type UpgradePath, findUpgradePath } from './path.ts';
 import {
@@ -62,7 +62,7 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
   servicesQuery(cluster),
   cordonsQuery(cluster.first),
   unreadyPodsQuery(cluster.first),
-  ...installedQueries(cluster),
+  ...installedVersionQueries(cluster),
   ...stagedQueries(cluster.nodes),
   ...preflightQueries(cluster),
   ...requiredActionQueries(cluster),
@@ -71,14 +71,14 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
 ];
 
 /** A plan with only blockers and no steps. */
-const blockedPlan = (blockers: readonly Problem[]): Intent => ({
+const blockedPlan = (blockers: readonly Problem[]): PlannedOperation => ({
   refused: blockers,
   warnings: [],
   steps: [],
   recordOnSuccess: (record) => record,
 });
 
-export interface UpgradeIntent extends Intent {
+export interface UpgradeIntent extends PlannedOperation {
   /** The blockers that matter only in the maintenance window. They do not stop staging (copying binaries and images ahead). */
   readonly windowBlockers?: readonly Problem[];
 }
@@ -92,7 +92,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
   plan: (cluster, request, resultOf) => {
     const cordons = resultOf(cordonsQuery(cluster.first));
     const nodesInOrder = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
-    const installed = nodesInOrder.map((node) => parseInstalled(node, cluster, resultOf));
+    const installed = nodesInOrder.map((node) => parseInstalledVersions(node, cluster, resultOf));
     const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;
     const blockers = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
@@ -196,7 +196,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
 /** Builds the `Site` (spec, host facts and bundle) as it will be after the upgrade. No node joins. */
 function buildTarget(
   cluster: FoundCluster,
-  installed: readonly Installed[],
+  installed: readonly InstalledVersions[],
 ): { readonly site: Site; readonly settings: UpgradeSettings } {
   const { bundle, spec, wanted: desiredSpec = spec } = cluster;
   if (bundle === undefined) throw new Error('cannot plan the upgrade: its bundle was not opened');
@@ -210,14 +210,23 @@ function buildTarget(
     brokenMasters: none,
     skippedSteps: none,
   } as const;
-  const settings = upgradeSettings(spec, desiredSpec, oldestMinor(installed, spec.kubernetes.version), minorOf(bundle.kubernetes));
+  const settings = upgradeSettings(
+    spec,
+    desiredSpec,
+    oldestMinor(installed, spec.kubernetes.version),
+    minorOf(bundle.kubernetes),
+  );
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
 }
 
 /** Sorts partly upgraded masters first, so they finish before the next drain even if etcd's leader has changed since. */
-function startedMastersFirst(cluster: FoundCluster, installed: readonly Installed[], version: string): Installed[] {
+function startedMastersFirst(
+  cluster: FoundCluster,
+  installed: readonly InstalledVersions[],
+  version: string,
+): InstalledVersions[] {
   const cordoned = new Set(listKubeNodes(cluster).flatMap((node) => (node.cordoned ? [node.name] : [])));
-  const hasStarted = ({ node, kubelet }: Installed): number =>
+  const hasStarted = ({ node, kubelet }: InstalledVersions): number =>
     Number(node.master && (kubelet === version || cordoned.has(node.hostname)));
   return installed.toSorted((a, b) => hasStarted(b) - hasStarted(a));
 }
@@ -249,7 +258,7 @@ function planBackups(
  * Pre-pulls all images and kubeadm binaries before anything restarts. Masters do so one at a time: unpacking images stalls the
  * disk that etcd syncs to, and with two members stalled no write succeeds.
  */
-function prePullStage(site: Site, installed: readonly Installed[], path: UpgradePath): Stage {
+function prePullStage(site: Site, installed: readonly InstalledVersions[], path: UpgradePath): Stage {
   const { spec, bundle } = site;
   const podImageNames = podImages(spec, bundle);
   const stackedVersions = spec.etcd.topology === 'stacked' ? path.etcd : [];

@@ -118,7 +118,7 @@ export type HealthCheck =
   /** This master's etcd member is a follower. */
   | { readonly name: 'etcd-follower'; readonly pki: EtcdClientPki }
   /** Every certificate on these hosts is valid for as long as the spec says. */
-  | { readonly name: 'certificate-validity'; readonly places: readonly CertificatePlace[] }
+  | { readonly name: 'certificate-validity'; readonly places: readonly CertificateLocation[] }
   /** A server presents exactly this certificate, the only one that the read-only `query` trusts. */
   | { readonly name: 'certificate-served'; readonly certificate: string; readonly query: readonly string[] }
   | {
@@ -153,7 +153,7 @@ export const healthCheckHosts = (nodes: readonly HealthCheckHost[]): HealthCheck
   nodes.map(({ name, hostname }) => ({ name, hostname }));
 
 /** A file with a certificate on a host (by its name in the spec). */
-export interface CertificatePlace {
+export interface CertificateLocation {
   readonly host: string;
   readonly path: string;
   readonly as: 'pem' | 'kubeconfig';

@@ -136,7 +136,7 @@ export const handover: StepKind = {
   typicalMs: 300,
 };
 
-export const emptyStores: StepKind = {
+export const emptyBlobStores: StepKind = {
   title: 'empty-stores',
   label: { en: 'delete the installation files', zh: '删除安装文件' },
   typicalMs: 100,

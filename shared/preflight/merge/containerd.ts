@@ -3,7 +3,7 @@ import type { Json } from '../../model/scalars.ts';
 import { problem } from '../../problems/problem.ts';
 import { valueAt } from '../../spec/shape.ts';
 import { minor } from '../../templates/kubeadm.ts';
-import { type Fault, type Keys, mergePath, type MergeInput } from './fault.ts';
+import { type MergeFinding, type Keys, mergePath, type MergeInput } from './fault.ts';
 import { entriesAt } from './flags.ts';
 
 // Source: containerd's docs/cri/config.md. Version 3 of the configuration splits the CRI plugin of version 2 into three.
@@ -29,13 +29,13 @@ function pathInVersion3(key: string): string {
 }
 
 /** A warning about a key that containerd ignores. @param correctPath the correct path; empty if there is none */
-const ignoredKeyFault = (keys: Keys, correctPath: string): Fault => ({
+const ignoredKeyFault = (keys: Keys, correctPath: string): MergeFinding => ({
   problem: problem('check.merge-containerd', { path: mergePath(['containerd', ...keys]), instead: correctPath }),
   isFatal: false,
 });
 
 /** Warns about the keys of a CRI plugin that belong under another path in version 3. */
-function findMisplacedKeys(plugin: string, settings: Json): Fault[] {
+function findMisplacedKeys(plugin: string, settings: Json): MergeFinding[] {
   const isVersion2Plugin = plugin === serverPlugin || plugin === 'cri';
   return nonNullEntries(settings).flatMap(([key, value]) => {
     const keys = ['plugins', plugin, key];
@@ -49,7 +49,7 @@ function findMisplacedKeys(plugin: string, settings: Json): Fault[] {
 }
 
 /** Checks the spec's containerd overrides for keys that containerd 2 silently ignores, and settings that break the kubelet. */
-export function containerdFaults(input: MergeInput): Fault[] {
+export function containerdFaults(input: MergeInput): MergeFinding[] {
   const overrides = input.spec.merge.containerd;
   const unknownKeys = nonNullEntries(overrides).filter(([key]) => !topLevel.test(key));
   const pluginFaults = nonNullEntries(overrides['plugins']).flatMap(([plugin, settings]) => {
@@ -65,7 +65,7 @@ export function containerdFaults(input: MergeInput): Fault[] {
 }
 
 /** Docker's packages ship a configuration that turns CRI off. */
-function disabledCriFaults({ disabled_plugins: value = [] }: JsonObject): Fault[] {
+function disabledCriFaults({ disabled_plugins: value = [] }: JsonObject): MergeFinding[] {
   const needed: readonly Json[] = ['cri', serverPlugin, imagesPlugin, runtimePlugin];
   if (!Array.isArray(value) || !value.some((plugin) => needed.includes(plugin))) return [];
   return [
@@ -76,7 +76,7 @@ function disabledCriFaults({ disabled_plugins: value = [] }: JsonObject): Fault[
 const systemdCgroup = ['plugins', runtimePlugin, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'];
 
 /** The kubelet and containerd must use the same cgroup driver. */
-function cgroupDriverFaults({ spec, cgroupDrivers }: MergeInput): Fault[] {
+function cgroupDriverFaults({ spec, cgroupDrivers }: MergeInput): MergeFinding[] {
   const option = valueAt(spec.merge.containerd, systemdCgroup);
   const runtimeDrivers = typeof option === 'boolean' ? [option ? 'systemd' : 'cgroupfs'] : cgroupDrivers;
   const flags = ['init', 'join'].map((command) => `${command}.nodeRegistration.kubeletExtraArgs`);
@@ -89,7 +89,7 @@ function cgroupDriverFaults({ spec, cgroupDrivers }: MergeInput): Fault[] {
     typeof driver === 'string' && driver !== '' ? [{ path: `merge.kubeadm.${configPath}`, driver }] : [],
   );
   const containerdPath = mergePath(['containerd', ...systemdCgroup]);
-  const fault = (path: string, conflictingPath: string, value: string): Fault => ({
+  const fault = (path: string, conflictingPath: string, value: string): MergeFinding => ({
     problem: problem('check.merge-cgroup-driver', { path, other: conflictingPath }),
     isFatal: true,
     value,

@@ -8,7 +8,7 @@ import { findNearestWord } from '../../spec/issues.ts';
 import { valueAt } from '../../spec/shape.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { minor } from '../../templates/kubeadm.ts';
-import type { Fault, MergeInput } from './fault.ts';
+import type { MergeFinding, MergeInput } from './fault.ts';
 
 /** Where each component's flags are, below `merge.kubeadm`. */
 const flagPaths: readonly (readonly [configPath: string, program: KubernetesBinary])[] = [
@@ -85,14 +85,16 @@ function parseUses(flags: readonly Entry[], program: KubernetesBinary): OptionUs
 }
 
 /** Flags, feature gates and admission plugins that the spec's version of Kubernetes has removed, or may not have. */
-export function flagFaults({ spec }: MergeInput): Fault[] {
+export function flagFindings({ spec }: MergeInput): MergeFinding[] {
   const version = minor(spec);
   const flagResults = flagPaths.flatMap(([configPath, program]) => {
     const flags = entriesAt(spec, configPath);
     // a component that emulates an older version accepts that version's gates
     const emulates = flags.some(([name]) => name === 'emulated-version');
     return parseUses(flags, program).flatMap((use) =>
-      checkUse(use, configPath, version).map((finding) => (emulates && use.kind === 'gate' ? { ...finding, isFatal: false } : finding)),
+      checkUse(use, configPath, version).map((finding) =>
+        emulates && use.kind === 'gate' ? { ...finding, isFatal: false } : finding,
+      ),
     );
   });
   const gateResults = ['kubelet.featureGates', 'kubeProxy.featureGates'].flatMap((configPath) =>
@@ -104,18 +106,30 @@ export function flagFaults({ spec }: MergeInput): Fault[] {
 const history: readonly Removal[] = [earlyRemovals, ...removals];
 
 /** A fatal finding for an option that Kubernetes has removed. */
-function removedOptionFinding(kind: MergeOption, name: string, configPath: string, since: number): Fault {
+function removedOptionFinding(kind: MergeOption, name: string, configPath: string, since: number): MergeFinding {
   const found = { path: `merge.kubeadm.${configPath}`, kind, name, version: `1.${since}`, instead: successors.get(name) ?? '' };
   return { problem: problem('check.merge-removed', found), isFatal: true };
 }
 
 /** A warning about an option that the catalogue does not list. */
-function unknownOptionFinding(kind: MergeOption, name: string, configPath: string, version: number, similarName = ''): Fault {
-  const found = { path: `merge.kubeadm.${configPath}`, kind, name: name.slice(0, 80), version: `1.${version}`, instead: similarName };
+function unknownOptionFinding(
+  kind: MergeOption,
+  name: string,
+  configPath: string,
+  version: number,
+  similarName = '',
+): MergeFinding {
+  const found = {
+    path: `merge.kubeadm.${configPath}`,
+    kind,
+    name: name.slice(0, 80),
+    version: `1.${version}`,
+    instead: similarName,
+  };
   return { problem: problem('check.merge-unknown', found), isFatal: false };
 }
 
-function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: string, version: number): Fault[] {
+function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: string, version: number): MergeFinding[] {
   const past = history.filter((entry) => entry.minor <= version);
   const removal = past.find((entry) => namesIn(entry).includes(name));
   if (removal) return [removedOptionFinding(kind, name, configPath, removal.minor)];
@@ -133,12 +147,12 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: st
 }
 
 /** kubeadm has its own feature gates, and fails on those of Kubernetes, which older guides put there. */
-function kubeadmGateFindings(spec: ClusterSpec): Fault[] {
+function kubeadmGateFindings(spec: ClusterSpec): MergeFinding[] {
   const configPath = 'cluster.featureGates';
   const isKubeadmGate = (name: string): boolean =>
     name === 'RootlessControlPlane' || history.some(({ kubeadmGates }) => kubeadmGates.includes(name));
   const isKubernetesGate = (name: string): boolean => [...history, ...additions].some(({ gates }) => gates.includes(name));
-  return entriesAt(spec, configPath).flatMap(([name]): Fault[] => {
+  return entriesAt(spec, configPath).flatMap(([name]): MergeFinding[] => {
     const removal = history.find((entry) => entry.minor <= minor(spec) && entry.kubeadmGates.includes(name));
     if (removal) return [removedOptionFinding('gate', name, configPath, removal.minor)];
     if (isKubeadmGate(name)) return [];

@@ -6,11 +6,11 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { valueAt } from '../../spec/shape.ts';
 import { minor, apiServerVolumes } from '../../templates/kubeadm.ts';
-import type { Fault, MergeInput } from './fault.ts';
+import type { MergeFinding, MergeInput } from './fault.ts';
 import { entriesAt } from './flags.ts';
 
 /** Warns of kubeadm and kubelet overrides (the spec's `merge`) that are valid but cause failures later. */
-export const hazards = ({ spec }: MergeInput): Fault[] =>
+export const findRiskyOverrides = ({ spec }: MergeInput): MergeFinding[] =>
   [checkEviction, checkServingCertificates, checkMaxPods, checkUnmountedFiles]
     .flatMap((check) => check(spec))
     .map((found) => ({ problem: found, isFatal: false }));

@@ -6,14 +6,14 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { masters, withHostname } from '../../spec/resolve.ts';
 import { type Check, refusal, warning } from '../check.ts';
 import { containerdFaults } from './containerd.ts';
-import type { Fault, MergeInput } from './fault.ts';
-import { flagFaults } from './flags.ts';
-import { hazards } from './hazards.ts';
+import type { MergeFinding, MergeInput } from './fault.ts';
+import { flagFindings } from './flags.ts';
+import { findRiskyOverrides } from './hazards.ts';
 import { findManagedKeyOverrides } from './owned.ts';
 import { shapeFaults } from './shapes.ts';
 
-const findFaults = (input: MergeInput): Fault[] =>
-  [findManagedKeyOverrides, flagFaults, shapeFaults, containerdFaults, hazards].flatMap((check) => check(input));
+const findFaults = (input: MergeInput): MergeFinding[] =>
+  [findManagedKeyOverrides, flagFindings, shapeFaults, containerdFaults, findRiskyOverrides].flatMap((check) => check(input));
 
 /** The problems in a spec's `merge` section (kubeadm and containerd overrides) that can be found without probing hosts. */
 export const mergeProblems = (spec: ClusterSpec): Problem[] =>
@@ -22,7 +22,7 @@ export const mergeProblems = (spec: ClusterSpec): Problem[] =>
     .flatMap((first) => findFaults({ spec, firstMaster: withHostname(first, first.name), cgroupDrivers: ['systemd'] }))
     .map((fault) => fault.problem);
 
-const faultKey = ({ problem: { code, params }, value }: Fault): string => JSON.stringify([code, params, value]);
+const faultKey = ({ problem: { code, params }, value }: MergeFinding): string => JSON.stringify([code, params, value]);
 
 const buildInput = ({ spec, first, nodes }: Site): MergeInput => ({
   spec,

@@ -9,7 +9,7 @@ import { apiPort, masters, resolveStorage } from '../../spec/resolve.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { clusterDns, patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
-import { type Fault, mergePath, type MergeInput } from './fault.ts';
+import { type MergeFinding, mergePath, type MergeInput } from './fault.ts';
 
 /** A kubeadm or containerd configuration key that Barque manages, and that the spec's `merge` (raw overrides) should not set. */
 interface ManagedKey {
@@ -215,9 +215,9 @@ function settingAt(parent: Json, keys: readonly string[], depth = 0): { value: J
 }
 
 /** Finds overrides of what Barque manages: images, sockets, directories, and each node's identity. */
-export function findManagedKeyOverrides(input: MergeInput): Fault[] {
+export function findManagedKeyOverrides(input: MergeInput): MergeFinding[] {
   const overrides = argumentsAsMaps(input.spec.merge);
-  const faults = new Map<string, Fault>();
+  const faults = new Map<string, MergeFinding>();
   for (const managed of [images, etcd, controlPlane, nodes, runtime].flatMap((listKeys) => listKeys(input))) {
     const found = settingAt(overrides, managed.keys);
     if (found === undefined || matchesManagedValue(found.value, managed)) continue;

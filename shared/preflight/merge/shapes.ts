@@ -4,14 +4,14 @@ import type { MergeType } from '../problems/merge.ts';
 import { problem } from '../../problems/problem.ts';
 import { findNearestWord } from '../../spec/issues.ts';
 import { minor } from '../../templates/kubeadm.ts';
-import { type Fault, type Keys, mergePath, type MergeInput } from './fault.ts';
+import { type MergeFinding, type Keys, mergePath, type MergeInput } from './fault.ts';
 import { addedFields, documents, type Fields, kinds, replacedFields, type Scalar, type Shape } from './fields.ts';
 
 /**
  * Validates the overrides in the spec's `merge.kubeadm`. Finds unknown fields, which kubeadm drops, and values of the wrong type,
  * on which it fails. A problem's `instead` is the path that was probably meant.
  */
-export function shapeFaults({ spec }: MergeInput): Fault[] {
+export function shapeFaults({ spec }: MergeInput): MergeFinding[] {
   const overrides = new Map(Object.entries(spec.merge.kubeadm));
   return Object.entries(documents).flatMap(([name, fields]) => {
     // Barque sets apiVersion and kind itself
@@ -55,8 +55,8 @@ const validators: Readonly<Record<Scalar, (value: Json) => boolean>> = {
   any: () => true,
 };
 
-function checkShape(value: Json, shape: Shape, keys: Keys, version: number): Fault[] {
-  const typeFault = (type: MergeType): Fault[] => [
+function checkShape(value: Json, shape: Shape, keys: Keys, version: number): MergeFinding[] {
+  const typeFault = (type: MergeType): MergeFinding[] => [
     { problem: problem('check.merge-type', { path: kubeadmPath(keys), type }), isFatal: true, value },
   ];
   // null deletes the key, so it is valid for any type

@@ -101,7 +101,10 @@ export const mergeSettingProblems = {
           : `Kubernetes ${p.version} and later have no ${optionKindLabels.en[p.kind]} ${p.name}`,
       found: `${p.name} in ${p.path}`,
       expected: 'only options of this version: the component does not start otherwise',
-      remedies: [`Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`, ...alreadyDeployedNote.en(p)],
+      remedies: [
+        `Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`,
+        ...alreadyDeployedNote.en(p),
+      ],
     }),
     zh: (p) => ({
       what:
@@ -129,7 +132,10 @@ export const mergeSettingProblems = {
       what: `${p.name} 不是 kubeadm 的特性门控`,
       found: `${p.path} 中的 ${p.name}`,
       expected: '此处只写 kubeadm 自己的特性门控',
-      remedies: ['将其移到 `merge.kubeadm.kubelet.featureGates`，或组件 `extraArgs` 的 `feature-gates` 中', ...alreadyDeployedNote.zh(p)],
+      remedies: [
+        '将其移到 `merge.kubeadm.kubelet.featureGates`，或组件 `extraArgs` 的 `feature-gates` 中',
+        ...alreadyDeployedNote.zh(p),
+      ],
     }),
   }),
   'check.merge-type': kind<InvalidOverride & { type: MergeType }>({

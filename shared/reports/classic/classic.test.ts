@@ -51,7 +51,7 @@ describe('the kubeadm configuration for a manual installation', () => {
     const other = parseClassicSite(
       classicSpecText.replace('10.96.0.0/12', '10.112.0.0/16').replace('  address: 192.168.2.5', '$&\n  port: 8443'),
     );
-    const configuration = masterConfiguration(other, other.first);
+    const configuration = masterConfiguration(other, other.firstMaster);
     expect(configuration).toContain('  bindPort: 8443\n');
     expect(configuration).toContain('  serviceSubnet: 10.112.0.0/16\n');
   });

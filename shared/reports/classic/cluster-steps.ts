@@ -24,7 +24,14 @@ const waitUntilReady = ({ length }: readonly unknown[]): string =>
  * Steps 11 to 17 of the manual installation guide: the cluster, its add-ons and its VIP. The texts call a step a "point"; `$card`
  * is the NIC.
  */
-export function buildClusterSteps({ spec, nodes, masters, first, workers, vip }: ClassicSite): readonly ProcedureStep[] {
+export function buildClusterSteps({
+  spec,
+  nodes,
+  masters,
+  firstMaster: first,
+  workers,
+  vip,
+}: ClassicSite): readonly ProcedureStep[] {
   const url = `https://${vip.address}:${apiPort(spec)}`;
   const replaceServer = `'s|server: .*|server: ${url}|'`;
   return [

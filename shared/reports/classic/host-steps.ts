@@ -18,7 +18,7 @@ const openFirewall = (...rules: readonly string[]): string[] => [
  * Steps 1 to 10 of the "classic" procedure, a manual installation with Docker and an early kubeadm: the hosts, their
  * certificates and etcd. The texts call a step a "point".
  */
-export function buildHostSteps({ spec, nodes, masters, first }: ClassicSite): readonly ProcedureStep[] {
+export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: ClassicSite): readonly ProcedureStep[] {
   const { arch, network, certificates } = spec;
   const { directory, ca, server, peer, client } = etcdFiles(spec);
   const { kubernetes, cni, docker, etcd, flannel, helm } = versions;

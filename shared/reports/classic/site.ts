@@ -25,7 +25,7 @@ export const versions = {
 export interface ClassicSite extends LeafCluster {
   readonly masters: readonly NamedNode[];
   /** The first master. */
-  readonly first: NamedNode;
+  readonly firstMaster: NamedNode;
   readonly workers: readonly NamedNode[];
   /** The VIP that Keepalived holds. */
   readonly vip: { readonly address: string; readonly routerId: number };
@@ -50,5 +50,5 @@ export function buildClassicSite(original: ClusterSpec): ClassicSite {
   const [first] = masters;
   if (first === undefined) throw new ProblemError(problem('spec.no-master', { nodes: nodes.length }));
   const vip = { address: endpoint.address, routerId: endpoint.virtualRouterId };
-  return { spec, nodes, masters, first, workers: nodes.filter(({ master }) => !master), vip };
+  return { spec, nodes, masters, firstMaster: first, workers: nodes.filter(({ master }) => !master), vip };
 }

@@ -24,7 +24,7 @@ function buildSurveyData(change: Partial<Record<(typeof names)[number], Partial<
   return {
     ...buildSurvey(draft, facts, uid),
     ...{ site: 'site', cluster: uid, nodes },
-    found: new Map<string, ProbeResult>([
+    probeResults: new Map<string, ProbeResult>([
       ...[...facts].map(([name, hostFacts]) => [name, { facts: hostFacts }] as const),
       ['c', { problems: [failed] }],
     ]),

@@ -23,7 +23,7 @@ export interface SurveyData {
   readonly cluster: string;
   readonly nodes: Draft['nodes'];
   /** The probe results, by host name. */
-  readonly found: ReadonlyMap<string, ProbeResult>;
+  readonly probeResults: ReadonlyMap<string, ProbeResult>;
   /** The newest Kubernetes version that all hosts support. */
   readonly newest: NewestSupported;
   readonly findings: readonly Finding[];
@@ -41,7 +41,7 @@ const maxCellLength = 32_000;
 
 function buildSheets(survey: SurveyData, language: Language): Sheet[] {
   const msg = surveyMessages[language];
-  const { nodes, found, findings, newest, site } = survey;
+  const { nodes, probeResults: found, findings, newest, site } = survey;
   const hostFacts = [...found.values()].flatMap(({ facts }) => facts ?? []);
   const probeTimes = hostFacts.map(probedAt);
   return [
@@ -54,9 +54,9 @@ function buildSheets(survey: SurveyData, language: Language): Sheet[] {
         [msg.hosts, msg.hostsChecked(hostFacts.length, nodes.length)],
         [msg.kubernetes, newest.version ?? msg.noVersion],
         ...(newest.next
-          ? [[msg.whyNot(newest.next.minor), newest.next.blockers.map((limit) => msg.limit(limit)).join('; ')]]
+          ? [[msg.whyNot(newest.next.minor), newest.next.blockers.map((limit) => msg.describeBlocker(limit)).join('; ')]]
           : []),
-        [msg.nothingChanged, msg.nothingChangedValue],
+        [msg.hostChangesLabel, msg.noHostChanges],
       ],
     },
     {
@@ -75,7 +75,7 @@ function buildSheets(survey: SurveyData, language: Language): Sheet[] {
   ];
 }
 
-function buildHostCells(name: string, { found, cluster }: SurveyData, language: Language): (string | number)[] {
+function buildHostCells(name: string, { probeResults: found, cluster }: SurveyData, language: Language): (string | number)[] {
   const msg = surveyMessages[language];
   const { facts, problems } = found.get(name) ?? {};
   if (facts === undefined) {

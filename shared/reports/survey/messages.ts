@@ -17,9 +17,9 @@ interface SurveyMessages {
   readonly noVersion: string;
   readonly whyNot: (minor: string) => string;
   /** Describes the host requirement that rules out a newer Kubernetes version. */
-  readonly limit: (blocker: VersionBlocker) => string;
-  readonly nothingChanged: string;
-  readonly nothingChangedValue: string;
+  readonly describeBlocker: (blocker: VersionBlocker) => string;
+  readonly hostChangesLabel: string;
+  readonly noHostChanges: string;
   readonly columns: readonly string[];
   readonly roles: Readonly<Record<NodeDraft['roles'], string>>;
   readonly disk: (path: string, type: string, freeGb: number, sizeGb: number) => string;
@@ -53,12 +53,12 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     kubernetes: 'Newest Kubernetes that all hosts support',
     noVersion: 'no known version',
     whyNot: (minor) => `Why not ${minor}`,
-    limit: ({ host, requirement: property, found, needs }) =>
+    describeBlocker: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'
         ? `${host} has kernel ${found}, it needs ${needs} or newer`
         : `${host} has cgroup ${found}, it needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
-    nothingChanged: 'Changed on the hosts',
-    nothingChangedValue: 'nothing',
+    hostChangesLabel: 'Changed on the hosts',
+    noHostChanges: 'nothing',
     columns: [
       ...['Name', 'Address', 'Role', 'Host name', 'System', 'Architecture', 'Kernel', 'cgroup', 'CPUs', 'Memory (GB)', 'Disks'],
       ...['NICs', 'Clock offset (s)', 'SELinux', 'Also on the host'],
@@ -105,12 +105,12 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     kubernetes: '所有主机都能运行的最新 Kubernetes 版本',
     noVersion: '没有已知的版本',
     whyNot: (minor) => `不能使用 ${minor} 的原因`,
-    limit: ({ host, requirement: property, found, needs }) =>
+    describeBlocker: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'
         ? `${host} 的内核为 ${found}，要求 ${needs} 或更新`
         : `${host} 使用 cgroup ${found}，要求 ${needs}，或设置 merge.kubeadm.kubelet.failCgroupV1: false`,
-    nothingChanged: '对主机的更改',
-    nothingChangedValue: '无',
+    hostChangesLabel: '对主机的更改',
+    noHostChanges: '无',
     columns: [
       ...['名称', '地址', '角色', '主机名', '操作系统', '架构', '内核', 'cgroup', 'CPU 核数', '内存（GB）', '磁盘'],
       ...['网卡', '时钟偏差（秒）', 'SELinux', '主机上已有'],

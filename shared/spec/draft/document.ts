@@ -1,4 +1,4 @@
-import { findChoice, findDeclaredHosts, endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
+import { findChoice, findEndpointHostType, endpointChoices, networkChoices, registryChoices } from '../../components/chosen.ts';
 import { fieldsOf, formToSettings, readPrefixedValues } from '../../components/fields.ts';
 import { load, YAMLException } from 'js-yaml';
 import { json, type Json } from '../../model/scalars.ts';
@@ -18,7 +18,7 @@ import {
   parseIntegerInput,
 } from './normalize.ts';
 import type { ExtraDocuments } from './field-location.ts';
-import { buildAuthSpec, buildBecomeSpec, parentSecrets, registrySecrets, secretScopes } from './secret-names.ts';
+import { buildAuthSpec, buildBecomeSpec, parentCaSecrets, registrySecrets, secretScopes } from './secret-names.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
 
 /** A draft (the wizard's form state) converted to a spec document, valid or not. */
@@ -55,7 +55,10 @@ export function draftToDocument(draft: Draft): DraftDocument {
   return {
     // the spec's `merge` key is copied verbatim: it patches generated documents later, so its nulls must survive
     document: { ...merge(fromForm, rest), ...(mergePatches === undefined ? {} : { merge: mergePatches }) },
-    extraYaml: { all: extraYaml.value, rows: rows.map(({ overrides }, i) => ({ key: draft.nodes[i]?.key ?? '', more: overrides })) },
+    extraYaml: {
+      all: extraYaml.value,
+      rows: rows.map(({ overrides }, i) => ({ key: draft.nodes[i]?.key ?? '', more: overrides })),
+    },
     problems: [
       ...extraYaml.problems,
       ...rows.flatMap(({ invalid, overrides, problems }, i) => [
@@ -168,7 +171,7 @@ const buildEndpoint = (endpoint: Draft['endpoint']): JsonObject =>
 
 /** The addresses entered for endpoint hosts (dedicated load balancers); empty if the chosen kind of endpoint has none. */
 export const typedEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
-  findDeclaredHosts(endpoint.kind) ? splitEntries(endpoint[endpointHostsKey] ?? '') : [];
+  findEndpointHostType(endpoint.kind) ? splitEntries(endpoint[endpointHostsKey] ?? '') : [];
 
 function buildEndpointHosts(endpoint: Draft['endpoint']): JsonObject {
   const addresses = typedEndpointHosts(endpoint);
@@ -183,7 +186,7 @@ function buildCni({ network, podNetwork }: Draft): JsonObject {
 }
 
 function buildParentCa(draft: Draft): JsonObject {
-  const [key, passphrase] = parentSecrets(draft);
+  const [key, passphrase] = parentCaSecrets(draft);
   if (draft.parent === undefined || key === undefined) return {};
   const certificate = draft.parent.certificate.trim();
   const secretRefs = { secret: key.name, ...(passphrase && { passphrase: passphrase.name }) };

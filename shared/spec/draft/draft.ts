@@ -132,7 +132,9 @@ const explicitFields = {
   nodes: z.array(nodeDraft).max(limits.nodes),
   /** Includes the settings of every kind of endpoint (shared/components). */
   endpoint: z.object({ kind: z.enum(endpointIds), address: rawText, port: rawText }).catchall(rawText),
-  network: z.strictObject({ podSubnet: rawText, serviceSubnet: rawText, nodePorts: rawText, dnsDomain: rawText }).catchall(rawText),
+  network: z
+    .strictObject({ podSubnet: rawText, serviceSubnet: rawText, nodePorts: rawText, dnsDomain: rawText })
+    .catchall(rawText),
   /** The CNI, if it is not the default; its settings are in `network`. */
   podNetwork: z.enum(networkIds).optional(),
   storage: z.strictObject({ root: rawText, etcd: rawText, containerd: rawText, kubelet: rawText, logs: rawText }),

@@ -59,7 +59,8 @@ const columns: PrefixTable = [
 
 const isWithin = (path: string, prefix: string): boolean =>
   path === prefix || path.startsWith(`${prefix}.`) || path.startsWith(`${prefix}[`);
-const lookUp = (table: PrefixTable, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? extraYamlField;
+const lookUp = (table: PrefixTable, path: string): string =>
+  table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? extraYamlField;
 
 /** Whether the extra YAML sets the value at a path (`a.b[0]`). */
 function isSetBy(patch: Json | undefined, path: string): boolean {

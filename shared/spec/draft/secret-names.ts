@@ -76,7 +76,7 @@ const bastionSecrets = (bastion: BastionDraft | undefined): NeededSecret[] => [
 ];
 
 /** The secrets of the company's CA. They are needed once, when the cluster's CAs are created. */
-export function parentSecrets({ parent }: Pick<Draft, 'parent'>): readonly NeededSecret[] {
+export function parentCaSecrets({ parent }: Pick<Draft, 'parent'>): readonly NeededSecret[] {
   if (parent === undefined) return [];
   const { passphrase, secrets } = parent;
   const location: FieldLocation = { field: 'parent' };
@@ -100,7 +100,7 @@ export function findMissingNetworkSecrets(
   isRunning: boolean,
 ): readonly NeededSecret[] {
   if (storedNames === undefined) return [];
-  return [...registrySecrets(draft), ...(isRunning ? [] : parentSecrets(draft))].filter(({ name }) => !storedNames.has(name));
+  return [...registrySecrets(draft), ...(isRunning ? [] : parentCaSecrets(draft))].filter(({ name }) => !storedNames.has(name));
 }
 
 /** Every secret that the draft needs for logging in, without duplicates. */

@@ -3,7 +3,7 @@ import type { Json } from '../../model/scalars.ts';
 import { isObject, type JsonObject } from '../../model/merge.ts';
 import { formatSpecPath } from '../shape.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
-import { declaredHosts, placeholderEndpoint } from '../../components/chosen.ts';
+import { endpointHostTypes, placeholderEndpoint } from '../../components/chosen.ts';
 
 /** A partly valid document: a spec in which placeholders replace the invalid parts. */
 export interface ValidPart {
@@ -68,7 +68,7 @@ const fillPlaceholders = (rest: JsonObject, nodes: readonly Json[]): JsonObject 
         ? endpoint
         : {
             ...(endpointHostsKey in rest
-              ? { kind: declaredHosts[0].kind, address: '240.255.255.1' }
+              ? { kind: endpointHostTypes[0].kind, address: '240.255.255.1' }
               : { kind: placeholderEndpoint, address: 'unknown.invalid' }),
             ...('port' in endpoint ? { port: endpoint['port'] ?? null } : {}),
           },

@@ -1,5 +1,5 @@
 import { isTemplated, isTemplatedSecret, isAnsibleEncrypted } from './placeholders.ts';
-import type { ClusterField, FoundSetting } from './found.ts';
+import type { ClusterField, ImportedSetting } from './found.ts';
 import { skippedItem, type SkippedItem } from './skipped.ts';
 import { mapEntries, isMap } from './yaml.ts';
 
@@ -74,18 +74,18 @@ export class DocumentCursor {
   }
 
   /** Reads several cluster settings. Each entry is a cluster field, followed by the keys that lead to its value. */
-  settings(paths: readonly (readonly [ClusterField, ...string[]])[]): FoundSetting[] {
+  settings(paths: readonly (readonly [ClusterField, ...string[]])[]): ImportedSetting[] {
     return paths.flatMap(([field, ...keys]) => this.at(...keys).setting(field));
   }
 
   /** The setting at this position, if there is one. @param unit the unit that the tool implies for a number */
-  setting(field: ClusterField, unit = ''): FoundSetting[] {
+  setting(field: ClusterField, unit = ''): ImportedSetting[] {
     const texts = this.texts();
     return texts.length === 0 ? [] : [{ field, value: `${texts.join(', ')}${unit}`, from: this.path }];
   }
 
   /** The setting in a program's flags: a map, a list of `name=value`, or a list of maps with `name` and `value`. */
-  flag(field: ClusterField, name: string): FoundSetting[] {
+  flag(field: ClusterField, name: string): ImportedSetting[] {
     const listed = this.items().flatMap((item) => {
       if (item.at('name').value !== name) return item.after(`${name}=`) ?? item.after(`--${name}=`) ?? [];
       item.markRead();

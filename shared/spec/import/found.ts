@@ -9,7 +9,7 @@ import type { SkippedItem } from './skipped.ts';
 export type Roles = NodeDraft['roles'];
 
 /** A host's login in an imported list of nodes. Its secrets are never stored in a draft. */
-export interface FoundLogin {
+export interface ImportedLogin {
   readonly user?: string | undefined;
   readonly password?: string | undefined;
   /** The private key itself. */
@@ -23,29 +23,29 @@ export interface FoundLogin {
 }
 
 /** Wraps a login as `{ login }` for spreading; empty if none of its fields is set. */
-export const optionalLogin = (login: FoundLogin): { readonly login?: FoundLogin } =>
+export const optionalLogin = (login: ImportedLogin): { readonly login?: ImportedLogin } =>
   Object.values(login).some((value) => value !== undefined && value !== false) ? { login } : {};
 
 /** The columns of the node table that a list can fill, as text. */
-export type FoundColumns = Omit<NodeDraft, 'key' | 'access' | 'roles' | 'more'>;
+export type ImportedColumns = Omit<NodeDraft, 'key' | 'access' | 'roles' | 'more'>;
 
 /** A host in a list. Fields that the list does not have are absent. */
-export interface FoundHost extends Partial<FoundColumns> {
+export interface ImportedHost extends Partial<ImportedColumns> {
   readonly roles?: Roles | undefined;
   /** How the role was inferred, if the list does not state it. */
   readonly assumed?: Assumption | undefined;
   /** Whether the host's name was given a number, because the list has one name for several addresses. */
   readonly isNumbered?: boolean;
-  readonly login?: FoundLogin | undefined;
+  readonly login?: ImportedLogin | undefined;
   /** The position in the list, for problems with its values; absent if these were checked already. */
   readonly at?: string;
 }
 
 /** A host through which the others are reached. */
-export interface FoundBastion {
+export interface ImportedBastion {
   readonly address: string;
   readonly port?: string | undefined;
-  readonly login?: FoundLogin | undefined;
+  readonly login?: ImportedLogin | undefined;
 }
 
 /** The cluster's settings that a list may contain, with their names for users. `with-settings.ts` puts them into a draft. */
@@ -87,7 +87,7 @@ export const clusterFields = {
 } as const satisfies Record<string, LocalizedText>;
 export type ClusterField = keyof typeof clusterFields;
 
-export interface FoundSetting {
+export interface ImportedSetting {
   readonly field: ClusterField;
   readonly value: string;
   /** The name of the setting in the list. */
@@ -96,16 +96,16 @@ export interface FoundSetting {
 
 /** The result of parsing a list of hosts, in any import format. */
 export interface ImportResult {
-  readonly hosts: readonly FoundHost[];
+  readonly hosts: readonly ImportedHost[];
   /** The first one is used. */
-  readonly bastions?: readonly FoundBastion[];
-  readonly settings?: readonly FoundSetting[];
+  readonly bastions?: readonly ImportedBastion[];
+  readonly settings?: readonly ImportedSetting[];
   readonly skipped: readonly SkippedItem[];
   readonly problems: readonly Problem[];
 }
 
 /** Converts a VIP's row to the endpoint setting. Port 22 is ignored, since it only fills the SSH port column. */
-export const vipRowToSetting = ({ name = 'VIP', address = '', port = '22' }: FoundHost): FoundSetting => ({
+export const vipRowToSetting = ({ name = 'VIP', address = '', port = '22' }: ImportedHost): ImportedSetting => ({
   field: 'endpointAddress',
   value: port === '22' || port === '' ? address : `${address}:${port}`,
   from: name,

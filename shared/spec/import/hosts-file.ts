@@ -1,6 +1,6 @@
 import type { TextFormat } from './format.ts';
 import { limits } from '../../model/limits.ts';
-import type { FoundHost } from './found.ts';
+import type { ImportedHost } from './found.ts';
 import { skippedItem, type SkippedItem } from './skipped.ts';
 
 const ipv4 = /^\d{1,3}(\.\d{1,3}){3}$/;
@@ -54,7 +54,7 @@ export const hostsFile: TextFormat = {
   read: (text) => {
     const lines = parseLines(text);
     const skipped: SkippedItem[] = (lines?.others ?? []).map(({ at }) => skippedItem('line', at, 'not-understood'));
-    const hosts = (lines?.hosts ?? []).flatMap((line): FoundHost[] => {
+    const hosts = (lines?.hosts ?? []).flatMap((line): ImportedHost[] => {
       const { address, names } = line;
       const nodeName = findShortName(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';
       const skipReason = isLoopback(line) ? 'loopback' : ipv6.test(address) ? 'ipv6' : undefined;

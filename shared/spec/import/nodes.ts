@@ -7,7 +7,7 @@ import type { FormatResult } from './format.ts';
 import { documentFormats, textFormats } from './formats.ts';
 import type { ImportResult } from './found.ts';
 import { skippedItem } from './skipped.ts';
-import { buildImport, type FoundSecret, type Imported } from './rows.ts';
+import { buildImport, type FoundSecret, type ImportedHostList } from './rows.ts';
 import type { Row } from './table/row.ts';
 import { readTable } from './table/table.ts';
 import { isNested, isStructured, isTemplate } from './rejected-formats.ts';
@@ -17,7 +17,7 @@ import { isMap, readDocuments, asString, getIn } from './yaml.ts';
  * Reads a list of nodes in any format of `formats.ts`. Never throws: what cannot be read is reported.
  * @param existingRows rows that are in the table already
  */
-export function importText(text: string, existingRows: readonly NodeDraft[] = []): Imported {
+export function importText(text: string, existingRows: readonly NodeDraft[] = []): ImportedHostList {
   if (text.length > limits.listCharacters)
     return rejectedImport(
       undefined,
@@ -39,7 +39,7 @@ export const listTooLarge = (size: number): Problem =>
   problem('import.too-large', { size, limit: limits.fileBytes, what: 'file' });
 
 /** Drops the passwords that pasting or `stripPasteArtifacts` may have changed: a wrong password may lock the account. */
-function withoutPastedSecrets(imported: Imported, text: string): Imported {
+function withoutPastedSecrets(imported: ImportedHostList, text: string): ImportedHostList {
   const mayBeAltered = ({ value }: FoundSecret): boolean =>
     !value.includes('-----BEGIN ') &&
     (withPlainSpaces(value) !== value ||
@@ -60,15 +60,19 @@ export interface WorkbookSheet {
 }
 
 /** Reads the nodes of a workbook, from the sheet with most addresses. The others may be a cover, or explain the columns. */
-export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: readonly NodeDraft[] = []): Imported {
+export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: readonly NodeDraft[] = []): ImportedHostList {
   const parsedSheets = sheets.map(({ name, rows }) => ({
     name,
     isBlank: rows.length === 0,
     found: readTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${columnLetters(column)}${row + 1}` }))),
   }));
   const countAddresses = ({ found }: (typeof parsedSheets)[number]) => found.hosts.filter(({ address }) => address).length;
-  const [chosen] = parsedSheets.toSorted((a, b) => countAddresses(b) - countAddresses(a) || b.found.hosts.length - a.found.hosts.length);
-  const others = parsedSheets.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => skippedItem('sheet', name, 'sheet'));
+  const [chosen] = parsedSheets.toSorted(
+    (a, b) => countAddresses(b) - countAddresses(a) || b.found.hosts.length - a.found.hosts.length,
+  );
+  const others = parsedSheets
+    .filter((one) => one !== chosen && !one.isBlank)
+    .map(({ name }) => skippedItem('sheet', name, 'sheet'));
   const found: ImportResult = chosen?.found ?? { hosts: [], skipped: [], problems: [] };
   return buildImport('workbook', { ...found, skipped: [...found.skipped, ...others] }, existingRows);
 }
@@ -77,7 +81,7 @@ export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: r
 export function rejectedImport(
   kind: FileKind | undefined,
   rejection: Problem = problem('import.refused', { kind: kind ?? 'document' }),
-): Imported {
+): ImportedHostList {
   return { kind, nodes: [], secrets: [], settings: [], assumed: [], skipped: [], problems: [rejection] };
 }
 

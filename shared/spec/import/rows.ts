@@ -10,11 +10,11 @@ import { limits } from '../../model/limits.ts';
 import {
   vipRowToSetting,
   type ImportResult,
-  type FoundBastion,
-  type FoundColumns,
-  type FoundHost,
-  type FoundLogin,
-  type FoundSetting,
+  type ImportedBastion,
+  type ImportedColumns,
+  type ImportedHost,
+  type ImportedLogin,
+  type ImportedSetting,
 } from './found.ts';
 import { uniqueSkipped, skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
 import { nonNodeRoleByName, isMasterByName } from './roles.ts';
@@ -27,7 +27,7 @@ export interface FoundSecret {
 }
 
 /** The result of an import. */
-export interface Imported {
+export interface ImportedHostList {
   /** The kind of file; undefined if unknown. */
   readonly kind: FileKind | undefined;
   /** Rows for the node table. */
@@ -37,7 +37,7 @@ export interface Imported {
   readonly bastion?: BastionDraft;
   readonly secrets: readonly FoundSecret[];
   /** The cluster's settings in the list. */
-  readonly settings: readonly FoundSetting[];
+  readonly settings: readonly ImportedSetting[];
   /** The roles and names that the list does not state. */
   readonly assumed: readonly Assumed[];
   /** What was not imported, with the reasons. */
@@ -47,14 +47,18 @@ export interface Imported {
 }
 
 /** Whether a list contains nothing that a draft can use. */
-export const isEmptyImport = ({ nodes, settings, bastion }: Imported): boolean =>
+export const isEmptyImport = ({ nodes, settings, bastion }: ImportedHostList): boolean =>
   nodes.length === 0 && settings.length === 0 && bastion === undefined;
 
 /**
  * Builds rows and secrets from the hosts of a list.
  * @param existingRows rows that are in the table already; their keys and names are not used again
  */
-export function buildImport(kind: FileKind | undefined, found: ImportResult, existingRows: readonly NodeDraft[]): Imported {
+export function buildImport(
+  kind: FileKind | undefined,
+  found: ImportResult,
+  existingRows: readonly NodeDraft[],
+): ImportedHostList {
   const others = found.hosts.filter((host) => nonNodeReason(host) !== undefined);
   const nodeHosts = others.length < found.hosts.length ? found.hosts.filter((host) => !others.includes(host)) : found.hosts;
   const otherHosts = nodeHosts === found.hosts ? [] : others;
@@ -77,7 +81,7 @@ export function buildImport(kind: FileKind | undefined, found: ImportResult, exi
   const table = withGeneratedNames(nodes, existingRows);
   const [bastion, ...otherBastions] = found.bastions ?? [];
   const logins = [...(bastion?.login ? [bastion.login] : []), ...hosts.flatMap(({ login }) => login ?? [])];
-  const imported: Omit<Imported, 'problems'> = {
+  const imported: Omit<ImportedHostList, 'problems'> = {
     kind,
     nodes: table,
     ...(common && { access: toAccessDraft(common.login) }),
@@ -125,17 +129,17 @@ export function buildImport(kind: FileKind | undefined, found: ImportResult, exi
 }
 
 /** The reason to skip a host without roles whose name says that it is not a node: `harbor`, `k8s-vip`. */
-function nonNodeReason({ roles, name = '' }: FoundHost): SkipReason | undefined {
+function nonNodeReason({ roles, name = '' }: ImportedHost): SkipReason | undefined {
   const role = roles === undefined ? nonNodeRoleByName(name) : undefined;
   return role === 'bastion' ? 'jump-host' : role;
 }
 
-const ipv6Addresses = ({ name = '', address = '', nodeAddress = '' }: FoundHost): string[] => [
+const ipv6Addresses = ({ name = '', address = '', nodeAddress = '' }: ImportedHost): string[] => [
   ...new Set([name, address, nodeAddress].filter(isIpv6)),
 ];
 
 /** Drops a host's IPv6 addresses, and keeps its IPv4 address, name and role. */
-function withoutIpv6(host: FoundHost): FoundHost {
+function withoutIpv6(host: ImportedHost): ImportedHost {
   if (ipv6Addresses(host).length === 0) return host;
   const [name = '', address = '', nodeAddress = ''] = [host.name, host.address, host.nodeAddress].map((text = '') =>
     isIpv6(text) ? '' : text,
@@ -145,7 +149,7 @@ function withoutIpv6(host: FoundHost): FoundHost {
 
 /** Groups the nodes by the assumptions made about them. A missing role that is already listed as skipped is not repeated. */
 function collectAssumptions(
-  hosts: readonly FoundHost[],
+  hosts: readonly ImportedHost[],
   table: readonly NodeDraft[],
   skipped: readonly SkippedItem[],
 ): Assumed[] {
@@ -163,7 +167,7 @@ function collectAssumptions(
 }
 
 /** If a list has no roles at all, hosts with a name like `master-1` become masters. */
-const inferRolesFromNames = (hosts: readonly FoundHost[]): readonly FoundHost[] =>
+const inferRolesFromNames = (hosts: readonly ImportedHost[]): readonly ImportedHost[] =>
   hosts.some(({ roles }) => roles !== undefined)
     ? hosts
     : hosts.map((host) =>
@@ -172,7 +176,7 @@ const inferRolesFromNames = (hosts: readonly FoundHost[]): readonly FoundHost[] 
 
 const validateAddress = (address: string, at: string): Problem[] => (address === '' ? [] : validateCell('address', address, at));
 
-function validateHost({ at, ...host }: FoundHost): Problem[] {
+function validateHost({ at, ...host }: ImportedHost): Problem[] {
   if (at === undefined) return [];
   const columns = ['address', 'port', 'nodeAddress', 'interface', 'hostname', 'labels', 'taints', 'storageRoot'] as const;
   return columns.flatMap((column) => {
@@ -182,8 +186,8 @@ function validateHost({ at, ...host }: FoundHost): Problem[] {
 }
 
 /** The fields of a row that the list contains, with valid names; values equal to the defaults are left out. */
-function rowFields(host: FoundHost): Partial<NodeDraft> {
-  const text = (column: keyof FoundColumns): string => (host[column] ?? '').trim().slice(0, 4096);
+function rowFields(host: ImportedHost): Partial<NodeDraft> {
+  const text = (column: keyof ImportedColumns): string => (host[column] ?? '').trim().slice(0, 4096);
   return {
     name: normalizeName(text('name')),
     address: text('address'),
@@ -224,29 +228,29 @@ export function withGeneratedNames(nodes: readonly NodeDraft[], existingRows: re
   });
 }
 
-const signature = (login: FoundLogin): string =>
+const signature = (login: ImportedLogin): string =>
   JSON.stringify([login.user, login.password, login.key, login.keyFile, login.agent, login.become, login.becomePassword]);
 
 /** The login that most hosts have. */
-function findCommonLogin(hosts: readonly FoundHost[]): { login: FoundLogin; signature: string } | undefined {
-  const groups = new Map<string, { login: FoundLogin; signature: string; count: number }>();
+function findCommonLogin(hosts: readonly ImportedHost[]): { login: ImportedLogin; signature: string } | undefined {
+  const groups = new Map<string, { login: ImportedLogin; signature: string; count: number }>();
   for (const { login } of hosts) {
     if (login === undefined) continue;
     const key = signature(login);
     const group = groups.get(key) ?? { login, signature: key, count: 0 };
     groups.set(key, { ...group, count: group.count + 1 });
   }
-  return [...groups.values()].reduce<{ login: FoundLogin; signature: string; count: number } | undefined>(
+  return [...groups.values()].reduce<{ login: ImportedLogin; signature: string; count: number } | undefined>(
     (best, group) => (best && best.count >= group.count ? best : group),
     undefined,
   );
 }
 
 /** The kind of login: a key, a password, a key in another file, or an agent. */
-const authKind = ({ key, password, keyFile, agent }: FoundLogin): 'key' | 'password' | 'agent' =>
+const authKind = ({ key, password, keyFile, agent }: ImportedLogin): 'key' | 'password' | 'agent' =>
   key !== undefined ? 'key' : password !== undefined ? 'password' : keyFile !== undefined ? 'key' : agent ? 'agent' : 'password';
 
-function toAccessDraft(login: FoundLogin): AccessDraft {
+function toAccessDraft(login: ImportedLogin): AccessDraft {
   const { user = 'root' } = login;
   const auth = authKind(login);
   // users other than root must become root, even if the list does not mention it
@@ -258,7 +262,7 @@ function toAccessDraft(login: FoundLogin): AccessDraft {
 }
 
 /** Builds the bastion's draft. If the list has no user for the bastion, the nodes' user is used. */
-function toBastionDraft({ address, port, login }: FoundBastion, common: FoundLogin | undefined): BastionDraft {
+function toBastionDraft({ address, port, login }: ImportedBastion, common: ImportedLogin | undefined): BastionDraft {
   const { user = common?.user ?? 'root' } = login ?? {};
   const { password, key, keyFile, agent = false } = login ?? {};
   const hasOwnCredentials = agent || [password, key, keyFile].some((one) => one !== undefined);
@@ -271,7 +275,7 @@ function toBastionDraft({ address, port, login }: FoundBastion, common: FoundLog
   };
 }
 
-function collectSecrets(login: FoundLogin, scope: string): FoundSecret[] {
+function collectSecrets(login: ImportedLogin, scope: string): FoundSecret[] {
   const access = toAccessDraft(login);
   const value = access.auth === 'key' ? login.key : login.password;
   const become = access.becomeSamePassword || access.become === 'none' ? undefined : login.becomePassword;
@@ -282,7 +286,7 @@ function collectSecrets(login: FoundLogin, scope: string): FoundSecret[] {
 }
 
 /** The parts of a login that a draft cannot use. */
-function findUnusedCredentials(login: FoundLogin): SkippedItem[] {
+function findUnusedCredentials(login: ImportedLogin): SkippedItem[] {
   const { key, keyFile, password, becomePassword } = login;
   const isRoot = toAccessDraft(login).become === 'none';
   return [

@@ -1,10 +1,10 @@
 import { backup, keyAlgorithm } from '../cluster-spec.ts';
-import type { ClusterField, FoundHost, FoundSetting } from './found.ts';
+import type { ClusterField, ImportedHost, ImportedSetting } from './found.ts';
 import { skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
 
 /** The cluster settings of an imported file, converted for the wizard's form, with at most one setting for each field. */
 export interface ResolvedSettings {
-  readonly settings: readonly FoundSetting[];
+  readonly settings: readonly ImportedSetting[];
   readonly skipped: readonly SkippedItem[];
 }
 
@@ -15,9 +15,9 @@ const listFields: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 
 export const builtInCnis = ['flannel', 'calico', 'canal'] as const;
 
 /** Converts and merges the settings found in another installer's file. A setting's `from` is its name in that file. */
-export function resolveImportedSettings(found: readonly FoundSetting[], hosts: readonly FoundHost[]): ResolvedSettings {
+export function resolveImportedSettings(found: readonly ImportedSetting[], hosts: readonly ImportedHost[]): ResolvedSettings {
   const nodeAddresses = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
-  const accepted = new Map<ClusterField, FoundSetting>();
+  const accepted = new Map<ClusterField, ImportedSetting>();
   const skipped: SkippedItem[] = [];
   for (const setting of found) {
     const { settings, skipReasons } = convertSetting(setting, nodeAddresses);
@@ -84,12 +84,12 @@ export const isFalseValue = (value: string): boolean => /^(false|no|off|0)$/i.te
 const joinUnique = (...texts: readonly string[]): string => [...new Set(texts.flatMap((text) => text.split(', ')))].join(', ');
 
 interface Converted {
-  readonly settings: readonly FoundSetting[];
+  readonly settings: readonly ImportedSetting[];
   readonly skipReasons: readonly SkipReason[];
 }
 
 /** Converts a setting to the format of its field, with the reasons for any skipped parts. */
-function convertSetting(setting: FoundSetting, nodeAddresses: ReadonlySet<string | undefined>): Converted {
+function convertSetting(setting: ImportedSetting, nodeAddresses: ReadonlySet<string | undefined>): Converted {
   const value = setting.value.trim();
   const accept = (...settings: readonly (readonly [ClusterField, string | undefined])[]): Converted => ({
     settings: settings.flatMap(([field, text]) =>

@@ -1,6 +1,6 @@
 import type { TextFormat } from './format.ts';
 import { limits } from '../../model/limits.ts';
-import { optionalLogin, type FoundBastion, type FoundHost } from './found.ts';
+import { optionalLogin, type ImportedBastion, type ImportedHost } from './found.ts';
 import { skippedItem, type SkippedItem } from './skipped.ts';
 import { parseProxyJump, parseProxyCommand } from './proxy.ts';
 
@@ -35,8 +35,8 @@ export const sshConfig: TextFormat = {
     const jumpHostLines = new Set(jumps.map(({ address }) => findHost(address, blocksFor(address))?.host.at));
     const nodes = [...hostsByName].filter(([, { host }]) => !jumpHostLines.has(host.at));
     // a pattern's jump host does not apply to listed hosts that connect directly
-    const isForNodes = (jump: FoundBastion) => nodes.length === 0 || !patternJumpHosts.includes(jump);
-    const bastions = jumps.filter(isForNodes).map((jump): FoundBastion => {
+    const isForNodes = (jump: ImportedBastion) => nodes.length === 0 || !patternJumpHosts.includes(jump);
+    const bastions = jumps.filter(isForNodes).map((jump): ImportedBastion => {
       const listed = findHost(jump.address, blocksFor(jump.address))?.host;
       return listed === undefined
         ? jump
@@ -92,7 +92,7 @@ function parseBlocks(text: string, skipped: SkippedItem[]): Block[] {
   return blocks;
 }
 
-function resolveHost(name: string, blocks: readonly Block[]): { host: FoundHost; jump: FoundBastion | undefined } {
+function resolveHost(name: string, blocks: readonly Block[]): { host: ImportedHost; jump: ImportedBastion | undefined } {
   const matching = blocks.filter(({ patterns }) => matches(name, patterns));
   // for each option, the first matching block counts
   const option = (key: string): string | undefined => matching.find(({ options }) => options.has(key))?.options.get(key);
@@ -123,7 +123,7 @@ function indexBlocks(blocks: readonly Block[]): (name: string) => Block[] {
 }
 
 /** The jump host that these options name. */
-function parseJumpHost(option: (key: string) => string | undefined): FoundBastion | undefined {
+function parseJumpHost(option: (key: string) => string | undefined): ImportedBastion | undefined {
   const jump = option('proxyjump');
   return jump === undefined ? parseProxyCommand(option('proxycommand') ?? '') : parseProxyJump(jump);
 }

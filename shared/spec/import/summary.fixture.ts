@@ -1,12 +1,21 @@
 import { importText } from './nodes.ts';
-import type { Imported } from './rows.ts';
+import type { ImportedHostList } from './rows.ts';
 
 /** Imports a text and summarises the result, one line per item: nodes, logins, secrets, settings, skipped items, problems. */
 export function summarizeImport(text: string): string[] {
   return summaryLines(importText(text));
 }
 
-export const summaryLines = ({ kind, nodes, access, bastion, secrets, settings, skipped, problems }: Imported): string[] => [
+export const summaryLines = ({
+  kind,
+  nodes,
+  access,
+  bastion,
+  secrets,
+  settings,
+  skipped,
+  problems,
+}: ImportedHostList): string[] => [
   kind ?? 'nothing',
   ...nodes.map(({ name, roles, access: nodeAccess, ...columns }) => {
     const filled = Object.entries(columns).flatMap(([column, text]) =>

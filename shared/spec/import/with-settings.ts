@@ -1,10 +1,10 @@
 import { noRegistry, type Draft } from '../draft/draft.ts';
 import { withoutImpossibleRenewal } from '../draft/new-draft.ts';
-import type { ClusterField, FoundSetting } from './found.ts';
+import type { ClusterField, ImportedSetting } from './found.ts';
 import { builtInCnis } from './settings.ts';
 
 /** Applies imported settings to a draft. Other fields are unchanged; a selected bundle's Kubernetes version takes precedence. */
-export function applyImportedSettings(draft: Draft, settings: readonly FoundSetting[]): Draft {
+export function applyImportedSettings(draft: Draft, settings: readonly ImportedSetting[]): Draft {
   const imported = new Map(settings.map(({ field, value }) => [field, value]));
   const valueOr = (field: ClusterField, fallback: string): string => imported.get(field) ?? fallback;
   const { network, storage, time } = draft;

@@ -5,21 +5,21 @@ import type { BundlePart } from '../../../../shared/model/bundle.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { ResolvedImage } from './image.ts';
-import type { Source } from './local-file.ts';
+import type { LoadedPart } from './local-file.ts';
 
 /** The images that Kubernetes operators in the manifests are likely to start, and why some of them could not be resolved. */
 export interface MentionedImages {
   readonly images: readonly ResolvedImage[];
   /** The error of each failed registry lookup, by image. */
-  readonly refused: ReadonlyMap<string, Problem>;
+  readonly lookupErrors: ReadonlyMap<string, Problem>;
 }
 
 /**
  * Removes duplicate sources (the manifests, charts and other files for a bundle).
  * @throws {ProblemError} `build.same-name` if different sources share a name, because a spec could refer to only one of them
  */
-export function dedupeSources(sources: readonly Source[]): Source[] {
-  const findFirst = ({ part }: Source, isSame: (other: Source['part']) => boolean) =>
+export function dedupeSources(sources: readonly LoadedPart[]): LoadedPart[] {
+  const findFirst = ({ part }: LoadedPart, isSame: (other: LoadedPart['part']) => boolean) =>
     sources.find(({ part: other }) => other.kind === part.kind && other.name === part.name && isSame(other));
   const unique = sources.filter((source) => findFirst(source, ({ digest }) => digest === source.part.digest) === source);
   const clashing = unique.filter(
@@ -37,7 +37,7 @@ export function dedupeSources(sources: readonly Source[]): Source[] {
  * @throws {ProblemError} if a registry that served the needed images fails, because a retry would produce a different bundle
  */
 export async function resolveMentioned(
-  sources: readonly Source[],
+  sources: readonly LoadedPart[],
   needed: readonly string[],
   parallel: number,
   resolve: (image: string) => Promise<readonly ResolvedImage[]>,
@@ -55,31 +55,31 @@ export async function resolveMentioned(
       return [];
     }),
   );
-  return { images: images.flat(), refused: lookupErrors };
+  return { images: images.flat(), lookupErrors };
 }
 
-const kindOf = ({ part }: Source): 'manifest' | 'chart' | 'file' =>
+const kindOf = ({ part }: LoadedPart): 'manifest' | 'chart' | 'file' =>
   part.kind === 'chart' ? 'chart' : part.text === undefined ? 'file' : 'manifest';
 
 /** The images of a source's pods, plus the bundled images that it mentions elsewhere. */
-const listImages = ({ images, mentions }: Source, bundled: ReadonlySet<string>): string[] => [
+const listImages = ({ images, mentions }: LoadedPart, bundled: ReadonlySet<string>): string[] => [
   ...new Set([...images, ...mentions.map(({ image }) => normalizeImageName(image)).filter((image) => bundled.has(image))]),
 ];
 
 /** A chart lists its images, because only Helm can read it; a manifest is parsed again at deployment. */
-export function toBundlePart(source: Source, bundled: ReadonlySet<string>): BundlePart {
+export function toBundlePart(source: LoadedPart, bundled: ReadonlySet<string>): BundlePart {
   const { part, unread: renderError } = source;
   return part.kind === 'chart' && renderError === undefined ? { ...part, images: listImages(source, bundled) } : part;
 }
 
 /** Summarises the bundled images of each manifest and chart, and those that may be missing. */
 export function summarizeSources(
-  sources: readonly Source[],
+  sources: readonly LoadedPart[],
   bundled: ReadonlySet<string>,
   lookupErrors: ReadonlyMap<string, Problem>,
 ): Omit<BuildSummary, 'unpinned'> {
-  const missing = ({ mentions }: Source) => mentions.filter(({ image }) => !bundled.has(normalizeImageName(image)));
-  const findWarnings = (source: Source): Problem[] => {
+  const missing = ({ mentions }: LoadedPart) => mentions.filter(({ image }) => !bundled.has(normalizeImageName(image)));
+  const findWarnings = (source: LoadedPart): Problem[] => {
     const { part, kinds: kindsWithImageField = [], mentions } = source;
     if (kindsWithImageField.length > 0 && mentions.length === 0)
       return [problem('build.operator-images', { source: part.name, kinds: kindsWithImageField })];

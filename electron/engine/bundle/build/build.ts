@@ -207,12 +207,14 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     { documents, blobs: blobIndex.blobs, open: cache.read },
     { signal, split: options.split, onProgress: listener.progress },
   );
-  const unrenderedCharts = sources.flatMap(({ part, unread: reason }) => (reason === undefined ? [] : [{ chart: part.name, reason }]));
+  const unrenderedCharts = sources.flatMap(({ part, unread: reason }) =>
+    reason === undefined ? [] : [{ chart: part.name, reason }],
+  );
   const unpinned = binaries.flatMap((binary) => {
     const url = unpinnedUrls.get(binary);
     return url === undefined ? [] : [{ program: binary.component.name, version: binary.version, arch: binary.arch, url }];
   });
-  const { doubts: sourceWarnings, ...summary } = summarizeSources(sources, bundled, mentioned.refused);
+  const { doubts: sourceWarnings, ...summary } = summarizeSources(sources, bundled, mentioned.lookupErrors);
   const unpinnedNames = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
   const warnings = [
     ...sourceWarnings,

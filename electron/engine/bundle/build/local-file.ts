@@ -30,7 +30,7 @@ import { isLoopbackUrl } from './binaries.ts';
 import { untar } from './untar.ts';
 
 /** A local file, manifest or Helm chart to add to the bundle, and the container images that it references. */
-export interface Source {
+export interface LoadedPart {
   readonly part: FilePart | z.infer<typeof chartPart>;
   /** The images in pod specs. */
   readonly images: readonly string[];
@@ -53,7 +53,7 @@ const chartFile = z.object({ name: z.string(), version: z.string() });
 const maxChartFileBytes = 4 * 1024 * 1024;
 
 /** Adds a local file to the bundle. @throws {ProblemError} `build.*` */
-export async function loadLocalFile(path: string, cache: Cache): Promise<Source> {
+export async function loadLocalFile(path: string, cache: Cache): Promise<LoadedPart> {
   const { data: part } = filePart.safeParse({
     kind: 'file',
     name: basename(path),
@@ -68,7 +68,12 @@ export async function loadLocalFile(path: string, cache: Cache): Promise<Source>
   return plainFileSource(part, isMisnamed ? [problem('build.plain-file', { file: part.name, why: 'name' })] : []);
 }
 
-const plainFileSource = (part: FilePart, warnings: readonly Problem[]): Source => ({ part, images: [], mentions: [], warnings });
+const plainFileSource = (part: FilePart, warnings: readonly Problem[]): LoadedPart => ({
+  part,
+  images: [],
+  mentions: [],
+  warnings,
+});
 
 /**
  * Adds a component's upstream manifest. It must match the catalogue's digest, unless it comes from a loopback mirror.
@@ -77,7 +82,7 @@ const plainFileSource = (part: FilePart, warnings: readonly Problem[]): Source =
 export async function loadPublishedManifest(
   { url, licence }: PublishedFile,
   { cache, client, mirrors }: Dependencies,
-): Promise<Source> {
+): Promise<LoadedPart> {
   const digest = pinnedDigest(url);
   if (digest === undefined) throw new Error(`the catalogue has no digest of ${url}`);
   const downloadUrl = resolveMirrorUrl(url, mirrors);
@@ -103,7 +108,7 @@ export async function loadPublishedManifest(
  * Adds a manifest's text to its part. YAML or JSON without Kubernetes objects stays a plain file.
  * @throws {ProblemError} `build.*`
  */
-async function parseManifestPart(part: FilePart, path: string, cache: Cache): Promise<Source> {
+async function parseManifestPart(part: FilePart, path: string, cache: Cache): Promise<LoadedPart> {
   // `most` is the size limit
   if (part.size > maxManifestLength)
     throw new ProblemError(problem('build.manifest-too-large', { path, size: part.size, most: maxManifestLength }));
@@ -142,7 +147,7 @@ function parseObjects(text: string, path: string): KubernetesObject[] {
 }
 
 /** Adds a local Helm chart, with the name and version in its Chart.yaml. @throws {ProblemError} `build.*` */
-export async function loadLocalChart(path: string, kubernetes: string, cache: Cache, signal: AbortSignal): Promise<Source> {
+export async function loadLocalChart(path: string, kubernetes: string, cache: Cache, signal: AbortSignal): Promise<LoadedPart> {
   const blob = await cacheLocalFile(path, cache, 'it is a folder; pack a chart with helm package');
   const texts = new Map<string, string>();
   for await (const { name, size, content } of untar(gunzipped(cache.read(blob.digest), path), path)) {

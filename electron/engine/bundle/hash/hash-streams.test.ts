@@ -46,7 +46,7 @@ describe.each([
   it('hashes one blob per stream in parallel', async () => {
     const streams = streamsUntil(new AbortController().signal);
     try {
-      const pieces = Array.from({ length: streams.width }, (__, i) => [i * 1_000_000, 10_000_000 + i] as const);
+      const pieces = Array.from({ length: streams.concurrency }, (__, i) => [i * 1_000_000, 10_000_000 + i] as const);
       const found = await Promise.all(pieces.map(([from, to]) => streams.digestOf([extent(from, to)], ignoreProgress)));
       expect(found).toEqual(pieces.map(([from, to]) => sha256(content.subarray(from, to))));
     } finally {
@@ -90,8 +90,8 @@ it('hashing starts worker threads only for large amounts of data, and never more
     [500, 10 ** 9, 2],
   ] as const) {
     const streams = openHashStreams(blobs, total, signal);
-    expect(streams.width).toBeGreaterThan(0);
-    expect(streams.width).toBeLessThanOrEqual(maxWidth);
+    expect(streams.concurrency).toBeGreaterThan(0);
+    expect(streams.concurrency).toBeLessThanOrEqual(maxWidth);
     await streams.end();
   }
 });

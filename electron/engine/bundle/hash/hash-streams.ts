@@ -10,7 +10,7 @@ import type { Extent } from '../store/store.ts';
 /** Hashes parts of open files; large amounts on separate threads, so that the main thread is not blocked. */
 export interface HashStreams {
   /** How many blobs are hashed in parallel. */
-  readonly width: number;
+  readonly concurrency: number;
   /**
    * The digest of the bytes at these positions, in order. At most `concurrency` calls may run in parallel.
    * @throws {Error} with a `code` such as EIO if the bytes cannot be read; without a `code` after `end` was called
@@ -47,7 +47,7 @@ export function openHashStreams(blobs: number, total: number, signal: AbortSigna
   const stop = () => void end();
   signal.addEventListener('abort', stop);
   return {
-    width: threadCount,
+    concurrency: threadCount,
     digestOf: async (extents, onBytes) => {
       const thread = idle.pop();
       if (!thread) throw new Error('no idle hash thread: digestOf was called more than `concurrency` times in parallel');
@@ -67,7 +67,7 @@ const readInto = promisify(read);
 function hashOnMainThread(signal: AbortSignal): HashStreams {
   const buffer = Buffer.allocUnsafeSlow(64 * 1024);
   return {
-    width: 1,
+    concurrency: 1,
     digestOf: async (extents, onBytes) => {
       const hash = createHash('sha256');
       for (const { fd, from, size } of extents)

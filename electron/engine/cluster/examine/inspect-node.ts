@@ -85,7 +85,7 @@ async function readNodeState(
       .filter((path) => path.endsWith('.conf'))
       .slice(-10),
   ];
-  const endpointName = resolveEndpoint(spec.endpoint).onNodesOnly ? spec.endpoint.address : undefined;
+  const endpointName = resolveEndpoint(spec.endpoint).isNodeLocal ? spec.endpoint.address : undefined;
   const searches = [
     // read only the certificate from each kubeconfig, so that the private key stays on the host
     ...(node.master ? [['grep', '-H', 'client-certificate-data:', ...pathsWithCertificate('kubeconfig')]] : []),

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { compareValidity } from '../../../../shared/cluster/certificates/validity.ts';
 import { unmet, truncateReasons } from '../../../../shared/problems/unmet.ts';
-import type { CertificatePlace, HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
+import type { CertificateLocation, HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { readCertificateFiles, validityPeriod } from '../certificates/inventory.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
@@ -21,7 +21,7 @@ export const certificateValidity =
   };
 
 /** Reports a host's certificates that are missing or have the wrong validity period. */
-function findMismatches(files: readonly CertificatePlace[], pems: readonly (string | undefined)[]): string[] {
+function findMismatches(files: readonly CertificateLocation[], pems: readonly (string | undefined)[]): string[] {
   const certificates = pems.map(tryParsePem);
   const authorities = certificates.flatMap((one) => (one?.ca === true ? [one] : []));
   return files.flatMap(({ host, path, days }, i) => {

@@ -13,7 +13,7 @@ import type { HealthProbe, Nodes } from './probe.ts';
 import { etcdHashesMatch, etcdQuorum, etcdAcceptsMember } from './etcd-quorum.ts';
 import { dnsRolledOut, dnsSettled, dnsSpread, nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
 import { podNetwork } from './pod-network.ts';
-import { snapshotServes } from './snapshot-serves.ts';
+import { snapshotRestorable } from './snapshot-serves.ts';
 import { staticPodsReady } from './static-pods-ready.ts';
 import { singleVip } from './single-vip.ts';
 import { type Diagnose, diagnoseNodes, diagnosePods } from './diagnose.ts';
@@ -76,7 +76,7 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
     case 'etcd-hashes-match':
       return { probe: etcdHashesMatch(node, healthCheck) };
     case 'snapshot-restorable':
-      return snapshotServes(node, healthCheck);
+      return snapshotRestorable(node, healthCheck);
     case 'certificate-served':
       return { probe: servesCertificate(node, healthCheck) };
     case 'certificate-validity':

@@ -16,7 +16,7 @@ import type { HealthProbe } from './probe.ts';
 const unit = 'etcd-aside'; // the systemd unit of the temporary member
 
 /** Starts a temporary etcd member from the snapshot, checks that it serves this cluster's data, and stops it. */
-export function snapshotServes(
+export function snapshotRestorable(
   node: Node,
   { pod, options, pki, kubeSystem, seconds }: Extract<HealthCheck, { name: 'snapshot-restorable' }>,
 ): { probe: HealthProbe; cleanUp: (signal: AbortSignal) => Promise<void> } {

@@ -7,7 +7,7 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { buildTestSite } from '../../../../test/fixtures/findings.ts';
 import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
-import { recordAtBegin } from '../record.ts';
+import { recordAtDeployStart } from '../record.ts';
 import { ensureClusterPki, loadClusterPki, checkParentCaExpiry } from './cluster-material.ts';
 import { createAuthority } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
@@ -35,7 +35,7 @@ const noSecrets = (name: string) => Promise.reject(new Error(`asked for ${name}`
 const ensure = () => ensureClusterPki({ workspace, site, secrets: noSecrets }, clock, signal);
 
 /** Marks the workspace as one whose deployment has started on the hosts. */
-const startDeployment = () => saveRecord(workspace.dir, recordAtBegin(site, undefined));
+const startDeployment = () => saveRecord(workspace.dir, recordAtDeployStart(site, undefined));
 
 describe('the certificates and keys of a cluster', () => {
   test('do not exist before the first run', async () => {

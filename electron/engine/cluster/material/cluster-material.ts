@@ -14,7 +14,7 @@ import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cl
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import type { KeySource } from '../../secrets/pki/key.ts';
 import { pregenerateKeys } from '../../secrets/pki/pregenerate-keys.ts';
-import { parentWarnings, readParent } from '../../secrets/pki/parent.ts';
+import { parentCaWarnings, readParentCa } from '../../secrets/pki/parent.ts';
 import type { Secrets } from '../../ssh/secrets.ts';
 import { isKeyMaterial } from '../../secrets/vault.ts';
 import { refuseIfKeysErased } from '../../workspace/key-custody/erase-keys.ts';
@@ -79,7 +79,7 @@ export async function ensureClusterPki(context: PkiContext, now: Date, signal: A
  * Reissues the certificates whose SANs depend on a changed setting. The result is saved only when the change begins, because the
  * hosts are expected to have the saved certificates.
  */
-export const reissueRenamedLeaves = (
+export const reissueForChangedSans = (
   saved: ClusterPki,
   context: PkiContext,
   now: Date,
@@ -102,7 +102,7 @@ function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves
       read: async () => {
         const key = await readSecret(parent.secret);
         const passphrase = parent.passphrase === undefined ? undefined : await readSecret(parent.passphrase);
-        return readParent({ certificate: parent.certificate, key, passphrase }, now);
+        return readParentCa({ certificate: parent.certificate, key, passphrase }, now);
       },
     },
   };
@@ -185,7 +185,7 @@ export function checkParentCaExpiry({ certificates: { parent, validity } }: Clus
   const etcdCa = pki.certificates[etcdAuthority.certificate];
   if (!parent || etcdCa === undefined) return [];
   const issuedAt = describeCertificate(etcdCa).notBefore;
-  return parentWarnings(parent.certificate, validity.authorities, issuedAt).map((found) => ({
+  return parentCaWarnings(parent.certificate, validity.authorities, issuedAt).map((found) => ({
     check: 'certificates',
     ...warning(found),
   }));

@@ -14,7 +14,7 @@ export interface DeferredValueSources {
   /** Signs the join credential of a node, by its name in the spec; absent if no node joins. */
   readonly signJoinCredential?: ((node: string) => Promise<string>) | undefined;
   /** Returns a joining etcd member's `initial-cluster` value; absent if no member joins. */
-  readonly membersWith?: ((member: EtcdMemberName) => Promise<string | undefined>) | undefined;
+  readonly initialClusterFor?: ((member: EtcdMemberName) => Promise<string | undefined>) | undefined;
 }
 
 /** Creates the function that resolves deferred values just before they are sent. */
@@ -29,7 +29,7 @@ export const createDeferredResolver =
 
 async function resolveValue(
   part: DeferredValue,
-  { pki, signJoinCredential, membersWith: initialClusterFor }: DeferredValueSources,
+  { pki, signJoinCredential, initialClusterFor }: DeferredValueSources,
 ): Promise<string | undefined> {
   if ('membersWith' in part) return initialClusterFor?.(part.membersWith);
   return 'secret' in part ? resolveSecret(part.secret, pki(), signJoinCredential) : pki().certificates[part.certificate];

@@ -218,7 +218,9 @@ function sendRequest(
       );
     });
     // without a listener, Node.js would just close the connection and the promise would never settle
-    outgoing.once('upgrade', (incoming) => reject(new RegistryError(outcomes.invalidResponse, `HTTP ${incoming.statusCode ?? 0}`)));
+    outgoing.once('upgrade', (incoming) =>
+      reject(new RegistryError(outcomes.invalidResponse, `HTTP ${incoming.statusCode ?? 0}`)),
+    );
     // the connection may close before its answer is read
     outgoing.once('close', () => {
       if (!hasResponse) reject(new Error('connection closed without a response'));

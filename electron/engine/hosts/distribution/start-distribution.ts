@@ -19,7 +19,7 @@ export interface DistributionOptions {
   readonly fleet: Pick<Fleet, 'nodes'>;
   readonly blobs: Blobs;
   /** The digests that are missing on each host, the most urgent first; the most important hosts first. */
-  readonly wants: ReadonlyMap<string, readonly string[]>;
+  readonly requiredByHost: ReadonlyMap<string, readonly string[]>;
   readonly distribution: ClusterSpec['distribution'];
 }
 
@@ -28,7 +28,7 @@ export interface DistributionOptions {
  * `auto`, saves enough time. Undefined if each host should receive everything from the operator's machine.
  */
 export async function startBlobDistribution(
-  { nodes, fleet, blobs, wants: requiredByHost, distribution }: DistributionOptions,
+  { nodes, fleet, blobs, requiredByHost, distribution }: DistributionOptions,
   signal: AbortSignal,
 ): Promise<BlobDistributor | undefined> {
   const [senders, receivers, missingByHost] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
@@ -48,12 +48,14 @@ export async function startBlobDistribution(
     }),
   );
   // keep the order of importance, whichever host answered first
-  const byPriority = new Map([...requiredByHost.keys()].flatMap((host) => [[host, missingByHost.get(host)] as const]).filter(hasDigests));
+  const byPriority = new Map(
+    [...requiredByHost.keys()].flatMap((host) => [[host, missingByHost.get(host)] as const]).filter(hasDigests),
+  );
   const [firstHost] = byPriority.keys();
   if (firstHost === undefined || byPriority.size < 2 || senders.size === 0) return undefined;
   const node = members.get(firstHost)?.node;
   if (!node || !(await shouldRelay(distribution, estimateLoad(byPriority, blobs), node, signal))) return undefined;
-  return new ChainDistributor({ members, wants: byPriority, blobs, key: newKeyPair(), senders, receivers }, signal);
+  return new ChainDistributor({ members, missingDigests: byPriority, blobs, key: newKeyPair(), senders, receivers }, signal);
 }
 
 const hasDigests = (entry: readonly [string, readonly string[] | undefined]): entry is readonly [string, readonly string[]] =>
@@ -67,7 +69,17 @@ function toMemberEntry(
   const { cards: nics } = facts;
   const sourceAddresses = [...new Set([nodeAddress, address, ...nics.flatMap((nic) => nic.addresses.map((one) => one.address))])];
   return [
-    [name, { node, user: access.user, address: nodeAddress, port, hostKeys: facts.sshHostKeys ?? [], from: sourceAddresses.slice(0, 16) }],
+    [
+      name,
+      {
+        node,
+        user: access.user,
+        address: nodeAddress,
+        port,
+        hostKeys: facts.sshHostKeys ?? [],
+        from: sourceAddresses.slice(0, 16),
+      },
+    ],
   ];
 }
 

@@ -81,7 +81,7 @@ const startChain = ({ members }: ReturnType<typeof fakeHosts>, wants: Readonly<R
   const all = new Set(members.keys());
   const key = { private: 'private', public: 'ssh-ed25519 public' };
   return new ChainDistributor(
-    { members, wants: new Map(Object.entries(wants)), blobs, key, senders: all, receivers: all },
+    { members, missingDigests: new Map(Object.entries(wants)), blobs, key, senders: all, receivers: all },
     signal,
   );
 };

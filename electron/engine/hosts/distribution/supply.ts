@@ -17,7 +17,7 @@ export interface BlobDistributor extends BlobDeliveries {
 export interface ChainDistributorOptions {
   readonly members: ReadonlyMap<string, ChainMember>;
   /** The digests that are missing on each host. */
-  readonly wants: ReadonlyMap<string, readonly string[]>;
+  readonly missingDigests: ReadonlyMap<string, readonly string[]>;
   readonly blobs: Blobs;
   readonly key: KeyPair;
   readonly senders: ReadonlySet<string>;
@@ -75,7 +75,7 @@ export class ChainDistributor implements BlobDistributor {
 
   waitForBlobs: BlobDistributor['waitForBlobs'] = (host, digests, signal, progress) =>
     new Promise((resolve, reject) => {
-      const missing = new Set(this.#options.wants.get(host));
+      const missing = new Set(this.#options.missingDigests.get(host));
       const distributed = digests.filter((digest) => missing.has(digest));
       if (distributed.length < digests.length || digests.length === 0) {
         resolve({ from: 'operator' });
@@ -114,7 +114,7 @@ export class ChainDistributor implements BlobDistributor {
   };
 
   async #run(signal: AbortSignal): Promise<void> {
-    const { wants, members, blobs, key, senders, receivers } = this.#options;
+    const { missingDigests: wants, members, blobs, key, senders, receivers } = this.#options;
     const sizes = new Map([...wants.values()].flat().map((digest) => [digest, blobs.size(digest)]));
     for (let round = 0, unexplainedFailures = 0; round < 2 * wants.size + 4 && unexplainedFailures < 3; round++) {
       await this.#poll(undefined, signal);
@@ -241,6 +241,7 @@ export class ChainDistributor implements BlobDistributor {
     const stored = this.#storedBlobs.get(host);
     progress?.(this.#receivedBytes(host, digests));
     if (digests.every((digest) => stored?.get(digest)?.complete)) notify({ from: 'store' });
-    else if (!this.#running || this.#directUploadReasons.has(host)) notify({ from: 'operator', why: this.#directUploadReasons.get(host) });
+    else if (!this.#running || this.#directUploadReasons.has(host))
+      notify({ from: 'operator', why: this.#directUploadReasons.get(host) });
   }
 }

@@ -16,7 +16,7 @@ import { listRecordedSpecs } from '../../../../shared/cluster/record.ts';
 import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { readRecord } from '../../workspace/record.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { findDeclaredHosts } from '../../../../shared/components/chosen.ts';
+import { findEndpointHostType } from '../../../../shared/components/chosen.ts';
 
 type ApplyRequest = RequestOf<'deploy'> | RequestOf<'verify'>;
 
@@ -34,7 +34,7 @@ const maxStatusAgeMs = 30_000;
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, connectOptions, addToMask, blocked, maskSecrets, stage } = context;
-  const endpointHosts = findDeclaredHosts(spec.endpoint.kind);
+  const endpointHosts = findEndpointHostType(spec.endpoint.kind);
   // a practice (simulated) cluster has no simulated endpoint hosts (dedicated load balancers), so real hosts would be contacted
   if (workspace.cluster.practice && endpointHosts) throw new ProblemError(endpointHosts.problems.practice());
   const fleet = await context.connect(withEndpointHosts(spec, listRecordedSpecs(await readRecord(workspace.dir))));
@@ -49,7 +49,7 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       addToMask,
       blocked,
       edits: editPolicyFor(request),
-      onlyTests: request.operation === 'verify',
+      isVerifyOnly: request.operation === 'verify',
     },
     signal,
     stage,

@@ -30,10 +30,10 @@ import {
   ensureClusterPki,
   saveClusterPki,
   checkParentCaExpiry,
-  reissueRenamedLeaves,
+  reissueForChangedSans,
   whileGeneratingKeys,
 } from '../../cluster/material/cluster-material.ts';
-import { recordAtBegin, recordAtEnd, loadOrDeriveRecord } from '../../cluster/record.ts';
+import { recordAtDeployStart, recordAfterDeploy, loadOrDeriveRecord } from '../../cluster/record.ts';
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { queryInitialCluster } from '../../cluster/material/deferred-values.ts';
@@ -73,13 +73,13 @@ import { refuseVersionMismatch } from './version-mismatch.ts';
 import { endpointHostsAsNodes } from '../../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { listBackups } from '../../workspace/backups/backups.ts';
-import { findDeclaredHosts } from '../../../../shared/components/chosen.ts';
+import { findEndpointHostType } from '../../../../shared/components/chosen.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
   /** How to treat manual edits that the plan would overwrite; by default they block it. `discard` reverts all other edits too. */
   readonly edits?: 'discard' | 'overwrite' | undefined;
   /** Set by verify, which reports what apply would repair instead of repairing it. */
-  readonly onlyTests?: boolean;
+  readonly isVerifyOnly?: boolean;
 }
 
 export interface ApplyDeployment extends Deployment {
@@ -132,7 +132,7 @@ export async function prepareDeployment(
   // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
   const { status, health } = (await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal)) ?? {};
-  const mayRepair = health !== undefined && !options.onlyTests && mayRepairInApply(health);
+  const mayRepair = health !== undefined && !options.isVerifyOnly && mayRepairInApply(health);
   const repair = mayRepair
     ? buildRepair(options, health, observation.facts, { discardEdits: options.edits === 'discard' })
     : undefined;
@@ -144,7 +144,11 @@ export async function prepareDeployment(
   // for hosts of another cluster, preflight reports each host
   if (state.kind !== 'foreign' && refused.length > 0)
     // the cluster may only look unresponsive because these hosts are unreachable
-    throwAll(isUnresponsive(state) ? [...fleet.unreachable, ...refused, ...repairFirstHint] : [...refused, ...fleet.unreachable, ...repairFirstHint]);
+    throwAll(
+      isUnresponsive(state)
+        ? [...fleet.unreachable, ...refused, ...repairFirstHint]
+        : [...refused, ...fleet.unreachable, ...repairFirstHint],
+    );
   throwAll(blockingUnreachable(fleet, scope));
   const nodeTrust = await ensureNodeTrust(workspace, spec);
   // a new cluster inherits nothing from an earlier one on the same hosts
@@ -153,7 +157,7 @@ export async function prepareDeployment(
   const baseSite = assembleSite(spec, uid, observation.facts, bundle.manifest, knownState);
   const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.speed.minFactor;
   const endpointHosts =
-    findDeclaredHosts(spec.endpoint.kind) &&
+    findEndpointHostType(spec.endpoint.kind) &&
     (await probeEndpointHosts([spec, ...listRecordedSpecs(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
   // a damaged backup must not prevent a deployment; a restore reports it
   const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
@@ -178,20 +182,20 @@ export async function prepareDeployment(
   enterStage('plan');
   const desiredPlan = hasRepair ? prependRepair(site, repair, planSite(site)) : planSite(site);
   const atBegin = {
-    ...recordAtBegin(site, storedRecord),
+    ...recordAtDeployStart(site, storedRecord),
     ...(scope.kind === 'reconcile' && latestUidAndRevision(observation, storedRecord)),
   };
   const recordTransition: RecordTransition = {
     stored: storedRecord,
     atBegin,
-    atEnd: (outcome) => recordAtEnd(site, atBegin, outcome),
+    atEnd: (outcome) => recordAfterDeploy(site, atBegin, outcome),
   };
   refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), observation.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await readEncryptionKey(site, fleet, signal) : undefined;
   const materialOptions = { workspace, site, secrets: options.secrets, keyInUse, keys };
   const storedPki = await ensureClusterPki(materialOptions, now(), signal);
-  const renamedPki = await reissueRenamedLeaves(storedPki, materialOptions, now(), signal);
+  const renamedPki = await reissueForChangedSans(storedPki, materialOptions, now(), signal);
   const pki = hasRepair ? await ensureRepairCertificates(repair, renamedPki, signal) : renamedPki;
   const deferredPki = { ...pki, secrets: { ...pki.secrets, ...nodeTrust?.secrets, ...registry?.deferredValues } };
   const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
@@ -202,7 +206,7 @@ export async function prepareDeployment(
       options.addToMask([credential]);
       return credential;
     },
-    membersWith: async (member) => {
+    initialClusterFor: async (member) => {
       const master = fleet.nodes.get(site.first.name);
       return master && queryInitialCluster(member, master, etcdClientPki(spec, master.layout), signal);
     },
@@ -214,7 +218,7 @@ export async function prepareDeployment(
   const desired = { plan: desiredPlan, diffs: await compare(desiredPlan) };
   const isIdle = listChangingSteps(desired).length === 0;
   // no gate while the spec is not recorded yet, as after an interrupted apply: the health check would compare with the old spec
-  const needsHealthGate = health && isIdle && (options.onlyTests === true || isApplied(spec, bundle.manifest, health.record));
+  const needsHealthGate = health && isIdle && (options.isVerifyOnly === true || isApplied(spec, bundle.manifest, health.record));
   const plan = needsHealthGate ? appendHealthGate(site, desiredPlan, health) : desiredPlan;
   const diffs = new Map([
     ...desired.diffs,
@@ -270,7 +274,7 @@ export async function prepareDeployment(
     confirm,
     finish,
     contextOf,
-    recordsMissingBaselines: !options.onlyTests && needsBaselines,
+    recordsMissingBaselines: !options.isVerifyOnly && needsBaselines,
     idleStatus: isStatusCurrent ? status : undefined,
   };
 }

@@ -151,7 +151,15 @@ export class Drill implements RunExtension {
       takesHostDown(fault) ? hostDownSeconds + 60 : setup.seconds,
     );
     // set before the request is sent, because its answer may be lost
-    const trial: Trial = (this.#trial = { fault, victim, sender, probes, samples, injectedAt: Date.now(), lastConfirmedAt: Date.now() });
+    const trial: Trial = (this.#trial = {
+      fault,
+      victim,
+      sender,
+      probes,
+      samples,
+      injectedAt: Date.now(),
+      lastConfirmedAt: Date.now(),
+    });
     const [{ status, errors }] = await node.request([run(45, ['sh', '-c', script])], signal);
     if (status !== 0)
       throw new ProblemError(

@@ -73,7 +73,10 @@ export async function recover(
     const uid = findClusterUid(observation);
     throwAll(nics.run(assembleSite(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
     const observedRecord = rebuildRecord(uid, observation, spec);
-    const record = mergeReplicatedRecord(observedRecord, await readReplicas(uid, recordedMasterNames(observedRecord), fleet, signal));
+    const record = mergeReplicatedRecord(
+      observedRecord,
+      await readReplicas(uid, recordedMasterNames(observedRecord), fleet, signal),
+    );
     const knownState = { record, scope: existingClusterScope, first: pickMasterToQuery(observation.observed, record) };
     const site = assembleSite(record.spec, uid, observation.facts, noBundle.manifest, knownState);
     await refuseConfigMismatch(site, fleet, signal);

@@ -3,7 +3,7 @@ import {
   generationOf,
   hasNoVersionData,
   nextGeneration,
-  settingsChanged,
+  changedSettingPaths,
   checkRecordIsCurrent,
   unknownGenerations,
 } from '../../../../shared/cluster/generation.ts';
@@ -103,7 +103,9 @@ function specWithJoiningNodes({ spec, nodes }: ClusterRecord, currentSpec: Clust
   const specNodes = nodes
     .filter(({ name }) => !spec.nodes.some((specNode) => specNode.name === name))
     .map(({ name, nodeAddress, master }) => {
-      const currentSpecNode = currentSpec.nodes.find((specNode) => specNode.name === name && nodeAddressOf(specNode) === nodeAddress);
+      const currentSpecNode = currentSpec.nodes.find(
+        (specNode) => specNode.name === name && nodeAddressOf(specNode) === nodeAddress,
+      );
       return currentSpecNode ?? nodeSpec.parse({ name, address: nodeAddress, roles: [master ? 'master' : 'worker'] });
     });
   return { ...spec, nodes: [...spec.nodes, ...specNodes] };
@@ -202,7 +204,7 @@ function summarizeSync(previous: ClusterRecord | undefined, next: ClusterRecord,
     generation: generationOf(next)?.number ?? 0,
     added: onlyIn(next, previous),
     removed: onlyIn(previous, next),
-    settings: previous ? settingsChanged(previous.spec, next.spec) : [],
+    settings: previous ? changedSettingPaths(previous.spec, next.spec) : [],
     unfinished: (next.attempted ?? []).length > 0 || next.nodes.some(({ joined }) => !joined),
   };
 }

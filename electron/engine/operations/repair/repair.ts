@@ -136,7 +136,7 @@ export async function buildRepairDeployment(
   signal: AbortSignal,
 ): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
-  const { health, excused } = repair;
+  const { health, excludedHosts: excused } = repair;
   const { record, status } = health;
   const { refused: blockers } = repair;
   throwAll(blockers);
@@ -161,7 +161,7 @@ export async function buildRepairDeployment(
   const pki = await ensureRepairCertificates(repair, storedPki, signal);
   const contextOf = withHealthGate(createContextFactory(options, site.cluster, { pki: () => pki }), options, record);
   const faults = health.diagnoses
-    .filter(({ severity, fix, isEdit }) => severity !== 'advice' || (fix && !isEdit))
+    .filter(({ severity, fix, revertsManualEdit: isEdit }) => severity !== 'advice' || (fix && !isEdit))
     .map((diagnosis) => diagnosis.problem);
   return {
     ...options,

@@ -134,14 +134,14 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
     ...section(labels.assets, list('nodes', recordLabels.nodeColumns, [4, 4, 3, 7, 2, 3])),
     ...section(
       recordLabels.openPoints,
-      ...['{^accepted}', '{^healthFindings}', reportMessages[language].noneAccepted, '{/healthFindings}', '{/accepted}'].map(
+      ...['{^accepted}', '{^healthFindings}', reportMessages[language].noOpenIssues, '{/healthFindings}', '{/accepted}'].map(
         (text) => paragraph(text),
       ),
       paragraph('{#healthFindingCount}'),
       list('healthFindings', recordLabels.findingColumns, [2.5, 2.7, 6.6, 5, 5]),
       paragraph('{/healthFindingCount}'),
       paragraph('{#openPoints}'),
-      list('accepted', recordLabels.pointColumns, [5.5, 3, 3.4, 3.4, 3, 4.5, 3.5]),
+      list('accepted', recordLabels.acceptedFindingColumns, [5.5, 3, 3.4, 3.4, 3, 4.5, 3.5]),
       paragraph('{/openPoints}'),
     ),
     ...section(

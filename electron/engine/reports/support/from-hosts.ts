@@ -1,4 +1,4 @@
-import { declaredHosts, resolveNetwork } from '../../../../shared/components/chosen.ts';
+import { endpointHostTypes, resolveNetwork } from '../../../../shared/components/chosen.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../../shared/spec/resolve.ts';
@@ -18,7 +18,7 @@ const unitsOn = ({ layout }: Node): string[] => [
   layout.containerdUnit,
   layout.etcdUnit,
   barqueFiles.registryUnit,
-  ...declaredHosts.flatMap((hosts) => hosts.units),
+  ...endpointHostTypes.flatMap((hosts) => hosts.units),
 ];
 /** The number of lines per log; fewer if there are many hosts. */
 const logLines = { total: 40_000, max: 2000, min: 50 };
@@ -79,7 +79,9 @@ export async function collectFromHosts(spec: ClusterSpec, fleet: Fleet, signal: 
 }
 
 async function collectFromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<SupportFile[]> {
-  const masters = spec.nodes.filter((nodeSpec) => resolveNode(spec, nodeSpec).master).flatMap(({ name }) => fleet.nodes.get(name) ?? []);
+  const masters = spec.nodes
+    .filter((nodeSpec) => resolveNode(spec, nodeSpec).master)
+    .flatMap(({ name }) => fleet.nodes.get(name) ?? []);
   for (const node of masters) {
     const [nodes = '', pods = '', events = ''] = await runQueries(
       node,

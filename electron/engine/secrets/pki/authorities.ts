@@ -46,7 +46,11 @@ export interface Policy {
 export const defaultPolicy: Policy = { algorithm: 'rsa-2048', validity: { authorities: 3650, leaves: 365 } };
 
 /** Creates all CAs, signed by `parent` if there is one, and valid from the earliest time on any host. */
-export async function createAuthorities(earliestHostTime: Date, policy = defaultPolicy, parent?: Authority): Promise<Authorities> {
+export async function createAuthorities(
+  earliestHostTime: Date,
+  policy = defaultPolicy,
+  parent?: Authority,
+): Promise<Authorities> {
   const { algorithm } = policy;
   const validity = validFor(policy.validity.authorities * DAY, earliestHostTime);
   const authority = (commonName: string) => createAuthority({ commonName, validity, algorithm }, parent);

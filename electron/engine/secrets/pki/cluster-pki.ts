@@ -17,7 +17,7 @@ import { selfSigned, type Authority } from './authority.ts';
 import { lifetimeInDays } from './identities.ts';
 import { issuerText, subjectText } from './inspect.ts';
 import { kubeconfig } from './kubeconfig.ts';
-import { parentCertificate } from './parent.ts';
+import { parseParentCaCertificate } from './parent.ts';
 import { isCurrent, issue, type Identity } from './leaf.ts';
 import { kubernetesAnchor, pkiNames, type PairNames } from '../../../../shared/model/pki-names.ts';
 
@@ -130,7 +130,7 @@ function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): 
 
 /** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */
 function requireSameParent(authorities: Authorities, parentPem: string | undefined): void {
-  const parent = parentPem === undefined ? undefined : parentCertificate(parentPem);
+  const parent = parentPem === undefined ? undefined : parseParentCaCertificate(parentPem);
   for (const role of ['etcd', 'kubernetes', 'front-proxy'] as const) {
     const clusterCa = new X509Certificate(authorities[role].certificate);
     const issuer = parent ?? clusterCa;

@@ -17,7 +17,7 @@ import { ensurePki, type ClusterPki, type WantedPki } from './cluster-pki.ts';
 import { etcdMember } from './identities.fixture.ts';
 import { describeCertificate as inspect } from './inspect.ts';
 import { isCurrent, issue } from './leaf.ts';
-import { parentWarnings, readParent } from './parent.ts';
+import { parentCaWarnings, readParentCa } from './parent.ts';
 
 const now = new Date();
 const after = (days: number) => new Date(now.getTime() + days * DAY);
@@ -95,7 +95,7 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
       ...['-keyout', 'root.key', '-out', 'root.crt', '-addext', 'keyUsage=critical,keyCertSign,cRLSign'],
     );
     const read = (name: string) => readFileSync(join(folder, name), 'utf8');
-    root = readParent({ certificate: read('root.crt'), key: read('root.key') }, new Date());
+    root = readParentCa({ certificate: read('root.crt'), key: read('root.key') }, new Date());
     intermediate = await createCa('kubernetes', 3650, root);
     leaf = (await issue(intermediate, member, now, 'ecdsa-p256')).certificate;
     impostor = (await issue(root, { ...member, commonName: 'eve', organizations: ['system:masters'] }, now, 'ecdsa-p256'))
@@ -139,9 +139,9 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
       .export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'open sesame' })
       .toString();
     const { certificate } = root;
-    expect(readParent({ certificate, key: encrypted, passphrase: 'open sesame' }, new Date())).toEqual(root);
+    expect(readParentCa({ certificate, key: encrypted, passphrase: 'open sesame' }, new Date())).toEqual(root);
     for (const passphrase of ['open', undefined])
-      expect(await problemOf(() => readParent({ certificate, key: encrypted, passphrase }, now))).toMatchObject({
+      expect(await problemOf(() => readParentCa({ certificate, key: encrypted, passphrase }, now))).toMatchObject({
         code: 'pki.parent-unusable',
         fault: 'key-unreadable',
         subject: 'C=DE, O=Acme, CN=Acme Root',
@@ -150,7 +150,7 @@ describe.skipIf(opensslMissing)('OpenSSL, with a typical root CA of a company', 
 });
 
 describe("a company's CA that cannot sign is refused, with the reason", () => {
-  const readFault = async (material: Authority, clock = now) => (await problemOf(() => readParent(material, clock)))['fault'];
+  const readFault = async (material: Authority, clock = now) => (await problemOf(() => readParentCa(material, clock)))['fault'];
 
   test('when it is unreadable, or its key is unreadable or does not match', async () => {
     const other = await createCa('Other', 100);
@@ -172,12 +172,12 @@ describe("a company's CA that cannot sign is refused, with the reason", () => {
   });
 
   test('but is accepted if the clock is slightly before its notBefore', () => {
-    expect(readParent(company, new Date(now.getTime() - 25 * 3_600_000))).toMatchObject({ certificate: company.certificate });
+    expect(readParentCa(company, new Date(now.getTime() - 25 * 3_600_000))).toMatchObject({ certificate: company.certificate });
   });
 
   test("but only causes a warning if it expires before the cluster's CAs would", () => {
-    expect(parentWarnings(company.certificate, 3650, now)).toEqual([]);
-    expect(parentWarnings(company.certificate, 7301, now)).toMatchObject([
+    expect(parentCaWarnings(company.certificate, 3650, now)).toEqual([]);
+    expect(parentCaWarnings(company.certificate, 7301, now)).toMatchObject([
       { code: 'pki.parent-ends', params: { subject: 'CN=Acme Root', days: 7301 } },
     ]);
   });

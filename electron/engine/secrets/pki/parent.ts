@@ -8,7 +8,7 @@ import { subjectText } from './inspect.ts';
 import { privatePem, signatureAlgorithmFor } from './key.ts';
 
 /** The parent CA: the company's CA that signs the cluster's CAs, as the operator provides it. */
-export interface ParentMaterial {
+export interface ParentCaMaterial {
   /** PEM; if there are several certificates, the first is that of the CA. */
   readonly certificate: string;
   /** PEM, in any format that OpenSSL writes. */
@@ -20,8 +20,8 @@ export interface ParentMaterial {
  * Reads and validates the parent CA.
  * @throws {ProblemError} `pki.parent-unusable` if the CA may not sign certificates, or if clients would reject them
  */
-export function readParent({ certificate: pem, key, passphrase }: ParentMaterial, now: Date): Authority {
-  const certificate = parentCertificate(pem);
+export function readParentCa({ certificate: pem, key, passphrase }: ParentCaMaterial, now: Date): Authority {
+  const certificate = parseParentCaCertificate(pem);
   const unusableError = (fault: ParentFault) => unusable(subjectText(certificate), fault);
   const privateKey = readKey(key, passphrase);
   if (!privateKey) throw unusableError('key-unreadable');
@@ -38,7 +38,7 @@ export function readParent({ certificate: pem, key, passphrase }: ParentMaterial
 }
 
 /** @throws {ProblemError} `pki.parent-unusable` */
-export function parentCertificate(pem: string): X509Certificate {
+export function parseParentCaCertificate(pem: string): X509Certificate {
   try {
     return new X509Certificate(pem);
   } catch {
@@ -47,8 +47,8 @@ export function parentCertificate(pem: string): X509Certificate {
 }
 
 /** Warns if the parent CA expires within `days`, the validity period of the cluster's CAs. */
-export function parentWarnings(pem: string, days: number, now: Date): Problem[] {
-  const certificate = parentCertificate(pem);
+export function parentCaWarnings(pem: string, days: number, now: Date): Problem[] {
+  const certificate = parseParentCaCertificate(pem);
   const notAfter = new Date(certificate.validTo);
   if (notAfter.getTime() >= now.getTime() + days * DAY) return [];
   return [problem('pki.parent-ends', { subject: subjectText(certificate), notAfter: notAfter.toISOString(), days })];

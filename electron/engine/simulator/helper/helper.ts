@@ -1,9 +1,9 @@
-import type { Link } from '../machine/machine.ts';
+import type { OperatorConnection } from '../machine/machine.ts';
 import type { Host } from '../program/program.ts';
 
 /** A simulated host, and an operator's SSH connection (`link`) to it. */
 export interface ConnectedHost extends Host {
-  readonly link: Link;
+  readonly link: OperatorConnection;
 }
 
 /** The simulated node helper: the program that executes Barque's requests on a host. */

@@ -258,7 +258,10 @@ async function handleWrite(
  * The verb `service`: removes a unit, stops it, or enables it. With `start` it also (re)starts the unit and records its config
  * hash. Failures show in the unit's state and journal.
  */
-export async function handleService(helper: Helper, [name = '', action = '', configHash = '']: readonly string[]): Promise<Reply> {
+export async function handleService(
+  helper: Helper,
+  [name = '', action = '', configHash = '']: readonly string[],
+): Promise<Reply> {
   const { machine, run: runDir } = helper;
   if (action === 'stop') {
     stopUnit(helper, name);
@@ -266,7 +269,7 @@ export async function handleService(helper: Helper, [name = '', action = '', con
   }
   if (action === 'remove') {
     removeUnit(helper, name);
-    machine.stamps.delete(unitKey(runDir, name));
+    machine.unitConfigHashes.delete(unitKey(runDir, name));
     return {};
   }
   if (machine.unitText(name) === undefined)
@@ -274,7 +277,7 @@ export async function handleService(helper: Helper, [name = '', action = '', con
   machine.enable(name);
   if (action === 'start') {
     await startUnit(helper, name);
-    machine.stamps.set(unitKey(runDir, name), configHash);
+    machine.unitConfigHashes.set(unitKey(runDir, name), configHash);
   }
   return {};
 }
@@ -321,7 +324,7 @@ function formatPaths({ files }: Machine, paths: readonly string[]): string {
 }
 
 function formatUnits({ machine, run: runDir }: Helper, units: readonly string[]): string {
-  const configHashes = units.map((unit) => machine.stamps.get(unitKey(runDir, unit)) ?? '-');
+  const configHashes = units.map((unit) => machine.unitConfigHashes.get(unitKey(runDir, unit)) ?? '-');
   const blocks = units.map((name) => {
     const unit = machine.unit(name);
     const exists = machine.unitText(name) !== undefined;

@@ -59,7 +59,7 @@ export interface EtcdProcess {
 }
 
 /** An operator's SSH connection to a host. Closing it releases the host's lease. */
-export interface Link {
+export interface OperatorConnection {
   readonly open: boolean;
 }
 
@@ -68,7 +68,7 @@ export interface Lease {
   readonly owner: string;
   readonly run: string;
   readonly who: string;
-  readonly link: Link;
+  readonly link: OperatorConnection;
 }
 
 /** A command that continues after the connection that started it has ended. */
@@ -91,7 +91,7 @@ export class Machine {
   readonly modules = new Set<string>(['nf_conntrack']);
   readonly units = new Map<string, Unit>();
   /** For units that Barque started since boot, the hash of their configuration; by the helper's directory and the unit. */
-  readonly stamps = new Map<string, string>();
+  readonly unitConfigHashes = new Map<string, string>();
   /** The output of failed units, by unit. */
   readonly journals = new Map<string, string>();
   /** The static pods' containers, by the manifest's file name without its extension. */
@@ -149,7 +149,7 @@ export class Machine {
     this.files.removeTree('/run');
     this.files.makeDirectories('/run/systemd/system', 0o755);
     this.leases.clear();
-    this.stamps.clear();
+    this.unitConfigHashes.clear();
     this.firewallRules = [];
     this.#loadSettings();
     this.touch();

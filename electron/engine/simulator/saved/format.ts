@@ -159,7 +159,7 @@ export function serializeMachine(machine: Machine): z.input<typeof machineState>
     sysctls: [...machine.sysctls],
     modules: [...machine.modules],
     units: [...machine.units],
-    stamps: [...machine.stamps],
+    stamps: [...machine.unitConfigHashes],
     containers: [...machine.containers],
     images: [...machine.images],
     content: [...machine.content],
@@ -192,7 +192,7 @@ export function restoreMachine(machine: Machine, state: SavedHost['state']): voi
   };
   refill(machine.sysctls, state.sysctls);
   refill(machine.units, state.units);
-  refill(machine.stamps, state.stamps);
+  refill(machine.unitConfigHashes, state.stamps);
   refill(machine.containers, state.containers);
   refill(machine.images, state.images);
   refill(

@@ -55,7 +55,12 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
   // whether a later run has changed the cluster, and whether any later run has succeeded
   let [wasChanged, hasLaterSuccess] = [false, false];
   for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
-    const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
+    const {
+      resumable = 'until-changed',
+      readOnly,
+      supersedesEarlierRuns,
+      keepsEarlierRunsResumable: isTransparent,
+    } = operationOf(request);
     // such an operation only restores the previous state, so earlier runs stay resumable
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
@@ -81,7 +86,7 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
     JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, requestedAt(one)]);
   let earliestStart: number | undefined;
   for await (const { request: past, outcome, at, isOutdated } of listPastRuns(workspace)) {
-    if ((outcome === 'success' && !operationOf(past).isTransparent) || isOutdated) break;
+    if ((outcome === 'success' && !operationOf(past).keepsEarlierRunsResumable) || isOutdated) break;
     if (requestKey(past) === requestKey(request)) earliestStart = at;
   }
   return earliestStart;

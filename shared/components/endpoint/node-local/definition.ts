@@ -58,7 +58,7 @@ export const nodeLocal = endpoint({
   resolve: (settings) => ({
     hosts: (masters) =>
       ['127.0.0.1', ...masters.map(({ nodeAddress }) => nodeAddress)].map((one) => `${one} ${settings.address}`),
-    onNodesOnly: true,
+    isNodeLocal: true,
     pods: [{ name: balancer.name, on: 'workers', files: [config] }],
     apiPort: settings.port,
     workerPorts: [{ protocol: 'tcp', port: settings.port, component: 'haproxy' }],

@@ -86,7 +86,7 @@ export const calico = network({
     daemonSet: 'calico-node',
     apiWatchers: ['calico-node', 'calico-kube-controllers'],
     // cleaned up when a host leaves the cluster
-    traces: [
+    hostCleanup: [
       removeInterface('vxlan.calico'),
       removeFiles('/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'),
       ...calicoCleanupResources,

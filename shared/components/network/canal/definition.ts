@@ -45,7 +45,7 @@ export const canal = network({
     daemonSet: 'canal',
     apiWatchers: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
-    traces: [
+    hostCleanup: [
       { kind: 'no-leftovers', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
       { kind: 'no-leftovers', what: 'cards', of: ['flannel.1'] },
       { kind: 'no-leftovers', what: 'tree', of: ['/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'] },

@@ -76,7 +76,7 @@ export const flannel = network({
     namespaces: ['kube-flannel'],
     daemonSet: 'kube-flannel-ds',
     // removed from a host that leaves the cluster
-    traces: [
+    hostCleanup: [
       removeIptablesRules('FLANNEL-', layout.containerdSocket),
       removeInterfaces('flannel.1', 'cni0'),
       removeFiles('/etc/cni/net.d', cniConfigFile),

@@ -86,7 +86,7 @@ export const manifest = network({
     namespaces: namespace === 'kube-system' ? [] : [namespace],
     configuration,
     // removed from a host that leaves the cluster
-    traces: [removeInterfaces(...knownNics), removeFile('/etc/cni/net.d', configuration)],
+    hostCleanup: [removeInterfaces(...knownNics), removeFile('/etc/cni/net.d', configuration)],
     // removed before a restore gives the host another pod CIDR
     podCidrState: [removeInterfaces('cni0')],
     ...fromBundle(podNetwork, { file, changes: () => [] }),

@@ -51,7 +51,8 @@ export function undoTimeSettings(
   firstMaster: Pick<ComponentNode, 'name'>,
   { name, facts }: { readonly name: string; readonly facts: TimeFacts },
 ): Resource[] {
-  if (source === 'first-master' && name === firstMaster.name) return [{ kind: 'no-service', unit: `${ntpServerUnitName}.service` }];
+  if (source === 'first-master' && name === firstMaster.name)
+    return [{ kind: 'no-service', unit: `${ntpServerUnitName}.service` }];
   // the host may have another time service by now
   return facts.present?.includes(timesyncd) ? timesyncdDropIn('') : resetChronyServers(facts);
 }

@@ -110,7 +110,9 @@ export const drainProblems = {
       what: 'Pods are still terminating after their grace period, and the drain will wait for them',
       found: truncatedList(p.pods, ', '),
       expected: 'pods that are deleted after termination',
-      remedies: ['Check the controllers of the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet'],
+      remedies: [
+        'Check the controllers of the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet',
+      ],
     }),
     zh: (p) => ({
       what: '有 Pod 超过宽限期仍处于 Terminating 状态，排空会一直等待它们',

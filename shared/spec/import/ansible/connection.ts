@@ -1,4 +1,4 @@
-import type { FoundBastion, FoundHost } from '../found.ts';
+import type { ImportedBastion, ImportedHost } from '../found.ts';
 import { optionalLogin } from '../found.ts';
 import { formatImportedLabels, formatImportedTaints } from '../labels.ts';
 import { parseSshArguments } from '../proxy.ts';
@@ -21,7 +21,7 @@ export const nodeNameVariables: ReadonlySet<string> = new Set([
 const isAddress = (text: string): boolean => /^[\d.]+$/.test(text);
 
 /** How to connect to a host, and its name as a node, from its variables. */
-export function readHostConnection(name: string, variables: Variables): FoundHost & { readonly bastion?: FoundBastion } {
+export function readHostConnection(name: string, variables: Variables): ImportedHost & { readonly bastion?: ImportedBastion } {
   const hostname = variables.text(...nodeNameVariables) ?? '';
   const hasHostVariable = variables.has('ansible_host') || variables.has('ansible_ssh_host');
   const address = variables.text('ansible_host', 'ansible_ssh_host');
@@ -40,7 +40,7 @@ export function readHostConnection(name: string, variables: Variables): FoundHos
   };
 }
 
-function readLogin(variables: Variables): Pick<FoundHost, 'login'> {
+function readLogin(variables: Variables): Pick<ImportedHost, 'login'> {
   // reading these variables keeps them from being reported as unused; Barque always escalates to root anyway
   variables.raw('ansible_become');
   variables.raw('ansible_sudo');
@@ -55,7 +55,7 @@ function readLogin(variables: Variables): Pick<FoundHost, 'login'> {
 }
 
 /** The jump host in the arguments of ssh. Other ssh arguments are irrelevant to Barque. */
-function readBastion(variables: Variables): { readonly bastion?: FoundBastion } {
+function readBastion(variables: Variables): { readonly bastion?: ImportedBastion } {
   for (const name of ['ansible_ssh_common_args', 'ansible_ssh_extra_args', 'ansible_ssh_args']) {
     const args = variables.peek(name);
     if (args === undefined || !/Proxy(Jump|Command)|(^|\s)-J/.test(args)) continue;

@@ -1,6 +1,6 @@
 import type { FileKind } from '../../../problems/file-kinds.ts';
 import type { FormatResult } from '../format.ts';
-import type { FoundBastion, FoundHost, FoundSetting, ClusterField } from '../found.ts';
+import type { ImportedBastion, ImportedHost, ImportedSetting, ClusterField } from '../found.ts';
 import type { Inventory } from '../inventory.ts';
 import { skippedItem, type SkippedItem } from '../skipped.ts';
 import { isFalseValue } from '../settings.ts';
@@ -57,9 +57,9 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     return new Variables(new Map(applicable), host, skipped);
   };
   const usedVariables = new Set<string>();
-  const jumpHosts: FoundBastion[] = [];
+  const jumpHosts: ImportedBastion[] = [];
   const proxiedHosts = new Set<string>();
-  const readConnection = (host: string): FoundHost => {
+  const readConnection = (host: string): ImportedHost => {
     const variables = hostVariables(host);
     const { bastion, ...found } = readHostConnection(host, variables);
     if (bastion) {
@@ -69,14 +69,14 @@ export function readInventoryHosts(inventory: Inventory): FormatResult {
     variables.usedNames.forEach((name) => usedVariables.add(name));
     return found;
   };
-  const hosts = [...nodes].map(([name, roles]): FoundHost => ({
+  const hosts = [...nodes].map(([name, roles]): ImportedHost => ({
     ...readConnection(name),
     roles,
     assumed: assumed.get(name),
     // the position in the file, for error messages
     at: inventory.hosts.get(name)?.at ?? name,
   }));
-  const listedBastions = bastions.map((name): FoundBastion => {
+  const listedBastions = bastions.map((name): ImportedBastion => {
     const { address = '', port, login } = readConnection(name);
     return { address: address === '' ? name : address, port, login };
   });
@@ -135,7 +135,7 @@ function readSettings(
   all: ReadonlyMap<string, readonly unknown[]>,
   skipped: SkippedItem[],
   usedVariables: Set<string>,
-): FoundSetting[] {
+): ImportedSetting[] {
   const variableSettings = tools.flatMap(({ settings }) =>
     settings.flatMap(([field, path, enabledBy = '']) => {
       const [name = '', ...subkeys] = path.split('.');
@@ -167,7 +167,7 @@ function detectKind(inventory: Inventory, all: ReadonlyMap<string, unknown>): Fi
   return tools.find(matchesTool)?.kind ?? 'ansible';
 }
 
-const uniqueByAddress = (bastions: readonly FoundBastion[]): FoundBastion[] => [
+const uniqueByAddress = (bastions: readonly ImportedBastion[]): ImportedBastion[] => [
   ...new Map(bastions.map((one) => [one.address, one])).values(),
 ];
 

@@ -1,7 +1,7 @@
 import { problem, type Problem } from '../../../problems/problem.ts';
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { optionalLogin, type FoundBastion, type FoundHost, type FoundSetting } from '../found.ts';
+import { optionalLogin, type ImportedBastion, type ImportedHost, type ImportedSetting } from '../found.ts';
 import { DocumentCursor } from '../document-cursor.ts';
 import { parseNodeRoles } from '../roles.ts';
 import { asString, getIn } from '../yaml.ts';
@@ -42,7 +42,7 @@ export const k0s: DocumentFormat = {
 };
 
 /** The settings in the `spec` of a ClusterConfig. */
-function readSettings(spec: DocumentCursor): FoundSetting[] {
+function readSettings(spec: DocumentCursor): ImportedSetting[] {
   const balancing = spec.at('network', 'controlPlaneLoadBalancing');
   const [vrrp] = balancing.at('enabled').text() === 'true' ? balancing.at('keepalived', 'vrrpInstances').items() : [];
   return [
@@ -65,17 +65,17 @@ function readSettings(spec: DocumentCursor): FoundSetting[] {
   ];
 }
 
-const uniqueBastions = (bastions: readonly FoundBastion[]): FoundBastion[] => [
+const uniqueBastions = (bastions: readonly ImportedBastion[]): ImportedBastion[] => [
   ...new Map(bastions.map((one) => [`${one.address}:${one.port ?? ''}`, one])).values(),
 ];
 
-function readBastion(section: DocumentCursor): FoundBastion[] {
+function readBastion(section: DocumentCursor): ImportedBastion[] {
   const address = section.at('address').text();
   const login = optionalLogin({ user: section.at('user').text(), keyFile: section.at('keyPath').text() });
   return address === undefined ? [] : [{ address, port: section.at('port').text(), ...login }];
 }
 
-function readHost(entry: DocumentCursor, yamlPath: string, problems: Problem[]): FoundHost {
+function readHost(entry: DocumentCursor, yamlPath: string, problems: Problem[]): ImportedHost {
   const [ssh, openSsh] = [entry.at('ssh'), entry.at('openSSH')];
   const text = (key: string): string | undefined => ssh.at(key).text() ?? openSsh.at(key).text();
   const role = entry.at('role').text() ?? '';

@@ -1,5 +1,5 @@
 import type { DocumentFormat } from '../format.ts';
-import type { FoundHost } from '../found.ts';
+import type { ImportedHost } from '../found.ts';
 import { DocumentCursor } from '../document-cursor.ts';
 import { asString, getIn } from '../yaml.ts';
 
@@ -46,7 +46,7 @@ export const kubeadm: DocumentFormat = {
 };
 
 /** The master that an InitConfiguration or a JoinConfiguration is for. */
-function readMaster(root: DocumentCursor): FoundHost[] {
+function readMaster(root: DocumentCursor): ImportedHost[] {
   const address =
     root.at('localAPIEndpoint', 'advertiseAddress').text() ??
     root.at('controlPlane', 'localAPIEndpoint', 'advertiseAddress').text();

@@ -1,6 +1,6 @@
 import type { DocumentFormat, FormatResult } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { optionalLogin, type FoundHost, type Roles } from '../found.ts';
+import { optionalLogin, type ImportedHost, type Roles } from '../found.ts';
 import { Inventory } from '../inventory.ts';
 import { formatImportedLabels } from '../labels.ts';
 import { skippedItem, type SkippedItem } from '../skipped.ts';
@@ -96,7 +96,7 @@ function expandMember(member: string): readonly string[] {
   return 'all' in expanded ? expanded.all : [member];
 }
 
-function readHost(row: DocumentCursor, name: string, roles: Roles | undefined, skipped: SkippedItem[]): FoundHost {
+function readHost(row: DocumentCursor, name: string, roles: Roles | undefined, skipped: SkippedItem[]): ImportedHost {
   // after a comma, there may be a second internal address for IPv6
   const internalAddresses = (row.at('internalAddress').text() ?? '').split(/[\s,]+/).filter(Boolean);
   if (internalAddresses.some((address) => address.includes(':')))

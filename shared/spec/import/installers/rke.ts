@@ -1,6 +1,6 @@
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { optionalLogin, type FoundLogin } from '../found.ts';
+import { optionalLogin, type ImportedLogin } from '../found.ts';
 import { classifyHosts } from '../inventory.ts';
 import { formatImportedLabels, formatImportedTaints } from '../labels.ts';
 import { DocumentCursor } from '../document-cursor.ts';
@@ -84,7 +84,7 @@ export const rke: DocumentFormat = {
   },
 };
 
-const readLogin = (section: DocumentCursor): FoundLogin => ({
+const readLogin = (section: DocumentCursor): ImportedLogin => ({
   user: section.at('user').text(),
   key: section.at('ssh_key').secret(),
   keyFile: section.at('ssh_key_path').text(),

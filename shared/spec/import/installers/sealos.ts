@@ -1,6 +1,6 @@
 import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
-import { optionalLogin, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
+import { optionalLogin, type ImportedHost, type ImportedLogin, type ImportedSetting } from '../found.ts';
 import { classifyHosts } from '../inventory.ts';
 import { skippedItem } from '../skipped.ts';
 import { DocumentCursor } from '../document-cursor.ts';
@@ -50,7 +50,7 @@ export const sealos: DocumentFormat = {
       })
       .slice(0, limits.nodes + 1);
     const { nodes, skipped } = classifyHosts(new Map(hostEntries.map(({ host, hostRoles }) => [host.address, hostRoles])));
-    const hosts = hostEntries.flatMap(({ host }): FoundHost[] =>
+    const hosts = hostEntries.flatMap(({ host }): ImportedHost[] =>
       nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],
     );
     const images = root.at('spec', 'image').texts().map(imageToSetting);
@@ -61,7 +61,7 @@ export const sealos: DocumentFormat = {
 };
 
 /** sealos installs Kubernetes, the CNI and add-ons from an image each. */
-function imageToSetting(image: string): FoundSetting | undefined {
+function imageToSetting(image: string): ImportedSetting | undefined {
   const [, name = '', tag = ''] = /([\w-]+)(?::([^/]+))?$/.exec(image) ?? [];
   const from = 'spec.image';
   if (/^kubernetes(-\w+)?$/.test(name) && tag.startsWith('v')) return { field: 'kubernetes', value: tag, from };
@@ -69,7 +69,7 @@ function imageToSetting(image: string): FoundSetting | undefined {
   return name === 'metrics-server' ? { field: 'metricsServer', value: 'true', from } : undefined;
 }
 
-function readLogin(section: DocumentCursor): FoundLogin {
+function readLogin(section: DocumentCursor): ImportedLogin {
   const login = {
     user: section.at('user').text(),
     password: section.at('passwd').secret(),

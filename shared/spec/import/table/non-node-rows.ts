@@ -1,5 +1,5 @@
 import { normalizeInput } from '../../draft/normalize.ts';
-import type { ClusterField, FoundSetting } from '../found.ts';
+import type { ClusterField, ImportedSetting } from '../found.ts';
 import { parseHostRoles, nonNodeRoleByName, isControlNode, isMasterByName, toNodeRoles, type HostRole } from '../roles.ts';
 import type { Row } from './row.ts';
 
@@ -53,7 +53,7 @@ const labels: readonly (readonly [field: ClusterField, label: RegExp, value: Reg
 ];
 
 /** The setting in a row such as `Pod网段 | 10.244.0.0/16`. */
-export function parseSettingRow({ cells }: Row): FoundSetting | undefined {
+export function parseSettingRow({ cells }: Row): ImportedSetting | undefined {
   const [first = '', value = ''] = cells.filter(Boolean).slice(0, 2).map(normalizeInput);
   const from = first.replace(/:$/, '');
   const [field] = labels.find(([, label, pattern]) => label.test(from) && pattern.test(value)) ?? [];
@@ -61,10 +61,10 @@ export function parseSettingRow({ cells }: Row): FoundSetting | undefined {
 }
 
 /** Reads the addresses in a column with the header VIP. */
-export const readVipColumn = ({ cells: headers }: Row, body: readonly Row[]): FoundSetting[] =>
+export const readVipColumn = ({ cells: headers }: Row, body: readonly Row[]): ImportedSetting[] =>
   headers.flatMap((from, i) =>
     isVipHeader(from)
-      ? body.flatMap(({ cells }): FoundSetting[] => {
+      ? body.flatMap(({ cells }): ImportedSetting[] => {
           const value = normalizeInput(cells[i] ?? '').replace(/\/\d+$/, '');
           return /^[\d.]{7,}(:\d+)?$/.test(value) ? [{ field: 'endpointAddress', value, from }] : [];
         })

@@ -1,6 +1,6 @@
 import { problem, type Problem } from '../../../problems/problem.ts';
 import { limits } from '../../../model/limits.ts';
-import { vipRowToSetting, optionalLogin, type ImportResult, type FoundHost } from '../found.ts';
+import { vipRowToSetting, optionalLogin, type ImportResult, type ImportedHost } from '../found.ts';
 import { classifyHosts } from '../inventory.ts';
 import { skippedItem, type SkippedItem, type SkipReason } from '../skipped.ts';
 import { expandRange } from '../ranges.ts';
@@ -110,7 +110,7 @@ const splitAddressRow = (row: Row): Row[] =>
 const skippedAt = (at: string, reason: SkipReason): SkippedItem => skippedItem(/^\d+$/.test(at) ? 'line' : 'cell', at, reason);
 
 interface FoundRow {
-  readonly host: FoundHost;
+  readonly host: ImportedHost;
   /** Undefined if the row has no role, or an unknown one. */
   readonly roles: ReadonlySet<HostRole> | undefined;
   /** The text of the role cell. */
@@ -119,16 +119,16 @@ interface FoundRow {
 
 /** Classifies the rows as nodes, bastions and others. A row without a role is a node, and a master if its name says so. */
 function classifyRows(rows: readonly FoundRow[]): Omit<ImportResult, 'settings' | 'problems'> {
-  const nameOf = ({ name, address }: FoundHost): string => name ?? address ?? '';
+  const nameOf = ({ name, address }: ImportedHost): string => name ?? address ?? '';
   const rolesByRow = rows.map(({ host, roles, role }) => roles ?? (role === undefined ? rolesByName(nameOf(host)) : undefined));
   const hasMasters = rows.some(({ role = '' }) => isExplicitMaster(role));
-  const roleAssumption = ({ host, role }: FoundRow): FoundHost['assumed'] => {
+  const roleAssumption = ({ host, role }: FoundRow): ImportedHost['assumed'] => {
     if (role === undefined) return 'role-from-name';
     return hasMasters && isControlNode(role) && !isMasterByName(nameOf(host)) ? 'control-node' : undefined;
   };
   const byIndex = new Map(rolesByRow.flatMap((roles, i) => (roles === undefined ? [] : [[String(i), roles] as const])));
   const { nodes, bastions, skipped: skippedHosts } = classifyHosts(byIndex);
-  const hostAt = (index: string): FoundHost => rows[Number(index)]?.host ?? {};
+  const hostAt = (index: string): ImportedHost => rows[Number(index)]?.host ?? {};
   const rowsWithoutRole = rows.some(({ roles, role }) => roles && role)
     ? rows.filter(({ role }, i) => role === undefined && !rolesByRow[i])
     : [];
@@ -180,12 +180,16 @@ function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[],
   const becomePassword = text('becomePassword');
   // root needs no sudo password, so for root this is the login password
   const password = text('password') ?? (text('user') === 'root' ? becomePassword : undefined);
-  const common: FoundHost = {
+  const common: ImportedHost = {
     ...pickFields(text, ['port', 'interface', 'labels', 'taints', 'storageRoot']),
     ...optionalLogin({ user: text('user'), password, becomePassword }),
   };
   const recognizedRoles = roles?.size === 0 ? undefined : roles;
-  return expandRow(rowCells, problems).map((host) => ({ host: { ...common, ...host }, roles: recognizedRoles, role: role?.text }));
+  return expandRow(rowCells, problems).map((host) => ({
+    host: { ...common, ...host },
+    roles: recognizedRoles,
+    role: role?.text,
+  }));
 }
 
 /** Parses the roles in a role cell, which may be abbreviated to their initials. */
@@ -230,7 +234,7 @@ const pickFields = (
   Object.fromEntries(wanted.flatMap((column) => (text(column) === undefined ? [] : [[column, text(column)]])));
 
 /** Expands a row with a range in its name or address into several hosts. */
-function expandRow(rowCells: ReadonlyMap<Column, Cell>, problems: Problem[]): FoundHost[] {
+function expandRow(rowCells: ReadonlyMap<Column, Cell>, problems: Problem[]): ImportedHost[] {
   const lists: { column: TextColumn; all: readonly string[]; at: string }[] = [];
   for (const column of ['name', 'address', 'nodeAddress', 'hostname'] as const) {
     const entry = rowCells.get(column);

@@ -62,7 +62,7 @@ export async function openIso(path: string): Promise<IsoImage> {
     throw malformed(error);
   });
 
-  async function read({ at, size }: ByteRange): Promise<Buffer> {
+  async function read({ offset: at, size }: ByteRange): Promise<Buffer> {
     if (at + size > imageSize)
       throw new IsoFormatError(`the image is truncated: it has ${imageSize} bytes, but refers to offset ${at + size}`);
     const bytes = Buffer.alloc(size);
@@ -78,7 +78,7 @@ export async function openIso(path: string): Promise<IsoImage> {
   async function readRoot(): Promise<{ readonly root: IsoEntry; readonly nameOf: NameReader }> {
     const roots = new Map<'primary' | 'joliet', ByteRange>();
     for (let sector = firstDescriptor; sector < firstDescriptor + limits.descriptors; sector++) {
-      const descriptor = readDescriptor(await read({ at: sector * SECTOR, size: SECTOR }));
+      const descriptor = readDescriptor(await read({ offset: sector * SECTOR, size: SECTOR }));
       if (descriptor?.kind === 'end') break;
       if (descriptor && !roots.has(descriptor.kind)) roots.set(descriptor.kind, descriptor.root);
     }
@@ -105,7 +105,7 @@ export async function openIso(path: string): Promise<IsoImage> {
     const entries = new Map<string, IsoEntry>();
     let earlierRanges: readonly ByteRange[] = [];
     for (const record of directoryRecords(await read(range))) {
-      const { name: bytes, isHidden, isMultiExtent, isDirectory } = record;
+      const { name: bytes, isAssociatedFile: isHidden, isMultiExtent, isDirectory } = record;
       // the one-byte names 0 and 1 are `.` and `..`
       if (isHidden || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
       const fileRanges = [...earlierRanges, record.range];
@@ -121,7 +121,7 @@ export async function openIso(path: string): Promise<IsoImage> {
   /** Parsed directories by offset: those of a repository are read repeatedly. */
   const directoryCache = new Map<number, Promise<ReadonlyMap<string, IsoEntry>>>();
   function entries(parent: IsoEntry): Promise<ReadonlyMap<string, IsoEntry>> {
-    const at = parent.ranges[0]?.at ?? 0;
+    const at = parent.ranges[0]?.offset ?? 0;
     const reading = directoryCache.get(at) ?? readDirectory(parent);
     directoryCache.set(at, reading);
     return reading;
@@ -164,9 +164,9 @@ export async function openIso(path: string): Promise<IsoImage> {
     async *read({ ranges }, from): AsyncGenerator<Buffer, undefined> {
       let skip = from;
       try {
-        for (const { at, size } of ranges) {
+        for (const { offset: at, size } of ranges) {
           for (let done = Math.min(skip, size); done < size; done += chunkBytes)
-            yield await read({ at: at + done, size: Math.min(chunkBytes, size - done) });
+            yield await read({ offset: at + done, size: Math.min(chunkBytes, size - done) });
           skip = Math.max(0, skip - size);
         }
       } catch (error) {

@@ -5,7 +5,7 @@ export const SECTOR = 2048;
 
 /** A contiguous part of an ISO image: its offset and size, in bytes. */
 export interface ByteRange {
-  readonly at: number;
+  readonly offset: number;
   readonly size: number;
 }
 
@@ -34,7 +34,7 @@ export interface DirectoryRecord {
   readonly range: ByteRange;
   readonly isDirectory: boolean;
   /** Whether this is an associated file (such as a resource fork), which is ignored. */
-  readonly isHidden: boolean;
+  readonly isAssociatedFile: boolean;
   /** The next record has more of the same file. */
   readonly isMultiExtent: boolean;
   readonly name: Buffer;
@@ -51,9 +51,9 @@ function directoryRecord(bytes: Buffer): DirectoryRecord {
   if (bytes[26] !== 0 || bytes[27] !== 0) throw new IsoFormatError('interleaved files are not supported');
   const flagBits = bytes[25] ?? 0;
   return {
-    range: { at: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
+    range: { offset: (bytes.readUInt32LE(2) + (bytes[1] ?? 0)) * SECTOR, size: bytes.readUInt32LE(10) },
     isDirectory: (flagBits & flags.directory) !== 0,
-    isHidden: (flagBits & flags.associated) !== 0,
+    isAssociatedFile: (flagBits & flags.associated) !== 0,
     isMultiExtent: (flagBits & flags.multiExtent) !== 0,
     name: bytes.subarray(33, 33 + nameLength),
     systemUse: bytes.subarray(Math.min(afterName, bytes.length)),
@@ -132,7 +132,7 @@ export async function readRockRidge(area: Buffer, read: (range: ByteRange) => Pr
       else if (signature === 'CE' && length >= 28) {
         const [offset, size] = [entry.readUInt32LE(12), entry.readUInt32LE(20)];
         if (offset + size > SECTOR) throw new IsoFormatError('a continuation area crosses a sector boundary');
-        continuation = { at: entry.readUInt32LE(4) * SECTOR + offset, size };
+        continuation = { offset: entry.readUInt32LE(4) * SECTOR + offset, size };
       }
       position += length;
     }
