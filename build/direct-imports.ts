@@ -9,7 +9,9 @@ const settingText = new RegExp(String.raw`\babout: \{\s*en: ${literal},\s*zh: ${
 /** The same as the first key of `setting(schema, {…})`: a component's own `about` is shown in the UI. */
 const componentSettingText = new RegExp(String.raw`(?<=,\s*\{\s*)${settingText.source}`, 'g');
 const fieldText = new RegExp(String.raw`\.describe\(\s*${literal},?\s*\)`, 'g');
-const commandLineText = new RegExp(String.raw`\bcli:\s*${literal}(?=\s*[,}])`, 'g');
+/** A template literal without a nested one. */
+const template = '`[^`\\\\]*`';
+const commandLineText = new RegExp(String.raw`\bcli:\s*(?:${literal}|${template})(?=\s*[,}])`, 'g');
 
 /** Strips the CLI wording of remedies, which the UI never shows. */
 const withoutCommands = (path: string, source: string): string =>
@@ -36,6 +38,11 @@ export const directImports: Plugin = {
       ),
     );
     const direct = (name: string) => `import { ${name} } from ${JSON.stringify(files.get(name) ?? '@mantine/core')};`;
+    // every zod schema refers to its JSON Schema converter, and the UI converts none
+    build.onLoad({ filter: /zod[\\/]v4[\\/]core[\\/]json-schema-processors\.js$/ }, async ({ path }) => {
+      const source = await readFile(path, 'utf8');
+      return { contents: source.replace(/^export const (\w+Processor) =/gm, 'export const $1 = undefined; const $1Unused =') };
+    });
     build.onLoad({ filter: /\.tsx?$/ }, async ({ path }) => ({
       loader: path.endsWith('x') ? 'tsx' : 'ts',
       contents: withoutReference(path, withoutCommands(path, await readFile(path, 'utf8')))
