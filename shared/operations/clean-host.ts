@@ -17,7 +17,7 @@ import { scheduledBackups } from '../templates/scheduled-backup.ts';
 import { laterSysctlFiles } from '../templates/sysctl.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from './planner/owned-paths.ts';
-import type { FoundCluster } from './operation.ts';
+import type { ObservedCluster } from './operation.ts';
 import { removalPhase } from '../plan/phases.ts';
 
 const noLeftovers = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
@@ -32,12 +32,13 @@ const restoreOriginalSysctls = noLeftovers('settings');
 const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
 
 /** The cluster that a host is removed from; `cluster` is its uid. */
-type CleanupTarget = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
+type CleanupTarget = Pick<ObservedCluster, 'spec' | 'cluster' | 'record'>;
 
 const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => noLeftovers('tree', ...paths));
 
 /** Barque cleans only hosts whose marker file has this cluster's uid. */
-const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
+const hasClusterMarker = ({ cluster }: Pick<ObservedCluster, 'cluster'>, { facts }: SiteNode): boolean =>
+  facts.cluster === cluster;
 
 /**
  * Plans the steps that return a host to its state before the deployment, except for installed OS packages and changes made by

@@ -11,7 +11,7 @@ import { backUp } from './backup/back-up.ts';
 import { defrag } from './defrag/defrag.ts';
 import { drill } from './drill/drill.ts';
 import { maintenance } from './node-maintenance/maintenance.ts';
-import type { FoundCluster, Planner } from './operation.ts';
+import type { ObservedCluster, Planner } from './operation.ts';
 import { planWith, type Respond } from './queries.fixture.ts';
 import { reboot } from './reboot/reboot.ts';
 import { planRenewal, type RenewalStrategy } from './renew/renew.ts';
@@ -21,7 +21,7 @@ import { start } from './start/start.ts';
 
 const [name, requestedAt] = ['20260131-093005', '20260131-103005'];
 
-function buildCluster(topology: 'external' | 'stacked', layoutOf: (node: SiteNode) => HostLayout): FoundCluster {
+function buildCluster(topology: 'external' | 'stacked', layoutOf: (node: SiteNode) => HostLayout): ObservedCluster {
   const found = buildFoundCluster(buildTestSpec({ topology, masters: 3, workers: 2 }));
   const nodes = found.nodes.map((node): SiteNode => {
     const layout = layoutOf(node);
@@ -47,7 +47,7 @@ const respond: Respond = ({ argv }) => {
 
 const planOperation =
   <Request>(planner: Planner<Request>, request: Request) =>
-  (cluster: FoundCluster): HostCommands => {
+  (cluster: ObservedCluster): HostCommands => {
     const { steps, cleanup = [] } = planWith(planner, cluster, request, respond);
     expect(steps).not.toEqual([]);
     return [
@@ -58,7 +58,7 @@ const planOperation =
 
 const planRenewalWith =
   (strategy: RenewalStrategy) =>
-  (cluster: FoundCluster): HostCommands =>
+  (cluster: ObservedCluster): HostCommands =>
     planRenewal(cluster, { groups: leafGroups, nodes: cluster.nodes.map((node) => node.name) }, strategy).steps.map(
       ({ host, resources }) => ({ host, what: resources }),
     );

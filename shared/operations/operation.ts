@@ -35,7 +35,7 @@ export const states = {
 } as const satisfies Readonly<Record<string, StateKind>>;
 
 /** An existing cluster as it was just observed. */
-export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
+export interface ObservedCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly observed: Observed;
@@ -106,13 +106,13 @@ export interface Planner<Request, Result extends PlannedOperation = PlannedOpera
   /** It also works on the remaining hosts of a cluster that was deleted. */
   readonly worksOnDeleted?: true;
   /** The disk space that it needs in the workspace, in bytes. */
-  readonly workspaceBytes?: (cluster: FoundCluster) => number;
+  readonly workspaceBytes?: (cluster: ObservedCluster) => number;
   /** Whether the plan stays valid if the cluster has changed to this allowed state since planning. By default it does not. */
-  readonly toleratesState?: (state: StateKind, request: Request) => boolean;
+  readonly toleratesClusterState?: (state: StateKind, request: Request) => boolean;
   /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
-  readonly queries?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
+  readonly queries?: (cluster: ObservedCluster, request: Request) => readonly HostQuery[];
   /** Builds the plan; `answerTo` looks up the result of one of `queries`. */
-  readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Result;
+  readonly plan: (cluster: ObservedCluster, request: Request, answerTo: AnswerTo) => Result;
 }
 
 /** The name of a run, and its titles while it runs and after it has ended. */

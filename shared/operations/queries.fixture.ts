@@ -1,4 +1,4 @@
-import type { FoundCluster, PlannedOperation, Planner } from './operation.ts';
+import type { ObservedCluster, PlannedOperation, Planner } from './operation.ts';
 import { type HostQuery, type HostQueryResult, indexAnswers } from './queries.ts';
 
 export type Respond = (query: HostQuery) => HostQueryResult | undefined;
@@ -6,7 +6,7 @@ export type Respond = (query: HostQuery) => HostQueryResult | undefined;
 /** Plans as the engine does: only the queries that the planner declares get a result. */
 export const planWith = <Request, Planned extends PlannedOperation>(
   planner: Planner<Request, Planned>,
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   request: Request,
   respond: Respond = () => undefined,
 ): Planned =>

@@ -17,7 +17,7 @@ import type { NamedNode } from '../spec/resolve.ts';
 import * as core from '../plan/steps/core.ts';
 import * as lifecycle from '../plan/steps/node-lifecycle.ts';
 import { type MembershipResources, stepId } from '../plan/step-draft.ts';
-import type { FoundCluster } from './operation.ts';
+import type { ObservedCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
 import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
 import { removalPhase } from '../plan/phases.ts';
@@ -26,7 +26,7 @@ import { removalPhase } from '../plan/phases.ts';
  * Builds the planner's input (`Site`: spec, host facts and bundle) from the existing cluster, without the nodes being removed.
  * Undefined if no reachable master remains.
  */
-export function remainingSite(cluster: FoundCluster, remains: (node: NamedNode) => boolean): Site | undefined {
+export function remainingSite(cluster: ObservedCluster, remains: (node: NamedNode) => boolean): Site | undefined {
   const [nodes, masters, unreachable] = [
     cluster.nodes.filter(remains),
     cluster.masters.filter(remains),

@@ -1,12 +1,12 @@
 import { type Problem, problem } from '../problems/problem.ts';
 import type { SiteNode } from '../cluster/site.ts';
-import type { FoundCluster } from './operation.ts';
+import type { ObservedCluster } from './operation.ts';
 
 /**
  * Marks hosts whose disks were wiped as unreachable in the observed cluster. They answer over SSH, but have none of a node's
  * files (`signs`), so an operation has nothing to start or change there.
  */
-export function excludeWipedHosts(cluster: FoundCluster): FoundCluster {
+export function excludeWipedHosts(cluster: ObservedCluster): ObservedCluster {
   const { nodes, masters, workers, unreachable, first, observed } = cluster;
   const hostsWithFiles = new Set(observed.hosts.filter(({ signs }) => signs.length > 0).map(({ host }) => host));
   const hasFiles = ({ name }: SiteNode) => hostsWithFiles.has(name);
@@ -21,7 +21,7 @@ export function excludeWipedHosts(cluster: FoundCluster): FoundCluster {
 }
 
 /** Returns a warning for each host whose disk was wiped. */
-export const wipedHostWarnings = (cluster: FoundCluster): Problem[] =>
+export const wipedHostWarnings = (cluster: ObservedCluster): Problem[] =>
   excludeWipedHosts(cluster)
     .unreachable.filter((node) => !cluster.unreachable.includes(node))
     .map(({ name }) => problem('cluster.emptied', {}, { host: name }));

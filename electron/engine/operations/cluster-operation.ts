@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
-import type { ClusterOperation, FoundCluster, PlannedOperation, Planner } from '../../../shared/operations/operation.ts';
+import type { ClusterOperation, ObservedCluster, PlannedOperation, Planner } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
@@ -90,7 +90,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const key = await readEncryptionKey(site, fleet, signal);
   const secretsKey = key === undefined ? undefined : keyFingerprint(key);
   const manifest = needsBundle(request) ? context.bundle.manifest : undefined;
-  const cluster: FoundCluster = {
+  const cluster: ObservedCluster = {
     ...site,
     wanted: context.spec, // the desired spec, as opposed to the recorded one
     bundle: manifest,
@@ -156,7 +156,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
       const currentKind = found.deriveState(latest).kind;
       if (
         !allowedIn.includes(currentKind) ||
-        (currentKind !== state.kind && planner.toleratesState?.(currentKind, request) !== true)
+        (currentKind !== state.kind && planner.toleratesClusterState?.(currentKind, request) !== true)
       )
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentKind }));
     },

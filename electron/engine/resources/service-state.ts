@@ -24,7 +24,7 @@ export const watchedFilesDigest = ({ watch }: ServiceResource, current: DiffInpu
 const PROBE_TIMEOUT_SECONDS = 10;
 
 /** What to read from the host for a service: its unit, its files, and the result of its readiness probe. */
-export const serviceProbes = ({ unit, started, watch, serves: readinessProbe }: ServiceResource): Probes => ({
+export const serviceProbes = ({ unit, started, watch, readinessProbe }: ServiceResource): Probes => ({
   units: [unit],
   paths: watch,
   runs: started && readinessProbe ? [{ seconds: PROBE_TIMEOUT_SECONDS, argv: readinessProbe.argv }] : [],
@@ -43,7 +43,7 @@ export function diffService(resource: ServiceResource, current: DiffInput): Diff
 }
 
 /** Whether a service's readiness probe succeeded; true if it has none. */
-function passesProbe({ serves: readinessProbe }: ServiceResource, current: DiffInput): boolean {
+function passesProbe({ readinessProbe }: ServiceResource, current: DiffInput): boolean {
   if (readinessProbe === undefined) return true;
   const result = current.observed.runs.get(queryKey(readinessProbe.argv));
   if (result?.status !== 0) return false;

@@ -30,12 +30,12 @@ beforeEach(() => {
 });
 
 const unit = 'x.service';
-const service = (serves?: Partial<NonNullable<ServiceResource['serves']>>): ServiceResource => ({
+const service = (readinessProbe?: Partial<NonNullable<ServiceResource['readinessProbe']>>): ServiceResource => ({
   kind: 'service',
   unit,
   started: true,
   watch: ['/etc/x.conf'],
-  serves: { argv: ['ask', 'x'], restart: true, timeoutSeconds: 0, ...serves },
+  readinessProbe: { argv: ['ask', 'x'], restart: true, timeoutSeconds: 0, ...readinessProbe },
 });
 const startUnresponsive = async () => {
   answering.add('x');

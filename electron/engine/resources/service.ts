@@ -64,7 +64,7 @@ async function reconcile(resource: ServiceResource, context: ResourceContext, { 
     withResourceName(startService(resource.unit, action, watchedFilesDigest(resource, current)), resource, context.node.host);
   if (!resource.started) return observeBatch([serviceProbes(resource)], current.contents, context, [request('enable')]);
   const needsStart = classifyService(resource, current) === 'needs-start';
-  const { serves: readinessProbe } = resource;
+  const { readinessProbe } = resource;
   const mayRestart = !needsStart && readinessProbe?.restart === true;
   const result = await waitUntilServing(resource, current, context, {
     initialRequest: request(needsStart ? 'start' : 'enable'),
@@ -95,7 +95,7 @@ async function waitUntilServing(
   { initialRequest, mayRestart }: { readonly initialRequest: NodeRequest<void>; readonly mayRestart: boolean },
 ): Promise<WaitResult> {
   const { node, signal, emit } = context;
-  const { unit, serves: readinessProbe } = resource;
+  const { unit, readinessProbe } = resource;
   const seconds = readinessProbe?.timeoutSeconds ?? START_SECONDS;
   const [deadline, restartGrace] = [new Deadline(seconds, node), new Deadline(RESTART_GRACE_SECONDS, node)];
   let current = await observeBatch([serviceProbes(resource)], contents, context, [initialRequest]);
@@ -121,10 +121,7 @@ async function waitUntilServing(
 }
 
 /** Finds the unit's peers that do not respond. */
-async function findUnresponsivePeers(
-  { serves: readinessProbe }: ServiceResource,
-  { node, signal }: ResourceContext,
-): Promise<string[]> {
+async function findUnresponsivePeers({ readinessProbe }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
   const peers = readinessProbe?.others ?? [];
   const answers = await node.request(
     peers.map(({ argv }) => run(PEER_TIMEOUT_SECONDS, argv)),
@@ -134,7 +131,7 @@ async function findUnresponsivePeers(
 }
 
 async function buildFailureError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
-  const { unit, serves: readinessProbe } = resource;
+  const { unit, readinessProbe } = resource;
   const { host } = context.node;
   const probeResult =
     readinessProbe && result.state === 'not-ready' ? result.current.observed.runs.get(queryKey(readinessProbe.argv)) : undefined;
@@ -143,7 +140,7 @@ async function buildFailureError(resource: ServiceResource, result: WaitResult, 
 }
 
 function toProblem(
-  { unit, serves: readinessProbe }: ServiceResource,
+  { unit, readinessProbe }: ServiceResource,
   { state, current, unresponsive }: WaitResult,
   factor: number,
 ): Problem {

@@ -34,7 +34,7 @@ export function firewallResources(running: readonly string[], rules: readonly Ru
       started: true,
       watch: [rulesFile, script, unit],
       // the readiness probe
-      serves: { argv: ['sh', script, 'check'], restart: true, timeoutSeconds: 60 },
+      readinessProbe: { argv: ['sh', script, 'check'], restart: true, timeoutSeconds: 60 },
     },
   ];
 }

@@ -3,7 +3,7 @@ import { barqueFiles } from '../../model/layout.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import * as steps from '../../plan/steps/backup.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import {
@@ -62,7 +62,7 @@ function describeAge(name: string, now: number): LocalizedText {
 }
 
 /** If the workspace already has the backup, only the snapshot on the master may remain to be deleted. */
-const planSnapshotDeletion = ({ masters }: FoundCluster, host: string): StepDraft[] =>
+const planSnapshotDeletion = ({ masters }: ObservedCluster, host: string): StepDraft[] =>
   masters
     .filter(({ name }) => name === host)
     .map((node) => ({
@@ -73,7 +73,7 @@ const planSnapshotDeletion = ({ masters }: FoundCluster, host: string): StepDraf
     }));
 
 /** Downloads the newest scheduled snapshot, unless the workspace already has it. */
-function planFetch(cluster: FoundCluster, getResult: AnswerTo): StepDraft[] | { readonly refused: Problem } {
+function planFetch(cluster: ObservedCluster, getResult: AnswerTo): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
   const { newest, unknown } = findScheduled(cluster, getResult);
   if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
@@ -103,7 +103,7 @@ function planFetch(cluster: FoundCluster, getResult: AnswerTo): StepDraft[] | { 
 }
 
 /** Finds the newest scheduled snapshot on the masters. */
-const findScheduled = ({ masters, unreachable, observed }: FoundCluster, getResult: AnswerTo): ScheduledSnapshots =>
+const findScheduled = ({ masters, unreachable, observed }: ObservedCluster, getResult: AnswerTo): ScheduledSnapshots =>
   findNewestSnapshot(
     new Map<string, HostQueryResult | undefined>([
       ...masters.map(({ name }) => [name, getResult({ host: name, argv: scheduledBackupsQuery })] as const),
@@ -113,7 +113,7 @@ const findScheduled = ({ masters, unreachable, observed }: FoundCluster, getResu
   );
 
 /** Warns if the newest scheduled snapshot is old, or if a master that did not answer may have a newer one. */
-function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: ScheduledSnapshots): Problem[] {
+function fetchWarnings({ spec, observed }: ObservedCluster, { newest, unknown }: ScheduledSnapshots): Problem[] {
   const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
   if (newest === undefined) return warnings;
   const { name, host } = newest;

@@ -6,7 +6,7 @@ import type { EtcdView } from '../../model/observed.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { defrag } from './defrag.ts';
 import { planWith } from '../queries.fixture.ts';
 import { etcdQuotaQuery } from '../../cluster/health/etcd-space.ts';
@@ -16,14 +16,15 @@ const member = (host: string, change: Partial<EtcdView>) => ({
   [host]: { etcd: { ...buildEtcdMember(host, ['m1', 'm2', 'm3']), ...change } },
 });
 
-const planDefrag = (cluster: FoundCluster, done: readonly string[] = []): PlannedOperation =>
+const planDefrag = (cluster: ObservedCluster, done: readonly string[] = []): PlannedOperation =>
   planWith(defrag, cluster, { operation: 'defrag', ordered: '20260131-093005' }, ({ host, argv }) =>
     argv.join() === etcdQuotaQuery(barqueLayout).join()
       ? { status: 0, output: 'etcd_server_quota_backend_bytes 2.147483648e+09\n' }
       : { status: done.includes(host) ? 0 : 1, output: '' },
   );
-const planSteps = (cluster: FoundCluster, done?: readonly string[]) => buildPlan(cluster, planDefrag(cluster, done).steps).steps;
-const findResources = (id: string, cluster: FoundCluster, done?: readonly string[]) =>
+const planSteps = (cluster: ObservedCluster, done?: readonly string[]) =>
+  buildPlan(cluster, planDefrag(cluster, done).steps).steps;
+const findResources = (id: string, cluster: ObservedCluster, done?: readonly string[]) =>
   planSteps(cluster, done).find((step) => step.id === id)?.resources ?? expect.unreachable();
 
 describe('a defragmentation', () => {

@@ -13,7 +13,7 @@ import { parseEtcdQuota, etcdQuotaQuery } from '../../cluster/health/etcd-space.
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as stepKinds from '../../plan/steps/etcd.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import type { DefragRequest } from './request.ts';
 
 /** A reachable master with its etcd member. */
@@ -39,7 +39,7 @@ const headroomBytes = 256 * 2 ** 20;
  */
 export const defrag: Planner<DefragRequest> = {
   // under a NOSPACE alarm, the health of API servers and nodes flaps
-  toleratesState: () => true,
+  toleratesClusterState: () => true,
   queries: ({ masters }, { ordered: requestedAt }) =>
     masters.flatMap(({ name: host, layout }) =>
       [isDoneQuery(requestedAt), etcdQuotaQuery(layout)].map((argv) => ({ host, argv })),
@@ -60,7 +60,7 @@ export const defrag: Planner<DefragRequest> = {
   },
 };
 
-function findBlockers({ unreachable }: FoundCluster, members: readonly Member[]): Problem[] {
+function findBlockers({ unreachable }: ObservedCluster, members: readonly Member[]): Problem[] {
   if (members.some(({ etcd }) => etcd?.alarms?.includes('CORRUPT'))) return [problem('etcd.corrupt', {})];
   const unavailable = [
     ...unreachable.filter(({ master }) => master),
@@ -81,7 +81,7 @@ function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: 
 const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
 /** Plans the compaction, the rolling defragmentation and the disarming of NOSPACE. */
-function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
+function buildSteps(cluster: ObservedCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
   const { first: responsiveMaster } = cluster;
   const pki = etcdClientPki(cluster.spec, responsiveMaster.layout);
   const timeoutSeconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
@@ -128,7 +128,7 @@ function buildSteps(cluster: FoundCluster, members: readonly Member[], requested
 }
 
 /** A worker that was already not Ready must not fail the defragmentation. */
-function excludeUnhealthyWorkers(cluster: FoundCluster): FoundCluster {
+function excludeUnhealthyWorkers(cluster: ObservedCluster): ObservedCluster {
   const { state, nodes, unreachable } = cluster;
   const unhealthyHosts = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
   const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);

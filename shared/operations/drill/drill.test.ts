@@ -4,7 +4,7 @@ import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { withCurrentAccess } from '../../spec/with-access.ts';
-import type { FoundCluster } from '../operation.ts';
+import type { ObservedCluster } from '../operation.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { drill } from './drill.ts';
 import { supportedFaults } from './faults.ts';
@@ -29,7 +29,7 @@ const healthy: Answers = {
 function planDrill(
   answers: Answers = {},
   overrides: Partial<DrillRequest> = {},
-  cluster: FoundCluster = buildFoundCluster(spec),
+  cluster: ObservedCluster = buildFoundCluster(spec),
 ) {
   const request = { operation: 'drill', ordered: '20260131-093005', ...overrides } as const;
   const all = { ...healthy, ...answers };
@@ -142,7 +142,7 @@ test('a failover drill probes pod-to-pod traffic between unaffected nodes, and p
 });
 
 describe('a failover drill with LVS', () => {
-  const withDirectors = (inSpec: readonly number[], reachable = inSpec): FoundCluster => ({
+  const withDirectors = (inSpec: readonly number[], reachable = inSpec): ObservedCluster => ({
     ...buildFoundCluster(lvsSpec(...inSpec)),
     endpointHosts: reachable.map((host) => runningDirector(host)),
   });

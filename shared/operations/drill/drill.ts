@@ -14,7 +14,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { drillBudget } from '../../spec/cluster-spec.ts';
-import type { CleanupStep, FoundCluster, PlannedOperation, Planner } from '../operation.ts';
+import type { CleanupStep, ObservedCluster, PlannedOperation, Planner } from '../operation.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
@@ -38,7 +38,7 @@ const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
 type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
 
-const imagesQuery = ({ first }: FoundCluster): HostQuery => ({
+const imagesQuery = ({ first }: ObservedCluster): HostQuery => ({
   host: first.name,
   argv: ctr(first.layout, 'images', 'ls', '--quiet'),
 });
@@ -146,7 +146,7 @@ function checkFaultsSupported(
 }
 
 function buildSetup(
-  { spec, nodes, first, endpointHosts }: FoundCluster,
+  { spec, nodes, first, endpointHosts }: ObservedCluster,
   { ordered: requestedAt }: DrillRequest,
   probeNodes: readonly SiteNode[],
   probes: DrillSetup['probes'],
@@ -172,7 +172,7 @@ function buildSetup(
   };
 }
 
-const buildHealthChecks = (cluster: FoundCluster): HealthCheckResource[] => [
+const buildHealthChecks = (cluster: ObservedCluster): HealthCheckResource[] => [
   healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => apiServerUrl(cluster, node)) }, 240),
   ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter(isHealthCheck)),
 ];

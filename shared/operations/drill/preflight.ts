@@ -1,6 +1,6 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { type FoundCluster, states } from '../operation.ts';
+import { type ObservedCluster, states } from '../operation.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
@@ -9,11 +9,11 @@ import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { findEndpointHostType } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
-export const dnsQuery = ({ first: firstMaster }: FoundCluster): HostQuery => ({
+export const dnsQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
   host: firstMaster.name,
   argv: kubectl(firstMaster.layout, ...dnsNodesQuery),
 });
-const kubeProxyQuery = ({ first: firstMaster }: FoundCluster): HostQuery => ({
+const kubeProxyQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
   host: firstMaster.name,
   argv: kubectl(firstMaster.layout, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'),
 });
@@ -23,7 +23,7 @@ const nodeQueries = ({ name: host, layout }: SiteNode): Record<'kubeletServer' |
   xfrmPolicies: { host, argv: ['ip', 'xfrm', 'policy', 'list'] },
 });
 
-export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
+export const preflightQueries = (cluster: ObservedCluster): HostQuery[] => [
   dnsQuery(cluster),
   kubeProxyQuery(cluster),
   ...cluster.nodes.flatMap((node) => Object.values(nodeQueries(node))),
@@ -35,7 +35,7 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  * @param isolated the hosts whose network may be cut
  * @param resultOf returns the result of one of the `preflightQueries`
  */
-export function findDrillBlockers(cluster: FoundCluster, isolated: ReadonlySet<string>, resultOf: AnswerTo): Problem[] {
+export function findDrillBlockers(cluster: ObservedCluster, isolated: ReadonlySet<string>, resultOf: AnswerTo): Problem[] {
   const { masters, nodes } = cluster;
   const checkUsesHaEndpoint = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
@@ -66,7 +66,7 @@ export function findDrillBlockers(cluster: FoundCluster, isolated: ReadonlySet<s
   ];
 }
 
-function checkQuorum(cluster: FoundCluster): Problem[] {
+function checkQuorum(cluster: ObservedCluster): Problem[] {
   const { spec, masters, unreachable, observed, state } = cluster;
   const count = masters.length + unreachable.filter(({ master }) => master).length;
   if (count < 3) return [problem('drill.too-few-masters', { masters: count })];

@@ -2,7 +2,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import * as kinds from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import {
   cordonCommand,
   cordonLabels,
@@ -27,12 +27,12 @@ const cordonQuery = (layout: HostLayout, { hostname }: NamedNode): string[] => [
   `jsonpath={.spec.unschedulable}/${labels.map((label) => `{.metadata.labels.${label}}`).join('')}`,
 ];
 
-const selectNodes = ({ nodes, unreachable }: FoundCluster, request: MaintenanceRequest): NamedNode[] =>
+const selectNodes = ({ nodes, unreachable }: ObservedCluster, request: MaintenanceRequest): NamedNode[] =>
   [...nodes, ...unreachable].filter(({ name }) => request.nodes.includes(name));
 
 /** Cordons, drains or uncordons nodes. Only the API is used, so their hosts may be unreachable. */
 export const maintenance: Planner<MaintenanceRequest> = {
-  toleratesState: () => true,
+  toleratesClusterState: () => true,
   queries: (cluster, request) => {
     const [{ first: master }, nodes] = [cluster, selectNodes(cluster, request)];
     if (request.action === 'uncordon')
@@ -55,13 +55,13 @@ export const maintenance: Planner<MaintenanceRequest> = {
 };
 
 /** Refuses to uncordon a node that somebody else cordoned: it has none of Barque's cordon labels. */
-const checkForeignCordons = ({ first: master }: FoundCluster, nodes: readonly NamedNode[], resultOf: AnswerTo): Problem[] =>
+const checkForeignCordons = ({ first: master }: ObservedCluster, nodes: readonly NamedNode[], resultOf: AnswerTo): Problem[] =>
   nodes
     .filter((node) => resultOf({ host: master.name, argv: cordonQuery(master.layout, node) }).output.trim() === 'true/')
     .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));
 
 function buildSteps(
-  { first: master }: FoundCluster,
+  { first: master }: ObservedCluster,
   nodes: readonly NamedNode[],
   { action, losePods = false }: MaintenanceRequest,
 ): StepDraft[] {

@@ -21,7 +21,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import type { DrainFields } from '../drain-fields.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import type { StepDraft } from './step.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 import { healthCheck } from './restart.ts';
@@ -37,7 +37,7 @@ export type Drain = Pick<DrainedResource, 'losesPods' | 'timeoutSeconds'>;
 
 /** How a rolling update drains its nodes; undefined if it does not. The pods of a cluster's only node have nowhere to go. */
 export const drainPolicy = (
-  { record }: Pick<FoundCluster, 'record'>,
+  { record }: Pick<ObservedCluster, 'record'>,
   { skipDrain = false, losePods = false }: DrainFields,
 ): Drain | undefined =>
   skipDrain || record.nodes.length === 1 ? undefined : { losesPods: losePods, timeoutSeconds: drainSeconds };
@@ -113,12 +113,12 @@ export function checkDrain(
 }
 
 /** The Node objects, as listed by the first API server that responds. */
-export const listKubeNodes = ({ observed }: Pick<FoundCluster, 'observed'>): readonly KubeNode[] =>
+export const listKubeNodes = ({ observed }: Pick<ObservedCluster, 'observed'>): readonly KubeNode[] =>
   // `answers`: the API server responded
   observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
 
 /** Reports NotReady nodes: an evicted pod is deleted only when its kubelet confirms the termination. */
-export const notReadyNodeProblems = (cluster: Pick<FoundCluster, 'observed'>, nodes: readonly DrainedNode[]): Problem[] => {
+export const notReadyNodeProblems = (cluster: Pick<ObservedCluster, 'observed'>, nodes: readonly DrainedNode[]): Problem[] => {
   const notReady = new Set(listKubeNodes(cluster).flatMap(({ name, ready }) => (ready ? [] : [name])));
   return nodes.filter(({ hostname }) => notReady.has(hostname)).map(({ name: host }) => problem('leave.not-ready', {}, { host }));
 };

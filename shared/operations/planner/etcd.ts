@@ -52,7 +52,7 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
   unit: node.layout.etcdUnit,
   started: true,
   watch: watchedFiles(site, node),
-  serves: memberReadinessProbe(site, node),
+  readinessProbe: memberReadinessProbe(site, node),
 });
 
 /**
@@ -194,7 +194,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
         : []),
       etcdSettings(site, node),
       { kind: 'file', path: unit, mode: 0o644, content: etcdUnit(site, node) },
-      isJoiningMember ? { ...etcdService(site, node), serves: etcdLearnerProbe(site, node) } : etcdService(site, node),
+      isJoiningMember ? { ...etcdService(site, node), readinessProbe: etcdLearnerProbe(site, node) } : etcdService(site, node),
     ],
   };
 }

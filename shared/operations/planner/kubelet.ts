@@ -63,7 +63,7 @@ export const kubeletCheckSteps = ({ spec, nodes, first }: Site): StepDraft[] =>
       needs: node === first ? [stepId(core.init, node), stepId(core.images, node)] : [stepId(core.join, node)],
       resources: [
         // kubeadm configured and started the kubelet, so no files are watched; `serves` is the readiness probe
-        { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { serves: probe }) },
+        { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { readinessProbe: probe }) },
       ],
     };
   });

@@ -1,7 +1,7 @@
 import type { Problem } from '../../problems/problem.ts';
 import { problem } from '../../problems/problem.ts';
 import type { MonitorFields } from '../monitor-fields.ts';
-import type { FoundCluster } from '../operation.ts';
+import type { ObservedCluster } from '../operation.ts';
 import type { Monitoring, Probe } from '../run/availability.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 import { kubectl } from '../../model/host-layout.ts';
@@ -9,7 +9,7 @@ import { kubectl } from '../../model/host-layout.ts';
 const dns = 'kube-system/kube-dns';
 
 /** The query that `planMonitoring` needs: each Service with its cluster IP and its first TCP port. */
-export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery => ({
+export const servicesQuery = ({ first }: Pick<ObservedCluster, 'first'>): HostQuery => ({
   host: first.name,
   argv: [
     ...kubectl(first.layout, 'get', 'services', '--all-namespaces', '-o'),
@@ -22,7 +22,7 @@ export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery
  * names. `refused` has a blocker for each of those Services that does not exist.
  */
 export function planMonitoring(
-  { spec, workers, masters, first }: FoundCluster,
+  { spec, workers, masters, first }: ObservedCluster,
   { services = [] }: MonitorFields,
   getQueryResult: AnswerTo,
 ): { readonly monitoring: Monitoring; readonly refused: readonly Problem[] } {

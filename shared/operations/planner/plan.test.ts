@@ -209,7 +209,11 @@ describe('the plan of a cluster', () => {
 
 describe('readiness probes in a plan', () => {
   const readinessProbes = (fullPlan: Plan, host: string) =>
-    new Map(resources(fullPlan, host, 'service').flatMap(({ unit, serves }) => (serves ? [[unit, serves] as const] : [])));
+    new Map(
+      resources(fullPlan, host, 'service').flatMap(({ unit, readinessProbe }) =>
+        readinessProbe ? [[unit, readinessProbe] as const] : [],
+      ),
+    );
 
   test('cover containerd on every node, etcd on masters, and the kubelet after it has joined', () => {
     expect([...readinessProbes(plan(), 'm1').keys()]).toEqual([

@@ -8,7 +8,7 @@ import type { Phase } from '../../plan/phases.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { CleanupStep, FoundCluster } from '../operation.ts';
+import type { CleanupStep, ObservedCluster } from '../operation.ts';
 import { cordonCommand, cordonLabels, type Drain, uncordonCommand, workloadsAvailable, clearEvictedAnnotation } from './drain.ts';
 import { etcdClientPki } from './etcd.ts';
 import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
@@ -202,7 +202,7 @@ export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupSt
   );
 
 /** The masters among these nodes, with etcd's leader last: then the leadership moves only once. */
-export function leaderLast({ observed }: Pick<FoundCluster, 'observed'>, nodes: readonly SiteNode[]): SiteNode[] {
+export function leaderLast({ observed }: Pick<ObservedCluster, 'observed'>, nodes: readonly SiteNode[]): SiteNode[] {
   const leaderRank = ({ name }: SiteNode): number =>
     Number(observed.hosts.some(({ host, etcd }) => host === name && etcd?.leads));
   return nodes.filter(({ master }) => master).toSorted((a, b) => leaderRank(a) - leaderRank(b));

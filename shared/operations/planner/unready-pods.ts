@@ -4,7 +4,7 @@ import { resolveNetwork } from '../../components/chosen.ts';
 import { isHealthCheck, type UnreadyPod } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster } from '../operation.ts';
+import type { ObservedCluster } from '../operation.ts';
 import type { StepDraft } from './step.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 import type { Master } from './drain.ts';
@@ -29,7 +29,7 @@ export interface UnreadyPods {
  * @param isResumed if true, control plane, kube-proxy and CNI pods are not ignored: the run itself may have broken them
  */
 export function findUnreadyPods(
-  { spec, first: firstMaster }: Pick<FoundCluster, 'spec' | 'first'>,
+  { spec, first: firstMaster }: Pick<ObservedCluster, 'spec' | 'first'>,
   resultOf: AnswerTo,
   isResumed: boolean,
 ): UnreadyPods {

@@ -4,7 +4,7 @@ import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import { stepIds } from '../planner/components.ts';
 import { cordonedNodeWarnings, cordonsQuery, checkDrain, drainPolicy, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
@@ -34,7 +34,7 @@ const pendingMarker = `${barqueFiles.run}/reboot-pending`;
 const commandTimeoutSeconds = 3600;
 
 const isSelected = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes.length === 0 || nodes.includes(name);
-const selectNodes = ({ nodes }: FoundCluster, request: RebootRequest): SiteNode[] =>
+const selectNodes = ({ nodes }: ObservedCluster, request: RebootRequest): SiteNode[] =>
   nodes.filter(({ name }) => isSelected(request, name));
 
 /** Tests whether this request has already asked the node to reboot. `ordered` is the stored name of the request's time. */
@@ -47,7 +47,7 @@ const pendingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['t
 /** Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last. */
 export const reboot: Planner<RebootRequest> = {
   awaitsHosts: true,
-  toleratesState: () => true,
+  toleratesClusterState: () => true,
   queries: (cluster, request) => [
     servicesQuery(cluster),
     cordonsQuery(cluster.first),
@@ -110,7 +110,7 @@ export const reboot: Planner<RebootRequest> = {
 };
 
 /** A master is rebooted only while all other masters are reachable. */
-function checkReachable({ unreachable, masters }: FoundCluster, request: RebootRequest): Problem[] {
+function checkReachable({ unreachable, masters }: ObservedCluster, request: RebootRequest): Problem[] {
   const rebootsMaster = masters.some(({ name }) => isSelected(request, name));
   return unreachable
     .filter(({ name, master }) => isSelected(request, name) || (master && rebootsMaster))
@@ -118,7 +118,7 @@ function checkReachable({ unreachable, masters }: FoundCluster, request: RebootR
 }
 
 function planNodeReboot(
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   node: SiteNode,
   { ordered: requestedAt, command }: RebootRequest,
   isDone: boolean,

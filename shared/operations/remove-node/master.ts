@@ -11,7 +11,7 @@ import type { NamedNode } from '../../spec/resolve.ts';
 import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { memberName } from '../../templates/etcd.ts';
-import type { FoundCluster } from '../operation.ts';
+import type { ObservedCluster } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
 import { layout } from '../../model/layout.ts';
 import { removalPhase } from '../../plan/phases.ts';
@@ -19,7 +19,7 @@ import { removalPhase } from '../../plan/phases.ts';
 // The problem codes begin with `leave`, the stored name of the operation that removes nodes.
 
 /** Refuses a removal that would leave the observed cluster with too few working etcd members for a quorum. */
-export function checkQuorumAfterRemoval({ record, observed }: FoundCluster, { nodes }: RemoveNodeRequest): Problem[] {
+export function checkQuorumAfterRemoval({ record, observed }: ObservedCluster, { nodes }: RemoveNodeRequest): Problem[] {
   const findEtcdView = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
   const members = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
   // a restore leaves lost masters out of etcd, and a master that has not joined yet does not vote
@@ -42,7 +42,7 @@ export const checkNextTimeSource = ({ spec: { time }, first: firstMaster }: Site
     : [];
 
 /** Warns that an external load balancer still sends requests to the removed master. */
-export function loadBalancerWarnings({ spec }: FoundCluster, { name, nodeAddress }: NamedNode): Problem[] {
+export function loadBalancerWarnings({ spec }: ObservedCluster, { name, nodeAddress }: NamedNode): Problem[] {
   const { balancer } = resolveEndpoint(spec.endpoint);
   return balancer === undefined ? [] : [problem('leave.balanced', { balancer, address: nodeAddress }, { host: name })];
 }
@@ -52,7 +52,7 @@ export function loadBalancerWarnings({ spec }: FoundCluster, { name, nodeAddress
  * @param host undefined if the host is gone
  */
 export function removeMasterSteps(
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   site: Site,
   target: NamedNode,
   host: SiteNode | undefined,

@@ -14,7 +14,7 @@ import { cleanHostSteps } from '../clean-host.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
 import { updateRemainingNodes, listStepsMissedByUnreachableNodes, remainingSite } from '../remaining-nodes.ts';
 import { deleteNodeCommand, deleteNodePodsCommand } from '../delete-node.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
 import { checkQuorumAfterRemoval, removeMasterSteps, loadBalancerWarnings, checkNextTimeSource } from './master.ts';
 import { removalPhase } from '../../plan/phases.ts';
@@ -81,16 +81,16 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
 
 const areHostsLost = ({ gone = false }: RemoveNodeRequest): boolean => gone !== false;
 
-function removesLastWorker({ nodes, unreachable }: FoundCluster, { nodes: names, gone }: RemoveNodeRequest): boolean {
+function removesLastWorker({ nodes, unreachable }: ObservedCluster, { nodes: names, gone }: RemoveNodeRequest): boolean {
   const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);
   return gone !== 'replaced' && workers.length > 0 && workers.every(({ name }) => names.includes(name));
 }
 
-const selectNodes = ({ nodes, unreachable }: FoundCluster, request: RemoveNodeRequest): NamedNode[] =>
+const selectNodes = ({ nodes, unreachable }: ObservedCluster, request: RemoveNodeRequest): NamedNode[] =>
   [...nodes, ...unreachable].filter(({ name }) => request.nodes.includes(name));
 
 /** Returns the reasons why the nodes cannot be removed as requested. */
-function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Problem[] {
+function checkRemovable(cluster: ObservedCluster, request: RemoveNodeRequest): Problem[] {
   const { unreachable, record } = cluster;
   const known = record.nodes.map(({ name }) => name);
   return request.nodes.flatMap((node): Problem[] => {
@@ -106,7 +106,7 @@ function checkRemovable(cluster: FoundCluster, request: RemoveNodeRequest): Prob
  * Refuses to remove a host as permanently lost while it is still running. A reachable host without any of the cluster's files
  * counts as lost: it is another machine, or was reinstalled.
  */
-function checkHostLost({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
+function checkHostLost({ record, observed: { hosts } }: ObservedCluster, node: string): Problem[] {
   const host = { host: node };
   const isReachable = hosts.some(({ host: name, signs: clusterFiles }) => name === node && clusterFiles.length > 0);
   if (isReachable) return [problem('leave.answers', {}, host)];
@@ -116,7 +116,7 @@ function checkHostLost({ record, observed: { hosts } }: FoundCluster, node: stri
   return isReady ? [problem('leave.still-ready', {}, host)] : [];
 }
 
-function buildSteps(cluster: FoundCluster, site: Site, request: RemoveNodeRequest, nodes: readonly NamedNode[]): StepDraft[] {
+function buildSteps(cluster: ObservedCluster, site: Site, request: RemoveNodeRequest, nodes: readonly NamedNode[]): StepDraft[] {
   let previousMasterIds: readonly StepId[] = [];
   const onFirstMaster = { phase: removalPhase, node: site.first } as const;
   const drains = areHostsLost(request)

@@ -78,7 +78,7 @@ export function kubeletResources({ spec }: RestartSite, node: SiteNode, leaves: 
       unit: node.layout.kubeletUnit,
       started: true,
       watch: files.map((file) => file.path),
-      ...(probe && { serves: probe }),
+      ...(probe && { readinessProbe: probe }),
     },
     ...(servesDefaultCertificate(spec) ? [healthCheck(kubeletServes(node.layout, node.nodeAddress), 60)] : []),
   ];

@@ -117,7 +117,7 @@ export function planMemberRebuild(
   const startResources: Resource[] = isExternal
     ? [
         { kind: 'file', path: bootstrapMarker, mode: 0o600, content: `${site.cluster}\n` },
-        { ...etcdService(site, node), serves: etcdLearnerProbe(site, node) },
+        { ...etcdService(site, node), readinessProbe: etcdLearnerProbe(site, node) },
       ]
     : [
         ...restartUnitOnce(context, layout.kubeletUnit, 'learner'),

@@ -74,7 +74,7 @@ export function restartApiServer(context: RepairContext, node: SiteNode, markerN
 
 function startService({ spec }: Site, unit: string): ServiceResource {
   const probe = unit === layout.kubeletUnit ? kubeletHealthProbe(spec, layout) : undefined;
-  return { kind: 'service', unit, started: true, watch: [], ...(probe && { serves: probe }) };
+  return { kind: 'service', unit, started: true, watch: [], ...(probe && { readinessProbe: probe }) };
 }
 
 /**

@@ -4,7 +4,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { clean, removeNode } from '../../plan/steps/node-lifecycle.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { cleanHostSteps } from '../clean-host.ts';
-import { type FoundCluster, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type Planner, states } from '../operation.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
 import { listKubeNodes } from '../planner/drain.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -22,7 +22,8 @@ export const reset: Planner<ResetRequest> = {
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
   // after an interruption, a partly deleted cluster keeps degrading
-  toleratesState: (state, { nodes }) => nodes === undefined && (state === states.degraded || state === states.unresponsive),
+  toleratesClusterState: (state, { nodes }) =>
+    nodes === undefined && (state === states.degraded || state === states.unresponsive),
   plan: (cluster, request) => {
     const { nodes, unreachable } = cluster;
     const isSelected = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
@@ -52,7 +53,7 @@ export const reset: Planner<ResetRequest> = {
 };
 
 /** Deletes the Node that the kubelet of a removed host registered again when the host came back. */
-function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
+function deleteStaleNode(cluster: ObservedCluster, node: SiteNode): StepDraft[] {
   const { record, first: healthyMaster } = cluster;
   const isRecorded = record.nodes.some(({ name, hostname }) => name === node.name || hostname === node.hostname);
   const isRegistered = listKubeNodes(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
@@ -61,7 +62,7 @@ function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   return [{ phase: removalPhase, kind: removeNode, node: healthyMaster, target: node, needs: [stepId(clean, node)], resources }];
 }
 
-const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
+const checkTypedName = ({ spec }: ObservedCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
   typed === spec.name ? [] : [problem('reset.not-named', { typed, name: spec.name })];
 
 /**
@@ -69,7 +70,7 @@ const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRe
  * reset.
  */
 function checkResettable(
-  { cluster: clusterUid, nodes, unreachable, record, state, observed, isDeleted }: FoundCluster,
+  { cluster: clusterUid, nodes, unreachable, record, state, observed, isDeleted }: ObservedCluster,
   names: readonly string[],
 ): Problem[] {
   const known = [...nodes, ...unreachable].map(({ name }) => name);

@@ -10,7 +10,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { type Backup, isScheduled, inferBackupVersion } from '../../cluster/backups/backup.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { stoppedManifestPath } from './steps.ts';
 import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
@@ -34,7 +34,7 @@ const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
  * @param isResumed whether an interrupted restore is resumed; the API then shows stale Node objects from the backup
  */
 export function checkExcludedMasters(
-  { observed: { hosts }, record }: FoundCluster,
+  { observed: { hosts }, record }: ObservedCluster,
   excluded: readonly string[],
   answers: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
@@ -66,7 +66,7 @@ function requiredKeys({ name, record, encryption }: Backup): readonly string[] {
 }
 
 /** Returns the reason why the API servers could not decrypt a backup's Secrets, if there is one. */
-export function checkSecretsReadable({ record, secretsKey }: FoundCluster, backup: Backup): Problem[] {
+export function checkSecretsReadable({ record, secretsKey }: ObservedCluster, backup: Backup): Problem[] {
   const keys = requiredKeys(backup);
   const canDecrypt = keys.includes(encryptedPrefix)
     ? encryptsSecrets
@@ -89,7 +89,7 @@ export const versionsQuery = (layout: HostLayout): string[] => [
  * @returns the problems that block the restore (`refused`), and warnings
  */
 export function checkBackupVersions(
-  { record, backups, observed, masters }: FoundCluster,
+  { record, backups, observed, masters }: ObservedCluster,
   backup: Backup,
   getResult: AnswerTo,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {

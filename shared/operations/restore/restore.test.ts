@@ -9,7 +9,7 @@ import { buildPlan } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
 import { assembleSite } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { restore } from './restore.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { versionsQuery } from './guards.ts';
@@ -23,7 +23,7 @@ interface Overrides {
   readonly backup?: Partial<Backup>;
 }
 
-function buildCluster(options: FixtureOptions = {}, { hosts = {}, facts = {}, backup = {} }: Overrides = {}): FoundCluster {
+function buildCluster(options: FixtureOptions = {}, { hosts = {}, facts = {}, backup = {} }: Overrides = {}): ObservedCluster {
   const spec = buildTestSpec(options);
   const record = buildTestRecord(spec);
   const site = assembleSite(spec, clusterUid, buildAllFacts(spec, facts), buildTestBundle(spec), { record });
@@ -54,7 +54,7 @@ const respondRestored = (...restored: readonly boolean[]): Respond =>
   respondWithPeers(...restored.map((isRestored) => (isRestored ? addresses : undefined)));
 const noneRestored = respondRestored(false, false, false);
 const codes = ({ refused }: PlannedOperation): string[] => refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
-const stepIds = (cluster: FoundCluster, { steps }: PlannedOperation): string[] =>
+const stepIds = (cluster: ObservedCluster, { steps }: PlannedOperation): string[] =>
   buildPlan(cluster, steps).steps.map(({ id }) => id);
 
 describe('the plan of a restore', () => {
@@ -232,7 +232,7 @@ describe('the version check of a restore', () => {
   const { version: recorded } = buildTestSpec().kubernetes;
   const minor = (offset: number): string => `1.${Number(recorded.split('.')[1]) + offset}.2`;
   const backupWithVersions = (...kubernetes: string[]): Partial<Backup> => ({ schema: 'barque-backup/v3', kubernetes });
-  const problemCodes = (cluster: FoundCluster, runningVersion: string): string[] => {
+  const problemCodes = (cluster: ObservedCluster, runningVersion: string): string[] => {
     const images = { status: 0, output: `    image: registry.k8s.io/kube-apiserver:v${runningVersion}\n` };
     const { refused, warnings } = planWith(restore, cluster, request, (query) =>
       query.argv.join() === versionsQuery(barqueLayout).join() ? images : noneRestored(query),

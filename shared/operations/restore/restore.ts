@@ -7,7 +7,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
-import { type FoundCluster, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type Planner, states } from '../operation.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
 import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
@@ -124,12 +124,12 @@ export const restore: Planner<RestoreRequest> = {
 };
 
 /** The masters in the workspace's record that cannot take part in the restore: they are unreachable or were wiped. */
-const absentMasters = ({ record, masters }: FoundCluster): NodeIdentity[] =>
+const absentMasters = ({ record, masters }: ObservedCluster): NodeIdentity[] =>
   record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
 
 /** The revision is recorded when a restore starts, because it must be the same on all members, whenever each is restored. */
 function chooseRevision(
-  { record: { restore: lastRestore, seen: lastObserved }, observed, backups }: FoundCluster,
+  { record: { restore: lastRestore, seen: lastObserved }, observed, backups }: ObservedCluster,
   backup: Backup,
   requestedAt: string,
   isResumed: boolean,
@@ -149,12 +149,12 @@ function chooseRevision(
  * Whether etcd's current data is worth a backup. A member that restarted empty, or a split cluster, keeps its data on its own
  * disk.
  */
-const hasCurrentData = ({ state, record: { seen: lastObserved }, observed }: FoundCluster): boolean =>
+const hasCurrentData = ({ state, record: { seen: lastObserved }, observed }: ObservedCluster): boolean =>
   state.kind !== states.dataDiverged &&
   observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(lastObserved?.revision ?? 0));
 
 /** Whether a node joined after the backup, possibly replacing a node of the same name. */
-function hasJoinedSince(cluster: FoundCluster, backup: Backup, name: string): boolean {
+function hasJoinedSince(cluster: ObservedCluster, backup: Backup, name: string): boolean {
   const { hostname, joinedAt = 0 } = identityOf(cluster.record, name) ?? {};
   const isKnown = backup.record.nodes.some((node) => node.hostname === hostname);
   return !isKnown || joinedAt > parseBackupTime(backup.name) || isFromPreviousCluster(backup.kubeSystem, cluster.record);
@@ -207,7 +207,7 @@ const findImmutableChanges = (backup: Backup, record: ClusterRecord): string[] =
 const headroomBytes = 256 * 1024 * 1024;
 
 function findBlockers(
-  found: FoundCluster,
+  found: ObservedCluster,
   backup: Backup,
   masters: readonly SiteNode[],
   pending: readonly SiteNode[],

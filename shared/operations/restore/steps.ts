@@ -15,7 +15,7 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { initialTaints } from '../../templates/kubeadm.ts';
 import { type Backup, snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
-import type { FoundCluster } from '../operation.ts';
+import type { ObservedCluster } from '../operation.ts';
 import { previousDataPath, restoreMemberCommand } from './new-member.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
@@ -47,7 +47,7 @@ export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stopp
  * server starts before all members have the same data. A master that loses power in between starts nothing on boot, because its
  * static pod manifests are moved out of the kubelet's directory.
  */
-export function restoreSteps(cluster: FoundCluster, context: RestoreContext): StepDraft[] {
+export function restoreSteps(cluster: ObservedCluster, context: RestoreContext): StepDraft[] {
   const { backup, requestedAt, masters, restored, joined: joinedSinceBackup, gone: removedNodes } = context;
   const { spec, nodes, first: respondingMaster, cluster: clusterUid } = cluster;
   const isExternal = spec.etcd.topology === 'external';

@@ -11,7 +11,7 @@ import * as power from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import type { ShutDownRequest } from './request.ts';
 
 /**
@@ -34,7 +34,7 @@ export const shutDown: Planner<ShutDownRequest> = {
 // without its kubelet no container starts again
 const stopKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
 
-function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
+function buildSteps(cluster: ObservedCluster, powerOff: boolean): StepDraft[] {
   const { spec, nodes, masters, first: firstMaster } = excludeWipedHosts(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
   const stepsOn = (
@@ -79,7 +79,7 @@ function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
  * Whether all etcd members are serving, so that their data can be compared. If they agree after writes have stopped, no data is
  * lost when a master does not come back.
  */
-const hasAllEtcdMembers = ({ record, observed }: FoundCluster): boolean =>
+const hasAllEtcdMembers = ({ record, observed }: ObservedCluster): boolean =>
   record.nodes
     .filter(({ master }) => master)
     .every(({ name }) => isServing(observed.hosts.find(({ host }) => host === name)?.etcd));

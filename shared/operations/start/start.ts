@@ -7,7 +7,7 @@ import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import type { StartRequest } from './request.ts';
 import { startNode } from './steps.ts';
 
@@ -17,7 +17,7 @@ import { startNode } from './steps.ts';
  */
 export const start: Planner<StartRequest> = {
   awaitsHosts: true,
-  toleratesState: () => true,
+  toleratesClusterState: () => true,
   plan: (found) => {
     const cluster = excludeWipedHosts(found);
     const steps = cluster.nodes.map((node): StepDraft => ({
@@ -39,13 +39,13 @@ export const start: Planner<StartRequest> = {
   },
 };
 
-function buildResources(cluster: FoundCluster, node: SiteNode): Resource[] {
+function buildResources(cluster: ObservedCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;
   const probe = kubeletHealthProbe(spec, node.layout);
   return [
     // a running member is not restarted even if its files are newer, because all members would restart at once
     ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
-    { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { serves: probe }) },
+    { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { readinessProbe: probe }) },
     ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 300)] : []),
   ];
 }

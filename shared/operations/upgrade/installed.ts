@@ -4,7 +4,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { parseBaseline } from '../../health/baseline.ts';
 import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
-import type { FoundCluster } from '../operation.ts';
+import type { ObservedCluster } from '../operation.ts';
 import { manifestCommandUnit } from '../planner/reconfigure/kubeadm-manifests.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 import { parsePinnedImages } from './staged.ts';
@@ -57,13 +57,13 @@ const newerQueries = (pod: string): string[][] =>
 const baselineQuery = ['cat', layout.baseline];
 const manifestsQuery = ['sha256sum', ...controlPlanePods.map((pod) => manifestPath(layout, pod))];
 
-const etcdQuery = ({ spec }: FoundCluster): string[] =>
+const etcdQuery = ({ spec }: ObservedCluster): string[] =>
   spec.etcd.topology === 'stacked' ? ['grep', '-h', 'image:', manifestPath(layout, 'etcd')] : [`${layout.bin}/etcd`, '--version'];
 
-const findReportedEtcdVersion = ({ observed }: FoundCluster, name: string): string | undefined =>
+const findReportedEtcdVersion = ({ observed }: ObservedCluster, name: string): string | undefined =>
   extractVersion(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
 
-export const installedVersionQueries = (cluster: FoundCluster): HostQuery[] =>
+export const installedVersionQueries = (cluster: ObservedCluster): HostQuery[] =>
   cluster.nodes.flatMap(({ name: host, master }) =>
     [
       ...[digestsQuery, flagsQuery, workDirectoryQuery],
@@ -72,7 +72,7 @@ export const installedVersionQueries = (cluster: FoundCluster): HostQuery[] =>
     ].map((argv) => ({ host, argv })),
   );
 
-export function parseInstalledVersions(node: SiteNode, cluster: FoundCluster, getResult: AnswerTo): InstalledVersions {
+export function parseInstalledVersions(node: SiteNode, cluster: ObservedCluster, getResult: AnswerTo): InstalledVersions {
   const {
     observed: { hosts },
     record,

@@ -14,7 +14,7 @@ import { imagesForNode, podImages } from '../../needs/images.ts';
 import { selectedComponents, checkHostRequirements, checkVersionRequirements } from '../../needs/requirements.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { refusesCgroup } from '../../spec/system-verification.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { listKubeNodes } from '../planner/drain.ts';
 import { apiServerUrl } from '../planner/restart.ts';
 import { withVersion } from './control-plane.ts';
@@ -40,12 +40,12 @@ const replicasQuery = [
   'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.replicas}{"\\n"}{end}',
 ];
 
-const workloadsQuery = ({ first: respondingMaster }: FoundCluster): HostQuery => ({
+const workloadsQuery = ({ first: respondingMaster }: ObservedCluster): HostQuery => ({
   host: respondingMaster.name,
   argv: replicasQuery,
 });
 
-export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
+export const preflightQueries = (cluster: ObservedCluster): HostQuery[] => [
   ...cluster.masters.map((master) => ({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) })),
   workloadsQuery(cluster),
 ];
@@ -55,7 +55,7 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
  * the cause.
  */
 export function unavailableNodes(
-  { unreachable, state, nodes }: FoundCluster,
+  { unreachable, state, nodes }: ObservedCluster,
   installed: readonly InstalledVersions[],
 ): Problem[] {
   const isResumed = installed.some((one) => one.isUpgradeInProgress);
@@ -82,7 +82,7 @@ export const oldestMinor = (installed: readonly InstalledVersions[], from: strin
  * Reports an unfinished apply: an upgrade writes the last fully applied settings, which would undo its changes. This blocks the
  * upgrade only while the apply can still be finished, that is, before any master was upgraded.
  */
-export function checkUnfinishedApply({ record }: FoundCluster, installed: readonly InstalledVersions[]): Findings {
+export function checkUnfinishedApply({ record }: ObservedCluster, installed: readonly InstalledVersions[]): Findings {
   const attempted = (record.attempted ?? []).map((spec) => withVersion(spec, record.spec.kubernetes.version));
   const paths = [...new Set(attempted.flatMap((spec) => diffSpecs(record.spec, spec, []).map(({ path }) => path)))];
   const problems = paths.length === 0 ? [] : [problem('upgrade.apply-unfinished', { paths })];
@@ -94,7 +94,7 @@ export function checkUnfinishedApply({ record }: FoundCluster, installed: readon
 }
 
 /** The Nodes that joined without Barque, such as by its join command. */
-export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
+export function unmanagedNodes(cluster: ObservedCluster): KubeNode[] {
   const recorded = new Set(cluster.record.nodes.map(({ hostname }) => hostname));
   return listKubeNodes(cluster).filter(({ name }) => !recorded.has(name));
 }
@@ -181,7 +181,7 @@ export const editedManifests = (installed: readonly InstalledVersions[]): Proble
     .map(({ node, edited: paths }) => problem('upgrade.edited-manifests', { paths }, { host: node.name }));
 
 /** The APIs that clients have used and that the target version does not serve. */
-export function checkRemovedApis(cluster: FoundCluster, version: string, resultOf: AnswerTo): Problem[] {
+export function checkRemovedApis(cluster: ObservedCluster, version: string, resultOf: AnswerTo): Problem[] {
   return cluster.masters.flatMap((master) => {
     const { status, output } = resultOf({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) });
     const started = Number(new RegExp(`^${startMetric} (\\S+)$`, 'm').exec(output)?.[1]);
@@ -193,7 +193,7 @@ export function checkRemovedApis(cluster: FoundCluster, version: string, resultO
 }
 
 /** The workloads that are down while their only pod moves. */
-export function singleReplicaWarnings(cluster: FoundCluster, resultOf: AnswerTo): Problem[] {
+export function singleReplicaWarnings(cluster: ObservedCluster, resultOf: AnswerTo): Problem[] {
   const workloads = [...resultOf(workloadsQuery(cluster)).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm)].map(
     ([, name = '']) => name,
   );

@@ -4,7 +4,7 @@ import { tryParseJson } from '../../model/text/json.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import type { InstalledVersions } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
@@ -23,10 +23,10 @@ const alphaApis = [
   { api: 'scheduling.k8s.io/v1alpha2', resources: ['workloads', 'podgroups'], minor: 37, storedUntil: 36 },
 ] as const;
 
-const crossesMinor = ({ spec, bundle }: FoundCluster, minor: number): boolean =>
+const crossesMinor = ({ spec, bundle }: ObservedCluster, minor: number): boolean =>
   minorOf(spec.kubernetes.version) < minor && minor <= minorOf(bundle?.kubernetes ?? '');
 
-const objectsQuery = ({ first: respondingMaster }: FoundCluster, api: string, resource: string): HostQuery => ({
+const objectsQuery = ({ first: respondingMaster }: ObservedCluster, api: string, resource: string): HostQuery => ({
   host: respondingMaster.name,
   argv: [...kubectl(layout), 'get', '--raw', `/apis/${api}/${resource}?limit=1`],
 });
@@ -36,7 +36,7 @@ const nonEmptyList = z.object({ items: z.array(z.unknown()).min(1) });
 const environmentFiles = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
 
 /** The read-only commands whose results `requiredActions` needs. */
-export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
+export const requiredActionQueries = (cluster: ObservedCluster): HostQuery[] => [
   ...alphaApis
     .filter(({ minor }) => crossesMinor(cluster, minor))
     .flatMap(({ api, resources }) => resources.map((resource) => objectsQuery(cluster, api, resource))),
@@ -45,7 +45,7 @@ export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
 
 /** Finds what blocks the upgrade (`refused`), and what deserves a warning. */
 export function requiredActions(
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   installed: readonly InstalledVersions[],
   queryResult: AnswerTo,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
@@ -75,7 +75,7 @@ export function requiredActions(
 }
 
 function removedExtraArgs(
-  { spec, bundle }: FoundCluster,
+  { spec, bundle }: ObservedCluster,
   { node, kubelet = spec.kubernetes.version }: InstalledVersions,
   queryResult: AnswerTo,
 ): Problem[] {

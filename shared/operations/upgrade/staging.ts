@@ -10,7 +10,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { emptyBlobStores } from '../../plan/steps/core.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { FoundCluster, Planner } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import { removeBlobStores } from '../planner/handover.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
@@ -25,7 +25,7 @@ const toUpgradeRequest = (request: StageRequest): UpgradeRequest => ({ ...reques
 /** Plans the upgrade, and runs only its transfers: images are imported and pinned, and binaries go to the staging directory. */
 export const stageUpgrade: Planner<StageRequest> = {
   queries: (cluster, request) => upgrade.queries?.(cluster, toUpgradeRequest(request)) ?? [],
-  toleratesState: () => true,
+  toleratesClusterState: () => true,
   plan: (cluster, request, getResult) => {
     const { bundle, masters, workers } = cluster;
     if (bundle === undefined) throw new Error('cannot stage the upgrade: no bundle was opened');
@@ -148,7 +148,7 @@ const emptyStoresStep = (node: SiteNode): StepDraft => ({
 const versionsQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: controlPlaneQuery(layout) });
 
 /** Once the control plane runs a staged version, its images must stay pinned. */
-function checkUpgradeNotStarted({ masters, record }: FoundCluster, getResult: AnswerTo): Problem[] {
+function checkUpgradeNotStarted({ masters, record }: ObservedCluster, getResult: AnswerTo): Problem[] {
   const recorded = record.spec.kubernetes.version;
   const running = masters.flatMap((master) => parseControlPlaneVersions(getResult(versionsQuery(master)).output));
   const newer = running.find((version) => version !== recorded);
@@ -158,7 +158,7 @@ function checkUpgradeNotStarted({ masters, record }: FoundCluster, getResult: An
 /** Undoes staging: deletes the binaries and unpins the images. */
 export const unstageUpgrade: Planner<unknown> = {
   queries: ({ nodes, masters }) => [...stagedQueries(nodes), ...masters.map(versionsQuery)],
-  toleratesState: () => true,
+  toleratesClusterState: () => true,
   plan: (cluster, _request, getResult) => ({
     refused: checkUpgradeNotStarted(cluster, getResult),
     warnings: cluster.unreachable.map(({ name }) => problem('upgrade.still-staged', {}, { host: name })),

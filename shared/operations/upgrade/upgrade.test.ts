@@ -9,7 +9,7 @@ import { controlPlaneImages, intermediateImages, listIntermediateBinaries } from
 import { problem } from '../../problems/problem.ts';
 import { renderChangeRequest } from '../../reports/change-request.ts';
 import { clusterSpec, type ClusterSpec } from '../../spec/cluster-spec.ts';
-import type { FoundCluster, PlannedOperation } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { stepIds } from '../planner/components.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { planMonitoring } from '../planner/monitoring.ts';
@@ -186,7 +186,7 @@ describe('upgrading a customised cluster', () => {
     readonly spec?: ClusterSpec;
     /** Command output, keyed by a substring of the host and the arguments. */
     readonly answers?: Readonly<Record<string, string>>;
-    readonly change?: (cluster: FoundCluster) => FoundCluster;
+    readonly change?: (cluster: ObservedCluster) => ObservedCluster;
     readonly request?: Partial<UpgradeRequest>;
     readonly isStaging?: boolean;
   }
@@ -241,7 +241,7 @@ describe('upgrading a customised cluster', () => {
   });
 
   test('is refused after an unfinished apply, unless the control plane is already ahead and an apply is impossible', () => {
-    const change = (cluster: FoundCluster): FoundCluster => ({
+    const change = (cluster: ObservedCluster): ObservedCluster => ({
       ...cluster,
       record: { ...cluster.record, attempted: [{ ...cluster.spec, hardening: 'strict' }] },
     });
@@ -255,7 +255,7 @@ describe('upgrading a customised cluster', () => {
   test('requires allowUnmanaged for a node that joined without Barque, and checks its version skew', () => {
     const withNode =
       (version: string) =>
-      (cluster: FoundCluster): FoundCluster => {
+      (cluster: ObservedCluster): ObservedCluster => {
         const node = { name: 'gpu-1', uid: 'u', ready: true, address: '10.1.0.9', version };
         const hosts = cluster.observed.hosts.map((host) =>
           host.api?.kind === 'answers' ? { ...host, api: { ...host.api, nodes: [...host.api.nodes, node] } } : host,
@@ -294,7 +294,7 @@ describe('upgrading a customised cluster', () => {
       ...node,
       facts: { ...node.facts, mounts: node.facts.mounts.map((mount) => ({ ...mount, freeBytes: 1e8 })) },
     });
-    const change = (cluster: FoundCluster): FoundCluster => ({ ...cluster, workers: cluster.workers.map(shrink) });
+    const change = (cluster: ObservedCluster): ObservedCluster => ({ ...cluster, workers: cluster.workers.map(shrink) });
     expect(planUpgrade({ change, isStaging: true }).refused).toMatchObject([{ code: 'upgrade.no-room', host: 'w1' }]);
   });
 
@@ -352,7 +352,7 @@ describe('upgrading a customised cluster', () => {
   });
 
   test('reads the version of an unresponsive etcd member from its binary', () => {
-    const change = (cluster: FoundCluster): FoundCluster => {
+    const change = (cluster: ObservedCluster): ObservedCluster => {
       const hosts = cluster.observed.hosts.map(({ etcd, ...host }) => ({
         ...host,
         ...(etcd && host.host !== 'm3' && { etcd: { ...etcd, version: '3.6.16' } }),

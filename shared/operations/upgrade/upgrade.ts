@@ -14,7 +14,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { kubeadmConfigMap, kubeletConfigMap } from '../../templates/cluster-settings.ts';
 import { snapshotCleanup } from '../planner/snapshot/steps.ts';
 import { type BackupFirst, backupFirst } from '../planner/snapshot/backup-first.ts';
-import { type FoundCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
+import { type ObservedCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
 import {
   cordonedNodeWarnings,
   listKubeNodes,
@@ -58,7 +58,7 @@ import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import type { HostQuery } from '../queries.ts';
 
-const queries = (cluster: FoundCluster): HostQuery[] => [
+const queries = (cluster: ObservedCluster): HostQuery[] => [
   servicesQuery(cluster),
   cordonsQuery(cluster.first),
   unreadyPodsQuery(cluster.first),
@@ -87,7 +87,7 @@ export interface UpgradeIntent extends PlannedOperation {
 export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
-  toleratesState: (state) => state !== states.unresponsive,
+  toleratesClusterState: (state) => state !== states.unresponsive,
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, resultOf) => {
     const cordons = resultOf(cordonsQuery(cluster.first));
@@ -195,7 +195,7 @@ export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
 
 /** Builds the `Site` (spec, host facts and bundle) as it will be after the upgrade. No node joins. */
 function buildTarget(
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   installed: readonly InstalledVersions[],
 ): { readonly site: Site; readonly settings: UpgradeSettings } {
   const { bundle, spec, wanted: desiredSpec = spec } = cluster;
@@ -221,7 +221,7 @@ function buildTarget(
 
 /** Sorts partly upgraded masters first, so they finish before the next drain even if etcd's leader has changed since. */
 function startedMastersFirst(
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   installed: readonly InstalledVersions[],
   version: string,
 ): InstalledVersions[] {
@@ -236,7 +236,7 @@ const finalBackupLabel = 'upgraded';
 
 /** The backups by stage label: one before each Kubernetes version, one before the last etcd version, and one at the end. */
 function planBackups(
-  cluster: FoundCluster,
+  cluster: ObservedCluster,
   { kubernetes, etcd }: UpgradePath,
   { skipBackup = false }: UpgradeRequest,
 ): Map<string, BackupFirst> {

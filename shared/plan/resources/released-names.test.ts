@@ -28,3 +28,9 @@ test('a command keeps its released fields', () => {
     guard: { absent: '/a', silent: ['s'] },
   });
 });
+
+test('a service keeps the released name of its readiness probe', () => {
+  const common = { kind: 'service', unit: 'u', started: true, watch: [] } as const;
+  const probe = { argv: ['a'], restart: true, timeoutSeconds: 1 };
+  expect(toReleasedResource({ ...common, readinessProbe: probe })).toStrictEqual({ ...common, serves: probe });
+});

@@ -14,6 +14,7 @@ const kindNames: Readonly<Partial<Record<string, string>>> = {
 const fieldNames = {
   command: { resumeWith: 'again', diagnostics: 'tells', retryOn: 'passing' },
   guard: { printsNothing: 'silent' },
+  service: { readinessProbe: 'serves' },
   staticPods: { replaceTimeoutSeconds: 'kubeletSeconds' },
   healthCheck: { check: 'proof' },
   check: { unreachableNodes: 'away', workloads: 'of', queriedMaster: 'asked', deadlineFile: 'until' },
@@ -26,6 +27,7 @@ const renameKeys = (object: object, names: Readonly<Record<string, string>>): ob
   Object.fromEntries(Object.entries(object).map(([key, value]: [string, unknown]) => [names[key] ?? key, value]));
 
 function releasedFields(resource: Resource): object {
+  if (resource.kind === 'service') return renameKeys(resource, fieldNames.service);
   if (resource.kind === 'static-pods') return renameKeys(resource, fieldNames.staticPods);
   if (resource.kind === 'command') {
     const guard = resource.guard && { guard: renameKeys(resource.guard, fieldNames.guard) };

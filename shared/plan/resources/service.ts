@@ -10,7 +10,7 @@ export interface ServiceResource {
   readonly unit: string;
   readonly started: boolean;
   readonly watch: readonly string[];
-  readonly serves?: ReadinessProbe;
+  readonly readinessProbe?: ReadinessProbe;
 }
 
 /** Checks that a running unit is ready. systemd's `active` only means that the process exists. */

@@ -2,7 +2,7 @@ import { rm, statfs } from 'node:fs/promises';
 import { z } from 'zod';
 import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
 import { kubeSystemUid } from '../../../../shared/operations/planner/snapshot/steps.ts';
-import type { FoundCluster } from '../../../../shared/operations/operation.ts';
+import type { ObservedCluster } from '../../../../shared/operations/operation.ts';
 import {
   type Backup,
   formatBackupName,
@@ -42,7 +42,7 @@ export type SnapshotStore = (...args: [...Parameters<SaveSnapshot>, tested?: fal
  */
 export function createSnapshotStore(
   workspace: Workspace,
-  existingCluster: FoundCluster,
+  existingCluster: ObservedCluster,
   nodes: ReadonlyMap<string, Node> = new Map(),
 ): SnapshotStore {
   /** The final names of labelled backups by planned name, so that a transfer resumes under the same name after a lost connection. */

@@ -144,7 +144,7 @@ function service(port: number, node: ComponentNode): Resource {
     unit: layout.registryUnit,
     started: true,
     watch: [binary, config, certificatePath, key, unit],
-    serves: readinessProbe,
+    readinessProbe,
   };
 }
 

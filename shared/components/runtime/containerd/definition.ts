@@ -84,7 +84,7 @@ export const containerd = runtime({
           started: true,
           watch: [...binaries.map(({ path }) => path), layout.containerdConfig, unit],
           // the readiness probe
-          serves: criProbe,
+          readinessProbe: criProbe,
         },
       ];
     },

@@ -161,7 +161,7 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
     {
       ...{ kind: 'service', unit: directorUnit, started: true, watch: [] },
       // the readiness probe
-      serves: { argv: ['sh', script, 'ready'], restart: true, timeoutSeconds: 60 },
+      readinessProbe: { argv: ['sh', script, 'ready'], restart: true, timeoutSeconds: 60 },
     },
     {
       ...{ kind: 'command', unit: 'reload-lvs', argv: ['systemctl', 'reload', directorUnit] },

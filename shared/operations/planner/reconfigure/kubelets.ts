@@ -63,7 +63,7 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
           unit: layout.kubeletUnit,
           started: true,
           watch: [settingsPath, layout.kubeletConfig, ...certificate.map(({ path }) => path)],
-          ...(probe && { serves: probe }),
+          ...(probe && { readinessProbe: probe }),
         },
         // reserved memory may leave too little for a master's pods; the update must then stop before the next master
         ...(node.master

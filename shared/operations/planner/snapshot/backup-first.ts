@@ -1,6 +1,6 @@
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
-import type { BackupPolicy, FoundCluster } from '../../operation.ts';
+import type { BackupPolicy, ObservedCluster } from '../../operation.ts';
 import { planBackup, kubeSystemUid } from './steps.ts';
 import { formatBackupName, parseBackupTime } from '../../../cluster/backups/backup.ts';
 
@@ -26,7 +26,10 @@ const maxBackupAgeMs = 60 * 60_000;
 const none: BackupFirst = { steps: [], refused: [], warnings: [] };
 
 /** Plans the backup before an operation. A backup is reused only if an earlier attempt of the same request took it. */
-export function backupFirst(cluster: FoundCluster, { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions): BackupFirst {
+export function backupFirst(
+  cluster: ObservedCluster,
+  { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions,
+): BackupFirst {
   const hasNoData = kubeSystemUid(cluster) === undefined || cluster.isDeleted === true || cluster.state.kind === 'absent';
   if (policy === 'none' || hasNoData) return none;
   const latest = cluster.backups.at(-1)?.name ?? '';

@@ -11,7 +11,7 @@ import type { SiteNode } from '../../../cluster/site.ts';
 import * as steps from '../../../plan/steps/backup.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import { testRestore } from './test-restore.ts';
-import type { CleanupStep, FoundCluster } from '../../operation.ts';
+import type { CleanupStep, ObservedCluster } from '../../operation.ts';
 import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
 
 /** The names of the backups that a step copies to the workspace. */
@@ -55,7 +55,7 @@ export const maxEtcdBytes = 8 * 1024 ** 3;
 const headroomBytes = 256 * 1024 * 1024;
 
 /** Plans a backup, whose last step copies it to the workspace, or returns why none is possible now. */
-export function planBackup(cluster: FoundCluster, name: string): StepDraft[] | { readonly refused: Problem } {
+export function planBackup(cluster: ObservedCluster, name: string): StepDraft[] | { readonly refused: Problem } {
   const source = chooseSnapshotSource(cluster);
   if (source === undefined) return { refused: problem('backup.no-member', {}) };
   const { node, size } = source;
@@ -97,7 +97,13 @@ export function planBackup(cluster: FoundCluster, name: string): StepDraft[] | {
 }
 
 /** The steps after a snapshot is taken: a test restore, and the copy to the workspace. */
-export function verifyAndSaveSteps(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
+export function verifyAndSaveSteps(
+  cluster: ObservedCluster,
+  node: SiteNode,
+  name: string,
+  path: string,
+  size: number,
+): StepDraft[] {
   const verifyStep: StepDraft = {
     phase: 'etcd',
     kind: steps.verifySnapshot,
@@ -127,13 +133,14 @@ export function verifyAndSaveSteps(cluster: FoundCluster, node: SiteNode, name: 
 export const kubeSystemUid = ({
   observed,
   record: { seen: lastObserved },
-}: Pick<FoundCluster, 'observed' | 'record'>): string | undefined => observedUidAndRevision(observed)?.uid ?? lastObserved?.uid;
+}: Pick<ObservedCluster, 'observed' | 'record'>): string | undefined =>
+  observedUidAndRevision(observed)?.uid ?? lastObserved?.uid;
 
 /**
  * Chooses the master to take the snapshot from: a healthy follower, since it has the least load. Without a quorum, it prefers the
  * highest revision.
  */
-export function chooseSnapshotSource({ masters, observed }: FoundCluster): { node: SiteNode; size: number } | undefined {
+export function chooseSnapshotSource({ masters, observed }: ObservedCluster): { node: SiteNode; size: number } | undefined {
   const [best] = observed.hosts
     .flatMap(({ host, etcd }) => {
       const node = masters.find(({ name }) => name === host);
