@@ -13,12 +13,19 @@ const handedOver = z.strictObject({
   stood: z.boolean(),
 });
 /** Marks a workspace as a copy that another operator handed over. */
-export type HandoverMarker = Omit<z.infer<typeof handedOver>, 'schema'>;
+export type HandoverMarker = Pick<z.infer<typeof handedOver>, 'at' | 'by'> & { readonly wasDeployed: boolean };
 
 const fileOf = (dir: string) => join(dir, 'handed-over.json');
 
 /** Undefined if the workspace is not a copy. @throws {ProblemError} `workspace.broken` */
-export const readHandoverMarker = (dir: string): Promise<HandoverMarker | undefined> => readOwnedJson(fileOf(dir), handedOver);
+export async function readHandoverMarker(dir: string): Promise<HandoverMarker | undefined> {
+  const stored = await readOwnedJson(fileOf(dir), handedOver);
+  return stored && { at: stored.at, by: stored.by, wasDeployed: stored.stood };
+}
 
-export const writeHandoverMarker = (dir: string, marker: HandoverMarker): Promise<void> =>
-  writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-handed-over/v1', ...marker }, undefined, 2)}\n`, 0o600);
+export const writeHandoverMarker = (dir: string, { at, by, wasDeployed }: HandoverMarker): Promise<void> =>
+  writeDurably(
+    fileOf(dir),
+    `${JSON.stringify({ schema: 'barque-handed-over/v1', at, by, stood: wasDeployed }, undefined, 2)}\n`,
+    0o600,
+  );

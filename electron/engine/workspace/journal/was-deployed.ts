@@ -19,6 +19,6 @@ export async function wasDeployed(workspace: Workspace): Promise<boolean> {
     if (ends?.end?.outcome === 'success') return true;
     hasRuns ||= ends !== undefined;
   }
-  const { stood: wasDeployedAtHandover } = (await readHandoverMarker(workspace.dir)) ?? {};
+  const { wasDeployed: wasDeployedAtHandover } = (await readHandoverMarker(workspace.dir)) ?? {};
   return wasDeployedAtHandover ?? (!hasRuns && (await hasDeploymentStarted(workspace.dir)));
 }

@@ -102,7 +102,7 @@ async function writeCopy(
 
   const at = new Date().toISOString();
   const isDeployed = await wasDeployed(workspace);
-  await writeHandoverMarker(copy, { at, by, stood: isDeployed });
+  await writeHandoverMarker(copy, { at, by, wasDeployed: isDeployed });
 
   const reopened = new FileVault(path, options);
   await reopened.unlock(passphrase);
