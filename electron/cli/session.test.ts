@@ -28,7 +28,7 @@ const nonInteractiveConsole: Console = {
   lines: () => Promise.reject(new Error('asked for lines')),
 };
 
-test('only --local, never the workspace, selects the node that Barque itself runs on', async () => {
+test('the host that Barque itself runs on is taken from --local, never from a value stored in the workspace', async () => {
   const dir = join(folder, 'demo.barque');
   await createWorkspace(dir, 'demo', { spec: exampleSpec('three-masters-one-worker') });
   const intent = { schema: 'barque-intent/v1', bundle: '/media/site.barque', local: 'master-1' };

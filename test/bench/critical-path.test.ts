@@ -9,7 +9,7 @@ const sampleEverySecond = (usage: Readonly<Record<string, readonly number[]>>): 
   }));
 
 describe('the cost of a run on two shared processors', () => {
-  it('shortens a saturated interval to the processor time of its busiest host', () => {
+  it('counts an interval in which all processors are busy as the CPU time of the busiest host', () => {
     const samples = sampleEverySecond({ m1: [0.75], m2: [0.5], m3: [0.5], operator: [0.25] });
     expect(computeCost(samples, 2, 1)).toEqual({
       wall: 1,

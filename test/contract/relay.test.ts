@@ -21,8 +21,8 @@ const digestOf = (content: Buffer) => `sha256:${createHash('sha256').update(cont
 for (const shell of shells) {
   const missing = spawnSync(shell, ['-c', ':'], { argv0: 'sh' }).status !== 0;
   const skipReason = missing ? 'not installed' : process.getuid?.() === 0 ? undefined : 'needs root';
-  if (skipReason) describe(`a host that receives blobs in a relay chain: ${shell}`, () => it.skip(skipReason, () => undefined));
-  else describe(`a host that receives blobs in a relay chain: ${shell}`, () => defineTests(shell));
+  if (skipReason) describe(`a host that receives blobs to forward them: ${shell}`, () => it.skip(skipReason, () => undefined));
+  else describe(`a host that receives blobs to forward them: ${shell}`, () => defineTests(shell));
 }
 
 function defineTests(shell: string): void {

@@ -8,7 +8,7 @@ const minute = 60_000;
 const by = '王工';
 const reason = 'The network team routes this address to the masters';
 
-describe.skipIf(browser === undefined)('accepting a preflight blocker in practice mode (needs chromium)', () => {
+describe.skipIf(browser === undefined)('accepting a preflight blocker on simulated hosts (needs chromium)', () => {
   test(
     'requires a name and a reason, unblocks the wizard, can be revoked, and is listed in the saved and printed report',
     async () => {

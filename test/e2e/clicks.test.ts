@@ -39,7 +39,7 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
   }, minute);
   afterAll(() => ui.close());
 
-  test('is at most 10 from the first start to a practice cluster, and a background tab shows the progress and the end', async () => {
+  test('is at most 10 from first start to a simulated cluster; a background tab shows the progress and the end', async () => {
     const { page } = ui;
     const icon = async () => decodeURIComponent((await page.locator('link[rel=icon]').getAttribute('href')) ?? '');
     const title = expect.poll(() => page.title(), { timeout: minute });

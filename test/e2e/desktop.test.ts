@@ -32,7 +32,7 @@ const minute = 60_000;
 if (runtime === undefined) test.skip('the desktop UI: no Electron runtime here (ELECTRON_OVERRIDE_DIST_PATH names one)');
 else if (screen === undefined) test.skip('the desktop UI: neither a display nor Xvfb here');
 else
-  describe('the desktop UI in practice mode', () => {
+  describe('the desktop UI with simulated hosts', () => {
     let folder: string;
     let executable: string;
     beforeAll(async () => {

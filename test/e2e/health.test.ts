@@ -10,7 +10,7 @@ const browser = await provideBrowser();
 const { signal } = new AbortController();
 
 describe.skipIf(browser === undefined)(
-  'the health of a practice cluster, in a browser (needs chromium)',
+  'the health of a simulated cluster, in a browser (needs chromium)',
   { timeout: 480_000 },
   () => {
     let ui: UiSession;

@@ -82,7 +82,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
   afterAll(() => ui.close());
 
   test(
-    'works by keyboard alone, from the welcome page through a practice deployment to the handover and the overview',
+    'works by keyboard alone, from the welcome page through a simulated deployment to the handover page and the overview',
     async () => {
       const { page } = ui;
       const announced = await recordAnnouncements(page);

@@ -25,7 +25,7 @@ import { buildWebHost, startWebHost } from './web-process.ts';
 const browser = await provideBrowser();
 const minute = 60_000;
 
-describe.skipIf(browser === undefined)('the browser UI in practice mode (needs chromium)', () => {
+describe.skipIf(browser === undefined)('the browser UI with simulated hosts (needs chromium)', () => {
   test(
     'works from the first click to the report, with screenshots of every screen and without serious accessibility problems',
     async () => {

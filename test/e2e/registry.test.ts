@@ -7,7 +7,7 @@ import { openChecks, startPracticeCluster } from './page-actions.ts';
 const browser = await provideBrowser();
 const minute = 60_000;
 
-describe.skipIf(browser === undefined)('an external registry in practice mode (needs chromium)', () => {
+describe.skipIf(browser === undefined)('an external registry with simulated hosts (needs chromium)', () => {
   test(
     'is tested from every host, and tested again after each correction',
     async () => {

@@ -20,7 +20,7 @@ async function readCertificates(page: Page): Promise<void> {
   await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor(restartTimeout);
 }
 
-describe.skipIf(browser === undefined)('renewing certificates in practice mode (needs chromium)', () => {
+describe.skipIf(browser === undefined)('renewing certificates on simulated hosts (needs chromium)', () => {
   test(
     'previews its changes, and can be cancelled after the first master and then resumed',
     async () => {

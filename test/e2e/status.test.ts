@@ -63,7 +63,7 @@ async function interceptStatusRequests(page: Page): Promise<{ mode: 'held' | 'an
   return interceptor;
 }
 
-describe.skipIf(browser === undefined)('the status of a practice cluster in the browser UI (needs chromium)', () => {
+describe.skipIf(browser === undefined)('the status of a simulated cluster in the browser UI (needs chromium)', () => {
   test(
     'turns from healthy to degraded while a master is unreachable, without reporting its components as missing, and recovers',
     async () => {

@@ -19,7 +19,7 @@ async function submitDialog(page: Page, values: Readonly<Record<string, string>>
   await dialog.locator('.dialog-actions button').last().click();
 }
 
-describe.skipIf(browser === undefined)('the vault in practice mode (needs chromium)', () => {
+describe.skipIf(browser === undefined)('the vault of a simulated cluster (needs chromium)', () => {
   test(
     'can be encrypted, locked, unlocked only with its passphrase, and handed over; its keys are erased after the cluster’s name was typed',
     async () => {

@@ -59,7 +59,7 @@ test('the reliability table shows sub-scenarios that ran after their parent scen
   );
 });
 
-test('the lab results page shows the last round of scenarios, and separates missed time budgets from failures', () => {
+test('the lab results page summarises the latest lab run, and separates missed time budgets from failures', () => {
   const results = {
     renew: { ...passed, missed: ['downtime: 4000 ms, budget 3000 ms'] },
     smoke: passed,

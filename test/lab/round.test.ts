@@ -27,7 +27,7 @@ const ran = (day: number, more: Partial<Result> = {}): Result => ({
 });
 const names = (some: readonly SharingScenario[]): string[] => some.map(({ name }) => name);
 
-describe('choosing the lab scenarios for a time-limited round', () => {
+describe('choosing the lab scenarios for a time-limited run', () => {
   const variants: Areas<SharingScenario> = { area: [[fake('a'), fake('b'), fake('c')]] };
 
   test.each<[string, Results, string]>([
@@ -53,7 +53,7 @@ describe('choosing the lab scenarios for a time-limited round', () => {
     expect(names(chooseRound(two, { short: ran(1), other: ran(2) }, 550))).toEqual(['short', 'other']);
   });
 
-  test('resumes with the scenarios that have no result at its commit', () => {
+  test('resumes a lab run with the scenarios that have no result for the commit under test', () => {
     const results = { a: ran(1), b: ran(1, { passed: false }), c: ran(1, { commit: 'bbbb' }) };
     expect(
       names(
@@ -91,7 +91,7 @@ test("a scenario's duration is estimated from its last passing run, including th
   expect(neededSeconds(fake('a'), { a: ran(1) })).toBe(150);
 });
 
-test('a time-limited run picks the smoke test, then changed scenarios that last passed unattended, shortest first', () => {
+test('a time-limited run picks the smoke test, then scenarios with changed code whose last automated run passed', () => {
   const all = ['smoke', 'long', 'short', 'same', 'failed', 'attended', 'new'].map((name) => fake(name));
   const finished = '2026-01-01T00:00:00.000Z';
   const results = {
@@ -120,13 +120,13 @@ describe('the scenarios of the lab', () => {
     expect(() => findScenarios(['none'])).toThrow("no scenario 'none'");
   });
 
-  test('run in regular rounds, except the release-only scenarios (VMs, conformance, manual installation)', () => {
+  test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, manual installation)', () => {
     expect(names(forRelease).join(' ')).toBe('readme selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded classic');
     expect(rotating[0]?.name).toBe('smoke');
   });
 });
 
-test('with the recorded durations, every lab round covers every feature area within its time limit, and every scenario eventually runs', () => {
+test('with the recorded durations, each lab run covers all feature areas in time, and every scenario eventually runs', () => {
   const results: Record<string, Result> = { ...readResults() };
   const unplayed = new Set(rotating);
   for (let round = 1; round <= 20; round++) {

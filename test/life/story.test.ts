@@ -17,7 +17,7 @@ it('the lab’s seeds cover every operation except the rollback, and every kind 
 });
 
 it.each(lifeVariants)(
-  'the short sequence of life-$name has every possible operation once, an upgrade and a disruption',
+  'the short operation sequence of life-$name has every possible operation once, an upgrade and a disruption',
   ({ seed, masters }) => {
     const story = eachKindOnce(labStory(seed, masters), masters);
     const impossible = ['go back', ...(masters === 1 ? ['drill', 'remove and add', 'replace'] : [])];

@@ -100,7 +100,7 @@ async function deployInPractice(page: Page): Promise<void> {
 }
 
 test(
-  'the standalone executable serves the UI and deploys a practice cluster',
+  'the standalone executable serves the UI and deploys a simulated cluster',
   async () => {
     const web = await waitUntilServing(debian.start([`${await unpack(executable, 'x64')}/barque`, 'web', '--no-browser']));
     const browser = await launchBrowser((await provideBrowser()) ?? '');
@@ -117,7 +117,7 @@ test(
 );
 
 test(
-  'the executable deploys a practice cluster on the command line too, and has its licences beside it',
+  'the executable deploys a simulated cluster on the command line too, and has its licences beside it',
   async () => {
     const path = await unpack(executable, 'x64');
     await deployByCommand('x64', [`${path}/barque`]);
@@ -128,7 +128,7 @@ test(
 );
 
 test(
-  'the executable for arm64 deploys a practice cluster, on an emulated processor',
+  'the executable for arm64 deploys a simulated cluster, on an emulated processor',
   async () => {
     await debian.install('qemu-user', 'libstdc++6-arm64-cross');
     const path = await unpack(/^barque-[\d.]+-linux-arm64\.tar\.gz$/, 'arm64');
@@ -181,7 +181,7 @@ const findLeftovers = () =>
   debian.asRoot('find', '/opt', '/usr/bin', '/usr/share', '-iname', 'barque*', '-not', '-path', '/opt/*/*');
 
 test(
-  'the Debian package installs with its dependencies, deploys a practice cluster from the UI, and can be removed',
+  'the Debian package installs with its dependencies, deploys a simulated cluster from the UI, and can be removed',
   async () => {
     await debian.install(await debian.copyIn(await findArtifact(/_amd64\.deb$/)));
     await expectInstalled();
@@ -199,7 +199,7 @@ async function libraries(): Promise<string[]> {
 }
 
 test(
-  'the RPM package installs, deploys a practice cluster from the UI, and can be removed',
+  'the RPM package installs, deploys a simulated cluster from the UI, and can be removed',
   async () => {
     await debian.install('rpm', ...(await libraries()));
     const file = await debian.copyIn(await findArtifact(/\.x86_64\.rpm$/));
@@ -213,7 +213,7 @@ test(
 );
 
 test(
-  'the desktop application from the tarball deploys a practice cluster from the UI',
+  'the desktop application from the tarball deploys a simulated cluster from the UI',
   async () => {
     await debian.install(...(await libraries()));
     await deployInDesktopApp(`${await unpack(/^barque-desktop-.*\.tar\.gz$/, 'desktop')}/barque-desktop`);

@@ -13,7 +13,7 @@ test('.ci/run runs every test project once, except the packaging tests', () => {
   expect([...run, 'packages'].sort()).toEqual(projects.map(({ test: { name } }) => name).sort());
 });
 
-test('.ci/run runs the lab last, for the remainder of 40 minutes, and records no results', () => {
+test('.ci/run runs the lab scenarios last, in what is left of its 40 minutes, and records no results', () => {
   const last = read('.ci/run').trimEnd().split('\n').at(-1);
   expect(last).toBe('stage npm run -s test:lab -- --skip-unable --within "$((SECONDS < 2400 ? 2400 - SECONDS : 0))"');
 });

@@ -52,7 +52,7 @@ describe('a workspace without saved wizard input (a draft)', () => {
     return { stage, stands, run, spec: 'spec' in parsed ? parsed.spec : parsed.problems };
   };
 
-  test('shows its cluster as deployed, with its settings, if another operator handed the workspace over', async () => {
+  test('shows its cluster as deployed, with its settings, if it is a copy received from another operator', async () => {
     const dir = join(folder, 'copy');
     await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
       cost,
@@ -73,7 +73,7 @@ describe('a workspace without saved wizard input (a draft)', () => {
     expect(await openSummary(dir)).toMatchObject({ stage: 'interrupted', stands: true });
   });
 
-  test('shows its cluster as deployed if an earlier release handed it over without writing handed-over.json', async () => {
+  test('shows its cluster as deployed if an earlier release copied it for a new operator without handed-over.json', async () => {
     const dir = join(folder, 'copy');
     await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
       cost,
@@ -86,7 +86,7 @@ describe('a workspace without saved wizard input (a draft)', () => {
     });
   });
 
-  test('shows its cluster as not deployed if it was handed over before the deployment finished', async () => {
+  test('shows its cluster as not deployed if it was copied for a new operator before the deployment finished', async () => {
     const unfinished = await createWorkspace(join(folder, 'begun'), 'demo', { spec: yaml }, { cost });
     await writeFile(join(unfinished.dir, 'applied.json'), '{}', { mode: 0o600 });
     const journal = await openJournal(unfinished.journalOf(await unfinished.newRun()), (text) => text);

@@ -109,7 +109,7 @@ describe('a decompression bomb', () => {
     expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
-  it('is looked for by decompressing binaries, which the result reports and the progress counts', async () => {
+  it('is detected by decompressing the binaries; the result and the progress include that check', async () => {
     const { files } = await createSigningKeys(join(dir, 'ours'));
     const [program, installed] = [gzipSync(Buffer.from('runc')), Buffer.from('runc')];
     const part: BinaryPart = { ...bombPart, ...blob(program), installed: blob(installed) };

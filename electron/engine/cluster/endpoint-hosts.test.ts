@@ -12,7 +12,7 @@ function recordAfterApply(record: ClusterRecord, wanted: readonly number[], reac
   return recordAfterDeploy({ ...site, endpointHosts: reached.map((host) => runningDirector(host)) }, record, {});
 }
 
-test('an LVS director that is removed while unreachable stays in the cluster record until its address is reused by a director', () => {
+test('an LVS director removed while unreachable stays in the cluster record until a director reuses its address', () => {
   const without = recordAfterApply(buildTestRecord(lvsSpec(3, 4)), [4], [4]);
   expect(without.gone).toEqual(['10.0.0.3']);
   expect(recordAfterApply(without, [4], [4]).gone).toEqual(['10.0.0.3']);

@@ -108,7 +108,7 @@ it('refuses, before the drain, to reboot a node that would not come back', async
   expect(await cordonedNodes()).toEqual([]);
 });
 
-it('applies despite a crashing user pod in kube-system, and defragments despite a stopped kubelet', async () => {
+it('apply succeeds despite a crashing user pod in kube-system, and etcd defragmentation despite a stopped kubelet', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const template = { spec: { containers: [{ image: 'busybox', command: ['false'] }] } };
   const crashing = {

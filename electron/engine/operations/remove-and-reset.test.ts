@@ -261,7 +261,7 @@ describe('a reset', () => {
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('proceeds if the API has become unresponsive since planning, as it does after an interruption', async () => {
+  it('proceeds if the API has become unresponsive since planning, as it does after an interrupted reset', async () => {
     await setUpCluster();
     await practice.operate({ operation: 'back-up', name: formatBackupName(new Date()) });
     const onPlanned = () => practice.hosts.all.forEach(({ name }) => practice.onHost(name).emptyDirectory(layout.staticPods));

@@ -55,7 +55,7 @@ describe('a reset', () => {
   });
 });
 
-it('saves a snapshot as untested if its test restore fails, blocks the node removal, and deletes it from the master', async () => {
+it('a failed test restore blocks a node removal; the snapshot is saved as untested and deleted from the master', async () => {
   ({ practice } = await savedCluster(1, 1));
   const removal = { operation: 'leave' as const, nodes: ['worker-1'] };
   const etcdutl = `${layout.bin}/etcdutl`;

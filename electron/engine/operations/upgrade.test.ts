@@ -144,7 +144,7 @@ it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgr
   },
 );
 
-it('restarts an API server that was stopped for its etcd member if the upgrade is cancelled', async () => {
+it('a cancelled upgrade restarts an API server that it had stopped to upgrade the local etcd member', async () => {
   ({ practice, spec } = await savedCluster(3, 1, { topology: 'stacked' }));
   const stop = new AbortController();
   const observer = (event: RunEvent) => {

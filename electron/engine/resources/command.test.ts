@@ -49,7 +49,7 @@ describe('a command', () => {
     expect(await reconcile([command], context)).toBe('satisfied');
   });
 
-  it('in two parts: the first ends while it runs, and the second waits for it without starting it again', async () => {
+  it('split into launch and wait: launch returns while the command runs, and wait does not start it again', async () => {
     const script = vi.fn(() => succeeding);
     node.script = script;
     expect(await reconcile([{ ...command, part: 'launch' }], context)).toBe('changed');
@@ -58,7 +58,7 @@ describe('a command', () => {
     expect([joined, script.mock.calls.length]).toEqual([true, 1]);
   });
 
-  it('in two parts: a failure between them is reported with its output, and not retried', async () => {
+  it('split into launch and wait: a failure before the wait is reported with its output, and not retried', async () => {
     const script = vi.fn(() => ({ output: 'port in use\n', status: 1 }));
     node.script = script;
     await reconcile([{ ...command, part: 'launch' }], context);
@@ -72,7 +72,7 @@ describe('a command', () => {
   it.each([
     ['has run', true, ['kubeadm', 'join', '--again']],
     ['has not run', false, command.argv],
-  ])('counts as interrupted only if the command that it continues has run: it %s', async (_, hasRun, argv) => {
+  ])('counts as interrupted only if the earlier command named in `continues` has run: that one %s', async (_, hasRun, argv) => {
     const script = { output: '', status: 0 };
     if (hasRun) node.commands.set('start', { argv: ['start'], state: 'running', script, cluster: context.cluster });
     node.script = () => (expect(node.commands.get('start')?.state).not.toBe('running'), succeeding);
@@ -87,7 +87,7 @@ describe('a command', () => {
     expect(runSpy.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
   });
 
-  it('is checked again after a health check, which may have taken long', async () => {
+  it('has its `done` check repeated after a preceding health check, which may have taken long', async () => {
     const runHealthCheck = () => Promise.resolve(void (joined = true));
     const healthCheck = { kind: 'health-check', check: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
     expect(await reconcile([healthCheck, command], { ...context, runHealthCheck })).toBe('satisfied');
@@ -209,7 +209,7 @@ describe('a command', () => {
       expect(starts()).toBe(2);
     });
 
-    it('is not repeated after a first attempt, because the Ready node must then be another host', async () => {
+    it('is not retried if this was its first attempt, because the Ready node must then belong to another host', async () => {
       node.script = becomingReady;
       expect(await firstProblemOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(1);

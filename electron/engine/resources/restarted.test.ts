@@ -42,7 +42,7 @@ test('stops containers that started before the watched file changed, once, and l
   expect(stopped).toHaveLength(2);
 });
 
-test('also restarts newer containers if the same step changes the watched file, as a second restore does', async () => {
+test('also restarts containers newer than the watched file if the step is about to change that file', async () => {
   const { node, states } = createReconcileFixture();
   node.put(watchedFile, 'first restore', 0o600);
   node.run = ([binary]) => ({ status: 0, output: binary === 'find' ? `1020.5 /run/containers/${id('a')}\n` : `${id('a')}\n` });

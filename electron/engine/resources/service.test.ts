@@ -142,7 +142,7 @@ describe('a service that depends on peers on other hosts', () => {
     expect(starts).toEqual([]);
   });
 
-  it('is probed until it succeeds once, and its peers are not probed during a short wait', async () => {
+  it('is probed until its first success; the peers are not probed if the wait is short', async () => {
     const statuses = [1, 1, 0];
     const probed: string[] = [];
     node.run = ([, name = '']) => {

@@ -94,7 +94,7 @@ describe('static pods', () => {
   test.each([
     ['is requeued once its old sandbox has stopped', false, 1],
     ['is left to the kubelet while a sandbox runs', true, 0],
-  ])('one with a new manifest %s', async (_, hasSandbox, expected) => {
+  ])('a pod with a new manifest %s', async (_, hasSandbox, expected) => {
     const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
     node.put(manifest, 'new');
     pods.delete('kube-scheduler');

@@ -61,7 +61,7 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd whose ce
     expect((await practice.readState(spec)).kind).toBe('standing');
   });
 
-  it('is renewed on all masters at once even if only two have expired, because a rolling renewal would wait for the other expired master', async () => {
+  it('is renewed on all masters at once even if only two have expired, since a rolling renewal would stall', async () => {
     for (const host of masters.slice(0, 2)) onHost(host).expireCertificates();
     expect(await practice.renew({ spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect((await practice.readState(spec)).kind).toBe('standing');

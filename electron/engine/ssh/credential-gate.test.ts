@@ -39,7 +39,7 @@ describe('CredentialGate', () => {
     expect((await third).params).toMatchObject({ refusedBy: 'm2' });
   });
 
-  it('lets the others try without the credential if one host did not ask for it', async () => {
+  it('lets the other hosts try without the credential if the first host did not ask for it', async () => {
     const gate = new CredentialGate();
     const first = await gate.enter(credential, 'm1', neverAborted);
     const others = ['m2', 'm3'].map((host) => gate.enter(credential, host, neverAborted));

@@ -34,7 +34,7 @@ test.each([
   expect(all.filter((one) => one.status === 'rejected' && one.reason instanceof ProblemError)).toHaveLength(5 - expected.logins);
 });
 
-test('logins after the first run in parallel if the bastion prompts for no code', async () => {
+test('after the first login, further logins run in parallel if the bastion prompts for no code', async () => {
   const codes = new OneTimeCodes('zhang');
   await codes.logIn('m1', noPrompt, () => Promise.resolve(), neverAborted);
   void codes.logIn('m2', noPrompt, () => new Promise(() => {}), neverAborted);

@@ -38,7 +38,7 @@ test('an unedited draft is updated to the spec that the CLI applies', async () =
   expect(await applyWithDraft(undefined)).toBeUndefined();
 });
 
-test('an edited draft keeps its edits, and does not offer to undo what the CLI applied', async () => {
+test('an edited draft keeps its edits, and also receives the changes that the CLI applied', async () => {
   const draft = specToDraft(before);
   const unfinishedNode = { ...emptyNode('n7'), name: 'half typed' };
   const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), unfinishedNode];

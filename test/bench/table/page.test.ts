@@ -17,7 +17,7 @@ test('a performance goal is evaluated on medians, and is "not measured" without 
   expect(renderPerformancePage(barque)).toContain('0.50 times the script: not measured');
 });
 
-test('the critical path is compared with that of the release, over the merged runs', () => {
+test('the critical path of a deployment is compared with the last release’s, using the median of merged runs', () => {
   const origin = { commit: '0123abcd', date: '2026-01-02', machine: '2 cores' };
   const page = renderPerformancePage({
     'deploy:barque': { ...origin, figures: mergeFigures([{ 'critical-path': [20], 'cpu-m1': [30] }, { 'critical-path': [30] }]) },

@@ -18,7 +18,7 @@ function describeNewFiles(san: string, time: string): string[] {
   return describeFiles(execFileSync('sh', ['-c', dumpFilesCommand('.')], { cwd, encoding: 'utf8' }));
 }
 
-test('files with other keys and times have the same description, and another SAN changes it', () => {
+test('the description of a cluster’s files ignores key values and timestamps, but changes with a certificate’s SAN', () => {
   const lines = describeNewFiles('10.0.0.1', '2026-01-02-03-04-05');
   expect(describeNewFiles('10.0.0.1', '2026-01-03-00-00-00')).toEqual(lines);
   expect(lines).toContain('./a.crt #1 subject: CN=m1, O=nodes');

@@ -94,7 +94,7 @@ async function startBalancedServers(unresponsive: Set<number>) {
   return { prober, sessions, served };
 }
 
-it('a reused connection reaches the chosen server and stays on it while it is unresponsive, until the load balancer closes it', async () => {
+it('a keep-alive probe stays on its unresponsive server until the load balancer closes the connection', async () => {
   const unresponsive = new Set<number>();
   const { prober, sessions, served } = await startBalancedServers(unresponsive);
   expect(await prober.send(signal)).toBe(true);

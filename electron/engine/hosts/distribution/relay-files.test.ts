@@ -18,7 +18,7 @@ test('the SSH configuration for host-to-host blob transfers never prompts, check
   expect(config).toContain('UserKnownHostsFile /run/barque/relay.1/known_hosts\n');
 });
 
-test('known_hosts for the next relay host contains only well-formed keys', () => {
+test('known_hosts for a host-to-host blob transfer contains only well-formed keys of the receiving host', () => {
   const [type = '', key = ''] = newKeyPair().public.split(' ');
   const hostKeys = [`${type} ${key} root@m2`, 'ssh-rsa nonsense', `ssh-rsa ${key}`, '@cert-authority *'];
   expect(renderKnownHosts({ hostKeys })).toBe(`next ${type} ${key}\n`);

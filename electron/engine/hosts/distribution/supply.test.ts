@@ -106,7 +106,7 @@ test('every host receives its missing blobs, and the operator’s machine upload
   expect(hosts.requestLog.filter((what) => what.endsWith(' relays'))).toEqual(['m1 relays', 'm2 relays', 'w1 relays']);
 });
 
-test('the chain of host-to-host transfers is reordered to avoid a failed connection', async () => {
+test('hosts forward blobs to each other in a different order after a connection between two of them fails', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1'], { m1: [[20, 'Connection refused']], m2: [[22, '']], w1: [[22, '']] });
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });
   for (const host of ['m1', 'm2', 'w1']) expect(await supply.waitForBlobs(host, [blobA], signal)).toEqual({ from: 'store' });
@@ -121,7 +121,7 @@ test('the chain of host-to-host transfers is reordered to avoid a failed connect
   ]);
 });
 
-test('falls back to a direct upload for a host whose relay failed, with the reason, and for blobs outside the chain', async () => {
+test('uploads a blob directly if its host-to-host transfer failed (with the reason) or was never planned', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1'], { m2: [[21, 'No space left on device']] });
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });
   expect(await supply.waitForBlobs('m2', [blobA], signal)).toEqual({ from: 'operator', why: 'No space left on device' });
@@ -131,7 +131,7 @@ test('falls back to a direct upload for a host whose relay failed, with the reas
   await supply.close();
 });
 
-test('an unreachable host is left out of the transfer chain, and receives its blobs from another host after reconnecting', async () => {
+test('host-to-host transfers skip an unreachable host, which gets its blobs from another host after reconnecting', async () => {
   const hosts = fakeHosts(['m1', 'm2', 'w1']);
   hosts.unreachable.add('m2');
   const supply = startChain(hosts, { m1: [blobA], m2: [blobA], w1: [blobA] });

@@ -83,7 +83,7 @@ it('a no-op apply checks health once, and saves the result as current', async ()
   expect(await readLastCheck(practice.workspace)).toMatchObject({ verdict: 'healthy', isBeforeRun: false });
 });
 
-it('an apply that records a missing baseline checks health again', async () => {
+it('an apply that recreates a host’s missing baseline file checks health again', async () => {
   await practice.run('worker-1', 'rm', barqueFiles.baseline);
   expect((await apply()).healthChecks).toBe(2);
   expect((await apply()).healthChecks).toBe(1);

@@ -72,7 +72,7 @@ async function describeCluster() {
 }
 
 it.each(['external', 'stacked'] as const)(
-  'staging changes nothing that runs and survives an apply, and the upgrade then transfers nothing: %s',
+  'staging an upgrade changes no running component and survives an apply; the upgrade then transfers no files: %s',
   async (topology) => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
     const apply = (options: OperateOptions = {}) =>
@@ -93,7 +93,7 @@ it.each(['external', 'stacked'] as const)(
   },
 );
 
-it('resumes interrupted staging as staging, replaces it with another bundle, and unstages only its own images', async () => {
+it('staging can be resumed without upgrading, or redone with another bundle; unstaging affects only staged images', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const pinnedBefore = await listPinned('master-1');
   const stop = new AbortController();

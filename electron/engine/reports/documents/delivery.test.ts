@@ -175,7 +175,7 @@ test.each(['en', 'zh'] as const)('the change request (%s) has a section for each
 test.each([
   ['en', 'demo (practice mode)', 'passed'],
   ['zh', 'demo（演练模式）', '已通过'],
-] as const)('documents mark a practice cluster next to its name, and label passed tests (%s)', (language, name, passedLabel) => {
+] as const)('documents mark a simulated cluster next to its name, and label passed tests (%s)', (language, name, passedLabel) => {
   expect(extractText(deliveryDocument({ ...report, practice: true }, language))).toContain(name);
   expect(extractText(changeSheet({ name: 'demo', practice: true }, diffAgainstEmptyHosts(samplePlan), language))).toContain(name);
   expect(extractText(deliveryDocument(report, language))).not.toContain(name);
