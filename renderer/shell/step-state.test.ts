@@ -57,7 +57,7 @@ describe('a missing secret on the network screen', () => {
     expect(stepState('network', stateWith(change, { storedSecrets: undefined }))).toBe('done');
   });
 
-  test('does not include the key of the company’s CA once the cluster is deployed', () => {
+  test('does not flag the wizard step if it is the company CA’s key and the cluster is already deployed', () => {
     const { summary } = stateWith({});
     expect(stepState('network', stateWith({ parent }, { summary: { ...summary, stands: true } }))).toBe('done');
   });
@@ -74,7 +74,7 @@ test('the state of a run is unknown after the engine disconnects', () => {
   expect(stepState('deploy', stateWith({}, { ...running, isDisconnected: true }))).toBe('unknown');
 });
 
-test('a cluster handed over by another operator has no run, but its wizard steps are done', () => {
+test('the wizard steps of a cluster that another operator deployed are done, although it has no local run', () => {
   const { summary } = stateWith({});
   const nodes = [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11' }];
   const copy = stateWith({ nodes }, { summary: { ...summary, stage: 'finished', stands: true } });

@@ -40,7 +40,7 @@ describe('the newest version that runs on all hosts', () => {
     expect(next).toEqual({ minor: '1.35', blockers: [{ host: 'm1', requirement: 'cgroup', found: cgroup, needs: 'v2' }] });
   });
 
-  it('does not exist if a host runs no version of the catalogue, or its kernel version is unreadable', () => {
+  it('is undefined if a host’s kernel is too old for every supported version, or its kernel version is unreadable', () => {
     expect(findNewestSupported([host('m1', '2.6.32-754.el6')])).toMatchObject({ version: undefined, next: { minor: '1.30' } });
     expect(findNewestSupported([host('m1', '')]).version).toBeUndefined();
   });

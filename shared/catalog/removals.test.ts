@@ -8,7 +8,7 @@ test('lists removals for every release after the oldest, in order (`npm run remo
   expect(removals.map(({ minor }) => minor)).toEqual(minors.slice(1));
 });
 
-test('no feature gate is locked or removed after it was removed', () => {
+test('a feature gate that one release removes is not listed again for a later release', () => {
   for (const { minor, gates, lockedGates } of removals) {
     const removed = removals.filter((earlier) => earlier.minor < minor).flatMap((earlier) => earlier.gates);
     expect([...gates, ...lockedGates.true, ...lockedGates.false].filter((name) => removed.includes(name))).toEqual([]);

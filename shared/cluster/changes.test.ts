@@ -386,13 +386,13 @@ describe('every setting of the schema', () => {
   const changesFor = (wanted: ClusterSpec) =>
     changesBetween({ spec: wanted, record, state: deriveClusterState(clusterUid, record, observed), observed });
 
-  test('has at least one changed value in these tests', () => {
+  test('is changed by at least one test case', () => {
     const tried = new Set(variants.map(({ path }) => path));
     const untested = paths.map((path) => path.join('.')).filter((path) => !tried.has(path));
     expect(untested).toEqual([]);
   });
 
-  test('is applied, affects only the operator’s machine, or is refused when it changes', () => {
+  test('is never silently ignored: a change is applied, is refused, or affects only the operator’s machine', () => {
     const ignoredVariants = variants.filter(({ wanted }) => {
       const { scope, refused } = changesFor(wanted);
       if (refused.length > 0 || scope.kind !== 'reconcile' || scope.joining.size > 0 || scope.settings.size > 0) return false;

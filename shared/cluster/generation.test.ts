@@ -25,7 +25,7 @@ test("a workspace's cluster record that diverged from the masters' is stale even
   expect(codes(next(next(common, 'b'), 'c'), [replicaOn('m1', next(common, 'other'))])).toEqual(['workspace.stale']);
 });
 
-test('a record generation older than the stored history counts as an ancestor, unless the cluster was recreated', () => {
+test('a master’s cluster record older than the workspace’s history is not a conflict, unless the cluster was recreated', () => {
   const oldest = next(first, 'run-0');
   const latest = Array.from({ length: maxGenerations + 5 }, (_, at) => `run-1${at}`).reduce(next, oldest);
   expect(codes(latest, [replicaOn('m1', oldest)])).toEqual([]);

@@ -22,7 +22,7 @@ describe('the recorded state of managed files (baseline) after a run', () => {
     expect(afterRun(host('b'), host('b'))).toEqual(entry);
   });
 
-  it.each([host(), host('e', 0)])('keeps the copy of a file that is missing or empty', (lost) => {
+  it.each([host(), host('e', 0)])('keeps the recorded entry of a file that is now missing or empty', (lost) => {
     expect(afterRun(lost, lost)).toEqual(entry);
     expect(afterRun(lost, host('a'))).toEqual(entry);
   });

@@ -19,12 +19,12 @@ const found = (bundle: BundleManifest, kernel: { readonly [host: string]: string
 };
 
 describe('practice (simulation) mode', () => {
-  it('accepts a practice bundle on practice hosts, and a real bundle on real hosts', () => {
+  it('accepts a simulated bundle on simulated hosts, and a real bundle on real hosts', () => {
     expect(found(real, {})).toEqual([]);
     expect(found(forPractice, { m1: practiceKernel, w1: practiceKernel })).toEqual([]);
   });
 
-  it('does not mistake a real bundle with one practice binary for a practice bundle', () => {
+  it('does not mistake a real bundle with one dummy binary for a simulated bundle', () => {
     const [dummy] = forPractice.parts.filter(({ kind }) => kind === 'binary');
     const mixed = { ...real, parts: [...real.parts, ...(dummy === undefined ? [] : [dummy])] };
     expect(dummy).toBeDefined();
@@ -33,7 +33,7 @@ describe('practice (simulation) mode', () => {
     expect(isPracticeBundle({ parts: [] })).toBe(false);
   });
 
-  it('refuses a mix of practice and real hosts and bundles', () => {
+  it('refuses a simulated bundle on real hosts, and a real bundle on simulated hosts', () => {
     expect(found(forPractice, { m1: practiceKernel })).toEqual([['blocker', false, 'w1', { bundle: 'practice' }]]);
     expect(found(real, { m1: practiceKernel })).toEqual([['blocker', false, 'm1', { bundle: 'real' }]]);
   });

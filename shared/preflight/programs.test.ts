@@ -19,7 +19,7 @@ test('a missing binary that this version of kubeadm needs is reported with its p
   ]);
 });
 
-test('a missing binary cannot be accepted: kubeadm would certainly fail', () => {
+test('the operator cannot override the blocker for a missing binary, because kubeadm would certainly fail', () => {
   expect(programs.run(buildTestSite({ facts: { m1: without('mount') } })).map(({ acceptable }) => acceptable)).toEqual([false]);
 });
 

@@ -30,7 +30,7 @@ describe('an external registry', () => {
     ]);
   });
 
-  test('that nobody may push to, or that could not be tested, causes a warning', () => {
+  test('causes a warning if it denies pushes or could not be tested', () => {
     for (const outcome of ['denied', 'not-asked'] as const)
       expect(found(answerWith(outcome))).toMatchObject([{ severity: 'warning' }]);
   });
@@ -45,7 +45,7 @@ describe('an external registry', () => {
     expect(found(answerWith('no-secret'))).toMatchObject([{ severity: 'blocker', acceptable: false }]);
   });
 
-  test('that fails is only a warning for an existing cluster, unless its settings change', () => {
+  test('that fails the test is only a warning for an existing cluster, unless the registry settings change', () => {
     const severities = (outcome: RegistryAnswer['outcome'], ...settings: MutableSetting[]) =>
       found(answerWith(outcome), undefined, buildFollowScope({ settings: new Set(settings) })).map(({ severity }) => severity);
     expect(severities('unreachable')).toEqual(['warning']);

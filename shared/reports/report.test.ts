@@ -22,7 +22,7 @@ describe('the report', () => {
     expect(reportDrawing(withLvs, 'en')).toContain('<title>LVS · 10.0.0.3</title>');
   });
 
-  test('lists every passed test, also if nothing had to be changed for it', () => {
+  test('lists every passed verification step, including those that changed nothing', () => {
     const passed = (['changed', 'satisfied'] as const).map((outcome, i): RunEvent[] => [
       { at: 1_767_340_801_000, type: 'step-started', step: `proof-${i}` },
       { at: 1_767_340_802_000, type: 'step-finished', step: `proof-${i}`, outcome, problems: [] },
@@ -139,7 +139,7 @@ describe('the README of an export', () => {
     expect(names(readmeText(content, language))).toEqual(names(readmeText(content, 'en')));
   });
 
-  test('says that a practice cluster is simulated', () => {
+  test('has a notice if the cluster is simulated', () => {
     expect(readmeText({ ...content, practice: true }, 'en')).toContain('Practice mode');
     expect(readmeText({ ...content, practice: true }, 'zh')).toContain('演练模式');
     expect(readmeText(content, 'en')).not.toContain('Practice');

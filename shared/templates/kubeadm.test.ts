@@ -24,7 +24,7 @@ describe("kubeadm's configuration", () => {
     await expect(kubeadmJoin(s, s.worker)).toMatchFileSnapshot(golden(`kubeadm-join-worker-${version}-${topology}`));
   });
 
-  test('the header of pasted settings is dropped', () => {
+  test('ignores apiVersion and kind in `merge` overrides', () => {
     const old = { apiVersion: 'kubeadm.k8s.io/v1beta2', kind: 'Other' };
     const [plain, pasted] = [
       sampleCluster(),

@@ -53,7 +53,7 @@ test('a finding shared by several hosts is shown as one card, except when groupe
   ]);
 });
 
-test('findings with different texts or acceptances get separate cards', () => {
+test('findings get separate cards if their texts differ or only some of them were accepted', () => {
   const other: Finding = { check: 'system', ...blocker(problem('check.firewall', { services: ['firewalld'] }, { host: 'w2' })) };
   expect(groupIdenticalFindings([firewall('m1'), firewall('w1'), other], accepted)).toHaveLength(3);
   const siteWide: Finding = { check: 'system', ...blocker(problem('check.firewall', { services: ['ufw'] })) };

@@ -25,7 +25,7 @@ const describeRows = (nodes: readonly NodeDraft[]) => nodes.map((n) => `${n.key}
 const cellAt = (r: number, column: (typeof gridColumns)[number]) => ({ row: r, column: gridColumns.indexOf(column) });
 
 describe('typing into the node table', () => {
-  test('below the last row adds a row, which gets a name together with its address', () => {
+  test('an address typed below the last row adds a row with a generated name', () => {
     expect(describeRows(typeInto(twoNodes, cellAt(2, 'address'), '10.0.0.22'))).toEqual([
       ...describeRows(twoNodes),
       'n3 worker01 10.0.0.22 worker',

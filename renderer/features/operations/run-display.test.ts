@@ -24,6 +24,6 @@ test('the note that a node stays cordoned is shown after a drain, but not after 
   expect(runResultDisplay({ operation: 'node-maintenance', variant: 'uncordon' }).note).toBeUndefined();
 });
 
-test('the operation of a run that stored none is inferred from its first step, and defaults to a deployment', () => {
+test('if a run did not record its operation, it is inferred from the first step and defaults to a deployment', () => {
   expect(['renew', 'renew-kubelet', 'prepare', undefined].map(inferOperation)).toEqual(['renew', 'renew', 'deploy', 'deploy']);
 });

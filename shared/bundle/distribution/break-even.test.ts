@@ -27,11 +27,11 @@ test.each([0.2, 0.5])('does not mistake a per-request overhead of %s s for a slo
   expect(await decide(fourNodes, 110, overhead)).toMatchObject({ chain: false });
 });
 
-test('does not measure the uplink for a few megabytes', async () => {
+test('skips the bandwidth test when the transfer is small', async () => {
   expect(await decide({ direct: 20 * megabyte, chained: 10 * megabyte }, 0.1)).toEqual({ chain: false, samples: 0 });
 });
 
-test('takes one sample if the uplink is clearly fast or clearly slow', async () => {
+test('the bandwidth test stops after one sample if the uplink is clearly fast or clearly slow', async () => {
   expect(await decide(fourNodes, 110)).toEqual({ chain: false, samples: 1 });
   expect(await decide(fourNodes, 1)).toEqual({ chain: true, samples: 1 });
 });

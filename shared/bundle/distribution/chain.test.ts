@@ -53,7 +53,7 @@ function simulateChain(shipment: BlobDistribution, { links }: Chain): Map<string
   return after;
 }
 
-test('each host in a transfer chain receives exactly what its predecessor sends, in order, and sends only blobs that it has', () => {
+test('in a host-to-host relay, each host gets exactly what the previous one sends, in order, and sends only blobs it has', () => {
   fc.assert(
     fc.property(anyShipment, anyTopology, (shipment, topology) => {
       const chain = buildChain(shipment, topology);
@@ -62,7 +62,7 @@ test('each host in a transfer chain receives exactly what its predecessor sends,
   );
 });
 
-test('if every host can forward blobs, one transfer chain is enough, and the operator’s machine sends each missing blob once', () => {
+test('if all hosts can forward blobs, one host-to-host relay suffices and the operator’s machine sends each blob once', () => {
   fc.assert(
     fc.property(anyShipment, (shipment) => {
       const chain = buildChain(shipment, fullMesh);
@@ -82,7 +82,7 @@ test('if every host can forward blobs, one transfer chain is enough, and the ope
   );
 });
 
-test('a transfer chain links only hosts that can send and receive, and never a pair that failed before', () => {
+test('a host-to-host relay links only hosts that can send and receive blobs, and never a pair that failed before', () => {
   fc.assert(
     fc.property(anyShipment, anyTopology, (shipment, topology) => {
       const order = buildChain(shipment, topology)?.links.map(({ host }) => host) ?? [];
@@ -99,7 +99,7 @@ test('a transfer chain links only hosts that can send and receive, and never a p
 const nothingHeld = { storedBlobs: new Map(), sizes };
 const hostOrder = (chain: Chain | undefined) => chain?.links.map(({ host }) => host);
 
-test("a transfer chain starts at the first master, and sends that master's blobs first", () => {
+test("a host-to-host relay starts at the first master, and sends that master's blobs first", () => {
   const chain = buildChain(
     {
       ...nothingHeld,
@@ -118,7 +118,7 @@ test("a transfer chain starts at the first master, and sends that master's blobs
   ]);
 });
 
-test('if a host in the middle of a transfer chain fails, its predecessors send its blobs, and nothing is uploaded again', () => {
+test('if a host in the middle of a host-to-host relay fails, earlier hosts send the blobs, and nothing is uploaded again', () => {
   const all = new Map(
     digests.map((digest): [string, BlobProgress] => [digest, { bytes: sizes.get(digest) ?? 0, complete: true }]),
   );
@@ -148,13 +148,13 @@ test('if a host in the middle of a transfer chain fails, its predecessors send i
   });
 });
 
-test('hosts that cannot forward blobs come last in a transfer chain', () => {
+test('hosts that cannot forward blobs come last in a host-to-host relay', () => {
   const topology = { ...fullMesh, senders: new Set(['m2', 'w1']) };
   expect(
     hostOrder(buildChain({ ...nothingHeld, wants: new Map(['m1', 'm2', 'w1'].map((host) => [host, digests])) }, topology)),
   ).toEqual(['m2', 'w1', 'm1']);
 });
 
-test('builds no transfer chain if no blob is missing', () => {
+test('plans no host-to-host relay if no blob is missing', () => {
   expect(buildChain({ ...nothingHeld, wants: new Map([['m1', []]]) }, fullMesh)).toBeUndefined();
 });

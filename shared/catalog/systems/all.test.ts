@@ -44,6 +44,6 @@ test('only Kylin V10 overrides the cgroup driver, since a change would restart t
   expect(Object.keys(systems).filter((id) => systems[id]?.cgroupDriver)).toEqual(['kylinV10']);
 });
 
-test('marks only the operating systems that the lab runs as tested', () => {
+test('only Debian 12 and 13 are marked as tested operating systems', () => {
   expect(Object.keys(systems).filter((id) => systems[id]?.isTested)).toEqual(['debian12', 'debian13']);
 });

@@ -108,7 +108,7 @@ test('reports whether an etcd member is absent, unstarted, a learner or a voter,
   ]);
 });
 
-test('a learner blocks other etcd members from joining, but not itself', () => {
+test('an etcd learner blocks other members from joining, but its own join can resume', () => {
   const etcd = buildMembership({ ...three, m4: learner });
   expect(obstaclesToNewMember(etcd, addressOf('m4'))).toEqual([]);
   expect(obstaclesToNewMember(etcd, addressOf('m5'))).toEqual(['etcd-other-learner: m4']);

@@ -73,7 +73,7 @@ describe('the plan of a failover drill', () => {
     expect(endpointFaults).toEqual(faults);
   });
 
-  test('takes the downtime budget from the current spec, and makes each fault last longer', () => {
+  test('takes the downtime budget from the current spec, and makes each fault outlast that budget', () => {
     const currentSpec = withCurrentAccess(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
     expect(planDrill({}, {}, { ...buildFoundCluster(spec), spec: currentSpec }).setup).toMatchObject({
       seconds: 30,

@@ -97,7 +97,7 @@ describe('the plan of a cluster', () => {
     expect(dependenciesOf(p, 'launch-init/m1')).toContain('endpoint/m1');
   });
 
-  test('with external etcd: the other control planes start once init has passed its guard, and do not wait for its end', () => {
+  test('with external etcd: the other control planes start once kubeadm init is launched, without waiting for it to end', () => {
     const needs = dependenciesOf(plan(), 'launch-control-plane/m2');
     expect(needs).toContain('launch-init/m1');
     expect(needs).not.toContain('init/m1');
@@ -114,7 +114,7 @@ describe('the plan of a cluster', () => {
       { merge: { kubeadm: { join: { nodeRegistration: { kubeletExtraArgs: { v: '4' } } } } } },
     ],
     ['a version before 1.34', { kubernetes: { version: '1.33.4' } }],
-  ])('with %s: the other masters start their control planes in their joins', (_, settings) => {
+  ])('with %s: the other masters start their control planes only during kubeadm join', (_, settings) => {
     const titles = buildTestPlan(clusterSpec.parse({ ...buildTestSpec(), ...settings })).steps.map(({ title }) => title);
     expect(titles).not.toContain('launch-control-plane');
     expect(titles).not.toContain('launch-init');

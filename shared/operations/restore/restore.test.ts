@@ -185,7 +185,7 @@ describe('the plan of a restore', () => {
     ]);
   });
 
-  test('is refused if its Secrets may be encrypted and the cluster does not use the key', () => {
+  test('is refused if the backup’s Secrets may be encrypted and the cluster does not use the encryption key', () => {
     const { spec } = buildCluster();
     const strict = { ...spec, hardening: 'strict' } as const;
     for (const record of [buildTestRecord(strict), { ...buildTestRecord(spec), attempted: [strict] }])
@@ -209,7 +209,7 @@ describe('the plan of a restore', () => {
     expect(planWith(restore, buildCluster(), request, noneRestored).recordAtStart?.(changed.record).attempted).toBeUndefined();
   });
 
-  test("is refused for a backup of another cluster, without the cluster's name, and without a backup, free space or a master", () => {
+  test("is refused for another cluster's backup, a mistyped cluster name, an unknown backup, a full disk or no master", () => {
     const refusedWith = (
       change: Overrides,
       overrides: Partial<Record<keyof typeof request, string>> = {},

@@ -32,7 +32,7 @@ describe('a removed flag', () => {
     [33, 37, 1],
     [35, 35, 0],
     [35, 36, 0],
-  ])('that 1.35 dropped is, in an upgrade from 1.%i to 1.%i, reported %i times', (from, to, count) => {
+  ])('an upgrade from 1.%i to 1.%i gives %i findings for a flag that 1.35 removed', (from, to, count) => {
     expect(findRemoved({ init }, from, to)).toHaveLength(count);
   });
 

@@ -22,7 +22,7 @@ test.each([
     'an experimental flag of etcd',
     { cluster: { etcd: { local: { extraArgs: { 'experimental-compaction-batch-limit': '500' } } } } },
   ],
-])('an upgrade drops and reports a setting that Kubernetes removed and an apply cannot delete: %s', (_, kubeadm) => {
+])('an upgrade drops and reports an immutable setting that Kubernetes has removed: %s', (_, kubeadm) => {
   const recorded = withKubeadm(kubeadm);
   const settings = upgradeSettings(recorded, recorded, 32, 37);
   expect([settings.spec, codesOf(settings)]).toEqual([plain, ['upgrade.dropped-setting']]);

@@ -221,7 +221,7 @@ describe('upgrading a customised cluster', () => {
   }
   const codes = (problems: PlannedOperation['refused']): string[] => problems.map(({ code }) => code);
 
-  test('refuses nothing if nothing was customised', () => {
+  test('is allowed in the baseline case, without customisations', () => {
     expect(planUpgrade({}).refused).toEqual([]);
   });
 
@@ -270,7 +270,7 @@ describe('upgrading a customised cluster', () => {
     expect(codes(planUpgrade({ change: withNode('v1.33.1'), request }).refused)).toContain('upgrade.too-far');
   });
 
-  test('staging only warns of a blocked drain, and is refused for other blockers', () => {
+  test('uploading the files ahead of an upgrade only warns of a blocked drain, but is refused for other blockers', () => {
     const barePod = { metadata: { namespace: 'shop', name: 'debug' }, spec: {}, status: { phase: 'Running' } };
     const answers = { 'spec.nodeName=w1': JSON.stringify({ items: [barePod] }) };
     expect(codes(planUpgrade({ answers }).refused)).toEqual(['leave.bare-pods']);
@@ -280,7 +280,7 @@ describe('upgrading a customised cluster', () => {
     expect(codes(blocked.refused)).toEqual(['upgrade.alpha-objects', 'leave.bare-pods']);
   });
 
-  test('staging takes no backup, restarts nothing, and leaves out an image whose tag is already pinned', () => {
+  test('uploading the files ahead of an upgrade takes no backup, restarts nothing, and skips an already pinned image', () => {
     const image = 'registry.k8s.io/coredns/coredns:v1.14.6';
     const { steps, backup } = planUpgrade({ answers: { 'w1 ctr': `${image}\n` }, isStaging: true });
     const kinds = new Set(steps.flatMap(({ resources }) => resources.map(({ kind }) => kind)));
@@ -289,7 +289,7 @@ describe('upgrading a customised cluster', () => {
     expect(withImage.map(({ node }) => node.name)).toEqual(['m1', 'm2', 'm3']);
   });
 
-  test('staging reports a full disk once for each node', () => {
+  test('uploading the files ahead of an upgrade reports a full disk once for each node', () => {
     const shrink = (node: SiteNode): SiteNode => ({
       ...node,
       facts: { ...node.facts, mounts: node.facts.mounts.map((mount) => ({ ...mount, freeBytes: 1e8 })) },

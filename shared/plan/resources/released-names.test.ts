@@ -3,7 +3,7 @@ import { findResourceKind, kindOf, nameOf } from './kind-of.ts';
 import { toReleasedResource } from './released-names.ts';
 import type { Resource } from './resource.ts';
 
-test('a health check keeps its released kind, name and fields', () => {
+test('a health check is serialised with the kind, name and fields that earlier releases used', () => {
   const resource: Resource = {
     kind: 'health-check',
     check: { name: 'vip-released', deadlineFile: '/a', seconds: 1, marker: '/b', address: '10.0.0.5' },
@@ -16,7 +16,7 @@ test('a health check keeps its released kind, name and fields', () => {
   );
 });
 
-test('a command keeps its released fields', () => {
+test('a command is serialised with the field names that earlier releases used', () => {
   const common = { kind: 'command', unit: 'u', argv: ['a'], done: ['d'], timeoutSeconds: 1, undo: 'none-needed' } as const;
   const retryOn = { text: 't', times: 1, pauseSeconds: 1 };
   const guard = { absent: '/a', printsNothing: ['s'] };

@@ -55,14 +55,14 @@ test('reports a plan with only health checks left as having no changes', () => {
 test.each([
   ['en', 'Practice mode: '],
   ['zh', '演练模式：'],
-] as const)('starts with a practice notice for a practice cluster (%s)', (language, note) => {
+] as const)('the runbook starts with a notice if the cluster is simulated (%s)', (language, note) => {
   const markdown = runbookMarkdown({ name: 'demo', practice: true }, planned, language);
   const script = runbookShell(samplePlan, language, [], true);
   for (const head of [markdown.split('\n## ')[0], script.split('\nset -eu')[0]]) expect(head).toContain(note);
   expect(runbookShell(samplePlan, language)).not.toContain(note);
 });
 
-test('uses Chinese punctuation and no internal identifiers in Chinese', () => {
+test('the Chinese runbook uses Chinese punctuation and no internal identifiers', () => {
   const does = changesByHost(planned, 'zh').flatMap(({ steps }) => steps.flatMap((step) => step.actions));
   expect(does).toContain('写入文件：/etc/kubernetes/pki/ca.crt、/etc/kubernetes/pki/ca.key');
   expect(does).toContain('将 1 个镜像导入 containerd');

@@ -66,7 +66,7 @@ test.each([
   },
 );
 
-test('setting one certificate field stores the others as empty, and so does choosing a default value', () => {
+test('certificate fields that are unset or set to their default are stored as empty strings', () => {
   const typed = withValue(minimalDraft, formField('certificates.validity.leaves'), '90');
   const chosen = withValue(typed, formField('certificates.algorithm'), 'rsa-2048');
   expect(chosen.certificates).toEqual({ algorithm: '', authorities: '', leaves: '90' });

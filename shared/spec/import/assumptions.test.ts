@@ -14,7 +14,7 @@ test.each([
   ['[masters]\nm1 ansible_host=192.0.2.11\n[control]\nc1 ansible_host=192.0.2.9', ['control-node: c1']],
   ['主机名,IP,角色\nc1,192.0.2.9,控制节点\nm1,192.0.2.11,Master节点', ['control-node: c1']],
   ['主机名,IP,角色\nc1,192.0.2.9,控制节点\nw1,192.0.2.21,工作节点', []],
-])('lists each role and name that it had to infer: %j', (text, expected) => {
+])('an import lists each inferred role and node name: %j', (text, expected) => {
   expect(assumed(text)).toEqual(expected);
 });
 

@@ -27,7 +27,7 @@ test('treats a list with roles as a table', () => {
   ]);
 });
 
-test('the short name may come first', () => {
+test('a host’s short name may come before its fully qualified name', () => {
   expect(summarizeImport('192.0.2.11 k8s-master1 k8s-master1.example.com\n192.0.2.21 w1')).toEqual([
     'hosts-file',
     'k8s-master1 master address=192.0.2.11',

@@ -26,7 +26,7 @@ test('all masters start with the same VRRP priority, so none preempts a healthy 
   expect(renderConfig(cluster.first)).not.toContain('nopreempt');
 });
 
-test('a single master keeps the VIP while its health check fails, because the check only has a weight', () => {
+test('a single master keeps the VIP while its health check fails, because the check only affects the VRRP priority', () => {
   expect(keepalivedConfig({ ...settings, peersOnly: true }, [cluster.first], cluster.first)).toContain('weight 50\n');
 });
 

@@ -39,7 +39,7 @@ test('reads a VIP from its own column, or from a list without a header', () => {
   ]);
 });
 
-test('does not treat rows as non-nodes because of a remark that most rows share', () => {
+test('a remark that most rows share, such as "ansible", does not exclude those rows from the nodes', () => {
   expect(read('name | ip | made by', 'a | 192.0.2.11 | ansible', 'b | 192.0.2.12 | ansible')).toEqual([
     'a worker address=192.0.2.11',
     'b worker address=192.0.2.12',
