@@ -19,11 +19,11 @@ const unreachableReasons = {
     zh: 'sshd 暂时拒绝本机的连接：此前登录失败过（PerSourcePenalties），或同时进行的登录过多（MaxStartups）',
   },
   'only-root': {
-    en: 'it is starting or shutting down, and lets only root log in for now',
+    en: 'it is starting or shutting down, and currently allows only root logins',
     zh: '主机正在启动或关机，暂时只允许 root 登录',
   },
   'no-common-algorithm': {
-    en: 'there is no encryption method that both sides accept; ssh-rsa and hmac-sha1, which rely on SHA-1, are not accepted',
+    en: 'client and server have no algorithm in common; ssh-rsa and hmac-sha1, which rely on SHA-1, are not accepted',
     zh: '双方没有共同接受的加密算法；不接受依赖 SHA-1 的 ssh-rsa 和 hmac-sha1',
   },
   other: { en: 'the connection failed', zh: '连接失败' },
@@ -159,7 +159,7 @@ export const sshProblems = {
       expected: 'a login that the host accepts',
       remedies: [
         'Check the user and the secret; it was tried once and on this host only, so that no account is locked',
-        'Check that sshd lets this user in (AllowUsers, PermitRootLogin, authorized_keys)',
+        'Check that sshd allows this user (AllowUsers, PermitRootLogin, authorized_keys)',
       ],
     }),
     zh: (p) => ({
@@ -268,9 +268,9 @@ export const sshProblems = {
   'ssh.secret-unusable': kind<{ secret: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A password has the wrong form',
+      what: 'A password has an invalid format',
       found: `secret "${p.secret}" is empty or has more than one line`,
-      expected: 'a password of one line',
+      expected: 'a single-line password',
       remedies: ['Correct the secret'],
     }),
     zh: (p) => ({
@@ -322,7 +322,7 @@ export const sshProblems = {
   'ssh.request-refused': kind<{ request: 'command' | 'terminal' }>({
     retry: false,
     en: (p) => ({
-      what: 'The SSH server does not allow something that Barque needs',
+      what: 'The SSH server rejects a request that Barque requires',
       found: p.request === 'command' ? 'it does not run commands' : 'it allocates no pty',
       expected: p.request === 'command' ? 'a server that runs commands' : 'a terminal, which sudo or su ask for here',
       remedies:

@@ -9,21 +9,21 @@ const collectEndpointMethods = (methods: 'checkMethods' | 'testMethods'): Record
 export const checkMethods: Readonly<Record<string, Method>> = {
   ...collectEndpointMethods('checkMethods'),
   bundle: {
-    en: ['Compare the bundle with the settings', 'Right version, nothing missing'],
+    en: ['Compare the bundle with the settings', 'Matching version, all artifacts present'],
     zh: ['将离线包与配置比对', '版本一致，内容齐全'],
   },
   'application-programs': {
-    en: ['Look for the programs that the chosen add-ons require', 'There, or installed by the deployment'],
+    en: ['Check for the binaries that the selected add-ons require', 'Present, or installed by the deployment'],
     zh: ['查找所选附加组件必需的程序', '已存在，或由部署安装'],
   },
-  swap: { en: ['Read the size of swap', 'Off, or turned off by the deployment'], zh: ['读取 swap 大小', '已关闭，或由部署关闭'] },
-  hostnames: { en: ['Compare the names of all hosts', 'Valid and unique'], zh: ['比对所有主机名', '合法且不重复'] },
+  swap: { en: ['Read the swap size', 'Off, or turned off by the deployment'], zh: ['读取 swap 大小', '已关闭，或由部署关闭'] },
+  hostnames: { en: ['Compare the host names', 'Valid and unique'], zh: ['比对所有主机名', '合法且不重复'] },
   identity: {
     en: ['Compare existing nodes with their records', 'The same machine and name'],
     zh: ['将已有节点与记录比对', '主机和名称未变'],
   },
   clones: { en: ['Compare the machine IDs', 'All different'], zh: ['比对各主机的 machine-id', '互不相同'] },
-  clock: { en: ['Compare the clocks of the hosts and the operator', 'They agree'], zh: ['比对各主机与操作机的时钟', '时间一致'] },
+  clock: { en: ['Compare the clocks of the hosts and the operator', 'Clock skew within limits'], zh: ['比对各主机与操作机的时钟', '时间一致'] },
   resolver: {
     en: ['Read the nameservers', 'Usable by pods, or pods get a separate resolv.conf'],
     zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
@@ -39,7 +39,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['将 Pod、Service 网段与主机网段比对', '没有重叠'],
   },
   endpoint: {
-    en: ['Look for the VIP, if there is one', 'Used by nobody else, in the masters’ network'],
+    en: ['Probe the VIP, if one is configured', 'Not in use by another host, in the masters’ subnet'],
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
   },
   ports: {
@@ -47,7 +47,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['列出新节点的监听端口', '集群所需端口空闲'],
   },
   firewall: {
-    en: ['Look for running firewalls', 'None, or opened by the deployment'],
+    en: ['Look for running firewalls', 'None, or the deployment opens the ports'],
     zh: ['查找运行中的防火墙', '未运行，或由部署放行'],
   },
   leftovers: {
@@ -62,17 +62,17 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   // the spec's configuration overrides
   merge: {
     en: [
-      'Compare the site’s own settings with the Kubernetes version and with what Barque manages',
-      'Known, and no contradiction',
+      'Validate configuration overrides against the Kubernetes version and Barque-managed settings',
+      'All options recognized, no conflicts',
     ],
     zh: ['将站点自定义设置与 Kubernetes 版本及 Barque 管理的内容比对', '均可识别，且没有冲突'],
   },
   'pod-subnet': {
-    en: ['Read the pod subnet in the site’s own network manifest', 'The same as in the settings'],
+    en: ['Read the pod CIDR in the custom CNI manifest', 'Matches the cluster settings'],
     zh: ['读取自备网络清单中的 Pod 网段', '与配置一致'],
   },
   requirements: {
-    en: ['Compare Kubernetes, kernels and processors with what the pod network and add-ons require', 'All are met'],
+    en: ['Compare Kubernetes, kernels and processors with what the pod network and add-ons require', 'All requirements are met'],
     zh: ['将 Kubernetes 版本、内核和 CPU 与 Pod 网络及附加组件的要求比对', '全部满足'],
   },
   vxlan: {
@@ -80,15 +80,15 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['查找 VMware 网卡', '没有，或可关闭校验和卸载且未使用 NSX 的端口'],
   },
   'pod-routes': {
-    en: ['Compare the nodes’ networks, if pods use routes', 'One network, not filtered'],
+    en: ['Compare the node subnets, if the CNI uses direct routing', 'One subnet, pod traffic not filtered'],
     zh: ['Pod 使用路由时，比对节点网段', '同一网段，未被过滤'],
   },
   'service-route': {
-    en: ['Read the routes', 'One leads to the service network'],
+    en: ['Read the routes', 'A route covers the Service CIDR'],
     zh: ['读取路由表', '有通往 Service 网段的路由'],
   },
   proxy: {
-    en: ['Read the proxy variables of systemd and of the login', 'None is set, or the cluster does not use them'],
+    en: ['Read the proxy variables of systemd and the login shell', 'None is set, or the cluster does not use them'],
     zh: ['读取 systemd 和登录环境的代理变量', '未设置，或集群不使用它们'],
   },
   system: {
@@ -96,12 +96,12 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取架构、CPU、内存、systemd、cgroup 和 SELinux', '满足 Kubernetes 的要求'],
   },
   'audit-log': {
-    en: ['Read the free space, if there is an audit log', 'Enough for all its files'],
+    en: ['Check free disk space, if audit logging is enabled', 'Enough for all retained log files'],
     zh: ['启用审计日志时，读取可用空间', '足以保存全部日志'],
   },
   // whether the operating system is a tested one
   proven: {
-    en: ['Read the name and version of the system', 'Barque was tested on it'],
+    en: ['Read the OS name and version', 'An OS tested with Barque'],
     zh: ['读取系统名称和版本', 'Barque 已在该系统上测试'],
   },
   disks: {
@@ -109,7 +109,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取文件系统类型和可用空间', '类型适用，空间充足'],
   },
   kernel: { en: ['Read the version of the kernel', 'Accepted by kubeadm'], zh: ['读取内核版本', '满足 kubeadm 的要求'] },
-  modules: { en: ['Look for the modules that the cluster uses', 'None is missing'], zh: ['查找集群所需的内核模块', '没有缺失'] },
+  modules: { en: ['Check for the required kernel modules', 'All available'], zh: ['查找集群所需的内核模块', '没有缺失'] },
   fapolicyd: {
     en: ['Check whether fapolicyd is running', 'It does not block the cluster’s programs'],
     zh: ['查看 fapolicyd 是否运行', '不阻止集群的程序'],
@@ -120,40 +120,40 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['在新 master 上测量同步写入', '平均不超过 10 ms'],
   },
   drift: {
-    en: ['Read settings and programs of existing nodes', 'As the deployment left them'],
+    en: ['Check settings and binaries of existing nodes', 'No drift since the deployment'],
     zh: ['读取已有节点的设置和程序', '与部署完成时一致'],
   },
   iptables: {
-    en: ['Read version and back end of iptables', 'One back end, in a version that works'],
+    en: ['Read version and back end of iptables', 'One back end, no known-faulty version'],
     zh: ['读取 iptables 的版本和后端', '只用一种后端，且版本可用'],
   },
-  'page-size': { en: ['Read the size of memory pages on workers', '4 KiB'], zh: ['读取 worker 的内存页大小', '4 KiB'] },
+  'page-size': { en: ['Read the memory page size on workers', '4 KiB'], zh: ['读取 worker 的内存页大小', '4 KiB'] },
   passwords: {
     en: ['Read the expiry dates of the SSH user and root', 'Not within 14 days'],
     zh: ['读取登录用户和 root 的有效期', '14 天内不过期'],
   },
   'security-agents': { en: ['Look for known security agents', 'None'], zh: ['查找已知的主机安全软件', '未发现'] },
-  programs: { en: ['Look for the programs', 'On the host or in the bundle'], zh: ['查找所需程序', '主机或离线包中已有'] },
-  connections: { en: ['Connect from node to node', 'The cluster’s traffic arrives'], zh: ['在节点之间尝试连接', '集群流量可达'] },
+  programs: { en: ['Check for required binaries', 'On the host or in the bundle'], zh: ['查找所需程序', '主机或离线包中已有'] },
+  connections: { en: ['Test node-to-node connectivity', 'Cluster traffic is not blocked'], zh: ['在节点之间尝试连接', '集群流量可达'] },
   time: {
-    en: ['Look for a time service, if a source is set', 'On the host or in the bundle'],
+    en: ['Check for an NTP client, if a time source is set', 'On the host or in the bundle'],
     zh: ['设置了时间源时，查找时间服务', '主机或离线包中已有'],
   },
   'pod-security': {
-    en: ['Look for privileged pods, if hardening becomes strict', 'None that would be refused'],
+    en: ['Look for privileged pods, if hardening becomes strict', 'None that admission would reject'],
     zh: ['改为严格加固时，查找需要特权的 Pod', '没有会被拒绝的 Pod'],
   },
   quorum: { en: ['Count the masters', 'An odd number, at least three'], zh: ['统计 master 数量', '奇数，至少三台'] },
   'new-masters': {
-    en: ['Look for masters that join an existing cluster', 'No risk, nothing left to do'],
+    en: ['Look for masters that join an existing cluster', 'No quorum risk, no manual follow-up'],
     zh: ['查找加入已有集群的 master', '没有风险和遗留工作'],
   },
   settings: {
-    en: ['Compare the settings with those applied before', 'No interruption, nothing left to do'],
+    en: ['Compare the settings with those applied before', 'No downtime, no manual follow-up'],
     zh: ['与上次应用的配置比对', '不中断服务，没有遗留工作'],
   },
   registry: {
-    en: ['Push and pull an image, if the registry is the customer’s', 'The same image comes back'],
+    en: ['Push and pull an image, if the registry is the customer’s', 'The pulled image matches the pushed one'],
     zh: ['使用自有仓库时，推送并拉取镜像', '取回的镜像一致'],
   },
   certificates: {
@@ -162,7 +162,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   // simulated hosts need a simulated bundle
   practice: {
-    en: ['Compare the kinds of hosts and bundle', 'Both real, or both simulated'],
+    en: ['Compare the host and bundle types', 'Both real, or both simulated'],
     zh: ['比对主机与离线包的类型', '同为真实或同为演练'],
   },
 };
@@ -171,7 +171,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
 export const testMethods: Readonly<Record<string, Method>> = {
   ...collectEndpointMethods('testMethods'),
   'nodes-ready': {
-    en: ['List the nodes through the API server', 'Every node is there and Ready'],
+    en: ['List the nodes through the API server', 'Every node is registered and Ready'],
     zh: ['通过 API server 列出节点', '所有节点均存在且为 Ready'],
   },
   'cluster-healthy': {
@@ -186,11 +186,11 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['列出控制平面、kube-proxy、CoreDNS 和网络插件的 Pod', '所有未结束的 Pod 均为 Ready'],
   },
   'rolled-out': {
-    en: ['Read the state of the DaemonSets', 'Every node has their latest pods'],
+    en: ['Read the state of the DaemonSets', 'Pods are up to date on every node'],
     zh: ['读取 DaemonSet 的状态', '所有节点均运行最新的 Pod'],
   },
   'etcd-health': {
-    en: ['Ask every member for its health with etcdctl', 'One healthy member for each master'],
+    en: ['Check the health of every member with etcdctl', 'One healthy member for each master'],
     zh: ['用 etcdctl 查询每个成员的健康状态', '每台 master 对应一个健康的成员'],
   },
   'single-vip': {
@@ -199,8 +199,8 @@ export const testMethods: Readonly<Record<string, Method>> = {
   },
   'balancer-serves': {
     en: [
-      'Ask the load balancer three times for each master, trusting the cluster’s CA only',
-      'An API server that is ready answers each time',
+      'Send the load balancer three requests per master, trusting the cluster’s CA only',
+      'A ready API server answers every request',
     ],
     zh: ['按每台 master 三次请求负载均衡，只信任集群的 CA', '每次均由就绪的 API server 应答'],
   },
@@ -209,12 +209,12 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['读取每个节点上的证书', '证书齐全，有效期与配置一致'],
   },
   'registry-serves': {
-    en: ['Ask the registry on this master for a layer of an image', 'The registry answers over TLS'],
+    en: ['Request an image layer from the registry on this master', 'The registry answers over TLS'],
     zh: ['向此 master 上的镜像仓库请求一个镜像层', '仓库通过 TLS 应答'],
   },
   'pod-network': {
     en: [
-      'Start a pod on each node (in a large cluster on some) that calls the others, DNS and a service; then remove them',
+      'Start a pod on each node (a sample in large clusters) that probes the other pods, DNS and a Service; then delete them',
       'Every pod reaches all targets and becomes Ready',
     ],
     zh: [

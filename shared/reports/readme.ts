@@ -36,7 +36,7 @@ const messages = {
     intro: (endpoint: string) => `Written by Barque. The Kubernetes API of this cluster answers at ${endpoint}.`,
     list: ({ keys, pkcs12, classic }: ReadmeContent) => [
       '`report.en.html`, `report.zh.html`: the report on the cluster, its certificates and its runs; the same as Markdown in `report.en.md` and `report.zh.md`',
-      '`topology.en.svg`, `topology.zh.svg`: a drawing of the cluster',
+      '`topology.en.svg`, `topology.zh.svg`: a diagram of the cluster topology',
       '`shutdown.en.docx`, `shutdown.zh.docx`, also as `.md`: printable instructions for shutting down and starting the cluster',
       '`cluster.yaml`: the specification that the cluster was built from',
       '`kubeadm/NODE/etc/kubernetes`: the certificates of each master, in the directory layout of kubeadm',

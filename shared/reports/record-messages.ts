@@ -1,7 +1,7 @@
 import type { Language } from '../model/language.ts';
 
 const en = {
-  generatedOn: (date: string, zone: string) => `Made on ${date}. Dates and times are in ${zone}.`,
+  generatedOn: (date: string, zone: string) => `Generated on ${date}. Dates and times are in ${zone}.`,
   nodeColumns: { name: 'Node', address: 'Address', roles: 'Roles', system: 'Operating system', cpus: 'CPUs', memory: 'Memory' },
   customer: 'Customer',
   project: 'Project',
@@ -19,12 +19,12 @@ const en = {
   expiryConsequences: {
     cluster: {
       what: 'Components and administrator',
-      then: 'The API stops answering: nothing can be deployed, and failed pods are not replaced. Running containers go on. Barque can still renew the certificates.',
+      then: 'The API stops answering: nothing can be deployed, and failed pods are not replaced. Existing containers keep running. Barque can still renew the certificates.',
     },
     user: { what: 'Users', then: 'The user cannot log in, and needs a new kubeconfig. The cluster is not affected.' },
     authority: {
       what: 'CAs',
-      then: 'Nothing that the CA has signed is trusted any more. Barque does not renew a CA: replace it by hand or move to a new cluster before.',
+      then: 'Nothing that the CA has signed is trusted any more. Barque does not renew a CA: replace it manually or migrate to a new cluster before it expires.',
     },
   },
   health: {

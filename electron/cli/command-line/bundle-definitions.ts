@@ -91,7 +91,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('split', {
     about: {
-      en: 'write a bundle as parts (FILE.001 ...), for media that take no large files',
+      en: 'write a bundle as parts (FILE.001 ...), for media with a file size limit',
       zh: '分卷（文件.001 ...），用于不支持大文件的介质',
     },
     operand: bundle,
@@ -117,7 +117,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     helpFooter: bundleHelp,
   }),
   define('join', {
-    about: { en: 'write the whole bundle from a delta and its base', zh: '用增量包和旧离线包合成完整的离线包' },
+    about: { en: 'rebuild the full bundle from a delta and its base', zh: '用增量包和旧离线包合成完整的离线包' },
     operand: { name: { en: 'DELTA', zh: '增量包' }, completes: 'file' },
     required: ['base', 'out'],
     options: ['base', 'out', 'split'],
@@ -129,7 +129,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('keygen', {
     about: {
-      en: 'make a key pair: NAME.key signs bundles, NAME.pub is for those who check them',
+      en: 'generate a key pair: NAME.key signs bundles, NAME.pub verifies their signatures',
       zh: '生成一对密钥：名称.key 用于签名，名称.pub 用于分发',
     },
     operand: { name: { en: 'NAME', zh: '名称' } },

@@ -14,7 +14,7 @@ export const definitions: readonly CommandDefinition[] = [
     options: ['port', 'no-browser'],
     examples: ['web', 'web --no-browser --port 8080'],
     helpFooter: {
-      en: 'On a server without a screen: forward the port with `ssh -L 8080:127.0.0.1:8080`, then open the printed address.',
+      en: 'On a headless server: forward the port with `ssh -L 8080:127.0.0.1:8080`, then open the printed address.',
       zh: '在没有屏幕的服务器上：先用 `ssh -L 8080:127.0.0.1:8080` 转发端口，再打开输出的地址。',
     },
     run: async (...call) => (await import('../commands/web.ts')).web(...call),
@@ -55,7 +55,7 @@ export const definitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'spec check',
-      about: { en: 'check a spec and list every mistake in it', zh: '检查配置，列出所有错误' },
+      about: { en: 'check a spec and list all its errors', zh: '检查配置，列出所有错误' },
       operand: { name: { en: 'FILE', zh: '文件' }, completes: 'file' },
       operandOptional: true,
       options: ['file'],
@@ -112,7 +112,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'apply',
       about: {
-        en: 'deploy the cluster; on a finished cluster, repair it, apply what changed in the spec and verify it',
+        en: 'deploy the cluster; on an existing cluster, repair it, apply what changed in the spec and verify it',
         zh: '部署集群；对已建成的集群，则修复、应用配置中的更改并验证',
       },
       oneOf: ['file', 'workspace'],
@@ -139,7 +139,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'verify',
       about: {
-        en: 'run every test of a finished cluster, including traffic between pods',
+        en: 'run every test on a deployed cluster, including traffic between pods',
         zh: '执行全部验证，包括 Pod 之间的通信',
       },
       oneOf: ['file', 'workspace'],
@@ -153,7 +153,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'status',
       about: {
-        en: 'check whether the cluster works, survives the loss of a master, and comes back from a reboot',
+        en: 'check whether the cluster works, survives the loss of a master, and recovers from a reboot',
         zh: '检查集群是否工作正常、能否承受 master 故障、重启后能否恢复',
       },
       oneOf: ['file', 'workspace'],
@@ -182,7 +182,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'probe',
       about: {
-        en: 'describe the hosts in a file for `barque bundle build --for`; changes nothing',
+        en: 'write host facts to a file for `barque bundle build --for`; changes nothing',
         zh: '收集主机信息，供 `barque bundle build --for` 使用；不做任何更改',
       },
       oneOf: ['file', 'workspace'],
@@ -227,7 +227,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'images push',
       about: {
-        en: 'put the images of a bundle into your own registry (`registry` in the spec); continues where it was interrupted',
+        en: 'push the images of a bundle to your own registry (`registry` in the spec); resumes after an interruption',
         zh: '将离线包中的镜像推送到自有镜像仓库（配置中的 `registry`）；中断后可续传',
       },
       oneOf: ['file', 'workspace'],
@@ -256,7 +256,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'classic',
       about: {
-        en: 'write how Kubernetes 1.10 was deployed in 2018: without security fixes for years, not run by Barque, tested only with Kubernetes 1.23',
+        en: 'write the 2018 deployment procedure for Kubernetes 1.10: no security fixes for years, not run by Barque, tested only with Kubernetes 1.23',
         zh: '生成 2018 年的 Kubernetes 1.10 部署步骤：该版本多年前已停止安全更新，Barque 不会执行，仅用 Kubernetes 1.23 测试过',
       },
       required: ['file', 'to'],

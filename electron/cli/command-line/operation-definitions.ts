@@ -50,7 +50,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'repair',
       about: {
-        en: 'bring back what is missing, empty, stopped or disabled on the nodes, also while the API is down',
+        en: 'restore missing or empty files and stopped or disabled services on nodes, even if the API is down',
         zh: '恢复节点上缺失、为空、已停止或未启用的内容；API 不可用时同样适用',
       },
       oneOf: ['file', 'workspace'],
@@ -79,7 +79,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'node replace',
       about: {
-        en: 'put a new host in the place of one that is lost; its address is that of its row in the spec',
+        en: 'replace a lost host with a new one, at the address in its node entry in the spec',
         zh: '用新主机替换已永久失效的主机；新主机的地址以配置中该节点一行为准',
       },
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
@@ -91,7 +91,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     async () => (await import('../commands/operation.ts')).nodeReplace,
   ),
-  defineMaintenanceCommand('cordon', { en: 'schedule no new pods on nodes', zh: '停止向节点调度新的 Pod' }),
+  defineMaintenanceCommand('cordon', { en: 'mark nodes as unschedulable', zh: '停止向节点调度新的 Pod' }),
   defineMaintenanceCommand('drain', {
     en: 'cordon nodes and evict their pods, for maintenance',
     zh: '停止调度并驱逐节点上的 Pod，以便维护',
@@ -184,7 +184,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'backup',
-      about: { en: 'save etcd into the workspace, encrypted', zh: '将 etcd 加密备份到工作区' },
+      about: { en: 'save an encrypted etcd snapshot in the workspace', zh: '将 etcd 加密备份到工作区' },
       oneOf: ['file', 'workspace'],
       options: [...connectionOptions, 'fetch'],
       json: ['run'],
@@ -196,7 +196,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'restore',
       about: {
-        en: 'replace the data of the cluster with that of a backup; with an earlier bundle, also undo an upgrade',
+        en: 'restore the cluster data from a backup; with an earlier bundle, also roll back an upgrade',
         zh: '将集群数据恢复为备份时的状态；指定旧离线包时同时回退升级',
       },
       operand: { name: { en: 'BACKUP', zh: '备份' } },
@@ -225,7 +225,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'shutdown',
       about: {
-        en: 'stop the whole cluster in order, for example before a power cut',
+        en: 'shut the cluster down gracefully, for example before a power cut',
         zh: '按顺序停止整个集群，例如在计划停电之前',
       },
       oneOf: ['file', 'workspace'],
@@ -239,7 +239,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'start',
       about: {
-        en: 'start a cluster that was shut down and test it; switch its hosts on first',
+        en: 'start a cluster that was shut down and test it; power on its hosts first',
         zh: '启动已停机的集群并验证；请先为主机开机',
       },
       oneOf: ['file', 'workspace'],

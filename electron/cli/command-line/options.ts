@@ -88,7 +88,7 @@ export const options = define({
     value: { en: 'STEP', zh: '步骤' },
     repeated: true,
     about: {
-      en: 'leave out a failed step that the cluster works without; may be repeated',
+      en: 'skip a failed step that the cluster does not require; may be repeated',
       zh: '跳过已失败、但没有它集群也能工作的步骤；可重复指定',
     },
   },
@@ -96,7 +96,7 @@ export const options = define({
     value: file,
     completes: 'file',
     about: {
-      en: 'a file written by `barque probe`, instead of asking the hosts',
+      en: 'a file written by `barque probe`, instead of querying the hosts',
       zh: '使用 `barque probe` 写出的文件，而不连接主机',
     },
   },
@@ -132,12 +132,12 @@ export const options = define({
   owner: {
     value: { en: 'NAME', zh: '姓名' },
     about: {
-      en: 'who is to renew the certificates; reports name this person from now on',
+      en: 'the person responsible for certificate renewal; saved for future reports',
       zh: '证书续期的负责人；此后的报告都会写明',
     },
   },
-  customer: { value: name, about: { en: 'the customer whom documents name from now on', zh: '客户名称；此后的文档都会写明' } },
-  project: { value: name, about: { en: 'the project that documents name from now on', zh: '项目名称；此后的文档都会写明' } },
+  customer: { value: name, about: { en: 'the customer name; saved for future documents', zh: '客户名称；此后的文档都会写明' } },
+  project: { value: name, about: { en: 'the project name; saved for future documents', zh: '项目名称；此后的文档都会写明' } },
   masters: { value: 'N', about: { en: 'the number of masters, 1 to 7 (3)', zh: 'master 的数量，1 到 7（默认 3）' } },
   workers: { value: 'N', about: { en: 'the number of workers, 0 to 90 (2)', zh: 'worker 的数量，0 到 90（默认 2）' } },
   speed: {
@@ -197,18 +197,18 @@ export const options = define({
   },
   gone: {
     about: {
-      en: 'the hosts are lost for good, and are not contacted',
+      en: 'the hosts are permanently lost, and are not contacted',
       zh: '主机已永久关机：不再访问它们',
     },
   },
   'lose-pods': {
-    about: { en: 'accept the loss of pods that no controller would create again', zh: '允许丢失没有控制器管理的 Pod' },
+    about: { en: 'accept the loss of pods that no controller would recreate', zh: '允许丢失没有控制器管理的 Pod' },
   },
   'dry-run': { about: { en: 'print the plan and its risks, and change nothing', zh: '只输出计划和风险，不做任何更改' } },
   batch: {
     value: 'N',
     about: {
-      en: 'how many workers at once, after a first one alone (a tenth)',
+      en: 'workers to process in parallel, after one canary node (10%)',
       zh: '第一台 worker 之后，每批同时处理的数量（默认十分之一）',
     },
   },
@@ -239,7 +239,7 @@ export const options = define({
   base: {
     value: { en: 'BUNDLE', zh: '离线包' },
     completes: 'file',
-    about: { en: 'the earlier bundle, which the site has', zh: '现场已有的旧离线包' },
+    about: { en: 'the base bundle, already at the site', zh: '现场已有的旧离线包' },
   },
   'discard-edits': {
     about: { en: 'overwrite files on the nodes that were edited by hand', zh: '覆盖节点上被手工修改过的文件' },
@@ -278,7 +278,7 @@ export const options = define({
     about: { en: 'begin without a fresh backup of etcd', zh: '不先备份 etcd，直接开始' },
   },
   'power-off': {
-    about: { en: 'switch the hosts off too, a minute after the end', zh: '同时关闭主机电源：停机完成一分钟后关机' },
+    about: { en: 'also power off the hosts, a minute after completion', zh: '同时关闭主机电源：停机完成一分钟后关机' },
   },
   all: { about: { en: 'all hosts: this deletes the cluster', zh: '全部主机：整个集群将不复存在' } },
   // bundle
@@ -391,7 +391,7 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: "the SHA-256 of a program's download, or a file of sums; needed over plain HTTP if the catalogue has none",
+      en: "the SHA-256 of a program's download, or a checksum file; needed over plain HTTP if the catalogue has none",
       zh: '程序下载文件的 SHA-256，或校验清单；使用明文 HTTP 且版本目录中没有其摘要时需要',
     },
   },
@@ -400,7 +400,7 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: "the SHA-256 of an ISO file, or the distribution's list of sums; needed if nothing in the ISO file is signed",
+      en: "the SHA-256 of an ISO file, or the distribution's checksum file; needed if nothing in the ISO file is signed",
       zh: 'ISO 文件的 SHA-256，或发行版公布的校验清单；文件内没有签名时需要',
     },
   },
@@ -416,7 +416,7 @@ export const options = define({
     value: file,
     completes: 'file',
     about: {
-      en: 'a file of logins by host, JSON or YAML, with mode 0600: {"host": {"user": "...", "password": "..."}} or {"token": "..."}',
+      en: 'a file of credentials by host, JSON or YAML, with mode 0600: {"host": {"user": "...", "password": "..."}} or {"token": "..."}',
       zh: '按主机的登录信息，JSON 或 YAML，权限 0600：{"host": {"user": "...", "password": "..."}} 或 {"token": "..."}',
     },
   },

@@ -6,7 +6,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'kubeconfig',
-      about: { en: 'make a kubeconfig for a user; asks no host', zh: '为用户生成 kubeconfig；不连接任何主机' },
+      about: { en: 'generate a kubeconfig for a user; contacts no host', zh: '为用户生成 kubeconfig；不连接任何主机' },
       oneOf: ['file', 'workspace'],
       required: ['user'],
       options: [...hosts, 'user', 'group', 'days'],
@@ -90,7 +90,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'workspace sync',
       about: {
-        en: 'update a workspace with what other copies of it have done to the cluster; changes no host',
+        en: 'sync a workspace with cluster changes made from other copies of it; changes no host',
         zh: '将其他副本对集群所做的更改同步到此工作区；不更改任何主机',
       },
       oneOf: ['file', 'workspace'],

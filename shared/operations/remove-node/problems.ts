@@ -66,14 +66,14 @@ export const removeNodeProblems = {
     retry: false,
     en: () => ({
       what: 'The host is not lost: it is reachable and has cluster files',
-      found: 'a connection, and files of the cluster',
+      found: 'a reachable host with cluster files',
       expected: 'a permanently lost or newly installed host',
       remedies: [
         {
           cli: 'To remove the node: barque node remove without --gone. This drains the node and cleans its host',
           ui: 'To remove the node, check the status again first: the node is then drained, and its host cleaned',
         },
-        'To replace it: switch the old machine off, or remove the node first',
+        'To replace it: power off the old machine, or remove the node first',
       ],
     }),
     zh: () => ({
@@ -94,8 +94,8 @@ export const removeNodeProblems = {
     en: () => ({
       what: 'The node is still Ready in Kubernetes, so its host is not gone',
       found: 'Ready',
-      expected: 'not Ready, a minute after the host was switched off',
-      remedies: ['Switch the old host off, wait a minute, and try again'],
+      expected: 'not Ready, a minute after the host was powered off',
+      remedies: ['Power off the old host, wait a minute, and try again'],
     }),
     zh: () => ({
       what: 'Kubernetes 中该节点仍在工作，说明主机并未失效',
@@ -114,7 +114,7 @@ export const removeNodeProblems = {
       remedies: [
         'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
         {
-          cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its row in the spec',
+          cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its node entry in the spec',
           ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Review changes” then offers to clean it',
         },
       ],

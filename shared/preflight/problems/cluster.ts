@@ -23,7 +23,7 @@ export const clusterChangeProblems = {
     en: () => ({
       what: 'With a second master, etcd needs both members for a short time',
       found: 'until the third member is promoted, writes block if either member is unavailable; no data is at risk',
-      expected: 'a time when writes may block up to 3 s',
+      expected: 'a window in which writes may block for up to 3 s',
       remedies: ['Add two masters at once: with three members the cluster survives the loss of one'],
     }),
     zh: () => ({
@@ -144,7 +144,7 @@ export const clusterChangeProblems = {
   'check.programs-gone': kind<{ paths: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Programs of this node were removed after the deployment',
+      what: 'Binaries on this node were removed after the deployment',
       found: `missing: ${list(p.paths)}`,
       expected: 'all present: running services cannot restart without them',
       remedies: [

@@ -22,7 +22,7 @@ export const connectionProblems = {
     en: (p) => ({
       what: `${p.flow} is blocked between some nodes`,
       found: list(p.between),
-      expected: 'an answer, even if nothing listens there yet',
+      expected: 'a response, even if no process listens on the port yet',
       remedies: [
         {
           cli: 'Ask the network administrator to allow it: `barque ports` lists all connections that the cluster needs',

@@ -23,7 +23,7 @@ export const diskProblems = {
     en: (p) => ({
       what: 'The disk would be full before etcd reaches its quota',
       found: `${formatSize(p.free)} free for ${p.path}`,
-      expected: `more than the quota of ${formatBinarySize(p.quota)}; a defragmentation needs up to as much again`,
+      expected: `more than the quota of ${formatBinarySize(p.quota)}; a defragmentation needs up to the same amount in addition`,
       remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
     }),
     zh: (p) => ({
@@ -90,7 +90,7 @@ export const diskProblems = {
   'check.file-types': kind<{ path: string; mount: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This file system cannot hold images',
+      what: 'This file system cannot store container images',
       found: `${p.path} is on ${p.mount}, an XFS formatted with ftype=0`,
       expected: 'an XFS with ftype=1, or ext4: containers need an overlay file system, which requires d_type support',
       remedies: [

@@ -166,9 +166,9 @@ export const identityProblems = {
   'check.kubelet-arguments': kind<{ found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The kubelet gets arguments that an earlier cluster may have left',
+      what: 'The kubelet has extra arguments, possibly from an earlier cluster',
       found: `KUBELET_EXTRA_ARGS=${p.found}`,
-      expected: 'only arguments that this version of the kubelet knows: it does not start with any other',
+      expected: 'only arguments that this kubelet version supports: it does not start with any other',
       remedies: [
         'Delete the file if nobody needs it any more: /etc/sysconfig/kubelet, or /etc/default/kubelet on Debian and Ubuntu',
       ],
@@ -185,11 +185,11 @@ export const identityProblems = {
     retry: false,
     en: (p) => ({
       what: 'Practice bundles and practice hosts cannot be mixed with real ones',
-      found: p.bundle === 'practice' ? 'a practice bundle on a real host' : 'a bundle with real programs on a practice host',
+      found: p.bundle === 'practice' ? 'a practice bundle on a real host' : 'a bundle with real binaries on a practice host',
       expected: 'a practice bundle only on practice hosts, and no other bundle there',
       remedies:
         p.bundle === 'practice'
-          ? ['Choose a bundle with real programs: a practice bundle has none']
+          ? ['Choose a bundle with real binaries: a practice bundle has none']
           : ['Choose the bundle made by practice mode'],
     }),
     zh: (p) => ({

@@ -54,7 +54,7 @@ export const mergeSettingProblems = {
   'check.merge-owned': kind<InvalidOverride & { settings: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A site setting overrides what Barque manages',
+      what: 'An override conflicts with a Barque-managed setting',
       found: p.path,
       expected: 'Barque’s own value: the bundle, the certificates and later operations depend on it',
       remedies: [
@@ -141,7 +141,7 @@ export const mergeSettingProblems = {
   'check.merge-type': kind<InvalidOverride & { type: MergeType }>({
     retry: false,
     en: (p) => ({
-      what: 'A site setting has a value of the wrong type',
+      what: 'A configuration override has the wrong value type',
       found: p.path,
       expected: types.en[p.type],
       remedies: [`Correct \`${p.path}\`: the component cannot read it`, ...alreadyDeployedNote.en(p)],
@@ -158,7 +158,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: `Unknown ${optionKindLabels.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
       found: `${p.name} in ${p.path}`,
-      expected: 'a name that this component has in this version: it does not start otherwise',
+      expected: 'a name that this component version supports: it does not start otherwise',
       remedies: [
         ...(p.instead ? [`Did you mean \`${p.instead}\`?`] : []),
         'Look it up in the component’s reference. If this version has it, no action is needed',
@@ -197,7 +197,7 @@ export const mergeSettingProblems = {
   'check.merge-document': kind<{ path: string; kind: string; instead: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Site settings are below the key of another configuration',
+      what: 'Overrides are nested under the wrong configuration key',
       found: `a ${p.kind} in ${p.path}`,
       expected: 'each configuration below its own key: kubeadm ignores the fields of another',
       remedies: [`Move them to \`${p.instead}\``],
@@ -218,7 +218,7 @@ export const mergeSettingProblems = {
       remedies: [
         p.instead
           ? `Move it to \`${p.instead}\``
-          : 'Remove it, or look up its place in version 3. Barque sets the sandbox image itself',
+          : 'Remove it, or look up its version 3 equivalent. Barque sets the sandbox image itself',
       ],
     }),
     zh: (p) => ({
@@ -270,12 +270,12 @@ export const mergeSettingProblems = {
   'check.merge-max-pods': kind<{ path: string; pods: number; prefix: number; addresses: number }>({
     retry: false,
     en: (p) => ({
-      what: 'A node may get more pods than it has addresses for',
+      what: 'A node’s pod limit exceeds its pod IP addresses',
       found: `${p.path} is ${p.pods}, and a node’s /${p.prefix} has addresses for ${p.addresses} pods`,
       expected: 'an address for each pod: the others are scheduled, and never start',
       remedies: [
         `Lower it to ${p.addresses} or less`,
-        'Or, before the deployment, give nodes larger networks: `node-cidr-mask-size` in `merge.kubeadm.cluster.controllerManager.extraArgs`',
+        'Or, before the deployment, give nodes larger pod CIDRs: `node-cidr-mask-size` in `merge.kubeadm.cluster.controllerManager.extraArgs`',
       ],
     }),
     zh: (p) => ({

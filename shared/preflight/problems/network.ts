@@ -58,7 +58,7 @@ export const networkProblems = {
   'check.service-route': kind<{ network: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Programs on this host will not reach the services of the cluster',
+      what: 'Processes on this host will not reach the cluster’s Services',
       found: `no route to ${p.network}, and no default route`,
       expected: 'any route: the rules of kube-proxy only apply to routable packets. Pods without hostNetwork are not affected',
       remedies: [
@@ -198,7 +198,7 @@ export const networkProblems = {
   'check.firewall-ipvs': kind<{ services: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods would reach no service: the firewall drops kube-proxy’s traffic in IPVS mode',
+      what: 'Pods could not reach Services: the firewall drops kube-proxy’s traffic in IPVS mode',
       found: `${list(p.services)}, and \`merge.kubeadm.kubeProxy.mode\` is \`ipvs\``,
       expected: 'the default mode, in which services work behind every firewall; or firewalld',
       remedies: [
@@ -233,7 +233,7 @@ export const networkProblems = {
     en: (p) => ({
       what: 'This iptables has bugs in its nft back end',
       found: `iptables ${p.version} (nf_tables)`,
-      expected: '1.8.3 or newer: older ones do not find existing rules, so Kubernetes adds them over and over',
+      expected: '1.8.3 or newer: older versions do not detect existing rules, so Kubernetes keeps adding duplicates',
       remedies: ['Update the package iptables'],
     }),
     zh: (p) => ({

@@ -53,7 +53,7 @@ export const podNetworkProblems = {
   'check.network-namespace': kind<{ file: string; found: readonly string[]; named: string }>({
     retry: false,
     en: ({ named: specNamespace, ...p }) => ({
-      what: 'The pods of the pod network are in another namespace',
+      what: 'The CNI pods are in another namespace',
       found: `${p.file}: ${list(p.found)}`,
       expected: `only ${list([...new Set(['kube-system', specNamespace])])}, because the health checks look for CNI pods only there`,
       remedies: ['Set `network.plugin.namespace` to the namespace in the manifest'],
@@ -70,7 +70,7 @@ export const podNetworkProblems = {
     retry: false,
     en: (p) => ({
       what: 'Pods could not communicate across subnets',
-      found: `nodes in ${list(p.networks)}, and a pod network that uses routes`,
+      found: `nodes in ${list(p.networks)}, and a pod network that uses direct routing`,
       expected: 'all nodes in one network, since routers between networks have no routes to pod IPs',
       remedies: ['Use VXLAN instead (`network.plugin.backend`)'],
     }),

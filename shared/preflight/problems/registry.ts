@@ -8,7 +8,7 @@ const registryOutcomes = {
     project: 'the project does not exist',
     denied: 'this account may not push to the project',
     corrupt: 'the pulled image differs from the pushed one',
-    'not-asked': 'the host does not allow connections through SSH, so it was not tested',
+    'not-asked': 'the host does not allow SSH port forwarding, so it was not tested',
     'no-secret': 'the password of the login is missing, so it was not tested',
   },
   zh: {

@@ -31,7 +31,7 @@ export const securityProblems = {
   'check.fapolicyd': kind<{ directories: readonly string[]; rules: string }>({
     retry: true,
     en: (p) => ({
-      what: 'fapolicyd would not let the programs of the cluster run',
+      what: 'fapolicyd would block the cluster’s binaries',
       found: `it is running, and there is no ${p.rules}`,
       expected: `rules that allow ${list(p.directories)}`,
       remedies: ["Ask the host's security administrator to add these rules, then check again"],
@@ -46,7 +46,7 @@ export const securityProblems = {
   'check.security-agent': kind<{ agents: readonly string[]; directories: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A security agent may stop or delete programs of the cluster',
+      what: 'A security agent may block or delete the cluster’s binaries',
       found: list(p.agents),
       expected: `exceptions for ${list(p.directories)}`,
       remedies: [

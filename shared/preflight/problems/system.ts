@@ -34,7 +34,7 @@ export const systemProblems = {
   'check.arch': kind<{ found: string; expected: string }>({
     retry: false,
     en: (p) => ({
-      what: 'There are no programs for the processor architecture of this host',
+      what: 'There are no binaries for the CPU architecture of this host',
       found: p.found,
       expected: p.expected,
       remedies: ['Use a bundle with the architectures of all hosts; it can have amd64, arm64 or both'],
@@ -241,7 +241,7 @@ export const systemProblems = {
   'check.page-size': kind<{ kib: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Some images do not run with the memory pages of this kernel',
+      what: 'Some images do not run with this kernel’s memory page size',
       found: `pages of ${p.kib} KiB`,
       expected: '4 KiB: programs with a jemalloc built for it exit with "Unsupported system page size"',
       remedies: ['Try the images of your applications on this host', 'Or boot a kernel with pages of 4 KiB'],
@@ -415,7 +415,7 @@ export const systemProblems = {
       expected: `it is installed, for time.source: ${p.source}`,
       remedies: [
         'Install it from the distribution (chrony or systemd-timesyncd; the first master needs chrony to serve the time)',
-        'Or do not let Barque set the clocks (`time.source`)',
+        'Or disable time synchronisation by Barque (`time.source`)',
       ],
     }),
     zh: (p) => ({

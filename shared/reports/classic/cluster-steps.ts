@@ -21,7 +21,7 @@ const waitUntilReady = ({ length }: readonly unknown[]): string =>
   `timeout 300 sh -c 'until [ "$(kubectl get nodes --no-headers | grep -cw Ready)" -ge ${length} ]; do sleep 2; done'`;
 
 /**
- * Steps 11 to 17 of the manual installation guide: the cluster, its add-ons and its VIP. The texts call a step a "point"; `$card`
+ * Steps 11 to 17 of the manual installation guide: the cluster, its add-ons and its VIP. `$card`
  * is the NIC.
  */
 export function buildClusterSteps({
@@ -38,7 +38,7 @@ export function buildClusterSteps({
     {
       title: { en: 'kubeadm init', zh: 'kubeadm init' },
       text: {
-        en: 'On all masters, which have the same CA. The output ends with the command for workers, with its token. `kubeadm reset` undoes a failed one, and deletes the certificates too: do points 1 and 9 again after it.',
+        en: 'On all masters, which have the same CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 after it.',
         zh: '在所有 master 上执行，它们使用同一个 CA。输出末尾是 worker 加入集群的命令（含令牌）。失败时可用 `kubeadm reset` 撤销；它也会删除证书，之后需重做第 1 步和第 9 步。',
       },
       work: [
@@ -59,12 +59,12 @@ export function buildClusterSteps({
         },
       ],
       check: { on: [first], lines: ['kubectl get nodes'] },
-      expected: { en: 'All masters. They are NotReady until point 12.', zh: '列出所有 master；完成第 12 步前状态为 NotReady。' },
+      expected: { en: 'All masters. They are NotReady until step 12.', zh: '列出所有 master；完成第 12 步前状态为 NotReady。' },
     },
     {
       title: { en: 'Pod network (Flannel)', zh: 'Pod 网络（Flannel）' },
       text: {
-        en: 'On a host with more than one NIC, `--iface` makes Flannel take the one with the address of the node. Calico, Canal and Weave Net are possible instead, if podSubnet in the configuration of kubeadm is theirs.',
+        en: 'On a host with more than one NIC, `--iface` makes Flannel use the NIC with the node address. Calico, Canal or Weave Net can be used instead, if podSubnet in the kubeadm configuration matches their pod CIDR.',
         zh: '主机有多块网卡时，`--iface` 让 Flannel 使用节点地址所在的网卡。也可改用 Calico、Canal 或 Weave Net，但 kubeadm 配置中的 podSubnet 须与其一致。',
       },
       work: [{ on: [first], lines: installFlannel(spec.network.podSubnet) }],
@@ -77,7 +77,7 @@ export function buildClusterSteps({
     {
       title: { en: 'If pods do not reach each other', zh: 'Pod 之间不通时' },
       text: {
-        en: 'Only then: rules of iptables may be in conflict. This deletes all of them, also those of the site, and restarts Docker and the kubelet, which make theirs anew.',
+        en: 'Only in that case: iptables rules may conflict. This flushes all rules, including custom ones, and restarts Docker and the kubelet, which recreate their own rules.',
         zh: '仅在此时执行：可能是 iptables 规则冲突。以下命令会清空全部规则（包括现场自行添加的），并重启 Docker 和 kubelet 以重新生成所需规则。',
       },
       work: [
@@ -97,7 +97,7 @@ export function buildClusterSteps({
     {
       title: { en: 'Workers', zh: 'worker 加入集群' },
       text: {
-        en: 'Each joins with the command that the first master prints. A token is valid for 24 hours; `kubeadm token list` shows them.',
+        en: 'Each worker joins with the command that the first master prints. A token is valid for 24 hours; `kubeadm token list` shows them.',
         zh: '每台 worker 执行第一台 master 输出的命令加入集群。令牌有效期为 24 小时，可用 `kubeadm token list` 查看。',
       },
       work: [
@@ -113,7 +113,7 @@ export function buildClusterSteps({
     {
       title: { en: 'Helm', zh: 'Helm' },
       text: {
-        en: 'Helm 2 on all masters, and Tiller once. Tiller may do everything in the cluster.',
+        en: 'Helm 2 on all masters, and Tiller once. Tiller has cluster-admin privileges.',
         zh: '在所有 master 上安装 Helm 2，Tiller 只安装一次。Tiller 拥有整个集群的权限。',
       },
       work: [
@@ -171,7 +171,7 @@ export function buildClusterSteps({
     {
       title: { en: 'Load balancing', zh: '负载均衡' },
       text: {
-        en: `If one master is not enough: HAProxy on each spreads connections to port ${balancedPort} over all. For whoever is to use it, repeat the changes of point 16 with this port. LVS and NGINX can do the same.`,
+        en: `If one API server cannot handle the load: HAProxy on each master balances port ${balancedPort} across all masters. For each client that should use it, repeat step 16 with this port. LVS and NGINX can do the same.`,
         zh: `单台 master 不足以承载时：各 master 上的 HAProxy 将 ${balancedPort} 端口的连接分发到所有 master。需要使用它的组件，请按第 16 步改用该端口。也可使用 LVS 或 NGINX。`,
       },
       work: [{ on: masters, lines: ['systemctl enable haproxy', 'systemctl restart haproxy'] }],

@@ -16,7 +16,7 @@ const openFirewall = (...rules: readonly string[]): string[] => [
 
 /**
  * Steps 1 to 10 of the "classic" procedure, a manual installation with Docker and an early kubeadm: the hosts, their
- * certificates and etcd. The texts call a step a "point".
+ * certificates and etcd.
  */
 export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: ClassicSite): readonly ProcedureStep[] {
   const { arch, network, certificates } = spec;
@@ -52,13 +52,13 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
       ],
       check: { on: nodes, lines: ['hostname', `getent hosts ${names}`] },
       expected: {
-        en: 'The name that the host has here, and an address for every node.',
+        en: 'The host name used in this guide, and an address for every node.',
         zh: '主机名与本文一致，且每个节点都有地址。',
       },
     },
     {
       title: { en: 'SELinux', zh: 'SELinux' },
-      text: { en: 'Switch it off: this kubelet does not fully support it.', zh: '关闭 SELinux：该版本的 kubelet 尚未完全支持。' },
+      text: { en: 'Disable it: this kubelet does not fully support it.', zh: '关闭 SELinux：该版本的 kubelet 尚未完全支持。' },
       work: [
         {
           on: nodes,
@@ -71,7 +71,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         },
       ],
       check: { on: nodes, lines: ['cat /sys/fs/selinux/enforce || true'] },
-      expected: { en: '0, or that there is no such file.', zh: '输出 0，或提示文件不存在。' },
+      expected: { en: '0, or a file-not-found error.', zh: '输出 0，或提示文件不存在。' },
     },
     {
       title: { en: 'Kernel settings and swap', zh: '内核参数与 swap' },
@@ -96,7 +96,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'Firewall', zh: '防火墙' },
       text: {
-        en: 'Let etcd, Kubernetes, Flannel (UDP 8472) and VRRP through. A firewall other than firewalld needs the same rules.',
+        en: 'Allow etcd, Kubernetes, Flannel (UDP 8472) and VRRP traffic. A firewall other than firewalld needs the same rules.',
         zh: '放行 etcd、Kubernetes、Flannel（UDP 8472）和 VRRP。若使用 firewalld 以外的防火墙，请设置相同的规则。',
       },
       work: [
@@ -121,7 +121,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'Docker, kubeadm, kubelet and kubectl', zh: 'Docker、kubeadm、kubelet 和 kubectl' },
       text: {
-        en: `Fill \`packages/\` on a machine with internet. It needs the RPM packages docker-ce ${docker}, kubelet, kubeadm and kubectl ${kubernetes}, kubernetes-cni ${cni}, keepalived and haproxy, with all that they depend on; ${archives.join(' and ')}; kube-flannel.yml of Flannel v${flannel}; and the images: \`docker save -o packages/images.tar ${images}\``,
+        en: `Fill \`packages/\` on a machine with internet. It needs the RPM packages docker-ce ${docker}, kubelet, kubeadm and kubectl ${kubernetes}, kubernetes-cni ${cni}, keepalived and haproxy, with all their dependencies; ${archives.join(' and ')}; kube-flannel.yml of Flannel v${flannel}; and the images: \`docker save -o packages/images.tar ${images}\``,
         zh: `在有外网的机器上准备 \`packages/\`，其中需要：RPM 软件包 docker-ce ${docker}，kubelet、kubeadm、kubectl ${kubernetes}，kubernetes-cni ${cni}，keepalived 和 haproxy，以及它们的全部依赖；${archives.join('、')}；Flannel v${flannel} 的 kube-flannel.yml；以及镜像：\`docker save -o packages/images.tar ${images}\``,
       },
       work: [
@@ -150,7 +150,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'cgroup driver', zh: 'cgroup 驱动' },
       text: {
-        en: 'Docker and the kubelet must have the same one. The files of point 1 set systemd. The package `docker` of CentOS sets it too, and does not start if /etc/docker/daemon.json does the same: delete that file there.',
+        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set systemd. The package `docker` of CentOS sets it too, and does not start if /etc/docker/daemon.json does the same: delete that file there.',
         zh: 'Docker 与 kubelet 必须一致，第 1 步的文件已设为 systemd。CentOS 自带的 `docker` 软件包也会设置该项，与 /etc/docker/daemon.json 重复时无法启动：使用该软件包时请删除此文件。',
       },
       work: [],
@@ -158,12 +158,12 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         on: nodes,
         lines: ["docker info 2>/dev/null | grep 'Cgroup Driver'", 'systemctl cat kubelet | grep cgroup-driver'],
       },
-      expected: { en: 'systemd; of the kubelet the last line counts.', zh: 'systemd；kubelet 以最后一行为准。' },
+      expected: { en: 'systemd; for the kubelet, the last line takes precedence.', zh: 'systemd；kubelet 以最后一行为准。' },
     },
     {
       title: { en: 'Certificates', zh: '证书' },
       text: {
-        en: `Barque made them, in place of cfssl, and point 1 copied them. They are valid for ${certificates.validity.leaves} days, and those that kubeadm makes for one year.`,
+        en: `Barque issued the certificates instead of cfssl, and step 1 copied them. They are valid for ${certificates.validity.leaves} days, and those that kubeadm issues for one year.`,
         zh: `已由 Barque 生成（代替 cfssl），并在第 1 步复制到主机。有效期为 ${certificates.validity.leaves} 天；kubeadm 生成的证书有效期为一年。`,
       },
       work: [{ on: masters, lines: [`chmod 700 ${directory}`] }],
@@ -198,7 +198,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'etcd', zh: 'etcd' },
       text: {
-        en: `etcd ${etcd} on all masters. It answers once most of them run.`,
+        en: `etcd ${etcd} on all masters. It responds once a quorum of members is running.`,
         zh: `在所有 master 上运行 etcd ${etcd}。多数成员启动后才会应答。`,
       },
       work: [

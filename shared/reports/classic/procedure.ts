@@ -7,9 +7,9 @@ const messages = {
   en: {
     title: (cluster: string) => `Kubernetes ${versions.kubernetes} for the cluster ${cluster}: the procedure of 2018`,
     about: [
-      '`hosts/` has the files of each host, at their own paths. Private keys are among them: keep this folder to yourself, and delete it once the cluster is deployed.',
-      '`./procedure.sh 9` does point 9 of this page, with its check. “This machine” is the one that has this folder.',
-      'Commands on hosts run as root. The login is root, or a user with sudo that asks for no password. A bastion is set in `~/.ssh/config` (ProxyJump).',
+      '`hosts/` has the files of each host, at their target paths. They include private keys: restrict access to this folder, and delete it once the cluster is deployed.',
+      '`./procedure.sh 9` runs step 9 of this guide, with its check. “This machine” is the one that has this folder.',
+      'Commands on hosts run as root. The login is root, or a user with passwordless sudo. A bastion is set in `~/.ssh/config` (ProxyJump).',
       'The commands are for CentOS 7 and need no internet. Nodes, logins, networks and names come from the spec; its other settings are for current versions and are not used.',
     ],
     here: 'On this machine',

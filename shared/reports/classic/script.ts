@@ -3,8 +3,8 @@ import { type ProcedureStep, sshCommand, type CommandBlock } from './step.ts';
 import { type ClassicSite, notice } from './site.ts';
 
 /**
- * The manual installation guide as a POSIX script for the operator's machine. `point_N` runs step N (the guide calls a step a
- * "point"), and `on` runs its stdin on a host as root.
+ * The manual installation guide as a POSIX script for the operator's machine. `point_N` runs step N, and
+ * `on` runs its stdin on a host as root.
  */
 export const procedureScript = ({ nodes }: ClassicSite, steps: readonly ProcedureStep[]): string => `#!/bin/sh
 ${comment(notice.en)}

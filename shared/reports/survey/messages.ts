@@ -61,7 +61,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     noHostChanges: 'nothing',
     columns: [
       ...['Name', 'Address', 'Role', 'Host name', 'System', 'Architecture', 'Kernel', 'cgroup', 'CPUs', 'Memory (GB)', 'Disks'],
-      ...['NICs', 'Clock offset (s)', 'SELinux', 'Also on the host'],
+      ...['NICs', 'Clock offset (s)', 'SELinux', 'Other software'],
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path} (${type}): ${free} of ${size} GB free`,
