@@ -96,7 +96,7 @@ const bastionLogin = z
 export const bastion = hop('堡垒机').extend({
   login: setting(bastionLogin.optional(), {
     about: {
-      en: 'for a bastion that takes the host from the login name: that name’s format',
+      en: 'the user name format, for a bastion that reads the target host from the user name',
       zh: '用于由登录名指定目标主机的堡垒机：登录名的格式',
     },
   }),
@@ -283,7 +283,7 @@ export const network = z.strictObject({
 
 /**
  * A registry for images that are not in the bundle: a registry on the masters with all images of the bundle, or the customer's
- * own. Nodes use it as a mirror for every registry that an image of the bundle is named after.
+ * own. Nodes use it as a mirror for every registry that the bundle's images come from.
  */
 export const registry = registrySchema;
 
@@ -362,7 +362,7 @@ export const certificates = z.strictObject({
     },
   }),
   parent: setting(parentAuthority.optional(), {
-    about: { en: "a company's CA that signs those of the cluster", zh: '为集群 CA 签发证书的企业 CA' },
+    about: { en: "a company CA that signs the cluster's CAs", zh: '为集群 CA 签发证书的企业 CA' },
     mutability: 'never',
   }),
 });
@@ -399,7 +399,7 @@ export type DrillBudget = z.infer<typeof drillBudget>;
 const etcd = z.strictObject({
   topology: setting(z.enum(['external', 'stacked']).default('external'), {
     about: {
-      en: '`external`: a service of the masters; `stacked`: a static pod of kubeadm on them',
+      en: '`external`: a systemd service on the masters; `stacked`: kubeadm’s static pod',
       zh: '`external`：作为 master 上的服务运行；`stacked`：作为 kubeadm 的静态 Pod 在 master 上运行',
     },
     mutability: 'never',
@@ -511,7 +511,7 @@ export const clusterSpec = z.strictObject({
   }),
   arch: setting(arch.default('amd64'), {
     about: {
-      en: 'the architecture that is assumed while no host is known; each node gets the programs for its own',
+      en: 'the CPU architecture to assume before hosts are probed; each node gets the binaries for its actual one',
       zh: '尚未获知主机信息时假定的架构；各节点按自身架构获得程序',
     },
     mutability: 'never',

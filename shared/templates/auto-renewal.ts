@@ -36,7 +36,7 @@ export const autoRenewal = {
  * (node/helper/lease.sh). Scripts of earlier versions take no lease and use another directory; while their unit runs, the helper
  * reports a lease with another run id.
  */
-export const renewalLease = { owner: 'renewal', turn: 'turn' } as const;
+export const renewalLease = { owner: 'renewal', runId: 'turn' } as const;
 
 /**
  * kubeadm's configuration for renewing certificates. The InitConfiguration keeps kubeadm from inspecting the host, which is not
@@ -216,7 +216,7 @@ is_held() {
 take_lease() {
   mkdir -p "$leases"
   last=$(ls "$leases" | sort -n | tail -n 1)
-  printf '%s\\n' ${renewalLease.owner} ${renewalLease.turn} ${autoRenewal.service} $$ "$(start_of $$)" >"$work/lease"
+  printf '%s\\n' ${renewalLease.owner} ${renewalLease.runId} ${autoRenewal.service} $$ "$(start_of $$)" >"$work/lease"
   if is_held "$leases/\${last:=0}" || ! ln "$work/lease" "$leases/$((last + 1))"; then fail "Barque is changing this master"; fi
   rm -f "$leases/$last"
 }

@@ -67,8 +67,8 @@ export async function takeLease(node: Node, owner: string, run: string, holderLa
     const [holder] = await node.request([acquireRequest(owner, run, holderLabel)], signal);
     if (!holder) return;
     if (holder.owner === renewalLease.owner) {
-      // fail at once if a renewal has taken the lease; older renewal scripts take none and are waited for
-      if (holder.run === renewalLease.turn || waited >= RENEWAL_WAIT_SECONDS)
+      // fail at once if a renewal holds the lease file; an older renewal script only shows as a running unit, and is waited for
+      if (holder.run === renewalLease.runId || waited >= RENEWAL_WAIT_SECONDS)
         throw new ProblemError(problem('node.renewing', {}, { host: node.host }));
     } else if (holder.owner !== owner || waited >= OWN_RUN_WAIT_SECONDS)
       throw new ProblemError(

@@ -14,7 +14,7 @@ export const noLeftovers: SequentialHandler<NoLeftoversResource> = {
   differences: (resource, { observed }) => {
     const found = observed.leftovers.get(leftoverKey(resource)) ?? [];
     const [first = 'nothing'] = found;
-    // `left` is the stored name of the aspect "leftovers"
+    // `left` is the released name of this difference
     return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing');
   },
   reconcile: async ({ what: leftoverKind, of: targets }, { node, signal, emit }) => {

@@ -12,7 +12,7 @@ ${comment(notice.zh)}
 set -eu
 cd -- "$(dirname -- "$0")"
 
-# HOST: runs the commands that it reads on the host, as root. They are read to the end first: otherwise one could take the others as its input.
+# on HOST: runs the script from stdin on HOST, as root. The whole script is read first, so that no command consumes the rest of it.
 on() {
   echo "== $1" >&2
   case $1 in

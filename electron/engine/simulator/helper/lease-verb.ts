@@ -17,7 +17,7 @@ export function handleLease(
 ): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
     // a running automatic certificate renewal holds the lease; `turn` is its run id
-    const output = `${renewalLease.owner}\n${renewalLease.turn}\n${autoRenewal.service}\nalive\n1\n`;
+    const output = `${renewalLease.owner}\n${renewalLease.runId}\n${autoRenewal.service}\nalive\n1\n`;
     return { status: action === 'take' ? refusedStatus : 0, output };
   }
   const lease = leases.get(directory);
