@@ -120,7 +120,7 @@ export const wizard: Scenario = {
       await screen('a master’s page shows its conditions, pods, events and logs', '15-node', () => checkMasterScreen(page, 'm1'));
       await screen('m1 loses power: the overview shows that no further master may fail', '16-lost', async () => {
         await off(lab, 'm1');
-        await waitForOverviewTexts(page, 'degraded', 'No further master may fail: the cluster could stop working.', '3 of 4');
+        await waitForOverviewTexts(page, 'unhealthy', 'No further master may fail: the cluster could stop working.', '3 of 4');
       });
       const spare = hosts.find((host) => host.name === 'm4')?.addresses[0] ?? '';
       await screen('enter the address of the replacement host', '17-replace', () => beginReplacement(page, 'm1', spare));
