@@ -54,7 +54,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('1.34.4');
       await page.getByRole('textbox', { name: 'File', exact: true }).fill(join(dir, 'site.barque'));
       await page.getByRole('button', { name: 'Create a key pair' }).click();
-      await page.getByText('Give the second one').waitFor();
+      await page.getByText('Give the public key').waitFor();
       await page.getByRole('textbox', { name: 'Mirrors' }).fill(mirrorsTo(internet).join('\n'));
       // the form keeps its input while another page is visited
       await page.getByRole('link', { name: 'Back' }).click();
