@@ -25,7 +25,7 @@ test.each<[string, readonly [string, string], Resource[], 'refused' | 'warnings'
     [awaitStaticPod('kube-apiserver'), restartKubelet],
     'warnings',
   ],
-])('a component\'s missing configuration file %s', (_, [path, consumer], changes, expected) => {
+])("a component's missing configuration file %s", (_, [path, consumer], changes, expected) => {
   const finding = problem('drift.file-lost', { path, how: 'missing', user: consumer }, { host: 'm1' });
   const diagnosis = warning('reboot', finding, {
     fix: { kind: 'file', reason: 'lost', file: { path, consumer, kind: 'config', required: true } },

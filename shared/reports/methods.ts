@@ -23,7 +23,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['将已有节点与记录比对', '主机和名称未变'],
   },
   clones: { en: ['Compare the machine IDs', 'All different'], zh: ['比对各主机的 machine-id', '互不相同'] },
-  clock: { en: ['Compare the clocks of the hosts and the operator', 'Clock skew within limits'], zh: ['比对各主机与操作机的时钟', '时间一致'] },
+  clock: {
+    en: ['Compare the clocks of the hosts and the operator', 'Clock skew within limits'],
+    zh: ['比对各主机与操作机的时钟', '时间一致'],
+  },
   resolver: {
     en: ['Read the nameservers', 'Usable by pods, or pods get a separate resolv.conf'],
     zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
@@ -134,7 +137,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   'security-agents': { en: ['Look for known security agents', 'None'], zh: ['查找已知的主机安全软件', '未发现'] },
   programs: { en: ['Check for required binaries', 'On the host or in the bundle'], zh: ['查找所需程序', '主机或离线包中已有'] },
-  connections: { en: ['Test node-to-node connectivity', 'Cluster traffic is not blocked'], zh: ['在节点之间尝试连接', '集群流量可达'] },
+  connections: {
+    en: ['Test node-to-node connectivity', 'Cluster traffic is not blocked'],
+    zh: ['在节点之间尝试连接', '集群流量可达'],
+  },
   time: {
     en: ['Check for an NTP client, if a time source is set', 'On the host or in the bundle'],
     zh: ['设置了时间源时，查找时间服务', '主机或离线包中已有'],
