@@ -108,7 +108,7 @@ describe('the report', () => {
 
   test('uses the local date and time, also with a negative UTC offset', () => {
     const text = reportText({ ...report, generatedAt: { at: Date.parse('2026-01-04T01:00:00Z'), offset: -210 } }, 'en');
-    expect(text).toContain('Made on 2026-01-03. Dates and times are in UTC-03:30.');
+    expect(text).toContain('Generated on 2026-01-03. Dates and times are in UTC-03:30.');
     expect(text).toContain('Started 2026-01-02 04:30,');
   });
 

@@ -130,7 +130,7 @@ test('the acceptance document has a date, a topology diagram, page numbers, hard
   const content = deliveryDocument(sample, 'en');
   const text = extractText(content);
   for (const expected of [
-    'Made on 2026-01-04',
+    'Generated on 2026-01-04',
     'Debian 12\n1\n8 GB',
     '2026-12-03\n2027-01-02\nWang Fang\nThe API stops',
     'ops\nLi Lei\nCHG-17',
