@@ -23,9 +23,8 @@ function hostsIgnoringVerification(version: string, kubeadm: Readonly<Record<str
 
 const kubelet = { failCgroupV1: false };
 
-// a master has two kubeadm commands: init is split over two steps, and the other master's control plane starts before its join
 test('with failCgroupV1: false, init and every join ignore SystemVerification on cgroup v1 hosts', () => {
-  expect(hostsIgnoringVerification('1.35.4', { kubelet })).toEqual(['m1', 'm1', 'm2', 'm2', 'w1']);
+  expect(hostsIgnoringVerification('1.35.4', { kubelet })).toEqual(['m1', 'm2', 'w1']);
 });
 
 test('SystemVerification still runs in versions that accept cgroup v1', () => {

@@ -1,4 +1,4 @@
-import { init, launchInit } from '../../../shared/plan/steps/core.ts';
+import { init } from '../../../shared/plan/steps/core.ts';
 import type { Step, StepId } from '../../../shared/plan/plan.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
@@ -263,7 +263,7 @@ function createStepRunner(
       return 'skipped';
     }
     // the cluster may hold data from here on, so record the start of the bootstrap before kubeadm runs
-    if (step.title === launchInit.title || step.title === init.title) {
+    if (step.title === init.title) {
       await store.save({ ...deployment.recordTransition.atBegin, stage: 'founding' });
       await store.replicate(signal);
     }

@@ -49,37 +49,6 @@ describe('a command', () => {
     expect(await reconcile([command], context)).toBe('satisfied');
   });
 
-  it('split into launch and wait: launch returns while the command runs, and wait does not start it again', async () => {
-    const script = vi.fn(() => succeeding);
-    node.script = script;
-    expect(await reconcile([{ ...command, part: 'launch' }], context)).toBe('changed');
-    expect(node.commands.get('kubeadm')?.state).toBe('running');
-    expect(await reconcile([{ ...command, part: 'wait' }], context)).toBe('changed');
-    expect([joined, script.mock.calls.length]).toEqual([true, 1]);
-  });
-
-  it('split into launch and wait: a failure before the wait is reported with its output, and not retried', async () => {
-    const script = vi.fn(() => ({ output: 'port in use\n', status: 1 }));
-    node.script = script;
-    await reconcile([{ ...command, part: 'launch' }], context);
-    Object.assign(node.commands.get('kubeadm') ?? {}, { state: 'finished' });
-    await expect(reconcile([{ ...command, part: 'wait' }], context)).rejects.toMatchObject({
-      problems: [{ code: 'command.failed', evidence: ['port in use'] }],
-    });
-    expect(script).toHaveBeenCalledOnce();
-  });
-
-  it.each([
-    ['has run', true, ['kubeadm', 'join', '--again']],
-    ['has not run', false, command.argv],
-  ])('counts as interrupted only if the earlier command named in `continues` has run: that one %s', async (_, hasRun, argv) => {
-    const script = { output: '', status: 0 };
-    if (hasRun) node.commands.set('start', { argv: ['start'], state: 'running', script, cluster: context.cluster });
-    node.script = () => (expect(node.commands.get('start')?.state).not.toBe('running'), succeeding);
-    await reconcile([{ ...command, continues: 'start' }], context);
-    expect(node.commands.get('kubeadm')?.argv).toEqual(argv);
-  });
-
   it('runs its `done` check once before and once afterwards', async () => {
     const runSpy = vi.spyOn(node, 'run');
     node.script = () => succeeding;

@@ -49,7 +49,6 @@ export const command: SequentialHandler<CommandResource> = {
     const { observed } = current;
     if (!isDone(resource, current)) {
       const state = observed.commands.get(resource.unit)?.state;
-      if (resource.part === 'launch' && state === 'running') return [];
       return [{ aspect: 'done', found: state === 'running' ? 'running' : 'no', wanted: 'yes' }];
     }
     const leftovers = (resource.inputs ?? []).filter(
@@ -79,11 +78,7 @@ export async function reconcileCommand(
     let resume: ResumeCommand | undefined;
     if (previous.state !== 'running') {
       if (hasSucceeded(previous, context) && resource.undo === 'irreversible') throw notVisibleError(resource, context);
-      if (resource.part !== 'wait' || previous.state !== 'finished') resume = await launchCommand(resource, previous, context);
-    }
-    if (resource.part === 'launch') {
-      const launched = await observe([command.probes(resource, context.node.layout)], new Map(), context);
-      if (launched.observed.commands.get(resource.unit)?.state === 'running') return launched;
+      resume = await launchCommand(resource, previous, context);
     }
     await waitWithRetries(resource, resume, context);
   }
@@ -127,9 +122,7 @@ async function launchCommand(
   context: ResourceContext,
 ): Promise<ResumeCommand | undefined> {
   const { node, cluster, signal } = context;
-  const isOurs = (state: CommandState | undefined): boolean =>
-    state !== undefined && state.state !== 'none' && state.cluster === cluster;
-  const wasAttempted = isOurs(await waitForEarlierCommand(resource, context)) || isOurs(previous);
+  const wasAttempted = previous.state !== 'none' && previous.cluster === cluster;
   const resume = wasAttempted ? await selectResumeCommand(resource, context) : undefined;
   const { argv } = resume ?? resource;
   const inputs = await Promise.all(
@@ -149,19 +142,6 @@ async function launchCommand(
   );
   const guardViolation = { command: displayName(resource), found: started.guarded };
   throw new ProblemError(problem('command.guarded', guardViolation, { host: node.host }));
-}
-
-/** Waits, within the time limit, for the earlier command named by `continues` to exit. Returns that earlier command's state. */
-async function waitForEarlierCommand(
-  { continues: unit, timeoutSeconds }: CommandResource,
-  { node, signal }: ResourceContext,
-): Promise<CommandState | undefined> {
-  if (unit === undefined) return undefined;
-  const deadline = new Deadline(timeoutSeconds, node);
-  for (;;) {
-    const [state] = await node.request([waitForCommand(unit, Number.MAX_SAFE_INTEGER - 1, POLL_SECONDS)], signal);
-    if (state.state !== 'running' || deadline.passed) return state;
-  }
 }
 
 /** Selects the first resume command whose condition holds after an interrupted attempt. */

@@ -27,7 +27,7 @@ describe('simulated hosts that were saved to disk', () => {
     practice = await startPractice(3, 1, 20);
     const abort = new AbortController();
     const kubeadm = async () => {
-      const node = openNode(practice.hosts.transport('master-1'));
+      const node = openNode(practice.hosts.transport('master-3'));
       const [state] = await node.request([waitForCommand('kubeadm', 0, 0)], signal);
       node.close();
       return state;
@@ -40,7 +40,7 @@ describe('simulated hosts that were saved to disk', () => {
     const cancelled = await practice.deploy({
       signal: abort.signal,
       observer: (event) => {
-        if (event.type === 'step-started' && event.step === 'init/master-1') void started.then(() => abort.abort());
+        if (event.type === 'step-started' && event.step === 'join/master-3') void started.then(() => abort.abort());
       },
     });
     expect(cancelled.result.outcome).toBe('cancelled');

@@ -30,8 +30,6 @@ import { hardeningFiles } from './hardening.ts';
 import { kubeletFiles } from './kubelet.ts';
 import { leafCertificateFiles } from './leaf-files.ts';
 import { stepId } from '../../plan/step-draft.ts';
-import type { StepId } from '../../plan/plan.ts';
-import type { StepKind } from '../../plan/step-kind.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 import { healthCheck } from './restart.ts';
@@ -64,21 +62,9 @@ const kubectl = (kubeconfig: string, ...args: string[]) => [
 export function controlPlane(site: Site): StepDraft[] {
   const leafFiles = preissuedCertificates(site);
   return [
-    ...init(site, leafFiles(site.first)),
-    ...site.masters.slice(1).flatMap((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leafFiles(node))),
+    init(site, leafFiles(site.first)),
+    ...site.masters.slice(1).map((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leafFiles(node))),
   ];
-}
-
-/**
- * Whether all masters start their control planes together, which a new cluster with external etcd allows. They do so with the
- * phases of `kubeadm init`, which must write the same files as a join. That rules out separate settings for the two commands, and
- * versions before 1.34, which configure the kubelet differently.
- */
-function startsMastersInParallel({ spec, scope, masters }: Site): boolean {
-  const { init, join, cluster } = spec.merge.kubeadm;
-  const hasOwnSettings = Object.keys({ ...init, ...join }).length > 0 || 'featureGates' in cluster;
-  const isNew = scope.kind === 'create' && !scope.initStarted;
-  return isNew && masters.length > 1 && spec.etcd.topology === 'external' && minor(spec) >= 34 && !hasOwnSettings;
 }
 
 /** Phase 12: the workers join. */
@@ -115,7 +101,7 @@ function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
   };
 }
 
-function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
+function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
   const { spec, first } = site;
   const argv = [
     kubeadm,
@@ -155,13 +141,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft[] {
     ...stepIds(reconcileEndpointHosts(site)),
   ];
   const files = [...configuration(site, first, kubeadmInit), ...leafFiles];
-  const onFirstMaster = { phase: 'control-plane', node: first, risk: 'irreversible' } as const;
-  if (!startsMastersInParallel(site)) return [{ ...onFirstMaster, kind: core.init, needs, resources: [...files, command] }];
-  // the other API servers start only after the guard has found etcd empty
-  return [
-    { ...onFirstMaster, kind: core.launchInit, needs, resources: [...files, { ...command, part: 'launch' }] },
-    { ...onFirstMaster, kind: core.init, needs: [stepId(core.launchInit, first)], resources: [{ ...command, part: 'wait' }] },
-  ];
+  return { phase: 'control-plane', kind: core.init, node: first, needs, risk: 'irreversible', resources: [...files, command] };
 }
 
 /** A command that prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
@@ -172,17 +152,18 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
 ];
 
 /**
- * In a new cluster with external etcd, all masters join in parallel (see `startsMastersInParallel`). Otherwise they join one at a time:
+ * In a new cluster with external etcd, all masters join in parallel. Otherwise they join one at a time:
  * with stacked etcd each join adds a member, and two at once could lose the quorum; in a running cluster each new API server
  * reads all of etcd, and clients would notice two doing so at once.
  */
-function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft[] {
+function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft {
   const { spec, scope, first } = site;
   const external = spec.etcd.topology === 'external';
   const isSequential = !external || scope.kind === 'reconcile';
   const predecessor = isSequential && previous !== first ? stepId(core.join, previous) : stepId(core.init, first);
-  const prerequisites = (images: StepKind): StepId[] => [
-    ...[core.certificates, core.kubernetes, images].map((kind) => stepId(kind, node)),
+  const needs = [
+    predecessor,
+    ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, node)),
     ...(external ? [stepId(core.etcd, node), stepId(core.etcdPromoteLearner, node)] : []),
   ];
   const files = [
@@ -201,60 +182,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
     ),
     donePrints: `node/${node.hostname}`,
   };
-  const onNode = { phase: 'control-plane', node, risk: 'irreversible' } as const;
-  if (!startsMastersInParallel(site)) {
-    // an interrupted run may have started this master's control plane; `continues` makes the join wait for that unit
-    const command = external && scope.kind === 'create' && scope.initStarted ? { ...join, continues: startUnit } : join;
-    return [{ ...onNode, kind: core.join, needs: [predecessor, ...prerequisites(core.images)], resources: [...files, command] }];
-  }
-  const remainingPhases = [
-    ...join.argv,
-    `--ignore-preflight-errors=${preflightErrorsOnRetry('join-master', site, node)}`,
-    '--skip-phases=control-plane-prepare/control-plane,kubelet-start',
-  ];
-  return [
-    {
-      ...{ ...onNode, kind: core.launchControlPlane },
-      needs: [stepId(core.launchInit, first), ...prerequisites(core.controlPlaneImages)],
-      resources: [...files, startControlPlane(site, node)],
-    },
-    {
-      ...{ ...onNode, kind: core.join },
-      needs: [predecessor, stepId(core.launchControlPlane, node), stepId(core.images, node)],
-      resources: [{ ...join, argv: remainingPhases }],
-    },
-  ];
-}
-
-/** The unit in which `startControlPlane` runs. */
-const startUnit = 'kubeadm-start';
-
-/** The phases of `kubeadm init` that concern the whole cluster, or write credentials that only the first master has. */
-const firstMasterPhases = [
-  ...['kubeconfig/super-admin', 'kubeconfig/kubelet', 'wait-control-plane', 'upload-config', 'upload-certs'],
-  ...['mark-control-plane', 'bootstrap-token', 'kubelet-finalize', 'addon', 'show-join-command'],
-];
-
-/** Writes an additional master's certificates, kubeconfigs and manifests, and starts its kubelet. It sends no request to the API. */
-function startControlPlane(site: Site, node: SiteNode): CommandResource {
-  const path = `${layout.config}/kubeadm-start.yaml`;
-  const argv = [
-    ...[kubeadm, 'init', '--config', path, `--skip-phases=${firstMasterPhases.join(',')}`],
-    ...ignorePreflightFlag(ignoredPreflightErrorsForCgroupV1(site.spec, 'init', node.facts)),
-  ];
-  const content = kubeadmInit({ ...site, spec: withKubeadmTimeouts(site.spec, site.timeoutFactor) }, node);
-  return {
-    kind: 'command',
-    unit: startUnit,
-    argv,
-    resumeWith: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, node)}`] }],
-    inputs: [{ kind: 'file', path, mode: 0o600, content }],
-    done: ['test', '-f', layout.kubeletConfig],
-    guard: { absent: layout.completed },
-    diagnostics,
-    timeoutSeconds: 600,
-    undo: 'none-needed',
-  };
+  return { phase: 'control-plane', kind: core.join, node, needs, risk: 'irreversible', resources: [...files, join] };
 }
 
 /**

@@ -90,34 +90,8 @@ describe('the plan of a cluster', () => {
   test("marks only kubeadm's steps as irreversible, and sets up the endpoint before init", () => {
     const p = plan();
     const irreversible = p.steps.filter((s) => s.risk === 'irreversible').map((s) => s.id);
-    expect(irreversible.sort()).toEqual([
-      ...['init/m1', 'join/m2', 'join/m3', 'join/w1'],
-      ...['launch-control-plane/m2', 'launch-control-plane/m3', 'launch-init/m1'],
-    ]);
-    expect(dependenciesOf(p, 'launch-init/m1')).toContain('endpoint/m1');
-  });
-
-  test('with external etcd: the other control planes start once kubeadm init is launched, without waiting for it to end', () => {
-    const needs = dependenciesOf(plan(), 'launch-control-plane/m2');
-    expect(needs).toContain('launch-init/m1');
-    expect(needs).not.toContain('init/m1');
-    expect(stepOf(plan(), 'launch-init/m1').resources.at(-1)).toMatchObject({
-      part: 'launch',
-      guard: { absent: layout.completed },
-    });
-  });
-
-  test.each([
-    ['stacked etcd', { etcd: { topology: 'stacked' } }],
-    [
-      'its own settings for kubeadm join',
-      { merge: { kubeadm: { join: { nodeRegistration: { kubeletExtraArgs: { v: '4' } } } } } },
-    ],
-    ['a version before 1.34', { kubernetes: { version: '1.33.4' } }],
-  ])('with %s: the other masters start their control planes only during kubeadm join', (_, settings) => {
-    const titles = buildTestPlan(clusterSpec.parse({ ...buildTestSpec(), ...settings })).steps.map(({ title }) => title);
-    expect(titles).not.toContain('launch-control-plane');
-    expect(titles).not.toContain('launch-init');
+    expect(irreversible.sort()).toEqual(['init/m1', 'join/m2', 'join/m3', 'join/w1']);
+    expect(dependenciesOf(p, 'init/m1')).toContain('endpoint/m1');
   });
 
   test('imports the images of the pod network while init runs, and on all masters before its manifest is applied', () => {

@@ -10,13 +10,6 @@ export interface CommandResource {
   readonly argv: readonly string[];
   /** After an interrupted attempt, the first matching entry runs instead of `argv`. */
   readonly resumeWith?: readonly ResumeCommand[];
-  /** The `unit` of an earlier command that does part of this work. If that ran, this command waits for it, then uses `resumeWith`. */
-  readonly continues?: string;
-  /**
-   * Splits the command over two steps, so that other steps can follow its start. `launch` is satisfied once the command runs;
-   * `wait` reports its result, and does not repeat it after a failure.
-   */
-  readonly part?: 'launch' | 'wait';
   /** A read-only check. The work is done if it exits 0 and, with `donePrints`, prints that line. */
   readonly done: readonly string[];
   readonly donePrints?: string;

@@ -100,18 +100,6 @@ export const etcdQuorum: StepKind = {
   typicalMs: 500,
 };
 
-export const launchInit: StepKind = {
-  title: 'launch-init',
-  label: { en: 'start kubeadm init', zh: '启动 kubeadm init' },
-  typicalMs: 600,
-};
-
-export const launchControlPlane: StepKind = {
-  title: 'launch-control-plane',
-  label: { en: 'start the control plane', zh: '启动控制平面' },
-  typicalMs: 3_000,
-};
-
 export const init: StepKind = {
   title: 'init',
   label: { en: 'kubeadm init', zh: 'kubeadm init' },

@@ -8,7 +8,6 @@ import type { Scenario } from './stage.ts';
 import { until } from './until.ts';
 
 const [master, worker] = ['m2', 'w1'];
-const killKubeadm = `timeout 60 sh -c 'until systemctl -q is-active barque-kubeadm; do sleep 0.05; done' && systemctl kill -s KILL barque-kubeadm`;
 
 /**
  * Interruptions on the hosts instead of the operator's machine: kubeadm is killed during a join, and a joining node loses power.
@@ -38,10 +37,11 @@ export const joinInterrupted: Scenario = {
       await step(`${command} fails: kubeadm is killed on a joining master, or a joining worker loses its power`, async () => {
         const triggers: Promise<unknown>[] = [];
         const onEvent = (event: RunEvent) => {
-          if (!('step' in event) || triggered.has(event.step)) return;
-          // a master's control plane runs already, so its join ends before its first output arrives
-          if (event.step === `join/${master}` && event.type === 'step-started') triggers.push(onNode(lab, master, killKubeadm));
-          else if (event.step === `join/${worker}` && event.type === 'step-output') triggers.push(off(lab, worker));
+          if (event.type !== 'step-output' || triggered.has(event.step)) return;
+          const isHealthy = event.line.includes('kubelet is healthy');
+          if (event.step === `join/${master}` && isHealthy)
+            triggers.push(onNode(lab, master, 'systemctl kill -s KILL barque-kubeadm'));
+          else if (event.step === `join/${worker}`) triggers.push(off(lab, worker));
           else return;
           triggered.add(event.step);
         };

@@ -6,7 +6,7 @@ import type { Lab } from '../lab.ts';
 export interface KubeadmProcess {
   readonly node: string;
   readonly pid: number;
-  /** `init`, `join`, or `start` for an init that only starts a further master's control plane. */
+  /** `init` or `join`. */
   readonly verb: string;
   readonly from: number;
   readonly to: number;
@@ -83,5 +83,5 @@ async function readKubeadmProcess(lab: Lab, pid: string) {
   const node = new RegExp(`/${lab.net}/lxc\\.payload\\.([mw]\\d+)`).exec(cgroup)?.[1];
   if (node === undefined || !/^(init|join)$/.test(verb)) return undefined;
   const parent = Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
-  return { node, pid: Number(pid), verb: /--skip-phases=\S*upload-config/.test(argv) ? 'start' : verb, parent };
+  return { node, pid: Number(pid), verb, parent };
 }

@@ -26,6 +26,7 @@ const unplugged = (node: string, seconds: number) => async (stage: Stage) => {
   await sleep(seconds * 1000, undefined, { signal: stage.signal });
   await mend(stage.lab, node);
 };
+const isOutputOf = (step: string, event: RunEvent): boolean => event.type === 'step-output' && event.step === step;
 
 const disruptions: readonly Disruption[] = [
   {
@@ -44,9 +45,8 @@ const disruptions: readonly Disruption[] = [
   },
   {
     node: 'm3',
-    what: 'the logins of a master ended while its control plane starts',
-    triggers: (event) =>
-      event.type === 'resource-changing' && event.step === 'launch-control-plane/m3' && event.what.startsWith('command '),
+    what: 'the logins of a master ended in its join',
+    triggers: (event) => isOutputOf('join/m3', event),
     inject: ({ lab }) => onNode(lab, 'm3', killSessions),
     breaks: true,
   },

@@ -19,12 +19,7 @@ import {
 import { type Call, simulateDelay } from '../program/program.ts';
 
 /** Simulates `kubeadm init`. Existing etcd data is kept, except for the objects that kubeadm uploads. @throws {KubeadmError} */
-export async function init(
-  call: Call,
-  documents: InitDocuments,
-  ignored: readonly string[],
-  skipped: readonly string[],
-): Promise<void> {
+export async function init(call: Call, documents: InitDocuments, ignored: readonly string[]): Promise<void> {
   const { machine, cluster, print } = call;
   const { nodeRegistration, cluster: config } = documents;
   const { name } = nodeRegistration;
@@ -38,19 +33,13 @@ export async function init(
     );
   await simulateDelay(call, 2_000);
   await writeMasterCertificates(call, dataDir !== undefined, config.apiServer.certSANs);
-  await writeMasterKubeconfigs(
-    call,
-    `https://${config.controlPlaneEndpoint}`,
-    buildApiUrl(documents.localAPIEndpoint),
-    !skipped.includes('kubeconfig/super-admin'),
-  );
+  await writeMasterKubeconfigs(call, `https://${config.controlPlaneEndpoint}`, buildApiUrl(documents.localAPIEndpoint), true);
   writeControlPlane(call, config);
   if (dataDir !== undefined) {
     print('[etcd] Creating static Pod manifest for local etcd in "/etc/kubernetes/manifests"\n');
     writeEtcdPod(call, name, dataDir, config);
   }
   await startKubelet(call);
-  if (skipped.includes('upload-config')) return;
   const signedDays = readSigningDays(config);
   await writeKubeletCertificates(call, machine, `https://${config.controlPlaneEndpoint}`, signedDays);
   print(

@@ -27,7 +27,7 @@ export const kubeadm: Program = async (call) => {
     else if (verb === 'init' && phase === 'phase etcd local') await etcdPhase(call, requireDocument(parseInitDocuments(text)));
     else if (verb === 'upgrade' && phase === 'node phase kubelet-config')
       await kubeletConfigPhase(call, option('--kubeconfig')[0]);
-    else if (verb === 'init') await init(call, requireDocument(parseInitDocuments(text)), ignored, skipped);
+    else if (verb === 'init') await init(call, requireDocument(parseInitDocuments(text)), ignored);
     else if (verb === 'join') await joinNode(call, requireDocument(parseJoinDocument(text)), ignored, skipped);
     else throw new KubeadmError(`the simulator does not support kubeadm ${verb}`);
     return 0;

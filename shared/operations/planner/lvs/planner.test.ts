@@ -42,7 +42,7 @@ describe('the plan for a new cluster with LVS', () => {
   });
 
   test('sets up the directors before kubeadm init, and puts Keepalived on no node', () => {
-    expect(steps.find(({ title }) => title === 'launch-init')?.needs).toEqual(
+    expect(steps.find(({ title }) => title === 'init')?.needs).toEqual(
       expect.arrayContaining(onDirectors(steps).map(({ id }) => id)),
     );
     expect(describePeers(steps)).toEqual([
