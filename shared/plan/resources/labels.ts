@@ -59,7 +59,12 @@ export const labels: ResourceKind<LabelsResource> = {
   chineseTerms: { node: '节点', 'no answer': '无应答', 'an answer': '应答' },
   // removing an absent taint fails, which is harmless
   shell: (resource) =>
-    [labelArguments(resource), taintArguments(resource)]
-      .flatMap((args) => (args ? [`kubectl --kubeconfig ${layout.adminConf} ${commandLine(args)} || true`] : []))
+    [
+      { args: labelArguments(resource), mayFail: false },
+      { args: taintArguments(resource), mayFail: resource.unwanted.taints.length > 0 },
+    ]
+      .flatMap(({ args, mayFail }) =>
+        args ? [`kubectl --kubeconfig ${layout.adminConf} ${commandLine(args)}${mayFail ? ' || true' : ''}`] : [],
+      )
       .join('\n'),
 };
