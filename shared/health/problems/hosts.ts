@@ -16,7 +16,7 @@ export const hostHealthProblems = {
         : [
             'The host is unreachable',
             'It does not answer over SSH, and its node is not known to be Ready.',
-            'The cluster runs without it.',
+            'If it is down, so are its pods and any control plane components on it.',
             'Check its power and network',
             replaceNodeRemedy.en,
           ],
@@ -31,7 +31,7 @@ export const hostHealthProblems = {
         : [
             '主机不可达',
             'SSH 无应答，也未见该节点为 Ready。',
-            '集群在缺少该主机的情况下运行。',
+            '如果主机已宕机，其上的 Pod 和控制平面组件均不可用。',
             '检查其电源和网络',
             replaceNodeRemedy.zh,
           ],
