@@ -89,7 +89,7 @@ ${lines(figures)}
 ## Processor time and critical path
 
 Each node has a cgroup, and so does the tool with its child processes (the operator). The benchmark reads their processor time every ${samplePeriodMs} ms, until
-the cluster is Ready. The kernel's own threads are not counted.
+the cluster is Ready. The kernel's own threads are not counted. Their sum, divided by the number of cores, is the floor of the wall time in the lab.
 
 The critical path estimates how long the run would take if each host had processors of its own. If the hosts together used at least ${saturatedShare * 100} % of the
 machine in an interval, it counts as the processor time of the busiest host, and at most as its length. Every other interval counts in full. The method
