@@ -219,6 +219,9 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ...endpointHostFindings(status),
     ...singlePointFindings(evidence, plane),
     ...maintenanceFindings(evidence, nodes),
+    ...(examined.some(({ inspection }) => inspection.isRotatingCa)
+      ? [advice('upkeep', problem('health.authority-rotating', {}))]
+      : []),
   ];
   return { diagnoses, components, plane };
 }

@@ -26,6 +26,8 @@ export interface Inspection {
   readonly running: ReadonlySet<string>;
   /** The expiry of each certificate in ms since the epoch, by path; NaN if the file holds none. */
   readonly certificates: ReadonlyMap<string, number>;
+  /** Set if the host's Kubernetes CA file has both an old and a new CA. */
+  readonly isRotatingCa?: true;
   /** The contents of small host files, and of files that were read to diagnose a symptom. */
   readonly texts: ReadonlyMap<string, string>;
   /** The log tail of each failing unit or static pod. */

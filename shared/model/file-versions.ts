@@ -20,6 +20,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-practice-host': 2, // a simulated host
   'barque-project': 1,
   'barque-renewal': 1,
+  'barque-ca-change': 1,
   'barque-run': 4,
   'barque-scan': 1,
   'barque-seen-hosts': 1, // the results of a host survey

@@ -1,6 +1,7 @@
 import { accessProblems } from './access.ts';
 import { backupProblems, backupSamples } from '../operations/backup/problems.ts';
 import { bundleProblems } from '../bundle/problems/bundle.ts';
+import { caChangeProblems, caChangeSamples } from '../operations/ca-change/problems.ts';
 import { certificateProblems } from '../cluster/certificates/problems.ts';
 import { checkProblems } from '../preflight/problems/all.ts';
 import { clusterProblems } from '../cluster/problems/cluster.ts';
@@ -51,6 +52,7 @@ export const catalog = {
   ...backupProblems,
   ...restoreProblems,
   ...bundleProblems,
+  ...caChangeProblems,
   ...certificateProblems,
   ...checkProblems,
   ...clusterProblems,
@@ -90,6 +92,7 @@ export const catalog = {
 /** The sample parameters that features declare next to their problems. */
 export const featureSamples = {
   ...backupSamples,
+  ...caChangeSamples,
   ...drillSamples,
   ...removeNodeSamples,
   ...resetSamples,

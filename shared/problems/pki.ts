@@ -67,13 +67,22 @@ export const pkiProblems = {
       what: `The CA ${p.authority} of this cluster is not valid now`,
       found: `valid from ${p.notBefore} to ${p.notAfter}, and the earliest clock says ${p.clock}`,
       expected: 'a clock within this period',
-      remedies: ['Check the clocks of this machine and of the nodes', 'If the clocks are right, the CA must be replaced'],
+      remedies: [
+        'Check the clocks of this machine and of the nodes',
+        {
+          cli: 'If the clocks are right, run barque certs extend-ca',
+          ui: 'If the clocks are right, extend the CAs on the page “Certificates”',
+        },
+      ],
     }),
     zh: (p) => ({
       what: `此集群的 CA ${p.authority} 当前不在有效期内`,
       found: `有效期为 ${p.notBefore} 至 ${p.notAfter}，而最早的时钟为 ${p.clock}`,
       expected: '时钟处于该有效期内',
-      remedies: ['检查本机和各节点的时钟', '如果时钟正确，则需要更换该 CA'],
+      remedies: [
+        '检查本机和各节点的时钟',
+        { cli: '如果时钟正确，请执行 barque certs extend-ca', ui: '如果时钟正确，请在“证书”页面延长 CA 有效期' },
+      ],
     }),
   }),
   'pki.parent-unusable': kind<{ subject: string; fault: ParentFault }>({

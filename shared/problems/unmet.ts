@@ -43,6 +43,7 @@ const kinds = {
   'no-other-member': { en: () => 'no other etcd member can become leader', zh: () => '没有其他 etcd 成员可任 leader' },
   'leader-stays': { en: () => 'etcd leadership was not transferred', zh: () => 'etcd 的 leader 未能转移' },
   'no-certificate': { en: (detail) => `no certificate: ${detail}`, zh: (detail) => `没有证书：${detail}` },
+  'other-ca': { en: (name) => `pods in ${name} do not get the current CA yet`, zh: (name) => `${name} 中的 Pod 尚未获得当前 CA` },
   'certificate-validity': {
     en: (detail) => `not valid for as long as the spec says: ${detail.replace(/ (\S+)$/, ' (until $1)')}`,
     zh: (detail) => `有效期与配置不符：${detail.replace(/ (\S+)$/, '（至 $1）')}`,

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { buildRenderer } from '../../build/renderer.ts';
 
 /** The limit for the first load, in KB gzipped. It has the texts of all problems and operations, in both languages. */
-export const maxFirstLoadKb = 385;
+export const maxFirstLoadKb = 400;
 
 /** The gzipped size in bytes of the entry and all modules that it imports statically. */
 export async function measureFirstLoad(): Promise<number> {

@@ -19,6 +19,7 @@ const cleaning = [
   ...engine('node/helper/clean.sh', 'resources/no-leftovers.ts', 'resources/binary.ts'),
 ];
 const renewal = [...shared('operations/renew', 'cluster/certificates'), ...engine('operations/renew')];
+const caChange = [...shared('operations/ca-change', 'operations/planner/publish-ca.ts'), ...engine('operations/ca-change')];
 const backup = [...shared('operations/backup', 'operations/restore'), ...engine('workspace/backups')];
 const units = shared('templates/etcd.ts', 'templates/kubelet.ts', 'components/runtime', 'components/endpoint/keepalived');
 const rolling = [
@@ -47,6 +48,8 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   applications: [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
   'add-ons': [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
+  'extend-ca': caChange,
+  'rotate-ca': caChange,
   'company-ca': engine('secrets/pki', 'cluster/bootstrap-tokens.ts', 'cluster/user-kubeconfig.ts'),
   secrets: engine('secrets', 'workspace/journal', 'cluster/material', 'operations/handover.ts'),
   killed: commands,

@@ -207,6 +207,7 @@ export function createMockEngine(options: MockEngineOptions): Engine {
       await sleep(120, signal);
       yield { type: 'scan', all: 0, recommended: 0, differing: [], listeners: [], unreachable: [] };
     },
+    'certificates.caChange': () => Promise.resolve({}),
     'certificates.renew': async ({ dir }) => Promise.resolve(startRun(dir)),
     'operations.preview': async function* (_, signal) {
       yield { type: 'doing', what: 'reach' };

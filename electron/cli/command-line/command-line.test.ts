@@ -150,7 +150,7 @@ describe('completion', () => {
     [['app'], ['apply']],
     [
       ['certs', ''],
-      ['list', 'renew', '-h', '--help'],
+      ['list', 'renew', 'extend-ca', 'rotate-ca', '-h', '--help'],
     ],
     [['certs', 'renew', '--on'], ['--only']],
     [['certs', 'renew', '--only', 'et'], ['etcd']],

@@ -18,7 +18,7 @@ export interface CommandDefinition {
   readonly commandName: string;
   readonly about: LocalizedText;
   readonly operand?: { readonly name: LocalizedText | string; readonly completes?: OptionDefinition['completes'] };
-  /** Whether the operand may be left out, because an option can replace it. */
+  /** Whether the operand may be left out, because it has a default or an option can replace it. */
   readonly operandOptional?: true;
   /** At least one of these options is required. */
   readonly oneOf?: readonly OptionName[];
@@ -57,7 +57,7 @@ export const groups: readonly CommandGroup[] = [
   { word: 'spec', about: { en: 'the spec: write a new one, print an example, check a file', zh: '集群配置：新建、示例、检查' } },
   { word: 'node', about: { en: 'remove, replace, cordon, drain or uncordon nodes', zh: '移除、替换、停止调度、排空或恢复节点' } },
   { word: 'etcd', about: { en: 'maintenance of etcd', zh: 'etcd 维护' } },
-  { word: 'certs', about: { en: 'certificates: list them, renew them', zh: '证书：列出、续期' } },
+  { word: 'certs', about: { en: 'list and renew certificates; extend or rotate the CAs', zh: '列出、续期证书；延期或轮换 CA' } },
   { word: 'tokens', about: { en: 'bootstrap tokens for joining nodes', zh: '节点加入集群所用的令牌' } },
   { word: 'workspace', about: { en: 'the workspace of a cluster', zh: '集群的工作区' } },
   {

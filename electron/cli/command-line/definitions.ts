@@ -2,7 +2,7 @@ import { bundleDefinitions } from './bundle-definitions.ts';
 import { shells } from './completion.ts';
 import { define, hosts as hostOptions, toDirectory, toWorkbook, workspace as workspaceOptions } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
-import { certsRenew, operationDefinitions } from './operation-definitions.ts';
+import { caDefinitions, certsRenew, operationDefinitions } from './operation-definitions.ts';
 import { options } from './options.ts';
 import { workspaceDefinitions } from './workspace-definitions.ts';
 
@@ -222,6 +222,7 @@ export const definitions: readonly CommandDefinition[] = [
     async () => (await import('../commands/certs.ts')).certsList,
   ),
   certsRenew,
+  ...caDefinitions,
   ...workspaceDefinitions,
   define(
     {

@@ -1,3 +1,4 @@
+import { rotationPhases } from '../../../shared/cluster/certificates/ca-change.ts';
 import { type LeafGroup, leafGroups } from '../../../shared/cluster/certificates/leaf-groups.ts';
 import type { LocalizedText } from '../../../shared/model/language.ts';
 import { limits } from '../../../shared/model/limits.ts';
@@ -283,6 +284,43 @@ export const certsRenew: CommandDefinition = define(
   },
   operation((args) => ({ operation: 'renew', groups: parseLeafGroups(args), nodes: args.node })),
 );
+
+export const caDefinitions: readonly CommandDefinition[] = [
+  define(
+    {
+      commandName: 'certs extend-ca',
+      about: {
+        en: 'give the CAs a later expiry with the same keys, also after they have expired',
+        zh: '保留原有密钥，延长 CA 的有效期；CA 已过期时同样适用',
+      },
+      oneOf: ['file', 'workspace'],
+      options: [...connectionOptions, 'dry-run'],
+      json: ['run', 'plan'],
+      examples: ['certs extend-ca -w prod.barque', 'certs extend-ca -w prod.barque --dry-run'],
+    },
+    operation((_, requestedAt) => ({ operation: 'extend-ca', requestedAt })),
+  ),
+  define(
+    {
+      commandName: 'certs rotate-ca',
+      about: {
+        en: 'replace the keys of the CAs, in three phases: trust (default), switch, drop; to go back: switch-back, undo',
+        zh: '分三个阶段更换 CA 的密钥：trust（默认）、switch、drop；回退：switch-back、undo',
+      },
+      operand: { name: { en: 'PHASE', zh: '阶段' }, completes: rotationPhases },
+      operandOptional: true,
+      oneOf: ['file', 'workspace'],
+      options: [...connectionOptions, 'allow-unmanaged', 'dry-run'],
+      json: ['run', 'plan'],
+      examples: ['certs rotate-ca -w prod.barque', 'certs rotate-ca switch -w prod.barque'],
+    },
+    operation(({ operand = 'trust', 'allow-unmanaged': allowUnmanaged }, requestedAt) => {
+      const phase = rotationPhases.find((name) => name === operand);
+      if (phase === undefined) throw invalidValueError(operand, rotationPhases.join(' | '));
+      return { operation: 'rotate-ca', requestedAt, phase, allowUnmanaged };
+    }),
+  ),
+];
 
 function parseLeafGroups({ only = 'all' }: Arguments): LeafGroup[] {
   if (only === 'all') return [...leafGroups];

@@ -253,7 +253,7 @@ export const options = define({
     },
   },
   'allow-unmanaged': {
-    about: { en: 'upgrade although nodes have joined without Barque', zh: '存在未经 Barque 加入的节点时仍然升级' },
+    about: { en: 'continue although nodes have joined without Barque', zh: '存在未经 Barque 加入的节点时仍然继续' },
   },
   stage: {
     about: {

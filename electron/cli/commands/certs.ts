@@ -8,7 +8,7 @@ import {
 import type { ValidityMatch } from '../../../shared/cluster/certificates/validity.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { listCertificates } from '../../engine/use-cases/certificates.ts';
+import { findCaChange, listCertificates, unfinishedCaChange } from '../../engine/use-cases/certificates.ts';
 import { notifyOfExpiry } from '../../engine/use-cases/notifications.ts';
 import { type Arguments, invalidValueError } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
@@ -100,6 +100,8 @@ export const certsList: Command = async ({ arguments: args, console, signal }) =
   }
   if (interruptedRenewalStart !== undefined)
     warn(console, problem('certificates.renewal-unfinished', { begun: interruptedRenewalStart }));
+  const caChange = await findCaChange(session.workspace);
+  if (caChange) warn(console, unfinishedCaChange(caChange));
   console.problems(unreachable);
   if (args.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
   return flagged.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;

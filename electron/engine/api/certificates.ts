@@ -1,7 +1,7 @@
 import type { certificates } from '../../../shared/contract/certificates.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { InventoryEntry } from '../../../shared/cluster/certificates/inventory.ts';
-import { issuedCertificates, listCertificates } from '../use-cases/certificates.ts';
+import { findCaChange, issuedCertificates, listCertificates } from '../use-cases/certificates.ts';
 import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
@@ -26,6 +26,10 @@ export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSigna
           unreachable: [...list.unreachable],
         });
       }, signal),
+    'certificates.caChange': async ({ dir }) => {
+      const change = await findCaChange(await clusters.get(dir));
+      return change ? { change } : {};
+    },
     'certificates.renew': async ({ dir, groups, nodes }) => {
       const workspace = await clusters.get(dir);
       const selection = { ...(groups && { groups }), ...(nodes && { nodes }) };

@@ -5,7 +5,9 @@ import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { externalApiUrl } from '../../../shared/spec/resolve.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { loadClusterPki } from './material/cluster-material.ts';
-import { trustAnchor } from '../secrets/pki/cluster-pki.ts';
+import { type ClusterPki, trustAnchor } from '../secrets/pki/cluster-pki.ts';
+import { readCaChange, unfinishedCaChange } from '../workspace/ca-change.ts';
+import { loadGenerations, withSigner } from './material/ca-generations.ts';
 import { namedUser } from '../secrets/pki/identities.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
 import { kubeconfig } from '../secrets/pki/kubeconfig.ts';
@@ -49,6 +51,18 @@ export function checkUserRequest({ user, groups, days }: UserRequest): readonly 
 }
 
 /**
+ * While a CA rotation is paused, users get certificates of the new CA, so that they outlast the rotation.
+ * @throws {ProblemError} `ca.change-unfinished` while only some API servers trust both CAs
+ */
+async function loadSigningPki(workspace: Workspace): Promise<ClusterPki | undefined> {
+  const [pki, change] = [await loadClusterPki(workspace), await readCaChange(workspace.dir)];
+  if (pki === undefined || change?.rotation === undefined) return pki;
+  if (!change.isPaused) throw new ProblemError(unfinishedCaChange(change));
+  const generations = loadGenerations(pki, change.rotation);
+  return withSigner(pki, generations.new, generations.old);
+}
+
+/**
  * Creates a key and a certificate for a user and writes their kubeconfig into the workspace's `exports/users`. Contacts no host.
  * The key is stored nowhere else; the certificate is stored to document who has access.
  * @throws {ProblemError} `kubeconfig.*`, `vault.*`
@@ -61,7 +75,7 @@ export async function writeUserKubeconfig(
 ): Promise<UserKubeconfig> {
   checkUserRequest(request);
   const { user } = request;
-  const pki = await loadClusterPki(workspace);
+  const pki = await loadSigningPki(workspace);
   const { certificate, key } = pkiNames.kubernetesAuthority;
   const authority = { certificate: pki?.certificates[certificate], key: pki?.secrets[key] };
   const anchor = pki && trustAnchor(pki.certificates);

@@ -15,6 +15,9 @@ import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { stepId } from '../../../shared/plan/step-draft.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
+import type { Site } from '../../../shared/cluster/site.ts';
+import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
+import { refuseUnfinishedCaChange } from '../workspace/ca-change.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { createSnapshotStore, requireDiskSpace } from '../workspace/backups/save-snapshot.ts';
 import { saveUntestedBackup } from '../workspace/backups/save-untested.ts';
@@ -43,16 +46,22 @@ import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 import { type HostQuery, type AnswerTo, indexAnswers } from '../../../shared/operations/queries.ts';
 
-/** Plans an operation on an existing cluster and diffs the plan against the hosts. @throws {ProblemError} if it is refused */
+/**
+ * Plans an operation on an existing cluster and diffs the plan against the hosts.
+ * @param issue returns the certificates that the plan installs, if they are not the stored ones
+ * @throws {ProblemError} if it is refused
+ */
 export async function prepareClusterOperation<Request extends OperationRequest, Planned extends PlannedOperation>(
   operation: ClusterOperation<Request>,
   planner: Planner<Request, Planned>,
   request: Request,
   context: PrepareContext,
   signal: AbortSignal,
+  issue?: (site: Site, planned: Planned) => Promise<ClusterPki>,
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, connectOptions, stage } = context;
   const { allowedIn, titles } = operation;
+  if (operation.needsSettledCas) await refuseUnfinishedCaChange(workspace);
   const extraHosts = planner.targetNodes?.(request) ?? [];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not
@@ -105,7 +114,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));
   throwAll(planned.refused); // the problems that block the operation
   const intent = { ...planned, steps: ignoreDownNodesInChecks(health?.diagnoses ?? [], site.nodes, planned.steps) };
-  const storedPki = await loadClusterPki(workspace);
+  const storedPki = await (issue?.(site, planned) ?? loadClusterPki(workspace));
   const pki = () => {
     if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
     return { ...storedPki, secrets: { ...storedPki.secrets, ...trust?.secrets } };

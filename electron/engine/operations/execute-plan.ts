@@ -1,5 +1,6 @@
 import { init } from '../../../shared/plan/steps/core.ts';
 import type { Step, StepId } from '../../../shared/plan/plan.ts';
+import { isHealthCheck } from '../../../shared/plan/resources/health-check.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
 import { type Skip, resolveSkips } from '../../../shared/operations/run/skipping.ts';
@@ -277,7 +278,9 @@ function createStepRunner(
     const reconciled = await reconnector.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
     // changes from before a lost connection are not reported again afterwards
     const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
-    if (outcome === 'changed') touched.add(step.id);
+    // releasing the VIP is no change of a resource, but the step that returns the master to service must follow it
+    const releasesVip = step.resources.some((resource) => isHealthCheck(resource) && resource.check.name === 'vip-released');
+    if (outcome === 'changed' || releasesVip) touched.add(step.id);
     return outcome;
   };
 }

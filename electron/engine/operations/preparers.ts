@@ -6,6 +6,7 @@ import {
   type RunOperation,
 } from '../../../shared/operations/requests.ts';
 import { prepareApply } from './apply/apply.ts';
+import { prepareCaChange } from './ca-change/prepare.ts';
 import type { Prepare } from './prepared-run.ts';
 import { prepareRenewal } from './renew/renew.ts';
 import { prepareRepair } from './repair/repair.ts';
@@ -23,10 +24,12 @@ type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<
 const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Preparers<OperationId>> = {
   deploy: prepareApply,
   drill: prepareDrill,
+  'extend-ca': prepareCaChange,
   // removes nodes
   leave: prepareRemoval,
   renew: prepareRenewal,
   repair: prepareRepair,
+  'rotate-ca': prepareCaChange,
   verify: prepareVerify,
 };
 

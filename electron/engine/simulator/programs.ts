@@ -7,6 +7,7 @@ import { type Program, type Programs, simulateDelay, type SimulatedCommand, type
 import { systemPrograms } from './host/system-programs.ts';
 import { applyCommands } from '../operations/apply/simulated.ts';
 import { backupCommands } from '../operations/backup/simulated.ts';
+import { caChangeCommands } from '../operations/ca-change/simulated.ts';
 import { defragCommands } from '../operations/defrag/simulated.ts';
 import { rebootCommands } from '../operations/reboot/simulated.ts';
 import { repairCommands } from '../operations/repair/simulated.ts';
@@ -17,6 +18,7 @@ import { upgradeCommands } from '../operations/upgrade/simulated.ts';
 const operationCommands: readonly SimulatedCommand[] = [
   ...applyCommands,
   ...backupCommands,
+  ...caChangeCommands,
   ...defragCommands,
   ...rebootCommands,
   ...repairCommands,

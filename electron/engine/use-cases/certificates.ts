@@ -3,6 +3,8 @@ import { type Problem, problem, ProblemError } from '../../../shared/problems/pr
 import { collectCertificateInventory } from '../cluster/certificates/inventory.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { loadCertificates } from '../cluster/material/cluster-material.ts';
+import type { CaChange } from '../../../shared/cluster/certificates/ca-change.ts';
+import { readCaChange, unfinishedCaChange } from '../workspace/ca-change.ts';
 import { readRenewal } from '../workspace/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
@@ -20,6 +22,14 @@ export async function issuedCertificates(workspace: Workspace): Promise<Readonly
   if (Object.keys(issued).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   return issued;
 }
+
+/** The CA extension or rotation that has begun and not ended, if there is one. */
+export async function findCaChange({ dir }: Workspace): Promise<CaChange | undefined> {
+  const change = await readCaChange(dir);
+  return change && { phase: change.phase, isPaused: change.isPaused, startedAt: change.startedAt };
+}
+
+export { unfinishedCaChange };
 
 /** Every certificate in the workspace and on the reachable hosts. @throws {ProblemError} `certificates.none` */
 export async function listCertificates(

@@ -9,6 +9,7 @@ import { consolePages } from '../../router/console-pages.ts';
 import { useOpenDialog, useCluster } from '../../store/use-cluster.tsx';
 import { CertificateExpirySummary } from '../cluster/certificate-expiry.tsx';
 import { CertificatesPanel } from '../cluster/certificates-panel.tsx';
+import { certificatePanels } from '../operations/registry.ts';
 
 /** The certificates page: expiry dates, the certificates found on the nodes, and renewal. */
 export function Certificates() {
@@ -27,6 +28,7 @@ export function Certificates() {
       <QueryResult query={summaryQuery} onRetry={refetch}>
         {({ certificates }) => <CertificateExpirySummary certificates={certificates} />}
       </QueryResult>
+      {!areKeysErased && certificatePanels.map((ExtraPanel, index) => <ExtraPanel key={index} />)}
       <CertificatesPanel dir={dir} onLoaded={setIsResume} renew={areKeysErased ? undefined : renew} />
     </Screen>
   );

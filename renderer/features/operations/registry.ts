@@ -22,6 +22,11 @@ export const operationDialogs = {
 /** On the overview, while the cluster should be running and no run is in progress. */
 export const overviewPanels: readonly ComponentType[] = [VerifyPanel];
 
+/** On the page “Certificates”, while the workspace has the CAs' keys. */
+export const certificatePanels: readonly ComponentType[] = [
+  lazyScreen(async () => (await import('../ca-change/ca-panel.tsx')).CaPanel),
+];
+
 export const runExtensions: Readonly<Partial<Record<RunOperation, RunExtension>>> = {
   'back-up': backUpRun,
   drill: drillRun,

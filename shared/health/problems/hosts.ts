@@ -323,13 +323,27 @@ export const hostHealthProblems = {
       'A CA certificate is at the end of its validity',
       `${p.path} is valid until ${p.until}.`,
       'After that, every certificate that it signed is refused.',
-      'Barque cannot extend a CA. Follow “Manual Rotation of CA Certificates” in the Kubernetes documentation',
+      { cli: 'Run `barque certs extend-ca`', ui: 'Extend the CAs on the page “Certificates”' },
     ],
     (p) => [
       'CA 证书有效期将尽',
       `${p.path} 的有效期至 ${p.until}。`,
       '过期后，由它签发的所有证书都会被拒绝。',
-      'Barque 无法延长 CA。请按 Kubernetes 文档“手动轮换 CA 证书”操作',
+      { cli: '执行 `barque certs extend-ca`', ui: '在“证书”页面延长 CA 有效期' },
+    ],
+  ),
+  'health.authority-rotating': finding(
+    () => [
+      'A CA rotation is not finished',
+      'The masters trust two Kubernetes CAs.',
+      'Credentials of the old CA still work, and the cluster cannot be upgraded or get new nodes.',
+      { cli: 'Continue it; `barque certs list` shows the next phase', ui: 'Continue it on the page “Certificates”' },
+    ],
+    () => [
+      'CA 轮换尚未完成',
+      'master 同时信任两个 Kubernetes CA。',
+      '旧 CA 的凭据仍然有效，且集群无法升级或添加节点。',
+      { cli: '请继续轮换；`barque certs list` 会显示下一阶段', ui: '在“证书”页面继续' },
     ],
   ),
   'health.node-not-ready': finding<{ node: string; reason: string }>(

@@ -50,6 +50,7 @@ export const healthSamples = {
   'health.unit-failing': [{ unit: 'kubelet.service' }],
   'health.certificate-expired': [certificate],
   'health.certificate-expiring': [{ ...certificate, count: 9 }],
+  'health.authority-rotating': [{}],
   'health.authority-expiring': [{ ...certificate, path: '/etc/kubernetes/pki/ca.crt' }],
   'health.node-not-ready': [{ node: 'w1', reason: 'Kubelet stopped posting node status.' }],
   'health.node-missing': [{ node: 'w1' }],

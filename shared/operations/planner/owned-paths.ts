@@ -103,7 +103,7 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): OwnedPaths[] {
       layout.kubernetesPki,
       tempFilePattern,
       ...keyPairs('ca', 'apiserver', 'apiserver-kubelet-client', 'apiserver-etcd-client', 'front-proxy-ca', 'front-proxy-client'),
-      ...['sa.key', 'sa.pub', 'decryption.yaml', baseName(layout.kubernetesAnchor)],
+      ...['sa.key', 'sa.pub', 'decryption.yaml', 'ca-signer.crt', 'ca-signer.yaml', baseName(layout.kubernetesAnchor)],
     ],
     ['/etc/kubernetes/tmp', 'kubeadm-*'],
     [
@@ -145,7 +145,18 @@ export const statePaths: readonly OwnedPaths[] = [
   [
     layout.state,
     tempFilePattern,
-    ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
+    ...[
+      'blobs',
+      'ca-published',
+      'cluster-info.yaml',
+      'commands',
+      'firewall',
+      'proven',
+      'registries',
+      'registry',
+      'renewal-begun',
+      'restored*',
+    ],
     ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'staged', 'repair', 'discarded', baseName(layout.baseline)],
     ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
   ],

@@ -13,7 +13,8 @@ import * as steps from '../../plan/steps/backup.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { initialTaints } from '../../templates/kubeadm.ts';
-import { type Backup, snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
+import { publishCaStep } from '../planner/publish-ca.ts';
+import { type Backup, parseBackupTime, snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
 import type { ObservedCluster } from '../operation.ts';
 import { previousDataPath, restoreMemberCommand } from './new-member.ts';
@@ -85,6 +86,16 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ),
   ];
 
+  // the CAs may have been extended or rotated since the backup, which has the old ones in its ConfigMaps
+  const publishCa =
+    (cluster.record.renewedAt ?? 0) > parseBackupTime(backup.name)
+      ? [{ ...publishCaStep(cluster, coordinator, requestedAt), needs: stepIds(steps.startControlPlane, masters) }]
+      : [];
+  const controlPlaneReady = [
+    ...stepIds(steps.startControlPlane, masters),
+    ...publishCa.map(({ kind, node }) => stepId(kind, node)),
+  ];
+
   const all = [
     ...stepsOn(steps.sendSnapshot, pending, [], () => [
       { kind: 'directory', path: barqueFiles.snapshots, mode: 0o700 },
@@ -131,7 +142,8 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
       ...startPods(node, controlPlane),
       healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 240),
     ]),
-    ...stepsOn(steps.restartKubelet, nodes, stepIds(steps.startControlPlane, masters), (node) => [
+    ...publishCa,
+    ...stepsOn(steps.restartKubelet, nodes, controlPlaneReady, (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },
       // after an API outage these containers back off, and use stale names and addresses for up to a minute

@@ -35,6 +35,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   supersedesEarlierRuns: true,
   stopsAtWindowEnd: true,
   restarts: 'kubelets',
+  needsSettledCas: true,
   installsBundle: true,
   usesDraftMerge: true,
   // a refused upgrade has changed nothing

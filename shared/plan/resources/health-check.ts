@@ -119,6 +119,8 @@ export type HealthCheck =
   | { readonly name: 'etcd-follower'; readonly pki: EtcdClientPki }
   /** Every certificate on these hosts is valid for as long as the spec says. */
   | { readonly name: 'certificate-validity'; readonly places: readonly CertificateLocation[] }
+  /** In these namespaces, pods get the CA that is in this file on the master. */
+  | { readonly name: 'ca-published'; readonly path: string; readonly namespaces: readonly string[] }
   /** A server presents exactly this certificate, the only one that the read-only `query` trusts. */
   | { readonly name: 'certificate-served'; readonly certificate: string; readonly query: readonly string[] }
   | {

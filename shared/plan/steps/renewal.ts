@@ -18,6 +18,12 @@ export const renewKubelet: StepKind = {
   label: { en: 'renew the kubelet’s certificates', zh: 'kubelet 证书续期' },
 };
 
+export const publishCa: StepKind = {
+  title: 'publish-ca',
+  label: { en: 'publish the CA to pods and joining nodes', zh: '向 Pod 和待加入的节点发布 CA' },
+  typicalMs: 10_000,
+};
+
 export const renewalTimer: StepKind = {
   title: 'renewal-timer',
   label: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },

@@ -7,6 +7,7 @@ import { applications } from './applications.ts';
 import { autoRenewal, autoRenewalStacked } from './auto-renewal.ts';
 import { bastion, bastionLogins } from './bastion.ts';
 import { bundle } from './bundle/bundle.ts';
+import { extendCa, rotateCa } from './ca-change.ts';
 import { classic } from './classic/classic.ts';
 import { clusterStates } from './cluster-states.ts';
 import { companyCa } from './company-ca.ts';
@@ -71,7 +72,7 @@ const listed: Areas<SharingScenario> = {
   'bundles and applications': each(bundle, registry, applications, addOns),
   'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),
   UI: each(wizard),
-  certificates: [[renew, renewStacked], [autoRenewal, autoRenewalStacked], ...each(companyCa, tenYears)],
+  certificates: [[renew, renewStacked], [autoRenewal, autoRenewalStacked], extendCa, rotateCa, ...each(companyCa, tenYears)],
   'backup and restore': [
     [restore, restoreStacked],
     ...each(scheduledBackup, allHostsLost, etcdFull, largeBackup, dataGuards, recover),

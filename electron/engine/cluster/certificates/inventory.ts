@@ -16,7 +16,7 @@ import { concurrently } from '../../util/concurrently.ts';
 import type { NodeRequest } from '../../node/request.ts';
 import type { Node } from '../../node/node.ts';
 import { type CommandResult, run } from '../../node/verbs.ts';
-import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { describeCertificate, splitPem } from '../../secrets/pki/inspect.ts';
 
 /**
  * Lists a cluster's certificates, sorted by expiry: those on the reachable hosts (one round trip each) and those that exist only
@@ -81,10 +81,9 @@ const parseAuthorities = (stored: Readonly<Record<string, string>>): Authorities
       ['etcd', pkiNames.etcdAuthority],
       ['front-proxy', pkiNames.frontProxyAuthority],
     ] as const
-  ).flatMap(([signer, names]) => {
-    const pem = stored[names.certificate];
-    return pem === undefined ? [] : [[signer, new X509Certificate(pem)] as const];
-  });
+  ).flatMap(([signer, names]) =>
+    splitPem(stored[names.certificate] ?? '').map((pem) => [signer, new X509Certificate(pem)] as const),
+  );
 
 /** `as` is the file's format: PEM, or a kubeconfig with an embedded certificate. */
 type FileLocation = Pick<CertificateLocation, 'as' | 'path'>;
@@ -166,6 +165,9 @@ function findSigner(certificate: X509Certificate, pem: string, authorities: Auth
   const isIssuedBy = (issuer: X509Certificate) => certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
   const known = authorities.find(([, authority]) => !authority.raw.equals(certificate.raw) && isIssuedBy(authority));
   if (known) return known[0];
-  const chain = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return chain.slice(0, 4).some((one) => isIssuedBy(new X509Certificate(one))) ? 'itself' : 'unknown'; // `itself`: self-signed
+  return splitPem(pem)
+    .slice(0, 4)
+    .some((one) => isIssuedBy(new X509Certificate(one)))
+    ? 'itself'
+    : 'unknown'; // `itself`: self-signed
 }

@@ -17,7 +17,7 @@ import { extractEvidence } from '../../ssh/evidence.ts';
 import { createProber } from '../availability/probes.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
 import { runAllowingMissingFiles, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
-import { parseCertificatePem } from '../../secrets/pki/inspect.ts';
+import { isRotationBundle, parseCertificatePem } from '../../secrets/pki/inspect.ts';
 
 /** A node before its inspection: the spec, the node's observed state, and the files, units and static pods to check. */
 type NodeToInspect = Omit<inspection.ExaminedNode, 'inspection'>;
@@ -143,6 +143,7 @@ async function readNodeState(
     units: new Map(tracked.units.flatMap((unit, index) => (unitStates[index] ? [[unit, unitStates[index]]] : []))),
     running: inspection.parseRunningStaticPods(running, hostname),
     certificates: new Map(certificates.map(([path, pem]) => [path, parseExpiry(pem)])),
+    ...(isRotationBundle(linesOfFile(texts, `${node.layout.kubernetesPki}/ca.crt`).join('\n')) && { isRotatingCa: true }),
     texts: new Map(smallFiles.map((path) => [path, linesOfFile(texts, path).join('\n')])),
     logs: new Map(),
     // without the list of built-in modules, a module that has no parameters cannot be detected

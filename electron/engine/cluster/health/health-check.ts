@@ -7,6 +7,7 @@ import type { Node } from '../../node/node.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { podsStopped } from './pods-stopped.ts';
 import { etcdCompacted, etcdDisarmed, hasNospace } from './etcd-space.ts';
+import { caPublished } from './ca-published.ts';
 import { certificateValidity } from './certificate-validity.ts';
 import { serversReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
@@ -79,6 +80,8 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
       return snapshotRestorable(node, healthCheck);
     case 'certificate-served':
       return { probe: servesCertificate(node, healthCheck) };
+    case 'ca-published':
+      return { probe: caPublished(node, healthCheck) };
     case 'certificate-validity':
       return { probe: certificateValidity(nodes, healthCheck) };
     case 'pod-network':

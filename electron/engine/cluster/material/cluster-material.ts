@@ -10,6 +10,7 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
 import { certificatesToReissue } from '../../../../shared/operations/planner/reconfigure/reissued-certificates.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
+import type { Authority } from '../../secrets/pki/authority.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import type { KeySource } from '../../secrets/pki/key.ts';
@@ -99,13 +100,20 @@ function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves
     policy: { algorithm: keys ?? algorithm, validity },
     parent: parent && {
       certificate: parent.certificate,
-      read: async () => {
-        const key = await readSecret(parent.secret);
-        const passphrase = parent.passphrase === undefined ? undefined : await readSecret(parent.passphrase);
-        return readParentCa({ certificate: parent.certificate, key, passphrase }, now);
-      },
+      read: () => readParent(parent, readSecret, now),
     },
   };
+}
+
+/** The company's CA with its key. @throws {ProblemError} `secrets.missing`, `pki.parent-unusable` */
+export async function readParent(
+  parent: NonNullable<ClusterSpec['certificates']['parent']>,
+  readSecret: Secrets,
+  now: Date,
+): Promise<Authority> {
+  const key = await readSecret(parent.secret);
+  const passphrase = parent.passphrase === undefined ? undefined : await readSecret(parent.passphrase);
+  return readParentCa({ certificate: parent.certificate, key, passphrase }, now);
 }
 
 /** The certificate groups that a change to an existing cluster (scope `reconcile`) adds. */

@@ -25,6 +25,8 @@ import { buildConnectivityCheck } from '../../../../shared/preflight/connectivit
 import { signatureFindings } from '../../bundle/signature/trust.ts';
 import { pickMasterToQuery } from '../existing-cluster.ts';
 import { writeHandoverFiles } from '../handover.ts';
+import { abandonCaChange } from '../../cluster/material/ca-generations.ts';
+import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import {
   ensureClusterPki,
@@ -131,6 +133,7 @@ export async function prepareDeployment(
   const { state, scope, refused } = determineChanges(observation, storedRecord);
   // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
+  await (state.kind === 'absent' ? abandonCaChange(workspace) : refuseUnfinishedCaChange(workspace));
   const { status, health } = (await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal)) ?? {};
   const mayRepair = health !== undefined && !options.isVerifyOnly && mayRepairInApply(health);
   const repair = mayRepair

@@ -23,12 +23,15 @@ import { type Fleet, type ConnectOptions, withFleet } from '../../hosts/fleet.ts
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import { deleteNodeCredentials, saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
 import { loadAuthorities } from '../../secrets/pki/authorities.ts';
+import { describeCertificate, isRotationBundle } from '../../secrets/pki/inspect.ts';
 import { saveApplied } from '../../workspace/save-applied.ts';
 import { savePreviousRecord, saveRecord, markSynced } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { loadSpecWithAccess } from '../existing-cluster.ts';
 import { writeAdminKubeconfig } from '../handover.ts';
 import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
+import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { readPkiFromMasters } from './read-pki.ts';
 import { formatSpecYaml } from './recover.ts';
 
@@ -83,7 +86,8 @@ export async function syncWorkspace(
         ? nextGeneration(merged, [...unknown, ...(base.generations ?? [])], { run, by: who })
         : merged;
     const summary = summarizeSync(localRecord, record, true);
-    await importMasterPki(workspace, record, summary.removed, fleet, observation, signal);
+    const hasNewCertificates = (record.renewedAt ?? 0) !== (localRecord?.renewedAt ?? 0);
+    await importMasterPki(workspace, record, { removed: summary.removed, hasNewCertificates }, fleet, observation, signal);
     const deployed = await latestDeployRequest(workspace);
     const { bundle = '', accepted = [] } = (await workspace.readDraft()) ?? deployed ?? {};
     await saveApplied(workspace, formatSpecYaml(specWithJoiningNodes(record, currentSpec)), { bundle, accepted });
@@ -156,11 +160,14 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
 
 const authorities = [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority, pkiNames.serviceAccount];
 
-/** Stores the masters' current certificates and keys. @throws {ProblemError} `cluster.foreign` if their CAs differ */
+/**
+ * Stores the masters' current certificates and keys. Their CAs may differ only if another workspace has changed certificates.
+ * @throws {ProblemError} `cluster.foreign`, `ca.rotation-elsewhere`
+ */
 async function importMasterPki(
   workspace: Workspace,
   record: ClusterRecord,
-  removed: readonly string[],
+  { removed, hasNewCertificates }: { readonly removed: readonly string[]; readonly hasNewCertificates: boolean },
   fleet: Fleet,
   { facts }: Observation,
   signal: AbortSignal,
@@ -178,16 +185,36 @@ async function importMasterPki(
     .map(({ certificate }) => certificate)
     .filter((name) => [storedPki?.certificates[name], masterPki.certificates[name]].every((pem) => pem !== undefined))
     .filter((name) => storedPki?.certificates[name]?.trim() !== masterPki.certificates[name]?.trim());
+  const { certificate: kubernetesCa } = pkiNames.kubernetesAuthority;
+  if (mismatched.length > 0 && isRotationBundle(masterPki.certificates[kubernetesCa] ?? ''))
+    throw new ProblemError(problem('ca.rotation-elsewhere', {}));
   // `said` lists the CA certificates that differ
-  if (mismatched.length > 0) throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
-  const secrets = { ...storedPki?.secrets, ...masterPki.secrets };
+  if (mismatched.length > 0 && !hasNewCertificates) throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
   const certificates = { ...storedPki?.certificates, ...masterPki.certificates };
+  // the masters do not have the key of an external etcd's CA, so after a rotation this workspace has none either
+  const { certificate: etcdCa, key: etcdKey } = pkiNames.etcdAuthority;
+  const publicKeys = [storedPki?.certificates[etcdCa], certificates[etcdCa]].map(
+    (pem) => pem && describeCertificate(pem).publicKeyPin,
+  );
+  const obsoleteKeys: string[] = mismatched.includes(etcdCa) && new Set(publicKeys).size > 1 ? [etcdKey] : [];
+  const keptSecrets = Object.entries(storedPki?.secrets ?? {}).filter(([name]) => !obsoleteKeys.includes(name));
+  const secrets = { ...Object.fromEntries(keptSecrets), ...masterPki.secrets };
   loadAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
   // the import overwrites the certificates of an unfinished renewal, so the renewal must issue new ones
   const renewal = await readRenewal(workspace.dir);
   if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
   await deleteNodeCredentials(workspace, removed);
-  await saveClusterPki(workspace, masterPki, await loadClusterPki(workspace));
+  await workspace.vault.remove(obsoleteKeys);
+  // what the masters do not give back is from the former CAs, and a repair must not install it
+  const outdated = listLeafCertificates(site).filter(
+    ({ names: { certificate } }) =>
+      mismatched.length > 0 && certificate in certificates && !(certificate in masterPki.certificates),
+  );
+  const pki =
+    outdated.length === 0
+      ? masterPki
+      : await reissueLeafCertificates({ certificates, secrets }, spec, outdated, new Date(), signal);
+  await saveClusterPki(workspace, pki, await loadClusterPki(workspace));
 }
 
 /** What has changed from one record to the next. A node that was replaced counts as removed and added. */

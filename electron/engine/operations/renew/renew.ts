@@ -17,7 +17,8 @@ import type { Prepare } from '../prepared-run.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
-import { reissueLeafCertificates } from './reissue.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
+import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 // the stored names of the strategies
@@ -34,6 +35,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   { workspace, spec, connectOptions, connect, stage },
   signal,
 ) => {
+  await refuseUnfinishedCaChange(workspace);
   const unfinished = await readRenewal(workspace.dir);
   const { made: hasIssuedCertificates } = unfinished ?? {};
   const resumed = hasIssuedCertificates ? unfinished : undefined;
@@ -173,7 +175,7 @@ const hasUnresponsiveMaster = ({ record: { nodes }, observation }: ExistingClust
   );
 
 /** A renewal restarts the kubelet, which would fail under a hostname that it has no certificate for. @throws {ProblemError} */
-function refuseRenamedHosts({ site }: ExistingCluster): void {
+export function refuseRenamedHosts({ site }: Pick<ExistingCluster, 'site'>): void {
   throwAll(identity.run(site).flatMap((finding) => (finding.problem.code === 'cluster.host-renamed' ? [finding.problem] : [])));
 }
 

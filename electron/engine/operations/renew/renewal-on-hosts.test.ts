@@ -13,7 +13,7 @@ import { type ClusterPki, ensurePki } from '../../secrets/pki/cluster-pki.ts';
 import { reconcile } from '../../resources/reconcile.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
-import { reissueLeafCertificates } from './reissue.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 
 const algorithm = 'ecdsa-p256';
 const spec = { ...buildTestSpec({ workers: 0 }), certificates: { ...buildTestSpec().certificates, algorithm } } as const;

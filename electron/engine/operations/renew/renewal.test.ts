@@ -9,7 +9,7 @@ import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate as inspect } from '../../secrets/pki/inspect.ts';
-import { reissueLeafCertificates } from './reissue.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { deleteRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';

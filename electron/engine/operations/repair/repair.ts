@@ -24,7 +24,7 @@ import { listChangingSteps, createContextFactory, type Deployment, type Deployme
 import { findCluster, pickMasterToQuery, loadSpecWithAccess } from '../existing-cluster.ts';
 import { toHealthWarnings, describeManualEdits, withHealthGate } from '../health.ts';
 import type { Prepare } from '../prepared-run.ts';
-import { reissueLeafCertificates } from '../renew/reissue.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
 import { isEndpointHostFault, updateEndpointHosts } from '../../../../shared/operations/planner/endpoint-hosts.ts';
 

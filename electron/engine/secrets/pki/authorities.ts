@@ -13,7 +13,7 @@ export interface StoredPair {
   readonly key: string | undefined;
 }
 
-/** The CAs of a cluster: its roots of trust. They are created once, before anything is deployed, and never replaced. */
+/** The CAs of a cluster: its roots of trust. They are created before anything is deployed, and only a rotation replaces them. */
 export interface Authorities {
   /** The CA key of an external etcd is not on the masters, so a workspace that was recovered from them lacks the key. */
   readonly etcd: Pick<Authority, 'certificate'> & Partial<Pick<Authority, 'key'>>;

@@ -65,6 +65,26 @@ export function selfSigned(authority: Authority): string {
   );
 }
 
+/**
+ * Signs a CA again for another validity period. Its name, key and extensions stay byte for byte, so every certificate that it has
+ * signed verifies under both the old and the new certificate.
+ */
+export function extendAuthority(authority: Authority, validity: Validity, parent?: Authority): string {
+  const certificate = new X509Certificate(authority.certificate);
+  const parts = parseCertificateParts(certificate);
+  if (!parts) throw new TypeError('cannot read the CA certificate: it is not an X.509 v3 certificate');
+  const issuer = parent && new X509Certificate(parent.certificate);
+  return signCertificate(
+    {
+      ...parts,
+      issuer: issuer ? encodedSubject(issuer) : parts.subject,
+      publicKey: certificate.publicKey,
+      validity: issuer ? capValidity(validity, issuer) : validity,
+    },
+    createPrivateKey((parent ?? authority).key),
+  );
+}
+
 /** The name of a CA, encoded as in the certificates that it signs. */
 export function encodedSubject(authority: X509Certificate): Asn1 {
   const subject = parseCertificateParts(authority)?.subject;

@@ -21,10 +21,24 @@ const oneLine = (name: string): string => name.replaceAll('\n', ', ');
 export const subjectText = (certificate: X509Certificate): string => oneLine(certificate.subject);
 export const issuerText = (certificate: X509Certificate): string => oneLine(certificate.issuer);
 
+/** The blocks of a PEM text, each with a final newline. */
+export const splitPem = (text: string): string[] =>
+  (text.match(/-----BEGIN [A-Z ]+-----[^-]+-----END [A-Z ]+-----/g) ?? []).map((block) => `${block}\n`);
+
 /**
  * Parses a certificate; throws if it is invalid. Cached, because every health check reads the same ones, and a CA once per node.
  */
 export const parseCertificatePem = memoized((pem) => new X509Certificate(pem));
+
+/** Whether a CA file has two certificates with the same subject, as during a rotation. A CA that a site has added has another. */
+export function isRotationBundle(text: string): boolean {
+  try {
+    const subjects = splitPem(text).map((pem) => parseCertificatePem(pem).subject);
+    return new Set(subjects).size < subjects.length;
+  } catch {
+    return false;
+  }
+}
 
 /** The fields of a certificate. Throws the error of node:crypto if `pem` is invalid. */
 export function describeCertificate(pem: string): CertificateDescription {

@@ -86,6 +86,7 @@ export const components: readonly Component[] = ['kube-apiserver', 'kube-control
 /** The command in a control plane component's static pod manifest. */
 export const buildCommand = (document: ClusterDocument, name: Component): string[] => [
   name,
+  ...(name === 'kube-controller-manager' ? ['--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt'] : []),
   ...Object.entries(document[sections[name]].extraArgs).map(([flag, value]) => `--${flag}=${value}`),
 ];
 

@@ -3,6 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { loadClusterPki, saveClusterPki } from '../../../../electron/engine/cluster/material/cluster-material.ts';
+import { extendAuthority } from '../../../../electron/engine/secrets/pki/authority.ts';
 import { HOUR, parseCertificateParts, signCertificate } from '../../../../electron/engine/secrets/pki/certificate.ts';
 import { openWorkspace } from '../../../../electron/engine/workspace/workspace.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
@@ -97,6 +98,28 @@ export async function expireCertificates(
   await writeFile(adminConf, expired(await readFile(adminConf, 'utf8')));
 }
 
+/** Makes the CAs expire an hour ago, on the nodes and in the workspace, and all other certificates with them. */
+export async function expireAuthorities(
+  lab: Lab,
+  masters: readonly string[],
+  nodes: readonly string[],
+  path: string,
+): Promise<void> {
+  await expireCertificates(lab, masters, path, nodes);
+  const { workspace, material, authorities } = await loadMaterial(path);
+  const validity = { notBefore: new Date(Date.now() - 48 * HOUR), notAfter: new Date(Date.now() - HOUR) };
+  const base64 = (text: string) => Buffer.from(text).toString('base64');
+  const replacements = authorities.flatMap((authority) => {
+    const pair = [authority.certificate, extendAuthority(authority, validity)];
+    return [pair, pair.map(base64)];
+  });
+  const expired = (text: string) => replacements.reduce((result, [from = '', to = '']) => result.replaceAll(from, to), text);
+  const all = (texts: Readonly<Record<string, string>>) =>
+    Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expired(text)]));
+  await rewriteOnNodes(lab, nodes, [], expired, 2);
+  await saveClusterPki(workspace, { certificates: all(material.certificates), secrets: all(material.secrets) }, material);
+}
+
 /** Makes the certificate in one file of a node expire. */
 export async function expireFile(lab: Lab, node: string, path: string, workspace: string): Promise<void> {
   const { authorities } = await loadMaterial(workspace);
@@ -126,6 +149,7 @@ async function rewriteOnNodes(
   masters: readonly string[],
   kubelets: readonly string[],
   change: (text: string) => string,
+  minFilesOnMasters = 6,
 ) {
   await Promise.all(
     [...new Set([...masters, ...kubelets])].map(async (node) => {
@@ -137,7 +161,10 @@ async function rewriteOnNodes(
         const text = Buffer.from(data, 'base64').toString('utf8');
         return change(text) === text ? [] : [`${file} ${Buffer.from(change(text)).toString('base64')}\n`];
       });
-      assert.ok(changed.length >= (isMaster ? 6 : 1), `${node}: too few leaf certificates in ${lines.length} files`);
+      assert.ok(
+        changed.length >= (isMaster ? minFilesOnMasters : 1),
+        `${node}: too few leaf certificates in ${lines.length} files`,
+      );
       await onNode(lab, node, writeFilesCommand, { input: changed.join('') });
     }),
   );

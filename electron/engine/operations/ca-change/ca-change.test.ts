@@ -1,0 +1,252 @@
+import { createPublicKey, X509Certificate } from 'node:crypto';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import type { RotationPhase } from '../../../../shared/cluster/certificates/ca-change.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import { pkiNames } from '../../../../shared/model/pki-names.ts';
+import type { RunEvent } from '../../../../shared/operations/run/event.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { collectCertificateInventory } from '../../cluster/certificates/inventory.ts';
+import { loadCertificates, loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { writeUserKubeconfig } from '../../cluster/user-kubeconfig.ts';
+import { extendAuthority } from '../../secrets/pki/authority.ts';
+import { DAY } from '../../secrets/pki/certificate.ts';
+import { splitPem } from '../../secrets/pki/inspect.ts';
+import { runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
+import type { OperateOptions, Practice } from '../../simulator/practice.fixture.ts';
+import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
+import { blockSsh, collectProblemCodes, copyWorkspace } from '../../simulator/two-operators.fixture.ts';
+import { readCaChange } from '../../workspace/ca-change.ts';
+
+const masters = ['master-1', 'master-2', 'master-3'];
+const hosts = [...masters, 'worker-1'];
+const pki = layout.kubernetesPki;
+const success = { outcome: 'success', problems: [] };
+
+let practice: Practice;
+let spec: ClusterSpec;
+afterEach(() => practice.close());
+
+let requests = 0;
+const nextRequestTime = (): string => `20270101-0000${String(requests++ % 60).padStart(2, '0')}`;
+const rotate = (phase: RotationPhase, options: OperateOptions = {}, requestedAt = nextRequestTime()) =>
+  practice.operate({ operation: 'rotate-ca', phase, requestedAt }, { spec, ...options });
+const extend = (options: OperateOptions = {}) =>
+  practice.operate({ operation: 'extend-ca', requestedAt: nextRequestTime() }, { spec, ...options });
+const read = (host: string, path: string): string => practice.onHost(host).readFile(path) ?? '';
+const certificatesIn = (text: string) =>
+  splitPem(text).flatMap((pem) => (pem.includes('CERTIFICATE') ? [new X509Certificate(pem)] : []));
+const isSignedBy = (leaf: string, bundle: string): boolean =>
+  certificatesIn(bundle).some((ca) => certificatesIn(leaf)[0]?.verify(ca.publicKey) === true);
+const signerFlag = (host: string) =>
+  /cluster-signing-cert-file=(\S+)/.exec(read(host, `${layout.staticPods}/kube-controller-manager.yaml`))?.[1];
+const warningCodes = (codes: string[]): OperateOptions => ({
+  onPlanned: ({ warnings }) => codes.push(...warnings.map(({ problem }) => problem.code)),
+});
+const cancelAt = (step: string): OperateOptions => {
+  const abort = new AbortController();
+  const observer = (event: RunEvent) => {
+    if (event.type === 'step-finished' && event.step.startsWith(step)) abort.abort();
+  };
+  return { signal: abort.signal, observer };
+};
+
+/** The simulator does not verify certificates, so this does: each one that a node presents must be trusted by every node. */
+function expectMutualTrust(): void {
+  const etcd = spec.etcd.topology === 'stacked' ? `${pki}/etcd` : layout.etcdPki;
+  const pairs = [
+    [masters, `${pki}/apiserver.crt`, hosts, `${pki}/ca.crt`],
+    [masters, `${pki}/apiserver-kubelet-client.crt`, hosts, `${pki}/ca.crt`],
+    [hosts, `${layout.kubeletPki}/kubelet-client-current.pem`, masters, `${pki}/ca.crt`],
+    [masters, `${pki}/front-proxy-client.crt`, masters, `${pki}/front-proxy-ca.crt`],
+    [masters, `${etcd}/peer.crt`, masters, `${etcd}/ca.crt`],
+  ] as const;
+  for (const [holders, leaf, peers, ca] of pairs)
+    for (const holder of holders)
+      for (const peer of peers)
+        expect(isSignedBy(read(holder, leaf), read(peer, ca)), `${peer} trusts ${leaf} of ${holder}`).toBe(true);
+  for (const signer of masters) {
+    const key = createPublicKey(read(signer, `${pki}/sa.key`));
+    for (const peer of masters)
+      expect(splitPem(read(peer, `${pki}/sa.pub`)).some((pem) => createPublicKey(pem).equals(key))).toBe(true);
+  }
+}
+
+async function expectSettled(): Promise<void> {
+  const fleet = await practice.connect(spec);
+  const stored = await loadCertificates(practice.workspace);
+  const entries = await collectCertificateInventory(spec, stored, fleet, new AbortController().signal).finally(() =>
+    fleet.close(),
+  );
+  expect(entries.filter(({ match }) => match !== 'same')).toEqual([]);
+  expect(await readCaChange(practice.workspace.dir)).toBeUndefined();
+  expect((await practice.workspace.vault.names()).filter((name) => name.includes('rotation'))).toEqual([]);
+  expect((await practice.readStatus(spec)).health?.verdict).toBe('healthy');
+  expect((await practice.deploy({ spec })).changes).toBe(0);
+}
+
+/** Gives the workspace and the hosts CAs that expire at this time. */
+async function setCaExpiry(notAfter: Date): Promise<void> {
+  const stored = (await loadClusterPki(practice.workspace)) ?? expect.unreachable();
+  const certificates = { ...stored.certificates };
+  for (const { certificate: name, key } of [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority]) {
+    const certificate = certificates[name] ?? '';
+    const changed = extendAuthority({ certificate, key: stored.secrets[key] ?? '' }, { notBefore: new Date(0), notAfter });
+    certificates[name] = changed;
+    for (const host of hosts)
+      for (const path of [`${pki}/ca.crt`, `${pki}/front-proxy-ca.crt`, `${pki}/etcd/ca.crt`, `${layout.etcdPki}/ca.crt`])
+        if (read(host, path) === certificate) practice.onHost(host).writeFile(path, changed);
+  }
+  await saveClusterPki(practice.workspace, { ...stored, certificates }, stored);
+}
+
+describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
+  it('a rotation keeps all nodes trusting each other at every interruption, and leaves nothing of the old CAs', async () => {
+    ({ practice, spec } = await savedCluster(3, 1, { topology }));
+    const old = { ca: read('master-1', `${pki}/ca.crt`), tokenKey: read('master-1', `${pki}/sa.pub`) };
+    for (const phase of ['trust', 'switch', 'drop'] as const) {
+      const requestedAt = nextRequestTime();
+      const interruptions = await runWithInterruptions((options) => {
+        expectMutualTrust();
+        return rotate(phase, options, requestedAt);
+      });
+      expect(interruptions.length).toBeGreaterThan(8);
+      expect(isSignedBy(read('master-2', `${pki}/apiserver.crt`), old.ca)).toBe(phase === 'trust');
+      // the controller manager exits if this file has two certificates
+      expect(splitPem(read('master-2', signerFlag('master-2') ?? ''))).toHaveLength(1);
+    }
+    for (const host of hosts) expect(read(host, `${pki}/ca.crt`)).not.toContain(old.ca);
+    expect(read('master-3', `${pki}/sa.pub`)).not.toContain(old.tokenKey);
+    expect([signerFlag('master-1'), read('master-1', `${pki}/ca-signer.crt`)]).toEqual([`${pki}/ca.crt`, '']);
+    await expectSettled();
+  });
+
+  it('an extension rescues a cluster whose CAs expired while it was off', async () => {
+    ({ practice, spec } = await savedCluster(3, 1, { topology }));
+    const old = read('master-1', `${pki}/apiserver.crt`);
+    for (const host of hosts) practice.onHost(host).cutPower();
+    for (const host of hosts) practice.onHost(host).expireCertificates();
+    await setCaExpiry(new Date(Date.now() - DAY));
+    for (const host of hosts) await practice.onHost(host).start();
+    expect(await collectProblemCodes(practice.renew({ spec }))).toEqual(['pki.authority-out-of-date']);
+    expect((await extend(cancelAt('ca-kubelet'))).outcome).toBe('cancelled');
+    expect(await extend()).toMatchObject(success);
+    expect(isSignedBy(old, read('worker-1', `${pki}/ca.crt`))).toBe(true);
+    await expectSettled();
+  });
+});
+
+describe('an extension', () => {
+  it('is what status advises before the CAs expire, and skips an unreachable worker with a warning', async () => {
+    ({ practice, spec } = await savedCluster(3, 1));
+    await setCaExpiry(new Date(Date.now() + 5 * DAY));
+    const expiring = async () =>
+      (await practice.readStatus(spec)).health?.findings.flatMap(({ problem }) =>
+        problem.code === 'health.authority-expiring' ? [problem.host] : [],
+      );
+    expect(new Set(await expiring())).toEqual(new Set(hosts));
+    const [blocked, warnings] = [new Set(['worker-1']), new Array<string>()];
+    blockSsh(practice, blocked);
+    expect(await extend(warningCodes(warnings))).toMatchObject(success);
+    expect(warnings).toContain('ca.node-skipped');
+    blocked.clear();
+    expect(await expiring()).toEqual(['worker-1']);
+    expect(await extend()).toMatchObject(success);
+    await expectSettled();
+  });
+});
+
+describe('a rotation', () => {
+  it('can be undone after an interrupted switch, but not without switching back', async () => {
+    ({ practice, spec } = await savedCluster(3, 1));
+    const old = read('master-1', `${pki}/ca.crt`);
+    await rotate('trust');
+    expect((await rotate('switch', cancelAt('ca-control-plane'))).outcome).toBe('cancelled');
+    for (const phase of ['undo', 'drop'] as const)
+      expect(await collectProblemCodes(rotate(phase))).toEqual(['ca.change-unfinished']);
+    for (const phase of ['switch-back', 'undo'] as const) {
+      expect(await rotate(phase)).toMatchObject(success);
+      expectMutualTrust();
+    }
+    expect(read('worker-1', `${pki}/ca.crt`)).toBe(old);
+    await expectSettled();
+  });
+
+  it('is shown by status while it is paused, and blocks an apply, a renewal and an extension but not a backup', async () => {
+    ({ practice, spec } = await savedCluster(1, 0));
+    expect(await collectProblemCodes(rotate('switch'))).toEqual(['ca.no-rotation']);
+    await rotate('trust');
+    const { verdict, findings = [] } = (await practice.readStatus(spec)).health ?? {};
+    expect(verdict).toBe('healthy');
+    expect(findings.map(({ problem }) => problem.code)).toContain('health.authority-rotating');
+    for (const attempt of [() => practice.deploy({ spec }), () => practice.renew({ spec }), () => extend(), () => rotate('drop')])
+      expect(await collectProblemCodes(attempt())).toEqual(['ca.change-unfinished']);
+    expect(await practice.operate({ operation: 'back-up', name: '20270102-000000' }, { spec })).toMatchObject(success);
+  });
+
+  it('is refused while a worker is unreachable, since it would be locked out', async () => {
+    ({ practice, spec } = await savedCluster(3, 1));
+    blockSsh(practice, new Set(['worker-1']));
+    expect(await collectProblemCodes(rotate('trust'))).toEqual(['node.unavailable']);
+    expect(await readCaChange(practice.workspace.dir)).toBeUndefined();
+  });
+
+  it('issues kubeconfigs at the first pause that outlast it, and names the users who have none', async () => {
+    ({ practice, spec } = await savedCluster(1, 0));
+    const issue = (user: string) => writeUserKubeconfig(practice.workspace, spec, { user, groups: [], days: 30 }, new Date());
+    const clientCertificate = async (path: string) =>
+      Buffer.from(/client-certificate-data: (\S+)/.exec(await readFile(path, 'utf8'))?.[1] ?? '', 'base64').toString();
+    await issue('alice');
+    await issue('bob');
+    await rotate('trust');
+    const handedOut = [
+      await clientCertificate((await issue('bob')).path),
+      await clientCertificate(join(practice.workspace.exports, 'admin.conf')),
+    ];
+    const users: unknown[] = [];
+    await rotate('switch', {
+      onPlanned: ({ warnings }) => users.push(...warnings.flatMap(({ problem }) => problem.params['users'] ?? [])),
+    });
+    expect(users).toEqual(['alice']);
+    await rotate('drop');
+    for (const certificate of handedOut) expect(isSignedBy(certificate, read('master-1', `${pki}/ca.crt`))).toBe(true);
+    expect((await readdir(practice.workspace.pki)).filter((name) => name.startsWith('pki.user.'))).toEqual([
+      expect.stringMatching(/^pki\.user\.bob\./),
+    ]);
+  });
+
+  it('gives a workspace that lacks the key of etcd’s CA a new one', async () => {
+    ({ practice, spec } = await savedCluster(3, 1));
+    await practice.workspace.vault.remove([pkiNames.etcdAuthority.key]);
+    expect(await collectProblemCodes(extend())).toEqual(['ca.no-etcd-key']);
+    for (const phase of ['trust', 'switch', 'drop'] as const) {
+      expect(await rotate(phase)).toMatchObject(success);
+      expectMutualTrust();
+    }
+    await expectSettled();
+  });
+
+  it('reaches another copy of the workspace by a sync, but only when it has ended', async () => {
+    ({ practice, spec } = await savedCluster(1, 0, { topology: 'stacked' }));
+    const copy = await copyWorkspace(practice);
+    await rotate('trust');
+    expect(await collectProblemCodes(copy.renew({ spec }))).toEqual(['workspace.stale']);
+    expect(await collectProblemCodes(copy.sync(spec))).toEqual(['ca.rotation-elsewhere']);
+    await rotate('switch');
+    await rotate('drop');
+    await copy.sync(spec);
+    const certificates = await loadCertificates(copy.workspace);
+    for (const name of [pkiNames.admin.certificate, pkiNames.apiServer('master-1').certificate])
+      expect(isSignedBy(certificates[name] ?? '', read('master-1', `${pki}/ca.crt`)), name).toBe(true);
+    expect(await copy.renew({ spec })).toMatchObject(success);
+  });
+
+  it('does not keep a workspace from deploying again after a reset', async () => {
+    ({ practice, spec } = await savedCluster(1, 0));
+    await rotate('trust');
+    expect(await practice.operate({ operation: 'reset', cluster: spec.name }, { spec })).toMatchObject(success);
+    expect((await practice.deploy({ spec })).result).toMatchObject(success);
+    expect(splitPem(read('master-1', `${pki}/ca.crt`))).toHaveLength(1);
+  });
+});

@@ -1,0 +1,108 @@
+import { X509Certificate } from 'node:crypto';
+import { type CaPhase, trustsBoth } from '../../../../shared/cluster/certificates/ca-change.ts';
+import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
+import { kubernetesAnchor } from '../../../../shared/model/pki-names.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { type Generations, signingGeneration, withSigner } from '../../cluster/material/ca-generations.ts';
+import { authorityNames, createAuthorities, validateAuthorityKeys } from '../../secrets/pki/authorities.ts';
+import { type Authority, extendAuthority, selfSigned } from '../../secrets/pki/authority.ts';
+import { DAY, validFor } from '../../secrets/pki/certificate.ts';
+import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
+import { describeCertificate, issuerText, subjectText } from '../../secrets/pki/inspect.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
+
+const caRoles = ['etcd', 'kubernetes', 'front-proxy'] as const;
+
+/** Whether one of the CAs that sign has expired. */
+export const hasExpiredCa = ({ certificates }: ClusterPki, now: Date): boolean =>
+  caRoles.some((role) => {
+    const pem = certificates[authorityNames[role].certificate];
+    return pem !== undefined && describeCertificate(pem).notAfter < now;
+  });
+
+/** Under a company's CA, adds the self-signed certificate that pods and workers trust. */
+function withAnchor(generation: ClusterPki, parent: Authority | undefined): ClusterPki {
+  const { certificates, secrets } = generation;
+  const { certificate, key } = authorityNames.kubernetes;
+  const anchor = parent && selfSigned({ certificate: certificates[certificate] ?? '', key: secrets[key] ?? '' });
+  return { secrets, certificates: { ...certificates, ...(anchor !== undefined && { [kubernetesAnchor]: anchor }) } };
+}
+
+/** New CAs and service account keys. */
+export async function createGeneration(
+  { certificates }: ClusterSpec,
+  parent: Authority | undefined,
+  now: Date,
+): Promise<ClusterPki> {
+  const authorities = await createAuthorities(now, certificates, parent);
+  const pairs = ([...caRoles, 'serviceAccount'] as const).map((role) => [authorityNames[role], authorities[role]] as const);
+  return withAnchor(
+    {
+      certificates: Object.fromEntries(pairs.map(([names, { certificate }]) => [names.certificate, certificate])),
+      secrets: Object.fromEntries(pairs.map(([names, { key = '' }]) => [names.key, key])),
+    },
+    parent,
+  );
+}
+
+/**
+ * Signs the CAs again, valid from now for as long as the spec says.
+ * @param isResumed an interrupted attempt may have stored some of them, so the expiry need not be later
+ * @throws {ProblemError} `pki.authority-unusable`, `pki.parent-changed`, `ca.not-extendable`
+ */
+export function extendGeneration(
+  pki: ClusterPki,
+  spec: ClusterSpec,
+  parent: Authority | undefined,
+  now: Date,
+  isResumed: boolean,
+): ClusterPki {
+  const { certificates, secrets } = signingGeneration(pki);
+  validateAuthorityKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
+  const validity = validFor(spec.certificates.validity.authorities * DAY, now);
+  const extended = caRoles.map((role) => {
+    const names = authorityNames[role];
+    const authority = { certificate: certificates[names.certificate] ?? '', key: secrets[names.key] ?? '' };
+    const current = new X509Certificate(authority.certificate);
+    const issuer = parent ? new X509Certificate(parent.certificate) : current;
+    if (!current.checkIssued(issuer) || !current.verify(issuer.publicKey)) {
+      const params = { authority: names.certificate, issuer: issuerText(current), wanted: parent ? subjectText(issuer) : '' };
+      throw new ProblemError(problem('pki.parent-changed', params));
+    }
+    const certificate = extendAuthority(authority, validity, parent);
+    const [before, after] = [describeCertificate(authority.certificate).notAfter, describeCertificate(certificate).notAfter];
+    if (after < before || (parent && after <= before && !isResumed)) {
+      const [current = '', limit = ''] = [before, after].map((date) => date.toISOString().slice(0, 10));
+      throw new ProblemError(problem('ca.not-extendable', { current, limit, limitedBy: parent ? 'parent' : 'validity' }));
+    }
+    return [names.certificate, certificate] as const;
+  });
+  return withAnchor({ certificates: { ...certificates, ...Object.fromEntries(extended) }, secrets }, parent);
+}
+
+/** Whether the new CAs sign the nodes' certificates in a phase. */
+export const signsWithNew = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
+
+/**
+ * The cluster's certificates after a phase. The operator's own is signed by the new CA as soon as that is trusted, so that a
+ * kubeconfig that is handed out at the first pause works from then on.
+ */
+export async function issueForPhase(
+  stored: ClusterPki,
+  { spec, phase, leaves }: { readonly spec: ClusterSpec; readonly phase: CaPhase; readonly leaves: readonly Leaf[] },
+  generations: Generations,
+  now: Date,
+  signal: AbortSignal,
+): Promise<ClusterPki> {
+  const signedBy = (pki: ClusterPki, isNew: boolean): ClusterPki => {
+    const [signer, other] = isNew ? [generations.new, generations.old] : [generations.old, generations.new];
+    return withSigner(pki, signer, trustsBoth(phase) ? other : undefined);
+  };
+  const own = leaves.filter(({ on }) => on === undefined);
+  const withOwn = await reissueLeafCertificates(signedBy(stored, phase !== 'undo'), spec, own, now, signal);
+  // the old generation may lack etcd's key, and the new one's must not take its place
+  const { [authorityNames.etcd.key]: _, ...secrets } = withOwn.secrets;
+  const onNodes = leaves.filter(({ on }) => on !== undefined);
+  return reissueLeafCertificates(signedBy({ ...withOwn, secrets }, signsWithNew(phase)), spec, onNodes, now, signal);
+}

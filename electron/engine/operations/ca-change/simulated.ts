@@ -1,0 +1,45 @@
+import { load } from 'js-yaml';
+import { z } from 'zod';
+import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
+import type { KubectlArgs } from '../../simulator/kubernetes/kubectl-args.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
+import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
+
+/** The simulator's implementation of the commands that a CA extension or rotation runs. */
+export const caChangeCommands: readonly SimulatedCommand[] = [
+  { program: 'sed', matches: ([, option]) => option === '-i', run: substitute },
+  { program: 'kubectl', matches: (argv) => argv.includes('kube-root-ca.crt'), run: withApiServer(printPublishedCa) },
+  {
+    program: 'kubectl',
+    matches: (argv) => argv.includes('cluster-info') && argv.includes('patch'),
+    run: withApiServer(patchClusterInfo),
+  },
+];
+
+/** `kubectl patch configmap cluster-info --patch-file=FILE`. The simulated kubeadm does not create it. */
+function patchClusterInfo({ machine: { files }, cluster }: Call, { etcd: { store } }: KubeView, args: KubectlArgs): number {
+  const { metadata, data } = clusterInfoPatch.parse(load(files.text(args.option('--patch-file') ?? '') ?? ''));
+  const identity = { name: 'cluster-info', namespace: 'kube-public' };
+  store.put({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...metadata, ...identity }, data }, cluster.clock.now());
+  cluster.notify();
+  return 0;
+}
+
+const strings = z.record(z.string(), z.string());
+const clusterInfoPatch = z.object({ metadata: z.object({ annotations: strings }), data: strings });
+
+/** `sed -i s,FROM,TO, FILE`. */
+function substitute({ argv: [, , script = '', path = ''], machine: { files } }: Call): number {
+  const [, from = '', to = ''] = script.split(',');
+  const text = files.text(path);
+  if (text === undefined) return 2;
+  files.write(path, 0o600, text.replaceAll(from, to));
+  return 0;
+}
+
+/** The simulated controller manager publishes a master's CA file at once. */
+function printPublishedCa({ machine: { files }, print }: Call): number {
+  print(files.text(layout.kubernetesAnchor) ?? files.text(`${layout.kubernetesPki}/ca.crt`) ?? '');
+  return 0;
+}

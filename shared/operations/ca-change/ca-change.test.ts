@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
+import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
+import { nameOf } from '../../plan/resources/kind-of.ts';
+import type { ObservedCluster } from '../operation.ts';
+import { buildPlan } from '../planner/plan.ts';
+import { type CaState, caChangePlanner } from './ca-change.ts';
+
+const requestedAt = '20270101-000000';
+const cluster = buildFoundCluster(buildTestSpec({}));
+
+/** @param outputs what kubectl prints, by the type that it lists */
+function plan(
+  phase: CaPhase,
+  found: ObservedCluster = cluster,
+  caState: CaState = {},
+  outputs: Record<string, string> = {},
+  allowUnmanaged = false,
+) {
+  const request =
+    phase === 'extend'
+      ? ({ operation: 'extend-ca', requestedAt } as const)
+      : ({ operation: 'rotate-ca', phase, requestedAt, allowUnmanaged } as const);
+  return caChangePlanner(caState).plan(found, request, ({ argv }) => ({
+    status: 0,
+    output: Object.entries(outputs).find(([type]) => argv.includes(type))?.[1] ?? '',
+  }));
+}
+
+describe('the plan of a CA change', () => {
+  it.each([
+    ['trust', 'external', {}],
+    ['extend', 'stacked', { isExpired: true }],
+  ] as const)('matches the snapshot (%s, %s etcd)', async (phase, topology, caState) => {
+    const found = buildFoundCluster(buildTestSpec({ topology }));
+    const { steps } = buildPlan(
+      found,
+      plan(phase, found, caState, phase === 'trust' ? { deployment: 'deployment.apps/coredns' } : {}).steps,
+    );
+    const lines = steps.flatMap(({ id, needs, resources }) => [
+      `${id} after ${needs.length > 4 ? `${needs.length} steps` : needs.join(', ') || 'nothing'}`,
+      ...resources.map((resource) => `  ${nameOf(resource)}`),
+    ]);
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`golden/${phase}-${topology}.txt`);
+  });
+
+  it('marks only the drop as irreversible', () => {
+    const phases = ['extend', 'trust', 'switch', 'switch-back', 'undo', 'drop'] as const;
+    expect(phases.filter((phase) => plan(phase).steps.some(({ risk }) => risk === 'irreversible'))).toEqual(['drop']);
+  });
+
+  it('leaves CoreDNS alone if the site has removed it', () => {
+    expect(plan('trust').steps.map(({ kind }) => kind.title)).not.toContain('ca-dns');
+  });
+});
+
+describe('the preflight of a CA change', () => {
+  it('lists the pods that mount a token and have a container from before the new CA was trusted', () => {
+    const token = '/var/run/secrets/kubernetes.io/serviceaccount';
+    const pods = [
+      `shop/old ${token} 2026-12-01T00:00:00Z`,
+      `shop/one-old-container /data ${token} 2027-02-01T00:00:00Z 2026-12-01T00:00:00Z`,
+      `shop/restarted ${token} 2027-02-01T00:00:00Z`,
+      'shop/without-token /data 2026-12-01T00:00:00Z',
+      `kube-system/kube-proxy-x7k2p ${token} 2026-12-01T00:00:00Z`,
+      `\u001b[2Jshop/forged ${token} 2026-12-01T00:00:00Z`,
+    ].join('\n');
+    const { warnings } = plan('switch', cluster, { trustedAt: Date.parse('2027-01-01') }, { pods });
+    expect(warnings).toMatchObject([
+      { code: 'ca.pods-not-restarted', params: { names: ['shop/old', 'shop/one-old-container'], count: 2 } },
+    ]);
+  });
+
+  it('names long-lived tokens before the drop', () => {
+    expect(plan('drop', cluster, {}, { secrets: 'ci/deployer\n' }).warnings).toMatchObject([
+      { code: 'ca.token-secrets', params: { names: ['ci/deployer'] } },
+    ]);
+  });
+
+  it('refuses a rotation with a node that joined without Barque unless that is allowed, and only warns in an extension', () => {
+    const hosts = cluster.observed.hosts.map(({ api, ...host }) =>
+      api?.kind === 'answers'
+        ? {
+            ...host,
+            api: { ...api, nodes: [...api.nodes, ...api.nodes.slice(0, 1).map((node) => ({ ...node, name: 'gpu-1' }))] },
+          }
+        : host,
+    );
+    const found = { ...cluster, observed: { ...cluster.observed, hosts } };
+    const unmanaged = [{ code: 'ca.unmanaged-nodes', params: { nodes: ['gpu-1'] } }];
+    expect(plan('trust', found)).toMatchObject({ refused: unmanaged, warnings: [] });
+    expect(plan('trust', found, {}, {}, true)).toMatchObject({ refused: [], warnings: unmanaged });
+    expect(plan('extend', found)).toMatchObject({ refused: [], warnings: unmanaged });
+  });
+});

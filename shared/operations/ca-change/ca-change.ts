@@ -1,0 +1,225 @@
+import { type Leaf, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import { isUnresponsive } from '../../cluster/state.ts';
+import { resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
+import { kubectl } from '../../model/host-layout.ts';
+import { healthCheckHosts, isHealthCheck } from '../../plan/resources/health-check.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { returnMasterToService } from '../../plan/steps/renewal.ts';
+import { type ObservedCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
+import { etcdService } from '../planner/etcd.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
+import { publishCaStep } from '../planner/publish-ca.ts';
+import {
+  apiServerReady,
+  etcdCertificateCheck,
+  etcdPod,
+  etcdQuorum,
+  healthCheck,
+  staticPods,
+  withEtcdRestart,
+} from '../planner/restart.ts';
+import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
+import { inSequence } from '../planner/sequence.ts';
+import type { StepDraft } from '../planner/step.ts';
+import type { HostQuery } from '../queries.ts';
+import { unmanagedNodes } from '../upgrade/preflight.ts';
+import {
+  controlPlaneFiles,
+  controlPlaneRestart,
+  etcdFiles,
+  kubeletUpdate,
+  type PhaseContext,
+  publishedMarker,
+} from './node-resources.ts';
+import { checkCaChange, describeImpact, preflightQueries } from './preflight.ts';
+import { type CaChangeRequest, phaseOf } from './request.ts';
+import * as kinds from './steps.ts';
+
+/** What the workspace knows of its CAs. */
+export interface CaState {
+  /** Whether a CA that the hosts may still have has expired. */
+  readonly isExpired?: boolean;
+  /** Whether an earlier run of this phase has changed the workspace. */
+  readonly isResumed?: boolean;
+  /** A workspace that was recovered from the masters lacks the key of an external etcd's CA. */
+  readonly lacksEtcdKey?: boolean;
+  /** Since when pods get the new CA, in ms since the epoch. */
+  readonly trustedAt?: number | undefined;
+}
+
+export interface PlannedCaChange extends PlannedOperation {
+  /** The leaf certificates to reissue. */
+  readonly leaves: readonly Leaf[];
+}
+
+/**
+ * Plans one phase of a CA extension or rotation. All phases have the same steps, and differ in the certificates: the masters
+ * get their CAs and leaf certificates, the CA is published to the pods, and then every kubelet restarts. That refreshes the CA and
+ * the token in every pod's volume, so the system containers that restart after it read the new ones.
+ */
+export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest, PlannedCaChange> => ({
+  queries: (cluster, request) =>
+    needsAllAtOnce(cluster, caState) ? [] : [dnsQuery(cluster), ...preflightQueries(cluster, phaseOf(request))],
+  toleratesClusterState: () => caState.isExpired === true || caState.isResumed === true,
+  plan: (cluster, request, answerTo) => {
+    const phase = phaseOf(request);
+    const isAllAtOnce = needsAllAtOnce(cluster, caState);
+    const hasEtcdKey = caState.lacksEtcdKey !== true;
+    const leaves = listLeafCertificates(cluster).filter(({ signer }) => hasEtcdKey || signer !== 'etcd');
+    const context: PhaseContext = { site: cluster, phase, leaves, hasEtcdKey };
+    const { requestedAt } = request;
+    const hasDns = answerTo(dnsQuery(cluster)).output.trim() !== '';
+    const { steps } = inSequence(
+      [
+        isAllAtOnce ? cluster.nodes.map((node) => updateAtOnce(context, node)) : updateMastersInTurn(context),
+        [publishCaStep(cluster, cluster.first, requestedAt)],
+        isAllAtOnce ? restartAgentsAtOnce(context, requestedAt) : restartAgentsInTurn(context, requestedAt),
+        hasDns ? [restartDns(cluster, requestedAt)] : [],
+      ].map((stage) => ({ steps: stage })),
+    );
+    return {
+      ...checkCaChange(cluster, request, { ...caState, isAllAtOnce }, answerTo),
+      leaves,
+      steps: ignoreUnmanagedNodes(cluster, [...steps, ...healthChecksAfter(cluster, steps)]),
+      notes: () => describeImpact(phase, isAllAtOnce),
+      // etcd's data is not touched; the backup is for the state from before the whole rotation
+      backup: phase === 'trust' && !isAllAtOnce ? 'if-possible' : 'none',
+      recordOnSuccess: (record) => record,
+    };
+  },
+});
+
+/** Whether the cluster is down, or its members refuse each other, so that no rolling update is possible. */
+const needsAllAtOnce = ({ state, observed }: ObservedCluster, { isExpired = false, isResumed = false }: CaState): boolean =>
+  isExpired ||
+  state.kind === states.credentialsRejected ||
+  observed.hosts.some(({ expired = [] }) => expired.length > 0) ||
+  (isResumed && isUnresponsive(state));
+
+/** Nodes that joined without Barque may lose the API, which the operator has accepted. Their pods must not fail the run. */
+function ignoreUnmanagedNodes(cluster: ObservedCluster, steps: readonly StepDraft[]): StepDraft[] {
+  const names = unmanagedNodes(cluster).map(({ name }) => name);
+  const ignore = (resource: Resource): Resource =>
+    isHealthCheck(resource) && resource.check.name === 'system-pods-ready' && names.length > 0
+      ? { ...resource, check: { ...resource.check, unreachableNodes: [...(resource.check.unreachableNodes ?? []), ...names] } }
+      : resource;
+  return steps.map((step) => ({ ...step, resources: step.resources.map(ignore) }));
+}
+
+/** Always in the same order, so that a resumed run first finishes the master that was interrupted. */
+function updateMastersInTurn(context: PhaseContext): StepDraft[] {
+  const { site, leaves, phase } = context;
+  return rollingUpdate(
+    site,
+    site.masters,
+    {
+      ...{ phase: 'certificates', kind: kinds.updateControlPlane, returnStep: returnMasterToService, needs: [] },
+      ...(phase === 'drop' && { risk: 'irreversible' }),
+    },
+    (node) => ({
+      releasesVip: true,
+      ...withEtcdRestart(site, node, etcdFiles(context, node), [
+        ...controlPlaneFiles(context, node),
+        ...kubeletUpdate(context, node),
+        ...controlPlaneRestart(context, node),
+        ...apiServerReady(site, node, leaves),
+      ]),
+    }),
+  );
+}
+
+/** The kubelet comes before the static pods: with an expired certificate it does not start them. */
+function updateAtOnce(context: PhaseContext, node: SiteNode): StepDraft {
+  const { site, leaves } = context;
+  if (!node.master) return { phase: 'certificates', kind: kinds.updateKubelet, node, resources: kubeletUpdate(context, node) };
+  const etcdRestart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod(node)]);
+  return {
+    phase: 'certificates',
+    kind: kinds.updateControlPlane,
+    node,
+    resources: [
+      ...etcdFiles(context, node),
+      ...controlPlaneFiles(context, node),
+      ...kubeletUpdate(context, node),
+      ...[etcdRestart, etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)],
+      ...controlPlaneRestart(context, node),
+      ...apiServerReady(site, node, leaves, 420),
+      ...(resolveEndpoint(site.spec.endpoint).vipRelease?.undo ?? []),
+    ],
+  };
+}
+
+/** Restarts the kubelet, and then the node's system containers that use the API. */
+function restartAgents(context: PhaseContext, node: SiteNode, requestedAt: string, more: readonly string[] = []): Resource[] {
+  const { spec } = context.site;
+  const { apiWatchers = [], namespaces } = resolveNetwork(spec.network.plugin);
+  // while an aggregated API is unavailable, no namespace can be deleted
+  const aggregated = spec.applications.flatMap(({ kind }) => (kind === 'metrics-server' ? [kind] : []));
+  const containers = [
+    ...['kube-proxy', ...apiWatchers, ...more].map((container) => ({ namespace: 'kube-system', container })),
+    ...[...namespaces, ...aggregated].map((namespace) => ({ namespace })),
+  ];
+  return [
+    { kind: 'file', path: publishedMarker, mode: 0o600, content: `${requestedAt}\n` },
+    ...kubeletUpdate(context, node),
+    { kind: 'restarted', containers, watch: publishedMarker },
+  ];
+}
+
+const restartAgentsAtOnce = (context: PhaseContext, requestedAt: string): StepDraft[] =>
+  context.site.nodes.map((node) => ({
+    phase: 'network',
+    kind: kinds.restartNodeAgents,
+    node,
+    resources: restartAgents(context, node, requestedAt, ['coredns']),
+  }));
+
+/** A tenth of the workers at a time: some kubelet versions report their pods as not Ready for a moment after a restart. */
+function restartAgentsInTurn(context: PhaseContext, requestedAt: string): StepDraft[] {
+  const { site } = context;
+  const batch = Math.ceil(site.nodes.length / 10);
+  return rollingUpdate(
+    site,
+    site.nodes,
+    { phase: 'network', kind: kinds.restartNodeAgents, returnStep: kinds.awaitNode, needs: [], batch },
+    (node) => ({
+      releasesVip: false,
+      changes: restartAgents(context, node, requestedAt),
+      healthChecks: [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), nodePodsReady(site, node)],
+    }),
+  );
+}
+
+const dns = ({ layout }: SiteNode, verb: string, ...args: readonly string[]): string[] =>
+  kubectl(layout, '--namespace', 'kube-system', verb, 'deployment', 'coredns', ...args);
+
+/** Prints nothing if the site has removed CoreDNS. */
+const dnsQuery = ({ first }: ObservedCluster): HostQuery => ({
+  host: first.name,
+  argv: dns(first, 'get', '--ignore-not-found', '-o', 'name'),
+});
+
+/** Replaces CoreDNS's pods in a rolling update, as `kubectl rollout restart` does, so that DNS keeps answering. */
+function restartDns({ first, nodes }: ObservedCluster, requestedAt: string): StepDraft {
+  const annotation = 'barque/ca-published';
+  const patch = { spec: { template: { metadata: { annotations: { [annotation]: requestedAt } } } } };
+  return {
+    phase: 'network',
+    kind: kinds.restartDns,
+    node: first,
+    resources: [
+      {
+        kind: 'command',
+        unit: 'ca-dns',
+        argv: dns(first, 'patch', `--patch=${JSON.stringify(patch)}`),
+        done: dns(first, 'get', '-o', `jsonpath={.spec.template.metadata.annotations.${annotation}}`),
+        donePrints: requestedAt,
+        timeoutSeconds: 60,
+        undo: 'none-needed',
+      },
+      healthCheck({ name: 'dns-rolled-out' }, 240),
+      ...(nodes.length > 1 ? [healthCheck({ name: 'dns-spread' }, 60), healthCheck({ name: 'dns-settled' }, 120)] : []),
+    ],
+  };
+}

@@ -1,0 +1,138 @@
+import { type CaPhase, trustsBoth } from '../../cluster/certificates/ca-change.ts';
+import type { Leaf } from '../../cluster/certificates/leaves.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import { resolveEndpoint, resolveRegistry } from '../../components/chosen.ts';
+import { authorityFile } from '../../components/runtime/containerd/registry-hosts.ts';
+import { certificate, secret } from '../../model/content.ts';
+import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
+import { barqueFiles } from '../../model/layout.ts';
+import { kubernetesAnchor, pkiNames } from '../../model/pki-names.ts';
+import type { CommandResource } from '../../plan/resources/command.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { autoRenewal } from '../../templates/auto-renewal.ts';
+import { kubeletKubeconfig } from '../../templates/kubelet.ts';
+import { certificatePair } from '../planner/certificates.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
+import { leafCertificateFiles } from '../planner/leaf-files.ts';
+import { podsCaPath } from '../planner/publish-ca.ts';
+import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
+import { nodeCertificates, type RestartSite, staticPods } from '../planner/restart.ts';
+import { controlPlanePods, kubeletResources, registryResources } from '../renew/resources.ts';
+
+// What one phase installs and restarts on a node. During a rotation, the workspace's CA certificates are bundles: first the
+// certificate that signs, then the other one.
+
+export interface PhaseContext {
+  readonly site: RestartSite;
+  readonly phase: CaPhase;
+  /** The leaf certificates that are reissued. */
+  readonly leaves: readonly Leaf[];
+  /** Whether the workspace has the key of the etcd CA that signs in this phase. */
+  readonly hasEtcdKey: boolean;
+}
+
+/** Holds the request time of the latest phase, once the new CA is published. The kubelet restarts when it changes. */
+export const publishedMarker = `${barqueFiles.state}/ca-published`;
+
+/** The name under which the first certificate of the Kubernetes CA's bundle is resolved. */
+export const signingCertificate = 'pki.kubernetes-signer.crt';
+
+const certificateFile = (path: string, name: string): FileResource => ({
+  kind: 'file',
+  path,
+  mode: 0o644,
+  content: [certificate(name)],
+});
+const caPath = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/ca.crt`;
+const signerPath = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/ca-signer.crt`;
+
+/** etcd's CA and leaf certificates on a master. */
+export function etcdFiles({ site: { spec }, leaves, hasEtcdKey }: PhaseContext, node: SiteNode): FileResource[] {
+  const { etcdAuthority } = pkiNames;
+  const renewalKey = {
+    kind: 'file',
+    path: autoRenewal.etcdAuthorityKey,
+    mode: 0o600,
+    content: [secret(etcdAuthority.key)],
+  } as const;
+  const authority =
+    spec.etcd.topology === 'stacked'
+      ? certificatePair(`${node.layout.kubernetesPki}/etcd`, 'ca', etcdAuthority)
+      : [
+          certificateFile(etcdClientPki(spec, node.layout).ca, etcdAuthority.certificate),
+          ...(spec.certificates.autoRenew === true && hasEtcdKey ? [renewalKey] : []),
+        ];
+  return [...authority, ...nodeCertificates(leaves, node, 'etcd').flatMap(leafCertificateFiles)];
+}
+
+/** The other CAs, the service account keys and the control plane's leaf certificates on a master. */
+export function controlPlaneFiles({ site: { spec }, phase, leaves }: PhaseContext, node: SiteNode): FileResource[] {
+  const { layout } = node;
+  return [
+    ...(trustsBoth(phase) ? [certificateFile(signerPath(layout), signingCertificate)] : []),
+    ...certificatePair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
+    ...(spec.certificates.parent ? [certificateFile(podsCaPath(spec, layout), kubernetesAnchor)] : []),
+    ...certificatePair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
+    ...certificatePair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
+    ...nodeCertificates(leaves, node, 'apiserver', 'front-proxy', 'kubeconfigs').flatMap(leafCertificateFiles),
+  ];
+}
+
+/** Gives the kubelet and containerd the CA and the kubelet its certificates, and restarts it. */
+export function kubeletUpdate({ site, leaves }: PhaseContext, node: SiteNode): Resource[] {
+  const { spec } = site;
+  const { layout } = node;
+  const { certificate: kubernetesCa } = pkiNames.kubernetesAuthority;
+  return [
+    ...(node.master ? [] : [certificateFile(caPath(layout), spec.certificates.parent ? kubernetesAnchor : kubernetesCa)]),
+    ...(resolveRegistry(spec.registry).tls ? [certificateFile(authorityFile, kubernetesCa)] : []),
+    // kubeadm's own kubelet.conf embeds the CA; this one refers to ca.crt
+    { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
+    ...kubeletResources(site, node, leaves).map((resource) =>
+      resource.kind === 'service' ? { ...resource, watch: [...resource.watch, publishedMarker] } : resource,
+    ),
+  ];
+}
+
+/** Restarts a master's static pods other than etcd, and its registry. The kubelet's restart before it has reset their back-off. */
+export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node: SiteNode): Resource[] {
+  const { layout } = node;
+  const manifest = manifestPath(layout, controllerManager);
+  const [from, to] = trustsBoth(phase) ? [caPath(layout), signerPath(layout)] : [signerPath(layout), caPath(layout)];
+  // they mount the CA as a single file, so they still see the file that was replaced
+  const endpointPods = (resolveEndpoint(site.spec.endpoint).pods ?? [])
+    .filter(({ on }) => on === 'masters')
+    .map(({ name }) => ({ component: name, watch: [caPath(layout)] }));
+  const signerChange = [
+    replaceSigner(layout, from, to),
+    { ...staticPods(node, [{ component: controllerManager, watch: [manifest] }]), replaceTimeoutSeconds },
+  ];
+  return [
+    ...(phase === 'extend' ? [] : signerChange),
+    staticPods(node, [...controlPlanePods(site, node, leaves), ...endpointPods]),
+    ...(trustsBoth(phase) ? [] : [{ kind: 'absent', path: signerPath(layout) } as const]),
+    ...registryResources(site, node, leaves),
+  ];
+}
+
+const controllerManager = 'kube-controller-manager';
+
+/**
+ * The controller manager refuses a signing certificate file with two certificates. Only that flag is edited, so that other edits
+ * of the manifest stay. The copy is outside the manifest directory, where the kubelet would start it.
+ */
+function replaceSigner(layout: HostLayout, from: string, to: string): CommandResource {
+  const manifest = manifestPath(layout, controllerManager);
+  const copy = `${layout.kubernetesPki}/ca-signer.yaml`;
+  const flag = 'cluster-signing-cert-file=';
+  const script = `cp -p "$0" "${copy}" && sed -i "s,${flag}${from},${flag}${to}," "${copy}" && sync && mv "${copy}" "$0"`;
+  return {
+    kind: 'command',
+    unit: 'ca-signer',
+    argv: ['sh', '-c', script, manifest],
+    done: ['sh', '-c', `test -s "$0" && ! grep -q "${flag}${from}" "$0"`, manifest],
+    timeoutSeconds: 120,
+    undo: 'none-needed',
+  };
+}

@@ -1,0 +1,137 @@
+import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
+import { isUnresponsive, unavailableNodes, wipedHosts } from '../../cluster/state.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
+import { kubectl } from '../../model/host-layout.ts';
+import type { LocalizedText } from '../../model/language.ts';
+import { type Problem, problem } from '../../problems/problem.ts';
+import type { ObservedCluster, PlannedOperation } from '../operation.ts';
+import { apiOutageWarnings } from '../planner/rolling-update.ts';
+import { systemWorkloads } from '../planner/verify.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
+import { unmanagedNodes } from '../upgrade/preflight.ts';
+import { type CaChangeRequest, phaseOf } from './request.ts';
+
+const listQuery = ({ first }: ObservedCluster, type: string, selector: string, fields = ''): HostQuery => ({
+  host: first.name,
+  argv: kubectl(
+    first.layout,
+    ...['get', type, '--all-namespaces', '--field-selector', selector, '-o'],
+    `jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name}${fields}{"\\n"}{end}`,
+  ),
+});
+
+/** For each pod: where it mounts volumes, and when its containers started. */
+const podsQuery = (cluster: ObservedCluster): HostQuery =>
+  listQuery(
+    cluster,
+    'pods',
+    'status.phase=Running',
+    ' {.spec.containers[*].volumeMounts[*].mountPath} {.status.containerStatuses[*].state.running.startedAt}',
+  );
+const tokenSecretsQuery = (cluster: ObservedCluster): HostQuery =>
+  listQuery(cluster, 'secrets', 'type=kubernetes.io/service-account-token');
+
+export const preflightQueries = (cluster: ObservedCluster, phase: CaPhase): HostQuery[] => [
+  ...(phase === 'switch' ? [podsQuery(cluster)] : []),
+  ...(phase === 'drop' ? [tokenSecretsQuery(cluster)] : []),
+];
+
+const objectLine = /^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253})( .*)?$/gm;
+const maxNames = 20;
+
+/** The site's pods that mount a service account token, and have a container that started before `time`. */
+function listPodsStartedBefore({ spec, first }: ObservedCluster, output: string, time: number): string[] {
+  const restartedByBarque = [
+    ...resolveNetwork(spec.network.plugin).namespaces.map((namespace) => `${namespace}/`),
+    ...(systemWorkloads(spec) ?? []).map((name) => `kube-system/${name}-`),
+    'metrics-server/',
+  ];
+  return [...output.matchAll(objectLine)].flatMap(([, name = '', details = '']) => {
+    const words = details.split(' ');
+    const isStale = words.some((word) => /^\d{4}-/.test(word) && Date.parse(word) < time + first.facts.skewMs);
+    const usesApi = words.includes('/var/run/secrets/kubernetes.io/serviceaccount');
+    return isStale && usesApi && !restartedByBarque.some((prefix) => name.startsWith(prefix)) ? [name] : [];
+  });
+}
+
+interface Conditions {
+  readonly isAllAtOnce: boolean;
+  readonly isResumed?: boolean;
+  readonly trustedAt?: number | undefined;
+}
+
+/** The blockers and warnings of a phase. */
+export function checkCaChange(
+  cluster: ObservedCluster,
+  request: CaChangeRequest,
+  { isAllAtOnce, isResumed = false, trustedAt }: Conditions,
+  answerTo: AnswerTo,
+): Pick<PlannedOperation, 'refused' | 'warnings'> {
+  const phase = phaseOf(request);
+  const { state, unreachable, masters } = cluster;
+  // a worker that misses an extension works until the old expiry; one that misses a phase of a rotation is locked out
+  const mayBeSkipped = ({ master }: { readonly master: boolean }): boolean => phase === 'extend' && !master;
+  const unhealthy = isUnresponsive(state) ? masters.map(({ name }) => name) : unavailableNodes(state).map(({ host }) => host);
+  const wiped = wipedHosts(state);
+  const unavailable = new Set([
+    ...unreachable.filter((node) => !mayBeSkipped(node)).map(({ name }) => name),
+    ...(isAllAtOnce || isResumed ? [] : unhealthy.filter((host) => masters.some(({ name }) => name === host))),
+  ]);
+  const unmanaged = unmanagedNodes(cluster).map(({ name }) => name);
+  const unmanagedProblems = unmanaged.length === 0 ? [] : [problem('ca.unmanaged-nodes', { nodes: unmanaged, phase })];
+  const allowsUnmanaged = !('phase' in request) || request.allowUnmanaged === true || isResumed || phase === 'undo';
+  const pods = trustedAt === undefined ? [] : listPodsStartedBefore(cluster, answerTo(podsQuery(cluster)).output, trustedAt);
+  const secrets = [...answerTo(tokenSecretsQuery(cluster)).output.matchAll(objectLine)].map(([, name = '']) => name);
+  const listed = (code: 'ca.pods-not-restarted' | 'ca.token-secrets', names: readonly string[]): Problem[] =>
+    names.length === 0 ? [] : [problem(code, { names: names.slice(0, maxNames), count: names.length })];
+  return {
+    refused: [
+      ...wiped.map((host) => problem('cluster.emptied', {}, { host })),
+      ...[...unavailable].filter((host) => !wiped.includes(host)).map((host) => problem('node.unavailable', {}, { host })),
+      ...(allowsUnmanaged ? [] : unmanagedProblems),
+    ],
+    warnings: [
+      ...(isAllAtOnce ? [] : apiOutageWarnings(cluster)),
+      ...unreachable.filter(mayBeSkipped).map(({ name: host }) => problem('ca.node-skipped', {}, { host })),
+      ...(allowsUnmanaged && phase !== 'undo' ? unmanagedProblems : []),
+      ...listed('ca.pods-not-restarted', pods),
+      ...listed('ca.token-secrets', secrets),
+    ],
+  };
+}
+
+const losses: Readonly<Record<CaPhase, LocalizedText>> = {
+  extend: {
+    en: 'Lost: nothing. Existing kubeconfigs and running pods work until the old expiry.',
+    zh: '丢失：无。现有的 kubeconfig 和运行中的 Pod 在原到期时间之前仍然可用。',
+  },
+  trust: { en: 'Lost: nothing. All credentials keep working.', zh: '丢失：无。所有凭据继续有效。' },
+  switch: {
+    en: 'Lost: clients that know only the old CA can no longer connect: earlier kubeconfigs, and pods that were not restarted.',
+    zh: '丢失：只信任旧 CA 的客户端将无法连接，包括此前的 kubeconfig 和未重启的 Pod。',
+  },
+  drop: {
+    en: 'Lost: the old keys, and every certificate and token that they signed. This cannot be undone.',
+    zh: '丢失：旧密钥，以及由其签发的所有证书和令牌。此操作无法撤销。',
+  },
+  'switch-back': { en: 'Lost: nothing. Both CAs stay trusted.', zh: '丢失：无。新旧 CA 仍然都受信任。' },
+  undo: {
+    en: 'Lost: the new keys, and the kubeconfigs and tokens that they signed.',
+    zh: '丢失：新密钥，以及由其签发的 kubeconfig 和令牌。',
+  },
+};
+
+/** What a phase loses, keeps and interrupts. */
+export const describeImpact = (phase: CaPhase, isAllAtOnce: boolean): LocalizedText[] => [
+  losses[phase],
+  { en: 'Kept: all data and workloads. No node is drained.', zh: '保留：所有数据和业务。不会排空节点。' },
+  isAllAtOnce
+    ? {
+        en: 'Interrupted: certificates have expired or the API is down, so all masters restart at the same time.',
+        zh: '中断：证书已过期或 API 不可用，因此所有 master 同时重启。',
+      }
+    : {
+        en: 'Interrupted: the control plane restarts one master at a time; then the kubelets, kube-proxy, the CNI and CoreDNS.',
+        zh: '中断：控制平面逐台 master 重启，随后依次重启 kubelet、kube-proxy、CNI 和 CoreDNS。',
+      },
+];

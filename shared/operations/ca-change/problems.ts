@@ -1,0 +1,219 @@
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
+
+const command = (phase: string): string => (phase === 'extend' ? 'barque certs extend-ca' : `barque certs rotate-ca ${phase}`);
+const shown = ({ names, count }: { names: readonly string[]; count: number }, separator?: string): string =>
+  `${list(names, separator)}${count > names.length ? ` … (${count})` : ''}`;
+
+export const caChangeProblems = {
+  'ca.change-unfinished': kind<{ phase: string; state: 'paused' | 'unfinished'; next: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: `A CA ${p.phase === 'extend' ? 'extension' : 'rotation'} is in progress`,
+      found: `the phase ${p.phase} ${p.state === 'paused' ? 'has finished' : 'has not finished'}`,
+      expected: 'the same CAs on all nodes and in the workspace',
+      remedies: [{ cli: `Continue with ${p.next.map(command).join(', or ')}`, ui: 'Continue it on the page “Certificates”' }],
+    }),
+    zh: (p) => ({
+      what: `CA ${p.phase === 'extend' ? '延期' : '轮换'}正在进行`,
+      found: `阶段 ${p.phase} ${p.state === 'paused' ? '已完成' : '尚未完成'}`,
+      expected: '所有节点和工作区使用相同的 CA',
+      remedies: [{ cli: `继续执行 ${p.next.map(command).join(' 或 ')}`, ui: '在“证书”页面继续' }],
+    }),
+  }),
+  'ca.no-rotation': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'No CA rotation is in progress',
+      found: 'none in this workspace',
+      expected: 'a rotation that has begun',
+      remedies: [{ cli: `Begin one with ${command('trust')}`, ui: 'Begin one on the page “Certificates”' }],
+    }),
+    zh: () => ({
+      what: '没有正在进行的 CA 轮换',
+      found: '此工作区中没有轮换',
+      expected: '已开始的轮换',
+      remedies: [{ cli: `执行 ${command('trust')} 开始轮换`, ui: '在“证书”页面开始轮换' }],
+    }),
+  }),
+  'ca.rotation-elsewhere': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'Another workspace has begun a CA rotation',
+      found: 'two Kubernetes CAs, and the key of only one',
+      expected: 'one CA',
+      remedies: [
+        'Finish or undo the rotation in that workspace',
+        {
+          cli: `If that workspace is lost, run barque workspace recover, and begin again with ${command('trust')}`,
+          ui: 'If that workspace is lost, recover it from the masters, and begin the rotation again',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '另一个工作区已开始 CA 轮换',
+      found: '两个 Kubernetes CA，但只有其中一个的密钥',
+      expected: '一个 CA',
+      remedies: [
+        '请在该工作区中完成或撤销轮换',
+        {
+          cli: `如果该工作区已丢失，请执行 barque workspace recover，再用 ${command('trust')} 重新开始`,
+          ui: '如果该工作区已丢失，请从 master 恢复工作区，再重新开始轮换',
+        },
+      ],
+    }),
+  }),
+  'ca.not-extendable': kind<{ current: string; limit: string; limitedBy: 'parent' | 'validity' }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The CAs cannot get a later expiry',
+      found: `they expire on ${p.current}, and new certificates would expire on ${p.limit}`,
+      expected: 'a later date',
+      remedies: [
+        p.limitedBy === 'parent'
+          ? 'Have the company’s CA renewed with the same key, and put its certificate into certificates.parent'
+          : 'Check the clock of this machine, and certificates.validity.authorities in the spec',
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法延长 CA 的有效期',
+      found: `当前于 ${p.current} 到期，新证书将于 ${p.limit} 到期`,
+      expected: '更晚的日期',
+      remedies: [
+        p.limitedBy === 'parent'
+          ? '请使用原密钥续期企业 CA，并将其证书填入 certificates.parent'
+          : '请检查本机时钟和配置中的 certificates.validity.authorities',
+      ],
+    }),
+  }),
+  'ca.no-etcd-key': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'This workspace lacks the key of the old etcd CA',
+      found: 'only its certificate, as after a recovery from the masters',
+      expected: 'the key, to sign with it',
+      remedies: [
+        { cli: 'Rotate the CAs to new keys: barque certs rotate-ca trust, switch and drop', ui: 'Rotate the CAs to new keys' },
+      ],
+    }),
+    zh: () => ({
+      what: '此工作区没有旧 etcd CA 的密钥',
+      found: '只有证书；从 master 恢复的工作区即是如此',
+      expected: '用于签发的密钥',
+      remedies: [
+        { cli: '请将 CA 轮换为新密钥：依次执行 barque certs rotate-ca trust、switch 和 drop', ui: '请将 CA 轮换为新密钥' },
+      ],
+    }),
+  }),
+  'ca.unmanaged-nodes': kind<{ nodes: readonly string[]; phase: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Nodes that joined without Barque do not get the new CA',
+      found: list(p.nodes),
+      expected: `only nodes that Barque manages; others lose the API ${p.phase === 'extend' ? 'at the old expiry' : 'at the switch'}`,
+      remedies:
+        p.phase === 'extend'
+          ? ['After the extension, drain and reset these nodes, and join them again']
+          : [
+              'Drain and delete these nodes, and join them again after the rotation',
+              { cli: 'To continue without them, add --allow-unmanaged', ui: 'Or continue without them' },
+            ],
+    }),
+    zh: (p) => ({
+      what: '未经 Barque 加入的节点不会获得新 CA',
+      found: list(p.nodes, '、'),
+      expected: `所有节点均由 Barque 管理；其他节点将在${p.phase === 'extend' ? '原到期时间' : '切换时'}失去 API 连接`,
+      remedies:
+        p.phase === 'extend'
+          ? ['延期后，请排空并重置这些节点，再重新加入']
+          : [
+              '请排空并删除这些节点，轮换后再重新加入',
+              { cli: '如需跳过这些节点，请加上 --allow-unmanaged', ui: '或跳过这些节点继续' },
+            ],
+    }),
+  }),
+  'ca.node-skipped': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'This worker is unreachable, and keeps the old CA certificate',
+      found: 'no connection',
+      expected: 'a reachable host; it loses the API at the old expiry',
+      remedies: [{ cli: `When it is back, run ${command('extend')} again`, ui: 'When it is back, extend the CAs again' }],
+    }),
+    zh: () => ({
+      what: '此 worker 不可达，将保留旧的 CA 证书',
+      found: '无法连接',
+      expected: '主机可以连接；否则它将在原到期时间失去 API 连接',
+      remedies: [{ cli: `主机恢复后，请再次执行 ${command('extend')}`, ui: '主机恢复后，请再次延长 CA 有效期' }],
+    }),
+  }),
+  'ca.pods-not-restarted': kind<{ names: readonly string[]; count: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'These pods mount a service account token, and may know only the old CA',
+      found: shown(p),
+      expected: 'a restart of each pod that uses the Kubernetes API, since most programs read the CA only once',
+      remedies: [
+        'Restart them before the switch, for example with kubectl rollout restart',
+        'Pods that do not use the API need no restart',
+      ],
+    }),
+    zh: (p) => ({
+      what: '以下 Pod 挂载了 ServiceAccount 令牌，可能只信任旧 CA',
+      found: shown(p, '、'),
+      expected: '访问 Kubernetes API 的 Pod 均已重启，因为多数程序只读取一次 CA',
+      remedies: ['请在切换前重启，例如使用 kubectl rollout restart', '不访问 API 的 Pod 无需重启'],
+    }),
+  }),
+  'ca.token-secrets': kind<{ names: readonly string[]; count: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'These Secrets hold long-lived tokens, which stop working if the old key signed them',
+      found: shown(p),
+      expected: 'tokens that were issued after the switch',
+      remedies: ['Delete each Secret and create it again without data, then give the new token to its users'],
+    }),
+    zh: (p) => ({
+      what: '以下 Secret 含有长期令牌；由旧密钥签发的令牌将失效',
+      found: shown(p, '、'),
+      expected: '切换之后签发的令牌',
+      remedies: ['请删除各 Secret，以空数据重新创建，再将新令牌交给使用方'],
+    }),
+  }),
+  'ca.old-kubeconfigs': kind<{ users: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'These users have only a kubeconfig of the old CA',
+      found: list(p.users),
+      expected: 'a kubeconfig that was issued during the rotation; earlier ones stop working at the switch',
+      remedies: [{ cli: 'Issue new ones with barque kubeconfig', ui: 'Issue new ones on the command line' }],
+    }),
+    zh: (p) => ({
+      what: '以下用户只有旧 CA 签发的 kubeconfig',
+      found: list(p.users, '、'),
+      expected: '轮换期间签发的 kubeconfig；此前签发的将在切换时失效',
+      remedies: [{ cli: '请使用 barque kubeconfig 重新签发', ui: '请在命令行中重新签发' }],
+    }),
+  }),
+};
+
+export const caChangeSamples: SamplesOf<typeof caChangeProblems> = {
+  'ca.change-unfinished': [
+    { phase: 'trust', state: 'paused', next: ['switch', 'undo'] },
+    { phase: 'extend', state: 'unfinished', next: ['extend'] },
+  ],
+  'ca.no-rotation': [{}],
+  'ca.rotation-elsewhere': [{}],
+  'ca.not-extendable': [
+    { current: '2030-01-01', limit: '2030-01-01', limitedBy: 'parent' },
+    { current: '2036-01-01', limit: '2030-01-01', limitedBy: 'validity' },
+  ],
+  'ca.no-etcd-key': [{}],
+  'ca.unmanaged-nodes': [
+    { nodes: ['gpu-1'], phase: 'trust' },
+    { nodes: ['gpu-1'], phase: 'extend' },
+  ],
+  'ca.node-skipped': [{}],
+  'ca.pods-not-restarted': [{ names: ['shop/operator-7d4b9-x2k8p'], count: 1 }],
+  'ca.token-secrets': [{ names: ['ci/deployer-token'], count: 1 }],
+  'ca.old-kubeconfigs': [{ users: ['alice'] }],
+};

@@ -1,0 +1,31 @@
+import type { StepKind } from '../../plan/step-kind.ts';
+
+export const updateControlPlane: StepKind = {
+  title: 'ca-control-plane',
+  label: { en: 'install the CAs and restart the control plane', zh: '安装 CA 并重启控制平面' },
+  typicalMs: 20_000,
+};
+
+export const updateKubelet: StepKind = {
+  title: 'ca-kubelet',
+  label: { en: 'install the CA and restart the kubelet', zh: '安装 CA 并重启 kubelet' },
+  typicalMs: 3000,
+};
+
+export const restartNodeAgents: StepKind = {
+  title: 'ca-node',
+  label: { en: 'restart the kubelet, kube-proxy and the CNI', zh: '重启 kubelet、kube-proxy 和 CNI' },
+  typicalMs: 4000,
+};
+
+export const awaitNode: StepKind = {
+  title: 'ca-node-ready',
+  label: { en: 'wait for the node and its system pods', zh: '等待节点及其系统 Pod 就绪' },
+  typicalMs: 5000,
+};
+
+export const restartDns: StepKind = {
+  title: 'ca-dns',
+  label: { en: 'rolling restart of CoreDNS', zh: '滚动重启 CoreDNS' },
+  typicalMs: 15_000,
+};
