@@ -60,6 +60,8 @@ export const practice = {
    * this cannot be cleared: it stays until a repair.
    */
   'practice.damage': call(z.strictObject({ dir: path, masters: z.array(host).max(7), host }), nothing),
+  /** Cuts the power of all hosts, and boots them in another network. Returns the change, as `OLD/16=NEW/16`. */
+  'practice.move': call(z.strictObject({ dir: path }), z.strictObject({ prefix: z.string() })),
   /** Clears an injected fault. */
   'practice.mend': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),
 };

@@ -42,6 +42,12 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
       onHost(host).disableUnit(layout.kubeletUnit);
       return {};
     },
+    'practice.move': async ({ dir }) => {
+      const { all, spares, readdress } = await getHosts(dir);
+      const [from, to] = all[0]?.nodeAddress.startsWith('10.90.') ? ['10.90', '10.91'] : ['10.91', '10.90'];
+      await readdress(new Map([...all, ...spares].map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
+      return { prefix: `${from}.0.0/16=${to}.0.0/16` };
+    },
     // clears an injected fault
     'practice.mend': async ({ dir, host, fault }) => {
       (await getHosts(dir)).clearFault(host, fault);

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { createHash, randomBytes } from 'node:crypto';
@@ -81,6 +82,8 @@ export interface PracticeHosts {
   /** Adds or removes a fault of a host, at any time. @throws {RangeError} for an unknown host */
   readonly injectFault: (host: string, fault: PracticeFault) => void;
   readonly clearFault: (host: string, fault: PracticeFault) => void;
+  /** Cuts the power of all hosts, and boots them with these addresses, by host name. Resolves when they have booted. */
+  readonly readdress: (addresses: ReadonlyMap<string, string>) => Promise<void>;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
@@ -166,6 +169,8 @@ async function launchHosts(
     return found;
   };
   const closing = new AbortController();
+  // all hosts may boot at once
+  setMaxListeners(0, closing.signal);
   const nodeCount = masters + workers;
   const document = buildSpecDocument(running.slice(0, nodeCount).map(describeHost));
   const injectorFor = (host: string) =>
@@ -203,6 +208,12 @@ async function launchHosts(
       ),
     injectFault: (host, fault) => setFault(host, fault, true),
     clearFault: (host, fault) => setFault(host, fault, false),
+    readdress: async (addresses) => {
+      for (const name of byName.keys()) injectorFor(name).cutPower();
+      for (const [name, address] of addresses) getHost(name).machine.configureAddress(address);
+      const toBoot = running.filter(({ machine }) => !machine.faults.has('power-off'));
+      await Promise.all(toBoot.map(({ machine }) => injectorFor(machine.config.name).start()));
+    },
     onHost: injectorFor,
     transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),
     close: async () => {

@@ -218,8 +218,9 @@ export class Practice {
   }
 
   /** Stops all hosts and starts them again from their saved state. */
-  async restart(): Promise<void> {
+  async restart(meanwhile?: () => Promise<void>): Promise<void> {
     await this.hosts.close();
+    await meanwhile?.();
     const restored = await restorePracticeHosts(this.hosts.dir, neverAborted);
     if (!restored) throw new Error('no saved state was found');
     this.hosts = restored;

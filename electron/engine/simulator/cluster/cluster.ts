@@ -7,7 +7,6 @@ import type { Machine } from '../machine/machine.ts';
 export class PracticeCluster {
   /** The simulated hosts, by name. */
   readonly machines = new Map<string, Machine>();
-  readonly #byAddress = new Map<string, Machine>();
   /** Every etcd cluster that was ever created, by its key, in the order of creation. */
   readonly etcds = new Map<string, Etcd>();
   /** The machine that has the VIP. */
@@ -20,11 +19,11 @@ export class PracticeCluster {
 
   add(machine: Machine): void {
     this.machines.set(machine.config.name, machine);
-    this.#byAddress.set(machine.config.address, machine);
   }
 
   findByAddress(address: string): Machine | undefined {
-    return this.#byAddress.get(address);
+    for (const machine of this.machines.values()) if (machine.config.address === address) return machine;
+    return undefined;
   }
 
   /** The etcd cluster of the member that listens at a peer URL. */

@@ -139,11 +139,15 @@ const listUpMembers = (cluster: PracticeCluster, etcd: Etcd): RunningMember[] =>
 
 /** Whether a majority of the voters is up and connected to one common member. */
 function hasQuorum(cluster: PracticeCluster, etcd: Etcd): boolean {
-  const up = listUpMembers(cluster, etcd).filter(({ member }) => !member.learner);
+  const up = listUpMembers(cluster, etcd).filter((running) => !running.member.learner && isAtPeerUrl(running));
   return up.some(
     ({ machine }) => up.filter((other) => arePeersConnected(machine, other.machine)).length > etcd.voters.length / 2,
   );
 }
+
+/** Members reach each other at the URLs in their data, whatever their flags say. */
+const isAtPeerUrl = ({ machine, member }: RunningMember): boolean =>
+  member.peerUrls.some((url) => url.includes(`//${machine.config.address}:`));
 
 const arePeersConnected = (one: Machine, other: Machine): boolean =>
   acceptsTraffic(one, other, 'tcp', 2380) && acceptsTraffic(other, one, 'tcp', 2380);

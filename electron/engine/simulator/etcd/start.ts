@@ -15,6 +15,8 @@ const fail = (failure: string): Outcome => ({ failure });
  * bootstraps an etcd cluster (`--initial-cluster-state=new`), or joins one after a `member add` (`existing`).
  */
 export function startEtcd(cluster: PracticeCluster, machine: Machine, settings: EtcdSettings): Outcome {
+  const [, address = machine.config.address] = /^https?:\/\/([\d.]+):/.exec(settings.peerUrl) ?? [];
+  if (address !== machine.config.address) return fail(`listen tcp ${address}:2380: bind: cannot assign requested address`);
   const data = readData(machine.files, settings.dataDir);
   if (data === 'damaged') return fail('etcdserver: open wal error: wal: crc mismatch');
   if (data !== 'none') return restartWithData(cluster, data);

@@ -84,9 +84,10 @@ export type Component = keyof typeof sections;
 export const components: readonly Component[] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** The command in a control plane component's static pod manifest. */
-export const buildCommand = (document: ClusterDocument, name: Component): string[] => [
+export const buildCommand = (document: ClusterDocument, name: Component, address: string): string[] => [
   name,
   ...(name === 'kube-controller-manager' ? ['--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt'] : []),
+  ...(name === 'kube-apiserver' ? [`--advertise-address=${address}`] : []),
   ...Object.entries(document[sections[name]].extraArgs).map(([flag, value]) => `--${flag}=${value}`),
 ];
 

@@ -74,6 +74,8 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
     ...systemObject('apps/v1', 'DaemonSet', 'kube-proxy'),
     spec: { template: { spec: { containers: [] } } },
   });
+  const kubeconfig = `clusters:\n- cluster:\n    server: https://${config.controlPlaneEndpoint}\n`;
+  apply({ ...systemObject('v1', 'ConfigMap', 'kube-proxy'), data: { 'kubeconfig.conf': kubeconfig } });
   print('[addons] Applied essential addon: kube-proxy\n\nYour Kubernetes control-plane has initialized successfully!\n');
 }
 

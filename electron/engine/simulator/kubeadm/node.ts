@@ -68,7 +68,8 @@ export function writeControlPlane(call: Call, document: ClusterDocument): void {
   call.print(`[control-plane] Using manifest folder "${layout.staticPods}"\n`);
   for (const component of components) {
     call.print(`[control-plane] Creating static Pod manifest for "${component}"\n`);
-    writeStaticPod(call, component, buildPodManifest(component, buildCommand(document, component), document.kubernetesVersion));
+    const command = buildCommand(document, component, call.machine.config.address);
+    writeStaticPod(call, component, buildPodManifest(component, command, document.kubernetesVersion));
   }
 }
 

@@ -29,7 +29,7 @@ export async function controlPlanePhase(
   machine.files.write(
     `${layout.staticPods}/${component}.yaml`,
     0o600,
-    buildPodManifest(component, buildCommand(config, component), config.kubernetesVersion),
+    buildPodManifest(component, buildCommand(config, component, machine.config.address), config.kubernetesVersion),
   );
   machine.touch();
   cluster.notify();

@@ -38,6 +38,8 @@ export const kinds: Readonly<Record<string, string>> = {
   poddisruptionbudgets: 'PodDisruptionBudget',
   pdb: 'PodDisruptionBudget',
   leases: 'Lease',
+  validatingwebhookconfigurations: 'ValidatingWebhookConfiguration',
+  validatingwebhookconfiguration: 'ValidatingWebhookConfiguration',
 };
 
 const qualifiedTypes: Readonly<Record<string, string>> = { daemonset: 'daemonset.apps', deployment: 'deployment.apps' };
@@ -49,6 +51,7 @@ const clusterWide = [
   'ClusterRoleBinding',
   'StorageClass',
   'IngressClass',
+  'ValidatingWebhookConfiguration',
 ];
 
 /** The kind of a type, which may also be KIND.GROUP. */

@@ -121,8 +121,8 @@ function printProbeResult({ print, printError }: Call, args: KubectlArgs, isUp: 
 }
 
 /** The address of a registry on a master, if the request is for one: an API server has no paths below /v2. */
-const findRegistryAddress = ({ words, option }: KubectlArgs): string | undefined =>
-  words.some((word) => word.startsWith('/v2/')) ? /^https:\/\/([^:/]+):/.exec(option('--server') ?? '')?.[1] : undefined;
+const findRegistryAddress = ({ option }: KubectlArgs): string | undefined =>
+  option('--raw')?.startsWith('/v2/') ? /^https:\/\/([^:/]+):/.exec(option('--server') ?? '')?.[1] : undefined;
 
 function probeRegistry({ cluster, print, printError }: Call, address: string): number {
   if (cluster.findByAddress(address)?.isActive(layout.registryUnit)) {

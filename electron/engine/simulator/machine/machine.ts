@@ -4,7 +4,7 @@ import type { Clock } from './clock.ts';
 import { FileTree } from './file-tree.ts';
 import { z } from 'zod';
 
-/** The fixed properties of a simulated host, on which Barque can be tried without servers. */
+/** The properties of a simulated host, on which Barque can be tried without servers. */
 export interface MachineConfig {
   /** The host's name, also in the spec. */
   readonly name: string;
@@ -120,7 +120,7 @@ export class Machine {
   #power = new AbortController();
 
   constructor(
-    readonly config: MachineConfig,
+    public config: MachineConfig,
     readonly clock: Clock,
   ) {
     this.files = new FileTree(() => ({ changed: this.seconds(), since: clock.now() }));
@@ -155,8 +155,25 @@ export class Machine {
     this.touch();
   }
 
-  /** The host name, kernel settings and swap after a boot. */
+  /** Configures the address that the host has after its next boot. */
+  configureAddress(address: string): void {
+    const gateway = address.replace(/\d+\.\d+$/, '0.1');
+    this.files.write(
+      interfacePath,
+      0o644,
+      `iface eth0 inet static\n  address ${address}/${this.config.prefix}\n  gateway ${gateway}\n`,
+    );
+    this.touch();
+  }
+
+  loadAddress(): void {
+    const [, address, gateway] = /address ([\d.]+)\/\d+\s+gateway ([\d.]+)/.exec(this.files.text(interfacePath) ?? '') ?? [];
+    if (address !== undefined && gateway !== undefined) this.config = { ...this.config, address, gateway };
+  }
+
+  /** The address, host name, kernel settings and swap after a boot. */
   #loadSettings(): void {
+    this.loadAddress();
     this.modules.clear();
     this.sysctls.clear();
     for (const [key, value] of kernelDefaults) this.sysctls.set(key, value);
@@ -247,6 +264,8 @@ export class Machine {
     return this.files.text(`/etc/systemd/system/${name}`);
   }
 }
+
+const interfacePath = '/etc/network/interfaces.d/eth0';
 
 /** The offset of a skewed clock, in ms. */
 const skewMs = 600_000;

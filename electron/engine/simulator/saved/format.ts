@@ -186,6 +186,7 @@ export function serializeMachine(machine: Machine): z.input<typeof machineState>
 /** Restores a machine. */
 export function restoreMachine(machine: Machine, state: SavedHost['state']): void {
   machine.files.restore(state.files);
+  machine.loadAddress();
   const refill = <V>(map: Map<string, V>, saved: readonly (readonly [string, V])[]) => {
     map.clear();
     for (const [key, value] of saved) map.set(key, value);
