@@ -13,6 +13,7 @@ import { operations } from './operations.ts';
 import { plans } from './plans.ts';
 import { practice } from './practice.ts';
 import { recovery } from './recovery.ts';
+import { move } from './move.ts';
 import { repair } from './repair.ts';
 import { runs } from './runs.ts';
 import { status } from './status.ts';
@@ -37,6 +38,7 @@ export const contract = {
   ...certificates,
   ...operations,
   ...repair,
+  ...move,
   ...recovery,
   ...notify,
   ...support,

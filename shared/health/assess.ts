@@ -13,9 +13,17 @@ import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
 import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
 import { advice, critical, type Diagnosis, toHealthFinding, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
-import { hostFindings } from './host.ts';
+import { addressGoneFindings, hostFindings } from './host.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
-import { clockFindings, endpointHostFindings, nodeObjectFindings, onHost, unreachableFinding } from './nodes.ts';
+import {
+  clockFindings,
+  endpointHostFindings,
+  type MovedHost,
+  movedHostFindings,
+  nodeObjectFindings,
+  onHost,
+  unreachableFinding,
+} from './nodes.ts';
 import {
   type ControlPlane,
   assessMasterLosses,
@@ -38,6 +46,7 @@ export interface Evidence {
   readonly workloads: Workloads | undefined;
   /** Whether a master reached the API through the endpoint; undefined if none could try. */
   readonly endpointAnswers: boolean | undefined;
+  readonly moved?: readonly MovedHost[];
 }
 
 export interface Assessment {
@@ -69,7 +78,12 @@ export function assessHealth(evidence: Evidence): Assessment {
   // an abnormal state is the only finding: any others would just be its symptoms
   const { diagnoses, components, plane } = isAbnormal
     ? {
-        diagnoses: [critical(availability, problem('health.cluster-state', { state: displayState }))],
+        diagnoses: [
+          critical(availability, problem('health.cluster-state', { state: displayState })),
+          // a cluster is often shut down to be moved, and then does not start
+          ...movedHostFindings(evidence.moved, record),
+          ...evidence.nodes.flatMap((one) => addressGoneFindings(one).map((found) => onHost(one.node.name, found))),
+        ],
         components: new Map(),
         plane: undefined,
       }
@@ -203,6 +217,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ({ peerAddresses }) => !record.nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)),
   );
   const diagnoses = [
+    ...movedHostFindings(evidence.moved, record),
     ...nodeFindings,
     ...membershipFindings(evidence, new Set(examined.map(({ node }) => node.name)), components, apiNodes && objects),
     ...clockFindings(nodes),
@@ -254,7 +269,7 @@ function assessMaster(
 
 /** Findings about unreachable, wiped or unjoined hosts, and about each Node object. */
 function membershipFindings(
-  { status, record, workloads }: Evidence,
+  { status, record, workloads, moved = [] }: Evidence,
   answered: ReadonlySet<string>,
   components: ReadonlyMap<string, Components>,
   objects: ReadonlyMap<string, KubeNode> | undefined,
@@ -267,6 +282,7 @@ function membershipFindings(
     if (identity?.joined !== true) return [warning(maintenance, problem('health.not-joined', {}))];
     const object = objects?.get(identity.hostname);
     const objectFindings = object ? nodeObjectFindings(object, identity, workloads) : [];
+    if (moved.some(({ host }) => host === name)) return objectFindings;
     if (!reached) {
       const finding = unreachableFinding(reasons.get(name), object);
       return finding.severity === 'critical' ? [finding] : [finding, ...objectFindings];

@@ -39,15 +39,22 @@ function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode):
   );
 }
 
-function checkAddress({ spec, node: { nic, facts, nodeAddress }, inspection }: ExaminedNode): Diagnosis[] {
+/** Reports a host that has lost its node address, or has moved to another. */
+export function addressGoneFindings({ node: { nic, facts, nodeAddress } }: ExaminedNode): Diagnosis[] {
   const { cards: nics } = facts;
   const found = nics.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter((one) => !one.startsWith('127.'));
+  return when(nic === undefined, () =>
+    critical('works', problem('health.address-gone', { expected: nodeAddress, found: found.slice(0, 10) }), {
+      blocksRestart: true,
+    }),
+  );
+}
+
+function checkAddress(examined: ExaminedNode): Diagnosis[] {
+  const { spec, node, inspection } = examined;
+  const { nodeAddress } = node;
   return [
-    ...when(nic === undefined, () =>
-      critical('works', problem('health.address-gone', { expected: nodeAddress, found: found.slice(0, 10) }), {
-        blocksRestart: true,
-      }),
-    ),
+    ...addressGoneFindings(examined),
     ...when(inspection.isAddressDynamic, () => advice('reboot', problem('health.address-dynamic', { address: nodeAddress }))),
     // the API endpoint is only a DNS name, and /etc/hosts has no entry for it
     ...when(!inspection.knowsEndpoint, () =>

@@ -1,4 +1,7 @@
 import { type ClusterStatus, endpointHostStatuses } from '../cluster/status.ts';
+import type { ClusterRecord } from '../cluster/record.ts';
+import { stepId } from '../plan/step-draft.ts';
+import { moveNode } from '../plan/steps/node-lifecycle.ts';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { KubeNode } from '../model/observed.ts';
 import { type Problem, problem } from '../problems/problem.ts';
@@ -35,6 +38,25 @@ export function nodeObjectFindings(
     ),
     ...when(cordoned === true, () => advice('works', problem('health.node-cordoned', { node }))),
     ...when(conditions.includes(autoRenewal.condition), () => advice('upkeep', problem('health.renewal-failed', {}))),
+  ];
+}
+
+/** A node whose host key was presented at another address than its recorded one, where Barque expected `host`. */
+export interface MovedHost {
+  readonly host: string;
+  readonly node: string;
+  readonly recorded: string;
+  readonly address: string;
+}
+
+/** Reports the nodes that have moved to another address, and those that a move has skipped or not finished. */
+export function movedHostFindings(moved: readonly MovedHost[] = [], { nodes, left: pendingSteps }: ClusterRecord): Diagnosis[] {
+  const pending = new Set(pendingSteps);
+  return [
+    ...moved.map(({ host, ...params }) => critical('works', problem('health.host-moved', params, { host }))),
+    ...nodes
+      .filter((node) => pending.has(stepId(moveNode, node)))
+      .map(({ name: host }) => warning('upkeep', problem('health.move-unfinished', {}, { host }))),
   ];
 }
 

@@ -20,6 +20,8 @@ export const barqueFiles = {
   etcdFounding: '/var/lib/barque/etcd-founding',
   /** etcd snapshots in transit to or from the operator's machine. */
   snapshots: '/var/lib/barque/snapshots',
+  /** How far the latest move to new addresses has got on this host. */
+  move: '/var/lib/barque/move',
   /** The scheduled etcd snapshots of a master. */
   backups: '/var/lib/barque/backups',
   config: '/etc/barque',
@@ -90,6 +92,9 @@ export const layout = {
   kubernetesAnchor: '/etc/kubernetes/pki/ca-self-signed.crt',
   superAdminConf: '/etc/kubernetes/super-admin.conf',
 } as const;
+
+/** Where a restore or a move keeps a static pod's manifest while the pod is stopped. Either may follow an unfinished other. */
+export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
 
 /** The path of a unit file that Barque writes. */
 export const unitPath = (unit: string): string => `${layout.units}/${unit}`;

@@ -5,6 +5,7 @@ export { applyOperation as deploy } from './apply/definition.ts';
 export { drillOperation as drill } from './drill/definition.ts';
 export { extendCaOperation as 'extend-ca' } from './ca-change/definition.ts';
 export { removeNodeOperation as leave } from './remove-node/definition.ts';
+export { moveOperation as move } from './move/definition.ts';
 export { maintenanceOperation as 'node-maintenance' } from './node-maintenance/definition.ts';
 export { rebootOperation as reboot } from './reboot/definition.ts';
 export { renewOperation as renew } from './renew/definition.ts';

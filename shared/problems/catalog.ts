@@ -26,6 +26,7 @@ import { healthCheckProblems } from '../cluster/problems/health-checks.ts';
 import { recoverProblems } from './recover.ts';
 import { drainProblems, drainSamples } from '../operations/planner/problems/drain.ts';
 import { resetProblems, resetSamples } from '../operations/reset/problems.ts';
+import { moveProblems, moveSamples } from '../operations/move/problems.ts';
 import { restoreProblems, restoreSamples } from '../operations/restore/problems.ts';
 import { startProblems, startSamples } from '../operations/start/problems.ts';
 import { resourceProblems } from './resource.ts';
@@ -68,6 +69,7 @@ export const catalog = {
   ...resetProblems,
   ...maintenanceProblems,
   ...drillProblems,
+  ...moveProblems,
   ...nodeProblems,
   ...notifyProblems,
   ...pkiProblems,
@@ -94,6 +96,7 @@ export const featureSamples = {
   ...backupSamples,
   ...caChangeSamples,
   ...drillSamples,
+  ...moveSamples,
   ...removeNodeSamples,
   ...resetSamples,
   ...restoreSamples,

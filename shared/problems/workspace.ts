@@ -1,3 +1,4 @@
+import { moveRemedy } from '../health/problems/define.ts';
 import type { ArtifactKind } from '../model/text/pasted.ts';
 import { describePasteArtifacts } from './paste-artifacts.ts';
 import type { LocalizedText } from '../model/language.ts';
@@ -23,6 +24,8 @@ const immutableSettingRemedies = {
     zh: '请先完成集群部署，再修改此项并重新部署',
   },
 } as const satisfies Readonly<Record<string, LocalizedText>>;
+
+const isAddress = (path: string): boolean => /^(endpoint\.address|nodes\..+\.nodeAddress)$/.test(path);
 
 /** Problems with the workspace on the operator's machine: its files, its lease, its secrets. */
 export const workspaceProblems = {
@@ -145,7 +148,7 @@ export const workspaceProblems = {
         `Set ${path} back to ${deployed}`,
         path === 'kubernetes.version'
           ? 'To change the version, upgrade the cluster. After an upgrade, the spec must have the new version'
-          : immutableSettingRemedies[remedy].en,
+          : (isAddress(path) ? moveRemedy : immutableSettingRemedies[remedy]).en,
       ],
     }),
     zh: ({ path, wanted, was: deployed, way: remedy }) => ({
@@ -156,7 +159,7 @@ export const workspaceProblems = {
         `将 ${path} 改回 ${deployed}`,
         path === 'kubernetes.version'
           ? '要更改版本请升级集群。升级之后，配置中必须是新版本'
-          : immutableSettingRemedies[remedy].zh,
+          : (isAddress(path) ? moveRemedy : immutableSettingRemedies[remedy]).zh,
       ],
     }),
   }),

@@ -92,6 +92,26 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     async () => (await import('../commands/operation.ts')).nodeReplace,
   ),
+  define(
+    {
+      commandName: 'move',
+      about: {
+        en: 'give a cluster that is down the new addresses of its hosts',
+        zh: '主机更换 IP 后，为已停止的集群启用新 IP',
+      },
+      operand: { name: { en: 'LIST|-', zh: '列表|-' }, completes: 'file' },
+      operandOptional: true,
+      oneOf: ['file', 'workspace'],
+      options: [...connectionOptions, 'prefix', 'vip', 'skip-unreachable', 'discard-edits', 'dry-run'],
+      json: ['run', 'plan'],
+      examples: ['move -w prod.barque --prefix 10.77.0.0/24=10.78.0.0/24', 'move addresses.txt -w prod.barque --vip 10.78.0.5'],
+      helpFooter: {
+        en: 'Each line of the list is NAME NEW, OLD NEW, or a new address alone, whose node is found by its host key. With -f the new addresses come from that spec. Without any, an unfinished move is continued.',
+        zh: '列表每行为“名称 新IP”“原IP 新IP”或单独的新 IP（按主机密钥识别节点）。使用 -f 时，新 IP 取自该配置。均未指定时，继续未完成的更换。',
+      },
+    },
+    async () => (await import('../commands/move.ts')).move,
+  ),
   defineMaintenanceCommand('cordon', { en: 'mark nodes as unschedulable', zh: '停止向节点调度新的 Pod' }),
   defineMaintenanceCommand('drain', {
     en: 'cordon nodes and evict their pods, for maintenance',

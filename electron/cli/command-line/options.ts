@@ -241,6 +241,24 @@ export const options = define({
     completes: 'file',
     about: { en: 'the base bundle, already at the site', zh: '现场已有的旧离线包' },
   },
+  prefix: {
+    value: { en: 'OLD=NEW', zh: '原网段=新网段' },
+    repeated: true,
+    about: {
+      en: 'an old and a new network; every address in it keeps its host part; may be repeated',
+      zh: '原网段和新网段，其中各地址的主机位不变；可重复指定',
+    },
+  },
+  vip: {
+    value: { en: 'ADDRESS', zh: '地址' },
+    about: { en: 'the new VIP, or the new address of your load balancer', zh: '新的虚拟 IP，或自有负载均衡的新地址' },
+  },
+  'skip-unreachable': {
+    about: {
+      en: 'continue without unreachable workers; a later move finishes them',
+      zh: '跳过无法连接的 worker，之后可再次执行以完成',
+    },
+  },
   'discard-edits': {
     about: { en: 'overwrite files on the nodes that were edited by hand', zh: '覆盖节点上被手工修改过的文件' },
   },

@@ -17,6 +17,7 @@ import { planCalls } from './plans.ts';
 import { practiceCalls } from './practice.ts';
 import { Questions } from './questions.ts';
 import { recoveryCalls } from './recovery.ts';
+import { moveCalls } from './move.ts';
 import { repairCalls } from './repair.ts';
 import { runCalls } from './runs.ts';
 import { statusCalls } from './status.ts';
@@ -63,6 +64,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...certificateCalls(engine),
       ...operationCalls(engine),
       ...repairCalls(engine),
+      ...moveCalls(engine),
       ...recoveryCalls(engine),
       ...notifyCalls(engine),
       ...supportCalls(engine),

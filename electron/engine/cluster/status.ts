@@ -14,6 +14,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 import { readClusterCondition, recordClusterRestarted } from '../workspace/condition.ts';
 import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
+import { findMovedHosts } from './moved-hosts.ts';
 import { collectStatusDetails } from './status-details.ts';
 import { examineCluster } from './examine/examine.ts';
 
@@ -81,7 +82,8 @@ export async function checkCluster(
   });
   const status = { ...baseStatus, ...(condition && { condition }) };
   if (record === undefined || examined === undefined) return { status, health: undefined };
-  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed };
+  const moved = await findMovedHosts(workspace, record, status.problems);
+  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed, moved };
   const assessment = assessHealth(evidence);
   return { status: { ...status, health: assessment.report }, health: { ...evidence, ...assessment } };
 }

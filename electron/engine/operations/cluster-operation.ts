@@ -231,7 +231,7 @@ const runAfter = (before: readonly StepDraft[], steps: readonly StepDraft[]): St
 /** A host that takes longer counts as unreachable. */
 const querySeconds = 15;
 
-async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<AnswerTo> {
+export async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<AnswerTo> {
   const hosts = [...new Set(queries.map(({ host }) => host))];
   const answers = await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
     const hostQueries = queries.filter((query) => query.host === host);

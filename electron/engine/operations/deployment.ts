@@ -1,3 +1,4 @@
+import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import type { ClusterState } from '../../../shared/cluster/state.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
@@ -64,6 +65,11 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
    * @throws {ProblemError} `cluster.changed-meanwhile`, and what would now prevent the deployment
    */
   readonly confirm: (latest: Observation) => Promise<void> | void;
+  /**
+   * Changes the workspace before the first step, and returns the record from then on. Unlike `recordTransition.atBegin`, this
+   * happens when the run has a journal, so a run that is killed halfway through it can be resumed.
+   */
+  readonly begin?: () => Promise<ClusterRecord>;
   /** The steps that run after a failure or cancellation. */
   readonly cleanup?: readonly CleanupStep[];
   /** Whether to record a missing baseline (a node's file digests, for drift detection) even if the run changes nothing. */
@@ -74,6 +80,8 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   readonly saveUntestedBackup?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
+  /** Finds what the operator has to know after a success. These are the problems of the run's result. */
+  readonly findNotices?: (signal: AbortSignal) => Promise<readonly Problem[]>;
   readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
 }
 

@@ -129,6 +129,10 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       ...(speed !== undefined && { speed }),
     });
     const runSignal = AbortSignal.any([signal, journal.broken]);
+    if (deployment.begin) {
+      await store.save(await deployment.begin());
+      throwAll(await store.replicate(signal));
+    }
     // baselines are the file digests for drift detection
     if (needsLease || deployment.recordsMissingBaselines)
       await baselines
@@ -163,12 +167,15 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
         .runWithRetry(
           async () => {
             await deployment.finish(runSignal);
+            const notices = (await deployment.findNotices?.(runSignal)) ?? [];
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
             const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
             const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
             await (record === undefined ? archiveRecord(workspace, options.run) : store.save(record));
             // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
-            return { problems: needsLease && record ? await store.replicate(new AbortController().signal) : [] };
+            return {
+              problems: [...(needsLease && record ? await store.replicate(new AbortController().signal) : []), ...notices],
+            };
           },
           () => undefined,
           runSignal,

@@ -4,7 +4,7 @@ import type { Language, LocalizedText } from '../../../shared/model/language.ts'
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Bundle } from '../bundle/bundle.ts';
-import type { Fleet } from '../hosts/fleet.ts';
+import type { ConnectOptions, Fleet } from '../hosts/fleet.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Deployment, PreparationStage } from './deployment.ts';
@@ -20,7 +20,10 @@ export interface PrepareContext extends ConnectionContext {
   /** The accepted blockers, with those that `--allow-unsigned` adds. */
   readonly accepted: readonly Acceptance[];
   /** Connects to the reachable hosts of a spec. The runner closes the connections. */
-  readonly connect: (spec: ClusterSpec, options?: { readonly awaitsHosts?: true | undefined }) => Promise<Fleet>;
+  readonly connect: (
+    spec: ClusterSpec,
+    options?: { readonly awaitsHosts?: true | undefined; readonly hostKeys?: ConnectOptions['hostKeys'] },
+  ) => Promise<Fleet>;
   /** Reports the stage that the preparation has reached. */
   readonly stage: (stage: PreparationStage) => void;
   /** Reports the blockers that were not accepted, before their problems are thrown. */

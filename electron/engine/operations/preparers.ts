@@ -8,6 +8,7 @@ import {
 import { prepareApply } from './apply/apply.ts';
 import { prepareCaChange } from './ca-change/prepare.ts';
 import type { Prepare } from './prepared-run.ts';
+import { prepareMove } from './move/prepare.ts';
 import { prepareRenewal } from './renew/renew.ts';
 import { prepareRepair } from './repair/repair.ts';
 import { prepareVerify } from './verify/verify.ts';
@@ -27,6 +28,7 @@ const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Prepare
   'extend-ca': prepareCaChange,
   // removes nodes
   leave: prepareRemoval,
+  move: prepareMove,
   renew: prepareRenewal,
   repair: prepareRepair,
   'rotate-ca': prepareCaChange,

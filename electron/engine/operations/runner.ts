@@ -108,9 +108,14 @@ function withContext<T>(
     await saveRequest?.(bundleRequest ?? request);
     const bundle = needsBundle(request) ? await openBundle(request.bundle, signal) : noBundle;
     const fleets: Fleet[] = [];
-    const connect: PrepareContext['connect'] = async (spec, { awaitsHosts } = {}) => {
+    const connect: PrepareContext['connect'] = async (spec, { awaitsHosts, hostKeys = connectOptions.hostKeys } = {}) => {
       stage('reach');
-      const fleet = await openFleet(spec, connectOptions, signal, awaitsHosts && bootWait ? bootWait : 'reachable');
+      const fleet = await openFleet(
+        spec,
+        { ...connectOptions, hostKeys },
+        signal,
+        awaitsHosts && bootWait ? bootWait : 'reachable',
+      );
       fleets.push(fleet);
       return fleet;
     };

@@ -3,7 +3,7 @@ import { controlPlanePods } from '../../../shared/cluster/control-plane-versions
 import { stateMarkerFiles } from '../../../shared/health/inspection.ts';
 import type { Content } from '../../../shared/model/content.ts';
 import { mayContainKeys } from '../../../shared/model/key-files.ts';
-import { layout } from '../../../shared/model/layout.ts';
+import { layout, stoppedManifestPath } from '../../../shared/model/layout.ts';
 import { manifestPath } from '../../../shared/model/host-layout.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Ownership } from '../node/verbs.ts';
@@ -30,11 +30,11 @@ export async function renderAll(
 const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root) => `${root}/`);
 
 /**
- * An upgrade or a repair rewrites these kubeadm files. Their previous content was never the host's own, so it is not backed up.
+ * An upgrade, a repair or a move rewrites these kubeadm files. Their previous content was never the host's own, so it is not backed up.
  */
 const ownFiles: readonly string[] = [
   ...[layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig, layout.kubeletConfig, stateMarkerFiles.repair],
-  ...['etcd', ...controlPlanePods].map((pod) => manifestPath(layout, pod)),
+  ...['etcd', ...controlPlanePods].flatMap((pod) => [manifestPath(layout, pod), stoppedManifestPath(pod)]),
 ];
 
 /**

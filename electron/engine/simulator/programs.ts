@@ -9,6 +9,7 @@ import { applyCommands } from '../operations/apply/simulated.ts';
 import { backupCommands } from '../operations/backup/simulated.ts';
 import { caChangeCommands } from '../operations/ca-change/simulated.ts';
 import { defragCommands } from '../operations/defrag/simulated.ts';
+import { moveCommands } from '../operations/move/simulated.ts';
 import { rebootCommands } from '../operations/reboot/simulated.ts';
 import { repairCommands } from '../operations/repair/simulated.ts';
 import { shutdownCommands } from '../operations/shutdown/simulated.ts';
@@ -20,6 +21,7 @@ const operationCommands: readonly SimulatedCommand[] = [
   ...backupCommands,
   ...caChangeCommands,
   ...defragCommands,
+  ...moveCommands,
   ...rebootCommands,
   ...repairCommands,
   ...shutdownCommands,

@@ -36,6 +36,13 @@ export const discardEditsRemedy = {
   },
 } as const;
 
+export const moveRemedy = {
+  en: {
+    cli: 'If the hosts have new addresses, run `barque move`',
+    ui: 'If the hosts have new addresses, choose “Change addresses…” on the page “Overview”',
+  },
+  zh: { cli: '如果主机已更换 IP，执行 `barque move`', ui: '如果主机已更换 IP，在“概览”页面选择“更换 IP…”' },
+} as const;
 export const replaceNodeRemedy = {
   en: {
     cli: 'If the host is permanently lost, run `barque node replace`',

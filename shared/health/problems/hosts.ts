@@ -1,6 +1,6 @@
 import { formatSize } from '../../model/text/size.ts';
 import { list } from '../../problems/define.ts';
-import { discardEditsRemedy, finding, repairRemedy, replaceNodeRemedy } from './define.ts';
+import { discardEditsRemedy, finding, moveRemedy, repairRemedy, replaceNodeRemedy } from './define.ts';
 
 /** Findings of the health check about one host. */
 export const hostHealthProblems = {
@@ -18,6 +18,7 @@ export const hostHealthProblems = {
             'It does not answer over SSH, and its node is not known to be Ready.',
             'If it is down, so are its pods and any control plane components on it.',
             'Check its power and network',
+            moveRemedy.en,
             replaceNodeRemedy.en,
           ],
     (p) =>
@@ -33,6 +34,7 @@ export const hostHealthProblems = {
             'SSH 无应答，也未见该节点为 Ready。',
             '如果主机已宕机，其上的 Pod 和控制平面组件均不可用。',
             '检查其电源和网络',
+            moveRemedy.zh,
             replaceNodeRemedy.zh,
           ],
   ),
@@ -111,12 +113,42 @@ export const hostHealthProblems = {
       `No NIC has ${p.expected}; the host has ${list(p.found)}.`,
       'Other nodes cannot reach its kubelet, its pods or its etcd member.',
       `Configure ${p.expected} on the host again`,
+      moveRemedy.en,
     ],
     (p) => [
       '主机已没有其节点 IP',
       `没有网卡配置 ${p.expected}；主机现有 ${list(p.found, '、')}。`,
       '其他节点无法访问其 kubelet、Pod 和 etcd 成员。',
       `在主机上重新配置 ${p.expected}`,
+      moveRemedy.zh,
+    ],
+  ),
+  'health.host-moved': finding<{ node: string; recorded: string; address: string }>(
+    (p) => [
+      `The node ${p.node} has moved to another address`,
+      `${p.address} has the host key of ${p.node}, which was at ${p.recorded}.`,
+      'Its kubelet, its certificates and its etcd member still use the old address.',
+      moveRemedy.en,
+    ],
+    (p) => [
+      `节点 ${p.node} 已更换 IP`,
+      `${p.address} 使用的是 ${p.node} 的主机密钥，该节点原来位于 ${p.recorded}。`,
+      '其 kubelet、证书和 etcd 成员仍在使用原有 IP。',
+      moveRemedy.zh,
+    ],
+  ),
+  'health.move-unfinished': finding(
+    () => [
+      'The move to new addresses is not finished on this node',
+      'The move was interrupted, or has skipped this node.',
+      'The node may still have files with the old addresses.',
+      { cli: 'Run `barque move` again', ui: 'Choose “Change addresses…” on the page “Overview” again' },
+    ],
+    () => [
+      '此节点尚未完成 IP 更换',
+      '更换被中断，或跳过了此节点。',
+      '节点上可能仍有文件使用原有 IP。',
+      { cli: '再次执行 `barque move`', ui: '在“概览”页面再次选择“更换 IP…”' },
     ],
   ),
   'health.address-dynamic': finding<{ address: string }>(

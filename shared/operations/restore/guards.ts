@@ -4,6 +4,7 @@ import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import { encryptedPrefix } from '../../components/hardening/strict/encryption.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
+import { stoppedManifestPath } from '../../model/layout.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { encryptionConfigPath, encryptsSecrets } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -11,7 +12,6 @@ import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { type Backup, isScheduled, inferBackupVersion } from '../../cluster/backups/backup.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
-import { stoppedManifestPath } from './steps.ts';
 import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
 // Checks that a restore neither splits the cluster nor brings back data that the API servers or etcd cannot read.

@@ -15,13 +15,13 @@ export interface MemberRestore {
   readonly members: readonly Member[];
   /** The cluster's uid. */
   readonly cluster: string;
-  readonly backup: Backup;
-  /** The path of the snapshot on the node. */
+  /** The path of the snapshot on the node, and its size in bytes. */
   readonly snapshot: string;
+  readonly size: number;
   /** When the restore was requested, in the format of a backup's name. */
   readonly requestedAt: string;
-  /** The revision that all restored members start with. */
-  readonly revision: bigint;
+  /** How much higher than the snapshot's revision that of the restored members is. */
+  readonly revisionBump: bigint;
 }
 
 const restoreId = (requestedAt: string): string => `barque-restore-${requestedAt}`;
@@ -71,10 +71,10 @@ export function restoreMemberCommand({
   node,
   members,
   cluster,
-  backup,
   snapshot,
+  size,
   requestedAt,
-  revision,
+  revisionBump,
 }: MemberRestore): CommandResource {
   const marker = markerName(requestedAt, members);
   const tempDirectory = `${node.storage.etcd}/${marker}`;
@@ -86,7 +86,7 @@ export function restoreMemberCommand({
     // a new cluster for etcd, so members with old data cannot join it
     'initial-cluster-token': `${cluster}-${requestedAt}`,
     'initial-advertise-peer-urls': url(node),
-    'bump-revision': revision - BigInt(backup.etcd.revision),
+    ...(revisionBump > 0n && { 'bump-revision': revisionBump }),
   };
   const restore = [node.layout.etcdutl, 'snapshot', 'restore', snapshot];
   const flags = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
@@ -94,9 +94,9 @@ export function restoreMemberCommand({
     kind: 'command',
     unit: restoreId(requestedAt),
     // watchers learn that their revision is compacted, and list again
-    argv: ['sh', '-c', script, tempDirectory, ...restore, ...flags, '--mark-compacted'],
+    argv: ['sh', '-c', script, tempDirectory, ...restore, ...flags, ...(revisionBump > 0n ? ['--mark-compacted'] : [])],
     done: ['test', '-f', `${node.storage.etcd}/member/${marker}`],
-    timeoutSeconds: snapshotTimeoutSeconds(backup.snapshot.size, 1800),
+    timeoutSeconds: snapshotTimeoutSeconds(size, 1800),
     undo: 'none-needed',
   };
 }

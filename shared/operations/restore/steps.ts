@@ -18,7 +18,9 @@ import { type Backup, parseBackupTime, snapshotTimeoutSeconds } from '../../clus
 import { deleteNodeCommand } from '../delete-node.ts';
 import type { ObservedCluster } from '../operation.ts';
 import { previousDataPath, restoreMemberCommand } from './new-member.ts';
-import { barqueFiles } from '../../model/layout.ts';
+import { barqueFiles, stoppedManifestPath } from '../../model/layout.ts';
+import { awaitSystemPods, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
+import { systemAddresses } from '../planner/system-addresses.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 
 /** The inputs of a restore that has passed its checks. */
@@ -40,8 +42,13 @@ export interface RestoreContext {
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
-/** The path is the same for every restore, because an unfinished restore may be followed by another. */
-export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
+/** Whether the backup's system objects name other addresses than the cluster has: it has moved since. */
+const hasMovedSince = ({ spec, nodes }: ObservedCluster, { backup: { record }, joined }: RestoreContext): boolean =>
+  record.spec.endpoint.address !== spec.endpoint.address ||
+  nodes.some(
+    (node) =>
+      !joined.has(node) && record.nodes.some((old) => old.hostname === node.hostname && old.nodeAddress !== node.nodeAddress),
+  );
 
 /**
  * Plans an etcd restore so that nothing writes while a member is restored, no member starts before all are restored, and no API
@@ -66,6 +73,8 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ...['coredns', 'kube-proxy', ...(network.apiWatchers ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
   ];
+  const updatesAddresses = hasMovedSince(cluster, context) ? [coordinator] : [];
+  const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
   const pods = isExternal ? controlPlane : (['etcd', ...controlPlane] as const);
 
   const stepIds = (kind: StepKind, targets: readonly SiteNode[]) => targets.map((node) => stepId(kind, node));
@@ -86,15 +95,13 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ),
   ];
 
+  const apiReady = [...stepIds(steps.startControlPlane, masters), ...stepIds(updateSystemAddresses, updatesAddresses)];
   // the CAs may have been extended or rotated since the backup, which has the old ones in its ConfigMaps
   const publishCa =
     (cluster.record.renewedAt ?? 0) > parseBackupTime(backup.name)
-      ? [{ ...publishCaStep(cluster, coordinator, requestedAt), needs: stepIds(steps.startControlPlane, masters) }]
+      ? [{ ...publishCaStep(cluster, coordinator, requestedAt), needs: apiReady }]
       : [];
-  const controlPlaneReady = [
-    ...stepIds(steps.startControlPlane, masters),
-    ...publishCa.map(({ kind, node }) => stepId(kind, node)),
-  ];
+  const objectsUpdated = [...apiReady, ...publishCa.map(({ kind, node }) => stepId(kind, node))];
 
   const all = [
     ...stepsOn(steps.sendSnapshot, pending, [], () => [
@@ -120,10 +127,10 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
           node,
           members: masters,
           cluster: clusterUid,
-          backup,
           snapshot,
+          size,
           requestedAt,
-          revision: context.revision,
+          revisionBump: context.revision - BigInt(backup.etcd.revision),
         }),
       ],
     ),
@@ -142,8 +149,10 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
       ...startPods(node, controlPlane),
       healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 240),
     ]),
+    ...stepsOn(updateSystemAddresses, updatesAddresses, stepIds(steps.startControlPlane, masters), () => [addresses.update]),
+    ...stepsOn(awaitSystemPods, updatesAddresses, stepIds(steps.restartKubelet, nodes), () => [addresses.finish]),
     ...publishCa,
-    ...stepsOn(steps.restartKubelet, nodes, controlPlaneReady, (node) => [
+    ...stepsOn(steps.restartKubelet, nodes, objectsUpdated, (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },
       // after an API outage these containers back off, and use stale names and addresses for up to a minute

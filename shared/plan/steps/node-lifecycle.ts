@@ -80,3 +80,16 @@ export const updateNodeLists: StepKind = {
   label: { en: 'update the node lists', zh: '更新本机的节点列表' },
   typicalMs: 300,
 };
+/** While the record lists this step of a node as pending, the node may have files with old addresses. */
+export const moveNode: StepKind = {
+  title: 'move-node',
+  label: { en: 'stop the containers, and write the new addresses and certificates', zh: '停止容器，写入新 IP 和证书' },
+};
+export const updateSystemAddresses: StepKind = {
+  title: 'update-system-addresses',
+  label: { en: 'update the addresses in the system objects', zh: '更新系统对象中的 IP' },
+};
+export const awaitSystemPods: StepKind = {
+  title: 'await-system-pods',
+  label: { en: 'wait for the recreated system pods', zh: '等待重建的系统 Pod 就绪' },
+};

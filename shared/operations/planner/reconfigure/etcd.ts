@@ -16,7 +16,7 @@ import { staticPods } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
 import { replaceTimeoutSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
 
-const etcdConfigPath = `${layout.config}/etcd.yaml`;
+export const etcdConfigPath = `${layout.config}/etcd.yaml`;
 
 /** The kubeadm configuration for regenerating a stacked member's manifest in an existing cluster. */
 export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource {

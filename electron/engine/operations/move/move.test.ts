@@ -1,0 +1,269 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { layout } from '../../../../shared/model/layout.ts';
+import { yaml } from '../../../../shared/model/text/yaml.ts';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { type ClusterSpec, clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { createSentinel, kubectl, readClusterView } from '../../simulator/cluster-view.fixture.ts';
+import { listInterruptedSteps, runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
+import { type OperateOptions, type Practice, startPractice } from '../../simulator/practice.fixture.ts';
+import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
+import { hostFile } from '../../simulator/saved/format.ts';
+import { type MoveInput, moveRequest } from '../../use-cases/move.ts';
+import { parseSpecOrThrow } from '../../workspace/spec-text.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const { signal } = new AbortController();
+const success = { outcome: 'success', problems: [] };
+const prefixes = ['10.90.0.0/16=10.91.0.0/16'];
+
+async function start(options?: ClusterOptions): Promise<void> {
+  const saved = await savedCluster(3, 2, options);
+  practice = saved.practice;
+  await practice.workspace.saveSpec(yaml(saved.spec));
+  await createSentinel(practice, 'master-1');
+}
+
+const currentSpec = async (): Promise<ClusterSpec> => parseSpecOrThrow(await practice.workspace.readSpec());
+
+/** Cuts the power, and boots the hosts in 10.91.0.0/16, or with the given addresses. */
+const relocate = (addresses?: Readonly<Record<string, string>>) =>
+  practice.hosts.readdress(
+    new Map(
+      addresses
+        ? Object.entries(addresses)
+        : practice.hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace('10.90.', '10.91.')]),
+    ),
+  );
+
+async function buildRequest(input: MoveInput, given?: ClusterSpec) {
+  const spec = given ?? (await currentSpec());
+  const context = {
+    connectOptions: await practice.connectOptions(),
+    maskSecrets: String,
+    addToMask: () => undefined,
+    who: 'ops',
+  };
+  return moveRequest({ ...context, workspace: practice.workspace, spec, yaml: yaml(spec) }, input, signal);
+}
+
+const move = async (input: MoveInput = { prefixes }, options: OperateOptions = {}) =>
+  practice.operate(await buildRequest(input, options.spec), { spec: await currentSpec(), ...options });
+
+const refusals = (work: Promise<unknown>) =>
+  work.then(
+    () => [],
+    (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : [String(error)]),
+  );
+
+async function listFindings(): Promise<string[]> {
+  const { health } = await practice.readStatus(await currentSpec());
+  return (health?.findings ?? []).flatMap(({ severity, problem }) =>
+    severity === 'advice' ? [] : `${problem.host ?? ''} ${problem.code}`.trim(),
+  );
+}
+
+/** The files of the cluster that name an address in the old network. */
+function listOldFiles(): string[] {
+  return practice.hosts.all.flatMap(({ name }) =>
+    practice
+      .onHost(name)
+      .listDiskContents()
+      .map((line) => line.split(' ')[0] ?? '')
+      .filter(
+        (path) =>
+          !/barque-before-|\/(before|backups|commands)\//.test(path) && practice.onHost(name).readFile(path)?.includes('10.90.'),
+      )
+      .map((path) => `${name} ${path}`),
+  );
+}
+
+/** Checks that this is the same cluster as before, and healthy at the hosts' addresses. */
+async function expectMoved(before: Awaited<ReturnType<typeof readClusterView>>): Promise<void> {
+  const addressOf = (node: string) => practice.hosts.all.find(({ name }) => name === node)?.nodeAddress;
+  const nodes = before?.nodes.map((node) => ({ ...node, address: addressOf(node.name) }));
+  expect(await readClusterView(practice, 'master-2')).toEqual({ ...before, nodes });
+  await expectHealthy();
+}
+
+async function expectHealthy(): Promise<void> {
+  expect(await listFindings()).toEqual([]);
+  expect(await practice.deploy({ spec: await currentSpec() })).toMatchObject({ result: success, changes: 0 });
+}
+
+async function applyObject(object: object): Promise<void> {
+  practice.onHost('master-1').writeFile('/root/object.yaml', yaml(object));
+  await kubectl(practice, 'master-1', 'apply', '-f', '/root/object.yaml');
+  practice.onHost('master-1').removeFile('/root/object.yaml');
+}
+
+const readSystemObjects = async () =>
+  (await kubectl(practice, 'master-1', 'get', 'configmaps,daemonsets', '--all-namespaces', '-o', 'json')).output;
+
+describe.each(['external', 'stacked'] as const)('a cluster with %s etcd', (topology) => {
+  it('moves to another network with expired certificates, and restores a backup from before', async () => {
+    await start({ topology });
+    const before = await readClusterView(practice, 'master-2');
+    const backup = '20260131-093005';
+    expect(await practice.operate({ operation: 'back-up', name: backup }, { spec: await currentSpec() })).toMatchObject(success);
+    for (const { name } of practice.hosts.all) practice.onHost(name).expireCertificates();
+    await relocate();
+    expect(await listFindings()).toContain('master-1 health.address-gone');
+
+    expect(await move()).toMatchObject(success);
+    await expectMoved(before);
+    expect(listOldFiles()).toEqual([]);
+    expect(await readSystemObjects()).not.toContain('10.90.');
+    expect(await readFile(join(practice.workspace.exports, 'admin.conf'), 'utf8')).toContain('https://10.91.0.10:6443');
+    expect(await refusals(move())).toEqual(['move.nothing']);
+
+    const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' } as const;
+    expect(await practice.operate(restore, { spec: await currentSpec() })).toMatchObject(success);
+    expect(await readClusterView(practice, 'master-2')).toMatchObject({ uid: before?.uid, namespaces: before?.namespaces });
+    await expectHealthy();
+    expect(await readSystemObjects()).not.toContain('10.90.');
+  });
+
+  it('moves with two masters swapped, though it is interrupted after every step', async () => {
+    await start({ topology });
+    const before = await readClusterView(practice, 'master-2');
+    await relocate({ 'master-1': '10.90.0.12', 'master-2': '10.90.0.11' });
+    const list = '10.90.0.11 10.90.0.12\n10.90.0.12 10.90.0.11';
+    const interruptions = await runWithInterruptions((options) => move({ list }, options));
+    expect(listInterruptedSteps(interruptions)).toEqual(
+      expect.arrayContaining([
+        'stop-for-move/master-1',
+        'recover-etcd/master-2',
+        'restore-etcd/master-3',
+        'restart-kubelet/worker-1',
+      ]),
+    );
+    await expectMoved(before);
+  });
+});
+
+it('refuses before it changes anything', async () => {
+  await start();
+  const disks = () => practice.hosts.all.map(({ name }) => practice.onHost(name).listDiskContents());
+  expect(await refusals(move({ vip: '10.90.0.9' }))).toEqual(['move.still-running']);
+  await relocate();
+  const [before, spec] = [disks(), await currentSpec()];
+  expect(await refusals(move({ prefixes, list: 'master-1 10.91.0.12' }))).toEqual(['move.duplicate']);
+  expect(await refusals(move({ prefixes, list: 'master-1 10.91.0.12\nmaster-2 10.91.0.11' }))).not.toEqual([]);
+  expect(await refusals(move({ prefixes, vip: '10.92.0.10' }))).toContain('check.vip-outside');
+  expect(await refusals(move({ list: '10.91.0.77' }))).toEqual(['move.unknown-host']);
+  expect([disks(), await currentSpec()]).toEqual([before, spec]);
+  practice.onHost('master-3').cutPower();
+  expect(await refusals(move({ prefixes, skipUnreachable: true }))).toEqual(['ssh.unreachable', 'move.master-missing']);
+});
+
+it('skips an unreachable worker on request, and moves it later while the cluster runs', async () => {
+  await start();
+  const before = await readClusterView(practice, 'master-2');
+  await relocate();
+  practice.onHost('worker-2').cutPower();
+  expect(await refusals(move())).toEqual(['ssh.unreachable', 'move.worker-missing']);
+  expect(await move({ prefixes, skipUnreachable: true })).toMatchObject(success);
+  await practice.onHost('worker-2').start();
+  expect(await listFindings()).toContain('worker-2 health.move-unfinished');
+
+  const stopped: string[] = [];
+  const onPlanned: OperateOptions['onPlanned'] = ({ plan }) =>
+    void stopped.push(...plan.steps.flatMap(({ title, host }) => (title === 'stop-for-move' ? host : [])));
+  expect(await move({}, { onPlanned })).toMatchObject(success);
+  expect(stopped).toEqual(['worker-2']);
+  await expectMoved(before);
+  expect(listOldFiles()).toEqual([]);
+});
+
+it('finds nodes by plain addresses, keeps manual edits and webhooks, and lists the objects with an old address', async () => {
+  await start();
+  const webhooks = [{ name: 'policy.example', rules: [{ resources: ['pods'] }] }];
+  await applyObject({
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingWebhookConfiguration',
+    metadata: { name: 'policy' },
+    webhooks,
+  });
+  await applyObject({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'app', namespace: 'default' },
+    data: { db: '10.90.7.7' },
+  });
+  const worker = practice.onHost('worker-1');
+  worker.writeFile(layout.kubeletConfig, `${worker.readFile(layout.kubeletConfig) ?? ''}maxPods: 200\n`);
+  await relocate();
+  const list = practice.hosts.all.map(({ nodeAddress }) => nodeAddress).toReversed();
+  expect(await move({ list: list.join('\n'), vip: '10.91.0.99' })).toMatchObject({
+    outcome: 'success',
+    problems: [{ code: 'move.old-objects', params: { objects: ['ConfigMap default/app: 10.90.7.7'] } }],
+  });
+  expect(worker.readFile(layout.kubeletConfig)).toContain('maxPods: 200');
+  const { output } = await kubectl(
+    practice,
+    'master-1',
+    'get',
+    'validatingwebhookconfigurations',
+    '-o',
+    'jsonpath={.items[0].webhooks}',
+  );
+  expect(JSON.parse(output)).toEqual(webhooks);
+});
+
+it('recognises hosts by their keys when they have swapped their SSH addresses', async () => {
+  await start({ transport: 'SSH' });
+  const before = await readClusterView(practice, 'master-2');
+  const spec = await currentSpec();
+  const [first, second] = practice.hosts.all;
+  // the SSH addresses of practice hosts differ in their port
+  await practice.restart(async () => {
+    for (const [host, other] of [
+      [first, second],
+      [second, first],
+    ]) {
+      const path = hostFile(practice.hosts.dir, host?.name ?? '');
+      await writeFile(path, JSON.stringify({ ...(JSON.parse(await readFile(path, 'utf8')) as object), port: other?.port }));
+    }
+  });
+  await relocate({ 'master-1': '10.90.0.12', 'master-2': '10.90.0.11' });
+  practice.operator = { onFirstContact: () => false };
+  expect(await listFindings()).toEqual(expect.arrayContaining(['master-1 health.host-moved', 'master-2 health.host-moved']));
+  expect(await refusals(move())).toEqual(['move.wrong-host', 'move.wrong-host']);
+
+  const swapped = new Map([
+    [first?.name, second],
+    [second?.name, first],
+  ]);
+  const nodes = spec.nodes.map((row) => {
+    const { port = row.port, nodeAddress = row.nodeAddress } = swapped.get(row.name) ?? {};
+    return { ...row, port, nodeAddress };
+  });
+  expect(await move({}, { spec: { ...spec, nodes } })).toMatchObject(success);
+  await expectMoved(before);
+});
+
+it.each([
+  [
+    'HAProxy and a registry',
+    { endpoint: { kind: 'keepalived', address: '10.90.0.10', balancer: 'haproxy' }, registry: { kind: 'cluster' } },
+  ],
+  [
+    'an external load balancer and Calico',
+    { endpoint: { kind: 'external', address: '10.90.0.9' }, network: { plugin: { kind: 'calico' } } },
+  ],
+  ['a load balancer on each node', { endpoint: { kind: 'node-local' } }],
+])('moves a cluster with %s', async (_, settings) => {
+  practice = await startPractice(3, 1, 1000, 'memory');
+  const document = { ...practice.spec, ...settings };
+  await practice.workspace.saveSpec(yaml(document));
+  expect((await practice.deploy({ spec: clusterSpec.parse(document) })).result).toMatchObject(success);
+  const before = await readClusterView(practice, 'master-2');
+  await relocate();
+  expect(await move()).toMatchObject(success);
+  await expectMoved(before);
+  expect(listOldFiles()).toEqual([]);
+});

@@ -1,0 +1,232 @@
+import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
+import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
+import { type ClusterRecord, identityOf, isDeployed } from '../../../../shared/cluster/record.ts';
+import { assembleSite, type Site } from '../../../../shared/cluster/site.ts';
+import { deriveClusterState } from '../../../../shared/cluster/state.ts';
+import { isWorking } from '../../../../shared/cluster/status.ts';
+import { editedFiles } from '../../../../shared/health/drift.ts';
+import { listTrackedResources } from '../../../../shared/health/tracked.ts';
+import type { Observed } from '../../../../shared/model/observed.ts';
+import { moveOperation } from '../../../../shared/operations/move/definition.ts';
+import { listMovedLeaves, move } from '../../../../shared/operations/move/move.ts';
+import { listEditedInPlace } from '../../../../shared/operations/move/node-files.ts';
+import { findOldAddresses, listOldSettings } from '../../../../shared/operations/move/old-addresses.ts';
+import type { MoveRequest } from '../../../../shared/operations/move/request.ts';
+import { checkTargets, hasTargets, recordWithTargets, withTargets } from '../../../../shared/operations/move/targets.ts';
+import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
+import { changeSummary } from '../../../../shared/operations/summary.ts';
+import { warning } from '../../../../shared/preflight/check.ts';
+import { problem, type Problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { resolveNode } from '../../../../shared/spec/resolve.ts';
+import { noBundle } from '../../bundle/no-bundle.ts';
+import { parseTrackedFiles, trackedFileRequests } from '../../cluster/examine/tracked-files.ts';
+import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
+import { observeForPreflight } from '../../cluster/observe.ts';
+import { queryClusterStatus } from '../../cluster/status.ts';
+import type { Fleet } from '../../hosts/fleet.ts';
+import { checkCurrentHealth, healthCheckTimeoutSeconds } from '../../reports/export/current-health.ts';
+import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { concurrently } from '../../util/concurrently.ts';
+import { readRecord } from '../../workspace/record.ts';
+import { deleteRenewal } from '../../workspace/renewal-record.ts';
+import type { Workspace } from '../../workspace/workspace.ts';
+import { runQueries } from '../cluster-operation.ts';
+import { refuseStaleRecord } from '../current-record.ts';
+import { createContextFactory, type Deployment, diffPlan, listChangingSteps } from '../deployment.ts';
+import { loadSpecWithAccess, pickMasterToQuery } from '../existing-cluster.ts';
+import { writeReport } from '../handover.ts';
+import type { Prepare } from '../prepared-run.ts';
+import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
+import { refuseWrongClock } from '../renew/renew.ts';
+import { copyNewestSnapshot } from './copy-snapshot.ts';
+import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
+import { searchOldAddresses } from './search.ts';
+import { saveMovedSpec, updateExports } from './workspace.ts';
+
+/** The record of a cluster that can be moved. @throws {ProblemError} `move.unsupported` */
+export async function readMovableRecord({ dir }: Workspace): Promise<ClusterRecord> {
+  const record = await readRecord(dir);
+  if (!isDeployed(record)) throw new ProblemError(problem('move.unsupported', { reason: 'no-record' }));
+  // its etcd member may or may not be in the others' data
+  const joining = record.nodes.filter(({ master, joined }) => master && !joined);
+  throwAll(joining.map(({ name: host }) => problem('move.unsupported', { reason: 'joining-master' }, { host })));
+  return record;
+}
+
+/**
+ * Plans a move. The workspace gets the new addresses before the first step: if the move fails, the status, a repair and a restore
+ * still reach the hosts.
+ */
+export const prepareMove: Prepare<MoveRequest> = async (request, context, signal) => {
+  const { workspace, connectOptions, stage } = context;
+  const { uid } = workspace.cluster;
+  const stored = await readMovableRecord(workspace);
+  throwAll(checkTargets(stored.spec, request));
+  const hasBegun = hasTargets(stored, request);
+  const record = recordWithTargets(stored, request);
+  const spec = withTargets(await loadSpecWithAccess(workspace, context.spec), request);
+  const storedPki = await loadClusterPki(workspace);
+  if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
+
+  const fleet = await context.connect(spec, { hostKeys: expectMovedKeys(connectOptions.hostKeys, request.hosts) });
+  throwAll(checkConnections(record, fleet.unreachable, request));
+  stage('survey'); // probes the hosts
+  const renewedAt = parseBackupTime(request.ordered);
+  const leaves = listMovedLeaves({ spec, nodes: listNamedNodes(spec, record) }, record, request);
+  const isIssued = hasBegun && stored.renewedAt === renewedAt && leaves.every((leaf) => isValid(storedPki, leaf));
+  // keys take seconds to generate, and so does waiting for an etcd that is down
+  const [{ facts, observed }, pki] = await Promise.all([
+    observeForPreflight(spec, fleet, signal),
+    isIssued ? storedPki : reissueLeafCertificates(storedPki, spec, leaves, new Date(), signal),
+  ]);
+
+  stage('check');
+  await refuseStaleRecord(workspace, stored, fleet, observed, signal);
+  refuseWrongClock([...facts.values()]);
+  const state = deriveClusterState(uid, record, observed);
+  const checkState = (latest: Observed) => throwAll(checkClusterState(uid, stored, record, latest, request));
+  const trust = await ensureNodeTrust(workspace, spec);
+  const first = request.strategy === 'catch-up' ? pickMasterToQuery(observed, record) : undefined;
+  const site = { ...assembleSite(spec, uid, facts, noBundle.manifest, { record, first }), trust: trust?.publicKeys };
+  const cluster = { ...site, record, state, observed, backups: [] };
+  const answerTo = await runQueries(move.queries?.(cluster, request) ?? [], fleet, signal);
+
+  stage('plan');
+  const planned = move.plan(cluster, request, answerTo);
+  // a cluster that runs at its old addresses also fails the checks of the new ones
+  checkState(observed);
+  throwAll(planned.refused);
+  const plan = buildPlan(site, planned.steps);
+  const deferred = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets } };
+  const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: () => deferred });
+
+  stage('compare');
+  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const edits = await findOverwrittenEdits({ site, fleet, plan, diffs }, record, signal);
+  if (!request.discardEdits && !hasBegun) throwAll(edits);
+  const old = findOldAddresses(site, request);
+  const settings = old ? listOldSettings(spec, old) : [];
+  const warnings = [...planned.warnings, ...edits, ...(settings.length > 0 ? [problem('move.old-settings', { settings })] : [])];
+  const atFirstStep = { ...(planned.recordAtStart?.(record) ?? record), renewedAt };
+
+  const deployment: Deployment = {
+    ...{ workspace, spec, fleet, site, state, plan, diffs, contextOf },
+    recordTransition: {
+      stored,
+      atBegin: stored,
+      atEnd: ({ seen }) => planned.recordOnSuccess({ ...atFirstStep, ...(seen && { seen }) }),
+    },
+    confirm: (latest) => checkState(latest.observed),
+    begin: async () => {
+      await moveHostKeys(workspace.knownHosts, request.hosts);
+      await saveMovedSpec(workspace, spec, request);
+      await saveClusterPki(workspace, pki, storedPki);
+      return atFirstStep;
+    },
+    extension: {
+      handlers: { 'newest-snapshot': copyNewestSnapshot(fleet, request.ordered) },
+      verdict: (result) => result,
+      stop: () => undefined,
+    },
+    finish: async () => {
+      await updateExports(workspace, spec, plan);
+      // the move has replaced the certificates of an unfinished renewal
+      if (request.strategy === 'all-at-once') await deleteRenewal(workspace.dir);
+    },
+    findNotices: async (abort) => {
+      const master = fleet.nodes.get(site.first.name);
+      return old && master ? searchOldAddresses(workspace, master, old, abort) : [];
+    },
+    bundle: noBundle,
+    secrets: connectOptions.secrets,
+    accepted: [],
+    warnings: warnings.map((cause) => ({ check: request.operation, ...warning(cause) })),
+  };
+  const notes = planned.notes?.(Date.now()) ?? [];
+  return {
+    deployment,
+    start: 'if-confirmed',
+    notes,
+    summary: (language) => [...notes.map((note) => note[language]), changeSummary(listChangingSteps(deployment), language)],
+    afterSuccess: async () => {
+      const status = (abort: AbortSignal) => queryClusterStatus(workspace, spec, fleet, abort);
+      const timeoutSeconds = healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor);
+      const health = await checkCurrentHealth(workspace, { status, mask: context.maskSecrets, timeoutSeconds }, signal);
+      await writeReport(workspace, spec, health, signal);
+    },
+  };
+};
+
+const listNamedNodes = (spec: ClusterSpec, record: ClusterRecord) =>
+  spec.nodes.map((row) => ({ ...resolveNode(spec, row), hostname: identityOf(record, row.name)?.hostname ?? row.name }));
+
+/** Whether the workspace has a certificate that is valid now. An earlier attempt may have had a wrong clock. */
+function isValid({ certificates }: ClusterPki, { names }: Leaf): boolean {
+  const pem = certificates[names.certificate];
+  if (pem === undefined) return false;
+  const { notBefore, notAfter } = describeCertificate(pem);
+  return notBefore.getTime() <= Date.now() && Date.now() < notAfter.getTime();
+}
+
+/** Only a worker at whose address nothing answers can be skipped. Any other failure may be another host. */
+function checkConnections(
+  record: ClusterRecord,
+  failures: readonly Problem[],
+  { hosts, skipUnreachable }: MoveRequest,
+): Problem[] {
+  const isMaster = ({ host = '' }: Problem) => identityOf(record, host)?.master === true;
+  const unreachable = failures.filter(({ code }) => code === 'ssh.unreachable');
+  const workers = skipUnreachable ? [] : unreachable.filter((cause) => !isMaster(cause));
+  return [
+    ...failures.filter((cause) => !unreachable.includes(cause)).map((cause) => explainHostKey(cause, hosts)),
+    ...unreachable.filter(isMaster).flatMap((cause) => [cause, problem('move.master-missing', {}, { host: cause.host })]),
+    ...workers,
+    ...(workers.length > 0 ? [problem('move.worker-missing', { nodes: workers.flatMap(({ host }) => host ?? []) })] : []),
+  ];
+}
+
+/** Skipped workers need a running cluster. Any other move needs one that is down, unless that move has started it. */
+function checkClusterState(
+  uid: string,
+  stored: ClusterRecord,
+  record: ClusterRecord,
+  observed: Observed,
+  request: MoveRequest,
+): Problem[] {
+  if (request.strategy === 'all-at-once') {
+    const hasStarted = stored.renewedAt === parseBackupTime(request.ordered) || hasTargets(stored, request);
+    return !hasStarted && observed.hosts.some(({ etcd }) => etcd?.hasLeader) ? [problem('move.still-running', {})] : [];
+  }
+  const state = deriveClusterState(uid, record, observed);
+  const { en, zh } = moveOperation.titles;
+  return isWorking(state)
+    ? []
+    : [problem('cluster.not-now', { operation: request.operation, state: state.kind, en: en.name, zh: zh.name })];
+}
+
+/** The manual edits in files that the plan writes from their templates. */
+async function findOverwrittenEdits(
+  { site, fleet, plan, diffs }: Pick<Deployment, 'fleet' | 'plan' | 'diffs'> & { readonly site: Site },
+  record: ClusterRecord,
+  signal: AbortSignal,
+): Promise<Problem[]> {
+  const written = new Set(
+    plan.steps.flatMap(({ id, host }) =>
+      (diffs.get(id) ?? []).flatMap(({ state, resource }) =>
+        state === 'unsatisfied' && resource.kind === 'file' ? [`${host} ${resource.path}`] : [],
+      ),
+    ),
+  );
+  const found = await concurrently(site.nodes, 64, async (node) => {
+    const tracked = listTrackedResources(record, node);
+    const answers = await fleet.nodes.get(node.name)?.request(trackedFileRequests(tracked.files), signal);
+    const kept = listEditedInPlace(site.spec, node);
+    return (answers ? editedFiles({ tracked, inspection: parseTrackedFiles(tracked.files, answers) }) : [])
+      .filter(({ path }) => written.has(`${node.name} ${path}`) && !kept.includes(path))
+      .map(({ path }) => problem('drift.edit-overwritten', { path }, { host: node.name }));
+  });
+  return found.flat();
+}

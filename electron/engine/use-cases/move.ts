@@ -1,0 +1,144 @@
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
+import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { limits } from '../../../shared/model/limits.ts';
+import { addressOrName } from '../../../shared/model/scalars.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
+import { type AddressEntry, listProblem, parseAddressList, vipName } from '../../../shared/operations/move/address-list.ts';
+import type { MoveRequest } from '../../../shared/operations/move/request.ts';
+import {
+  applyEntries,
+  checkTargets,
+  chooseStrategy,
+  hasTargets,
+  listUnmovedNodes,
+  locationOf,
+  type Targets,
+  withTargets,
+} from '../../../shared/operations/move/targets.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { normalizeInput } from '../../../shared/spec/draft/normalize.ts';
+import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
+import { withVault } from '../hosts/connection-context.ts';
+import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
+import { readTrustedKeys } from '../operations/move/host-keys.ts';
+import { nameAddresses } from '../operations/move/locate.ts';
+import { readMovableRecord } from '../operations/move/prepare.ts';
+import { readUpToLimit } from '../util/read-up-to-limit.ts';
+import { listPastRuns } from '../workspace/journal/run-request.ts';
+import { hasChangedHosts } from '../workspace/record.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+import type { ClusterAccess } from './session.ts';
+
+/** The new addresses as the operator has given them. They take precedence over those of the session's spec. */
+export interface MoveInput extends Pick<MoveRequest, 'skipUnreachable' | 'discardEdits'> {
+  readonly list?: string | undefined;
+  /** Each as `OLD/24=NEW/24`. */
+  readonly prefixes?: readonly string[];
+  /** The endpoint's new address. */
+  readonly vip?: string | undefined;
+}
+
+/**
+ * Builds the request of a move. An unfinished move is continued: its old addresses still count as the old ones, so the same input
+ * gives the same request. Hosts are contacted only for addresses without a name.
+ * @throws {ProblemError} `move.*`, `spec.*`, `ssh.*`
+ */
+export async function moveRequest(access: ClusterAccess, input: MoveInput, signal: AbortSignal): Promise<MoveRequest> {
+  const { workspace, connectOptions } = access;
+  const { skipUnreachable = false, discardEdits = false } = input;
+  const record = await readMovableRecord(workspace);
+  const unfinished = await findUnfinishedMove(workspace, record);
+  const spec = await loadSpecWithAccess(workspace, access.spec);
+  const initial = await listInitialTargets(access, record, unfinished);
+  const search = { spec, hosts: initial.hosts, connectOptions, skipUnreachable };
+  const entries = await withVault(workspace, access, () => nameAddresses(parseInput(input, record), search, signal));
+  const { targets, problems } = applyEntries(initial, entries);
+  throwAll(problems);
+  throwAll(checkTargets(record.spec, targets));
+  parseSpecOrThrow(yaml(withTargets(record.spec, targets)));
+  const strategy = unfinished?.strategy ?? chooseStrategy(record, targets);
+  if (strategy === undefined) throw new ProblemError(problem('move.nothing', {}));
+  const ordered = unfinished?.ordered ?? formatBackupName(new Date());
+  return { operation: 'move', ordered, strategy, ...targets, skipUnreachable, discardEdits };
+}
+
+/** @throws {ProblemError} `move.list` */
+function parseInput({ list = '', prefixes = [], vip = '' }: MoveInput, { nodes }: ClusterRecord): AddressEntry[] {
+  const { entries, problems } = parseAddressList(list, nodes);
+  throwAll(problems);
+  const options = prefixes.map((text): AddressEntry => {
+    const [entry, other] = parseAddressList(text, []).entries;
+    if (entry?.kind !== 'prefix' || other) throw new ProblemError(listProblem(0, 'one-prefix', text));
+    return { ...entry, line: 0 };
+  });
+  const to = normalizeInput(vip);
+  if (to !== '' && !addressOrName.safeParse(to).success) throw new ProblemError(listProblem(0, 'not-an-address', to));
+  return [...options, ...entries, ...(to === '' ? [] : [{ line: 0, kind: 'named', name: vipName, to } as const])];
+}
+
+/** The latest move of the whole cluster, if it has changed the workspace and has not finished. */
+async function findUnfinishedMove(workspace: Workspace, record: ClusterRecord): Promise<MoveRequest | undefined> {
+  const hasUnmovedMaster = listUnmovedNodes(record).some(({ master }) => master);
+  for await (const { run, request, outcome } of listPastRuns(workspace)) {
+    if (request.operation !== 'move') {
+      if (outcome === 'success' && !hasUnmovedMaster) return undefined;
+    } else if (await hasChangedHosts(workspace, run)) {
+      // the record is saved just before the journal ends
+      const isFinished = outcome === 'success' || (hasTargets(record, request) && !hasUnmovedMaster);
+      return isFinished || request.strategy !== 'all-at-once' ? undefined : request;
+    }
+  }
+  return undefined;
+}
+
+/** Every node from its recorded address to that in the given spec. */
+async function listInitialTargets(
+  { workspace, spec }: ClusterAccess,
+  record: ClusterRecord,
+  unfinished: Targets | undefined,
+): Promise<Targets> {
+  const trustedKeys = await readTrustedKeys(workspace.knownHosts);
+  const [stored, given] = [parseSpecOrThrow(await workspace.readSpec()), spec].map(
+    ({ nodes }) => new Map(nodes.map((row) => [row.name, locationOf(row)])),
+  );
+  const earlier = new Map(unfinished?.hosts.map((host) => [host.name, host]));
+  return {
+    hosts: record.spec.nodes.map((row) => {
+      const { name } = row;
+      const recorded = locationOf(row);
+      const { from = recorded, hostKeys = trustedKeys(recorded, stored?.get(name) ?? recorded) } = earlier.get(name) ?? {};
+      return { name, from, to: given?.get(name) ?? recorded, hostKeys };
+    }),
+    endpoint: {
+      from: unfinished?.endpoint.from ?? record.spec.endpoint.address,
+      to: (spec.endpoint.kind === record.spec.endpoint.kind ? spec : record.spec).endpoint.address,
+    },
+  };
+}
+
+/** Reads a list of new addresses from a file, in any encoding of Windows or Excel. @throws {ProblemError} `move.list` */
+export async function readAddressList(source: string | AsyncIterable<Buffer>, signal: AbortSignal): Promise<string> {
+  const content = typeof source === 'string' ? await readFile(source, signal) : await readStream(source);
+  if ('size' in content) throw new ProblemError(listProblem(0, 'too-long'));
+  const decoded = decodeFile(content);
+  if (!('text' in decoded)) throw new ProblemError(listProblem(0, 'not-text'));
+  return decoded.text;
+}
+
+const readFile = (path: string, signal: AbortSignal) =>
+  readUpToLimit(path, limits.fileBytes, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+    throw new ProblemError(listProblem(0, 'unreadable', `${reason} ${path}`));
+  });
+
+async function readStream(stream: AsyncIterable<Buffer>): Promise<Buffer | { readonly size: number }> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of stream) {
+    if ((size += chunk.length) > limits.fileBytes) return { size };
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}

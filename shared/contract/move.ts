@@ -1,0 +1,32 @@
+import { z } from 'zod';
+import { limits } from '../model/limits.ts';
+import { moveRequest } from '../operations/move/request.ts';
+import { call, stream } from './define.ts';
+import { operationPreview } from './operations.ts';
+import { path } from './scalars.ts';
+
+/** Gives a cluster that is down the new addresses of its hosts. */
+export const move = {
+  /**
+   * Reads the new addresses, and plans the move. The request comes before its plan. Changes nothing. Without addresses it plans
+   * the rest of an unfinished move.
+   * @throws `move.*`, `check.*`, `ssh.*`
+   */
+  'move.preview': stream(
+    z.strictObject({
+      dir: path,
+      /** On each line a node and its new address, an old and a new address or network, or an address alone. */
+      list: z.string().max(limits.listCharacters),
+      /** The endpoint's new address; empty if it stays, or follows from the list. */
+      vip: z.string().max(300),
+      skipUnreachable: z.boolean(),
+      discardEdits: z.boolean(),
+    }),
+    z.discriminatedUnion('type', [
+      ...operationPreview.options,
+      z.strictObject({ type: z.literal('request'), request: moveRequest }),
+    ]),
+  ),
+  /** Starts a previewed move as a run, and returns at once. `runs.resume` continues an interrupted one. */
+  'move.begin': call(z.strictObject({ dir: path, request: moveRequest }), z.strictObject({ run: z.string() })),
+};

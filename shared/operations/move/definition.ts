@@ -1,0 +1,27 @@
+import { engineOperation } from '../operation.ts';
+import { moveRequest } from './request.ts';
+import * as steps from './steps.ts';
+
+/** Gives a cluster the new addresses of its hosts. The cluster's state says little: it is observed at addresses that it has not had. */
+export const moveOperation = engineOperation(moveRequest, {
+  steps: Object.values(steps),
+  // earlier requests have the old addresses
+  supersedesEarlierRuns: true,
+  titles: {
+    en: { name: 'Move', running: 'Moving to the new addresses', success: 'Cluster moved', failed: 'The move stopped' },
+    zh: { name: '更换 IP', running: '正在更换集群 IP', success: '集群 IP 已更换', failed: '更换 IP 已停止' },
+  },
+  display: {
+    result: {
+      next: 'overview',
+      note: {
+        en: 'Hand out the kubeconfig again, and make a backup.',
+        zh: '请重新分发 kubeconfig，并备份集群。',
+      },
+    },
+  },
+  successMessage: (_, { exports }) => ({
+    en: `The cluster runs at its new addresses. Hand out the kubeconfigs in ${exports} again, and make a backup.`,
+    zh: `集群已在新 IP 上运行。请重新分发 ${exports} 中的 kubeconfig，并备份集群。`,
+  }),
+});

@@ -1,0 +1,47 @@
+// Replaces the addresses in the files that kubeadm wrote, and keeps the rest, which an operator may have edited. Each function
+// finds the old address by its place in the file, so applying it twice changes nothing, even if two hosts have swapped addresses.
+import type { Peer } from '../../spec/resolve.ts';
+import { etcdPeerUrl } from '../../model/etcd-member.ts';
+
+/** Replaces every occurrence of the address that `pattern` captures; undefined if the text has none. */
+function replaceOwnAddress(text: string, pattern: RegExp, address: string): string | undefined {
+  const old = pattern.exec(text)?.[1];
+  return old === undefined
+    ? undefined
+    : text.replace(/(?<![\d.])\d+(?:\.\d+){3}(?![\d.])/g, (one) => (one === old ? address : one));
+}
+
+/** The API server's manifest: its flag, its probes, and kubeadm's annotation. Without the flag it detects its address. */
+export const readdressApiServer = (manifest: string, { nodeAddress }: Peer): string =>
+  replaceOwnAddress(manifest, /^[^#\n]*--advertise-address=([\d.]+)/m, nodeAddress) ?? manifest;
+
+/** kubeadm-flags.env. */
+export const readdressKubeletFlags = (flags: string, { nodeAddress }: Peer): string | undefined =>
+  replaceOwnAddress(flags, /--node-ip=([\d.]+)/, nodeAddress);
+
+/** A stacked member's manifest, or the environment file of an external member. */
+export const readdressEtcd = (settings: string, { nodeAddress }: Peer, masters: readonly Peer[]): string | undefined =>
+  replaceOwnAddress(
+    settings,
+    /(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=https:\/\/([\d.]+)/,
+    nodeAddress,
+  )
+    // a member with data ignores the list, but it must stay valid
+    ?.replace(/(?<=--initial-cluster=|^ETCD_INITIAL_CLUSTER=)[^\s"']+/m, (members) =>
+      members
+        .split(',')
+        .flatMap((member) => masters.filter(({ hostname }) => member.startsWith(`${hostname}=`)))
+        .map((master) => `${master.hostname}=${etcdPeerUrl(master.nodeAddress)}`)
+        .join(','),
+    );
+
+/** A CNI's manifest: the API's address, as a container's variable or in a ConfigMap. */
+export const readdressCniManifest = (manifest: string, endpoint: string): string =>
+  manifest.replace(/(?<=name: KUBERNETES_SERVICE_HOST\s+value: |KUBERNETES_SERVICE_HOST: )\S+/g, endpoint);
+
+/** The kubelet's configuration, with another resolv.conf for pods if it has one of `replaceable`. */
+export const withResolvConf = (config: string, path: string, replaceable: readonly string[]): string =>
+  config.replace(/(?<=^resolvConf: )\S+/m, (current) => (replaceable.includes(current) ? path : current));
+
+/** The image of a static pod. */
+export const parseImage = (manifest: string): string | undefined => /^[ -]*image: "?(\w[\w./:@-]*)/m.exec(manifest)?.[1];

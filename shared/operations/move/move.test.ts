@@ -1,0 +1,158 @@
+import { describe, expect, test } from 'vitest';
+import { buildObservedHosts, buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { buildAllFacts, buildTestBundle, buildTestSpec, clusterUid, type FixtureOptions } from '../../../test/fixtures/site.ts';
+import { assembleSite } from '../../cluster/site.ts';
+import { etcdSettingsPath } from '../../health/tracked.ts';
+import type { HostFacts } from '../../model/facts.ts';
+import { layout } from '../../model/layout.ts';
+import { nameOf } from '../../plan/resources/kind-of.ts';
+import { buildPlan } from '../planner/plan.ts';
+import { planWith, type Respond } from '../queries.fixture.ts';
+import { parseAddressList } from './address-list.ts';
+import { readdressApiServer, readdressEtcd } from './kubeadm-files.ts';
+import { move } from './move.ts';
+import { chooseNewestLog } from './recover-etcd.ts';
+import { applyEntries, locationOf, recordWithTargets } from './targets.ts';
+
+const ordered = '20260131-103005';
+const newSite = '10.0.0.0/24 10.2.0.0/24\n10.1.0.0/24 10.3.0.0/24';
+
+const apiServerManifest = (address: string) => `metadata:
+  annotations:
+    kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: ${address}:6443
+spec:
+  containers:
+  - command:
+    - --advertise-address=${address}
+    - --oidc-issuer-url=https://10.0.0.110
+    livenessProbe:
+      httpGet:
+        host: ${address}
+`;
+
+const etcdManifest = (address: string, members: string) => `spec:
+  containers:
+  - command:
+    - --initial-advertise-peer-urls=https://${address}:2380
+    - --initial-cluster=${members}
+    - --listen-client-urls=https://127.0.0.1:2379,https://${address}:2379
+    image: registry.k8s.io/etcd:3.6.5-0
+`;
+
+const oldMembers = 'm1=https://10.0.0.11:2380,m2=https://10.0.0.12:2380';
+
+interface Case extends FixtureOptions {
+  readonly list?: string;
+  readonly facts?: Readonly<Record<string, Partial<HostFacts>>>;
+  readonly respond?: Respond;
+}
+
+/** Plans the move of a cluster whose hosts have booted with new addresses. */
+function planMove({ list = newSite, facts = {}, respond, ...options }: Case = {}) {
+  const stored = buildTestRecord(buildTestSpec(options));
+  const hosts = stored.spec.nodes.map((row) => ({ name: row.name, from: locationOf(row), to: locationOf(row), hostKeys: [] }));
+  const initial = { hosts, endpoint: { from: '10.0.0.5', to: '10.0.0.5' } };
+  const { targets } = applyEntries(initial, parseAddressList(list, stored.nodes).entries);
+  const record = recordWithTargets(stored, targets);
+  const { spec } = record;
+  const marked = Object.fromEntries(spec.nodes.map(({ name }) => [name, { cluster: clusterUid, ...facts[name] }]));
+  const site = assembleSite(spec, clusterUid, buildAllFacts(spec, marked), buildTestBundle(spec), { record });
+  const cluster = {
+    ...site,
+    record,
+    state: { kind: 'silent' as const, said: [] },
+    observed: buildObservedHosts(spec),
+    backups: [],
+  };
+  const asBooted: Respond = ({ host, argv: [program, ...args] }) => {
+    const address = hosts.find(({ name }) => name === host)?.from.address ?? '';
+    const files: Readonly<Record<string, string>> = {
+      [layout.kubeletFlags]: `KUBELET_KUBEADM_ARGS="--node-ip=${address}"\n`,
+      [layout.kubeletConfig]: 'kind: KubeletConfiguration\n',
+      [`${layout.staticPods}/kube-apiserver.yaml`]: apiServerManifest(address),
+      [`${layout.staticPods}/etcd.yaml`]: etcdManifest(address, oldMembers),
+      [etcdSettingsPath(buildTestSpec(), layout)]:
+        `ETCD_INITIAL_ADVERTISE_PEER_URLS=https://${address}:2380\nETCD_INITIAL_CLUSTER=${oldMembers}\n`,
+    };
+    if (program === 'stat') return { status: 1, output: '20000000 /var/lib/etcd/member/snap/db\n' };
+    const output =
+      program === 'cat' ? files[args[0] ?? ''] : args.some((word) => word.includes('barque-before')) ? undefined : '';
+    return output === undefined ? { status: 1, output: '' } : { status: 0, output };
+  };
+  const request = { operation: 'move', ordered, strategy: 'all-at-once', ...targets } as const;
+  const planned = planWith(move, cluster, request, (query) => respond?.(query) ?? asBooted(query));
+  const codes = planned.refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
+  return { planned, codes, steps: codes.length > 0 ? [] : buildPlan(cluster, planned.steps).steps };
+}
+
+describe('the plan of a move', () => {
+  test.each(['external', 'stacked'] as const)('has steps that match the snapshot (%s etcd)', async (topology) => {
+    const { steps, codes } = planMove({ topology });
+    expect(codes).toEqual([]);
+    const text = steps
+      .map(({ id, needs, resources }) =>
+        [`${id} after ${needs.join(', ') || 'nothing'}`, ...resources.map((resource) => `  ${nameOf(resource)}`)].join('\n'),
+      )
+      .join('\n');
+    await expect(`${text}\n`).toMatchFileSnapshot(`golden/move-${topology}.txt`);
+    const files = steps.flatMap(({ resources }) => resources.filter(({ kind }) => kind === 'file'));
+    expect(JSON.stringify(files)).not.toMatch(/10\.0\.0\.(5|1[1-3])\b|10\.1\.0\.2\b/);
+  });
+
+  test('does not restore etcd if no master’s address changes', () => {
+    const titles = planMove({ list: 'vip 10.0.0.6\nw1 10.1.0.9' }).steps.map(({ title }) => title);
+    expect(titles.filter((title) => title.endsWith('-etcd'))).toEqual(['start-etcd', 'start-etcd', 'start-etcd']);
+  });
+
+  test('says what is interrupted, kept and lost', () => {
+    const notes = planMove().planned.notes?.(0) ?? [];
+    expect(notes.map(({ en }) => en.split(':')[0])).toEqual(['m1', 'm2', 'm3', 'w1', 'endpoint', 'Interrupted', 'Kept', 'Lost']);
+  });
+
+  const failing =
+    (host: string, word: string): Respond =>
+    (query) =>
+      query.host === host && query.argv.includes(word) ? { status: 1, output: '' } : undefined;
+
+  test.each<[string, Case, string]>([
+    ['a host without the cluster’s mark', { facts: { w1: { cluster: undefined } } }, 'w1 move.unknown-host'],
+    ['another machine', { facts: { m2: { machineId: 'other' } } }, 'm2 '],
+    ['a host that lacks its new address', { facts: { w1: { cards: [] } } }, 'w1 check.'],
+    ['a site in the pod network', { list: '10.0.0.0/24 10.244.3.0/24' }, 'check.'],
+    ['a site in the service network', { list: 'w1 10.96.0.9' }, 'check.'],
+    ['a VIP outside the masters’ subnet', { list: `${newSite}\nvip 10.9.0.5` }, 'check.vip'],
+    ['a VIP that is in use', { facts: { m1: { answering: [{ address: '10.2.0.5', answers: true }] } } }, 'check.vip'],
+    ['a master without network namespaces', { respond: failing('m3', 'unshare') }, 'm3 move.unsupported'],
+    ['a node without the kubelet’s flags', { respond: failing('w1', layout.kubeletFlags) }, 'w1 move.file-unreadable'],
+  ])('refuses %s', (_, given, code) => {
+    expect(planMove(given).codes[0]).toContain(code);
+  });
+});
+
+describe('kubeadm’s files', () => {
+  const [m1, m2] = [
+    { hostname: 'm1', nodeAddress: '10.0.0.12' },
+    { hostname: 'm2', nodeAddress: '10.0.0.11' },
+  ] as const;
+
+  test('keep manual edits, and addresses that only begin like the old one', () => {
+    expect(readdressApiServer(apiServerManifest('10.0.0.11'), m1)).toBe(apiServerManifest('10.0.0.12'));
+  });
+
+  test('get swapped addresses once, however often they are changed', () => {
+    const expected = etcdManifest('10.0.0.12', 'm1=https://10.0.0.12:2380,m2=https://10.0.0.11:2380');
+    expect(readdressEtcd(etcdManifest('10.0.0.11', oldMembers), m1, [m1, m2])).toBe(expected);
+    expect(readdressEtcd(expected, m1, [m1, m2])).toBe(expected);
+  });
+});
+
+test.each([
+  [['4 100\n', '4 102\n', '4 101\n'], 'm2'],
+  // a deposed leader has entries that were never acknowledged
+  [['4 900\n', '5 101\n', '5 102\n'], 'm3'],
+  [['failed\nwal: crc mismatch\n', '4 100\n', '4 100\n'], 'm2'],
+  // the one readable member may have missed acknowledged writes
+  [['failed\n', '', '4 100\n'], undefined],
+])('of the logs %j, the newest is that of %s', (results, expected) => {
+  expect(chooseNewestLog(new Map(results.map((result, index) => [`m${index + 1}`, result])))).toBe(expected);
+});

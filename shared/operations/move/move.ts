@@ -1,0 +1,385 @@
+import { snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
+import { type Leaf, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
+import type { ClusterRecord } from '../../cluster/record.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
+import { manifestPath } from '../../model/host-layout.ts';
+import type { LocalizedText } from '../../model/language.ts';
+import { barqueFiles, stoppedManifestPath } from '../../model/layout.ts';
+import { hashRevision } from '../../model/text/revision.ts';
+import type { Phase } from '../../plan/phases.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import type { StepKind } from '../../plan/step-kind.ts';
+import * as restoreSteps from '../../plan/steps/backup.ts';
+import { awaitSystemPods, moveNode, updateNodeLists, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
+import { problem, type Problem } from '../../problems/problem.ts';
+import { endpointUrl } from '../../spec/resolve.ts';
+import type { Planner } from '../operation.ts';
+import { stepIds } from '../planner/components.ts';
+import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
+import { etcdClientPki, etcdService } from '../planner/etcd.ts';
+import { healthChecksAfter } from '../planner/health-checks-after.ts';
+import { kubeletHealthProbe } from '../planner/kubelet.ts';
+import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { systemAddresses } from '../planner/system-addresses.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
+import { remainingSite } from '../remaining-nodes.ts';
+import { listMemberFilesQuery, parseRestoredPeers, previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
+
+import { findEtcdImage, nodeFileQueries, planOwnFiles, readdressFiles } from './node-files.ts';
+import { checkDiskSpace, checkIdentities, checkNewNetwork } from './preflight.ts';
+import { isolated, recoverMemberCommand, recoveryPaths } from './recover-etcd.ts';
+import type { MoveRequest } from './request.ts';
+import * as steps from './steps.ts';
+import { changesNodeAddress, listUnmovedNodes } from './targets.ts';
+
+/** Written when a node is stopped and has all its new files, and when its kubelet is started for good. */
+const markers = { files: `${barqueFiles.move}/files`, kubelet: `${barqueFiles.move}/kubelet` };
+
+/** Identifies a move and its targets. A move that is continued with other targets writes all files again. */
+const moveId = ({ ordered, hosts, endpoint }: MoveRequest): string =>
+  `${ordered} ${hashRevision([endpoint.to, ...hosts.map(({ to }) => to.nodeAddress)].join())}`;
+
+const markerQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['cat', markers.files] });
+
+const etcdQueries = (node: SiteNode, { ordered }: MoveRequest) => {
+  const databases = [`${node.storage.etcd}/member`, previousDataPath(node, ordered)].map((data) => `${data}/snap/db`);
+  const query = (...argv: readonly string[]): HostQuery => ({ host: node.name, argv });
+  return {
+    files: query(...listMemberFilesQuery(node)),
+    sizes: query('stat', '-L', '-c', '%s %n', ...databases),
+    previous: query('test', '-e', previousDataPath(node, ordered)),
+    etcdutl: query('test', '-f', node.layout.etcdutl),
+    namespace: query(...isolated, 'true'),
+  };
+};
+
+/** The names of the nodes that a request stops and rewrites. */
+export function listMovingNodes(record: ClusterRecord, { strategy }: MoveRequest): Set<string> {
+  const nodes = strategy === 'catch-up' ? listUnmovedNodes(record) : record.nodes.filter(({ joined }) => joined);
+  return new Set(nodes.map(({ name }) => name));
+}
+
+/** The certificates that a move replaces: all of the moving nodes, since any of them may have expired in transit. */
+export function listMovedLeaves(
+  cluster: Parameters<typeof listLeafCertificates>[0],
+  record: ClusterRecord,
+  request: MoveRequest,
+): Leaf[] {
+  const moving = listMovingNodes(record, request);
+  return listLeafCertificates(cluster).filter(({ on }) => (on ? moving.has(on.host) : request.strategy === 'all-at-once'));
+}
+
+/**
+ * Gives a cluster that is down its new addresses. The cluster is observed at these, with the record that it will have. The plan
+ * follows from markers on the hosts, so an interrupted move stops nothing that it has started already.
+ */
+export const move: Planner<MoveRequest> = {
+  queries: (cluster, request) =>
+    cluster.nodes.flatMap((node) => [
+      markerQuery(node),
+      ...nodeFileQueries(cluster, node),
+      ...(node.master ? Object.values(etcdQueries(node, request)) : []),
+    ]),
+  plan: (cluster, request, answerTo) => {
+    const { record, spec } = cluster;
+    const site = { ...(remainingSite(cluster, () => true) ?? missingSite()), bootstrapMaster: cluster.bootstrapMaster };
+    const moving = listMovingNodes(record, request);
+    const nodes = site.nodes.filter(({ name }) => moving.has(name));
+    const skipped = site.unreachable.filter(({ name }) => moving.has(name));
+    const refusal = (refused: readonly Problem[]) => ({ refused, warnings: [], steps: [], recordOnSuccess: () => record });
+
+    const strangers = checkIdentities(site);
+    if (strangers.length > 0) return refusal(strangers);
+    const network = checkNewNetwork(site);
+    const etcd = request.strategy === 'all-at-once' ? inspectEtcd(site, request, answerTo) : undefined;
+    const edits = new Map(nodes.map((node) => [node, readdressFiles(site, node, answerTo)]));
+    const refused = [...network.refused, ...(etcd?.refused ?? []), ...[...edits.values()].flatMap((one) => one.refused)];
+    if (refused.length > 0) return refusal(refused);
+
+    const editedFiles = (node: SiteNode) => edits.get(node)?.files ?? [];
+    const drafts = planSteps({ site, record, request, nodes, etcd, editedFiles, answerTo });
+    const withPending = (current: ClusterRecord, pending: readonly { readonly name: string }[]): ClusterRecord => {
+      const others = (current.left ?? []).filter((id) => !id.startsWith(`${moveNode.title}/`));
+      return { ...current, left: [...others, ...pending.map((node) => stepId(moveNode, node))] };
+    };
+    return {
+      refused,
+      warnings: [
+        ...network.warnings,
+        ...skipped.map(({ name: host }) => problem('move.skipped', {}, { host })),
+        ...(resolveNetwork(spec.network.plugin).daemonSet === undefined ? [problem('move.custom-network', {})] : []),
+      ],
+      notes: () => describeMove(site, request, etcd),
+      steps: [...drafts, ...healthChecksAfter(site, drafts)],
+      recordAtStart: (current) => withPending(current, [...nodes, ...skipped]),
+      recordOnSuccess: (current) => withPending(current, skipped),
+    };
+  },
+};
+
+function missingSite(): never {
+  throw new Error('a move is planned only if all masters are reachable');
+}
+
+/** What the masters' data directories show. */
+interface EtcdState {
+  /** Whether the members are restored with new peer URLs. They only restart if no master's address changes. */
+  readonly isRebuilt: boolean;
+  /** The masters that do not have their new data yet. */
+  readonly pending: readonly SiteNode[];
+  /** The size of the largest database, in bytes. */
+  readonly size: number;
+  readonly refused: readonly Problem[];
+}
+
+function inspectEtcd({ masters }: Site, request: MoveRequest, answerTo: AnswerTo): EtcdState {
+  const found = masters.map((node) => {
+    const queries = etcdQueries(node, request);
+    return {
+      node,
+      peers: parseRestoredPeers(answerTo(queries.files).output, request.ordered),
+      sizes: [...answerTo(queries.sizes).output.matchAll(/^\d{1,12}(?= )/gm)].map(Number),
+      succeeds: (name: keyof typeof queries) => answerTo(queries[name]).status === 0,
+    };
+  });
+  const isMaster = (name: string) => masters.some((master) => master.name === name);
+  const isRebuilt =
+    request.hosts.some((host) => isMaster(host.name) && changesNodeAddress(host)) ||
+    found.some(({ succeeds }) => succeeds('previous'));
+  // data beside the old is this move's, or that of a backup which was restored after it had failed
+  const pending = found.filter(({ succeeds }) => isRebuilt && !(succeeds('previous') && succeeds('files')));
+  const size = Math.max(0, ...found.flatMap(({ sizes }) => sizes));
+  const addresses = masters.map(({ nodeAddress }) => nodeAddress).join();
+  const otherPeers = found.find(({ peers }) => peers !== undefined && peers.join() !== addresses)?.peers;
+  const refused = [
+    ...(otherPeers ? [problem('move.unfinished', { addresses: otherPeers })] : []),
+    ...pending.flatMap(({ node, succeeds }) => [
+      ...(succeeds('etcdutl') ? [] : [problem('restore.no-etcdutl', { path: node.layout.etcdutl }, { host: node.name })]),
+      ...(succeeds('namespace') ? [] : [problem('move.unsupported', { reason: 'no-namespace' }, { host: node.name })]),
+      ...checkDiskSpace(node, masters.length, size),
+    ]),
+  ];
+  return { isRebuilt, pending: pending.map(({ node }) => node), size, refused };
+}
+
+interface StepContext {
+  readonly site: Site;
+  readonly record: ClusterRecord;
+  readonly request: MoveRequest;
+  /** The nodes that move. */
+  readonly nodes: readonly SiteNode[];
+  /** Undefined if the control plane keeps running. */
+  readonly etcd: EtcdState | undefined;
+  readonly editedFiles: (node: SiteNode) => readonly FileResource[];
+  readonly answerTo: AnswerTo;
+}
+
+const controllers = ['kube-controller-manager', 'kube-scheduler'];
+
+const stepsOn = (
+  phase: Phase,
+  kind: StepKind,
+  nodes: readonly SiteNode[],
+  needs: readonly StepDraft[],
+  resources: (node: SiteNode) => readonly Resource[],
+): StepDraft[] => {
+  const ids = stepIds(needs);
+  return nodes.map((node) => ({ phase, kind, node, needs: ids, resources: resources(node) }));
+};
+
+/** Makes each step wait only for the given steps on its own node. */
+function afterOwn(earlier: readonly StepDraft[], drafts: readonly StepDraft[]): StepDraft[] {
+  const byNode = new Map(earlier.map((draft) => [draft.node, stepIds([draft])]));
+  return drafts.map((draft) => ({ ...draft, needs: byNode.get(draft.node) ?? [] }));
+}
+
+/**
+ * Stops everything, writes the files, and starts etcd, the API servers, the kubelets and the controllers in this order. The
+ * controller manager comes last: until then no node is marked NotReady and no pod is evicted, however long the move is interrupted.
+ */
+function planSteps(context: StepContext): StepDraft[] {
+  const { site, record, request, nodes, etcd, editedFiles, answerTo } = context;
+  const { spec, first } = site;
+  const id = moveId(request);
+  const marker = (path: string): FileResource => ({ kind: 'file', path, mode: 0o600, content: `${id}\n` });
+  const masters = nodes.filter(({ master }) => master);
+  const isStacked = spec.etcd.topology === 'stacked';
+  const pods = [...(isStacked ? ['etcd'] : []), 'kube-apiserver', ...controllers];
+  const isPending = (node: SiteNode) => etcd?.pending.includes(node) === true;
+  const toStop = new Set(nodes.filter((node) => isPending(node) || answerTo(markerQuery(node)).output.trim() !== id));
+  const ownFiles = planOwnFiles(site, record.left ?? [], answerTo);
+  const leaves = listMovedLeaves(site, record, request);
+
+  const stop = stepsOn('power', steps.stopServices, [...toStop], [], (node) => [
+    { kind: 'stopped', unit: node.layout.kubeletUnit },
+    ...(node.master && !isStacked ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
+    // so that a host that reboots meanwhile does not start these pods
+    ...(node.master ? pods : []).map(
+      (pod) => ({ kind: 'moved-path', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const,
+    ),
+  ]);
+  const write = afterOwn(
+    stop,
+    stepsOn('certificates', moveNode, nodes, [], (node) => [
+      // an API server that waits for etcd takes up to 20 s to exit, and nothing needs that yet
+      ...(toStop.has(node)
+        ? [{ kind: 'no-containers', but: [{ namespace: 'kube-system', container: 'kube-apiserver' }] } as const]
+        : []),
+      // without its data, the old member cannot start again and accept writes that the snapshot lacks
+      ...(isPending(node)
+        ? [{ kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, request.ordered) } as const]
+        : []),
+      ...editedFiles(node).map((file) => {
+        const pod = toStop.has(node) ? pods.find((name) => manifestPath(node.layout, name) === file.path) : undefined;
+        return pod === undefined ? file : { ...file, path: stoppedManifestPath(pod) };
+      }),
+      ...ownFiles.all(node, leaves),
+      marker(markers.files),
+    ]),
+  );
+  const moving = new Set(nodes);
+  const lists = stepsOn(
+    'prepare',
+    updateNodeLists,
+    site.nodes.filter((node) => !moving.has(node)),
+    [],
+    ownFiles.nodeLists,
+  );
+  const stopApi = afterOwn(
+    write,
+    stepsOn(
+      'power',
+      steps.stopApiServer,
+      masters.filter((node) => toStop.has(node)),
+      [],
+      () => [{ kind: 'no-containers', but: [] }],
+    ),
+  );
+  const controlPlane = etcd ? startControlPlane(context, etcd, write, stopApi) : [];
+
+  const addresses = systemAddresses(site, nodes, id);
+  const update = stepsOn('network', updateSystemAddresses, [first], [...write, ...lists, ...controlPlane], () => [
+    addresses.update,
+    healthCheck({ name: 'api-servers-ready', servers: [endpointUrl(spec)] }, 120),
+  ]);
+  // a master's kubelet has seen its Node with the old address, and has backed off from pods that could not start
+  const kubelets = stepsOn('workers', restoreSteps.restartKubelet, nodes, update, (node) => [
+    marker(markers.kubelet),
+    kubeletService(site, node, [markers.kubelet]),
+  ]);
+  const started = stepsOn('workers', steps.startControllers, masters, kubelets, (node) => startPods(node, controllers));
+  const finish = stepsOn('add-ons', awaitSystemPods, [first], [...kubelets, ...started], () => [addresses.finish]);
+  return [...stop, ...write, ...lists, ...stopApi, ...controlPlane, ...update, ...kubelets, ...started, ...finish];
+}
+
+function kubeletService({ spec }: Site, { layout }: SiteNode, watch: readonly string[]): Resource {
+  const readinessProbe = kubeletHealthProbe(spec, layout);
+  return { kind: 'service', unit: layout.kubeletUnit, started: true, watch, ...(readinessProbe && { readinessProbe }) };
+}
+
+const enablePods = (node: SiteNode, pods: readonly string[]): Resource[] =>
+  pods.map((pod) => ({ kind: 'moved-path', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }));
+
+const awaitPods = (node: SiteNode, pods: readonly string[]): Resource =>
+  staticPods(
+    node,
+    pods.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
+  );
+
+const startPods = (node: SiteNode, pods: readonly string[]): Resource[] => [...enablePods(node, pods), awaitPods(node, pods)];
+
+/** Restores all members from the newest one, and starts etcd and the API servers. */
+function startControlPlane(
+  { site, request, answerTo }: StepContext,
+  { pending, size, isRebuilt }: EtcdState,
+  write: readonly StepDraft[],
+  stopApi: readonly StepDraft[],
+): StepDraft[] {
+  const { spec, masters, first, cluster } = site;
+  const { ordered: requestedAt } = request;
+  const isStacked = spec.etcd.topology === 'stacked';
+  const paths = recoveryPaths(requestedAt);
+  const oldAddress = ({ name }: SiteNode) => request.hosts.find((host) => host.name === name)?.from.nodeAddress ?? '';
+  const recover = afterOwn(
+    write,
+    stepsOn('etcd', steps.recoverEtcd, pending.length > 0 ? masters : [], [], (node) => [
+      recoverMemberCommand({
+        ...{ node, requestedAt, size, data: previousDataPath(node, requestedAt) },
+        image: isStacked ? findEtcdImage(node, answerTo) : undefined,
+        own: oldAddress(node),
+        peers: masters.filter((other) => other !== node).map(oldAddress),
+      }),
+    ]),
+  );
+  const restore = stepsOn('etcd', restoreSteps.restoreEtcd, pending, recover, (node) => [
+    { kind: 'newest-snapshot', path: paths.newest, masters: masters.map(({ name }) => name) },
+    // no write is undone, so the revision continues
+    restoreMemberCommand({ node, members: masters, cluster, snapshot: paths.newest, size, requestedAt, revisionBump: 0n }),
+  ]);
+  const written = write.filter(({ node }) => node.master);
+  const start = stepsOn('etcd', restoreSteps.startEtcd, masters, [...written, ...stopApi, ...restore], (node) => {
+    // the next step waits for the quorum; this probe would wait for its timeout whenever a stopped member is observed
+    const { readinessProbe: _, ...member } = etcdService(site, node);
+    const kubelet: Resource = { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] };
+    return isStacked ? [...enablePods(node, ['etcd']), kubelet, awaitPods(node, ['etcd'])] : [member, kubelet];
+  });
+  const pki = etcdClientPki(spec, first.layout);
+  const consistent = stepsOn('etcd', restoreSteps.etcdConsistent, [first], start, () => [
+    ...clearNospaceAlarm(first.layout, pki, masters.length, size),
+    healthCheck({ name: 'etcd-hashes-match', pki }, snapshotTimeoutSeconds(size, 60)),
+  ]);
+  const apiServers = stepsOn('control-plane', steps.startApiServer, masters, consistent, (node) => [
+    ...startPods(node, ['kube-apiserver']),
+    healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 240),
+  ]);
+  const clear = stepsOn('etcd', restoreSteps.clearSnapshot, isRebuilt ? masters : [], consistent, () => [
+    { kind: 'absent', path: paths.directory },
+  ]);
+  return [...recover, ...restore, ...start, ...consistent, ...apiServers, ...clear];
+}
+
+/** More lines than this would hide the consequences. */
+const maxListedHosts = 20;
+
+/** The new addresses, and what is interrupted, kept and lost. */
+function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState | undefined): LocalizedText[] {
+  const { hosts, endpoint, ordered } = request;
+  const changed = hosts.filter(changesNodeAddress);
+  const same = (text: string): LocalizedText => ({ en: text, zh: text });
+  const more = changed.length - maxListedHosts;
+  const kept = [...new Set(masters.map((node) => previousDataPath(node, ordered)))].join(', ');
+  const addresses = [
+    ...changed.slice(0, maxListedHosts).map(({ name, from, to }) => same(`${name}: ${from.nodeAddress} → ${to.nodeAddress}`)),
+    ...(more > 0 ? [{ en: `and ${more} more nodes`, zh: `另有 ${more} 个节点` }] : []),
+    ...(endpoint.from === endpoint.to
+      ? []
+      : [{ en: `endpoint: ${endpoint.from} → ${endpoint.to}`, zh: `API 地址：${endpoint.from} → ${endpoint.to}` }]),
+  ];
+  if (etcd === undefined)
+    return [
+      ...addresses,
+      {
+        en: 'Interrupted: the containers on the workers that the move has skipped. The cluster keeps running, and nothing is lost.',
+        zh: '中断：上次更换 IP 时被跳过的 worker 上的容器。集群继续运行，不会丢失任何内容。',
+      },
+    ];
+  return [
+    ...addresses,
+    {
+      en: 'Interrupted: all containers and the API, until the move has finished. Pods on the host network are recreated by their controllers. Admission webhooks skip nodes, endpoints and the system namespaces until the pod network is up.',
+      zh: '中断：所有容器和 API，直到更换完成。使用主机网络的 Pod 由其控制器重建。Pod 网络恢复之前，准入 Webhook 会跳过节点、Endpoints 和系统命名空间。',
+    },
+    {
+      en: `Kept: all objects and volumes, every write that etcd has acknowledged, the CAs and the backups.${etcd.isRebuilt ? ` The old etcd data stays in ${kept} until you delete it.` : ''}`,
+      zh: `保留：所有对象和存储卷、etcd 已确认的全部写入、CA 和备份。${etcd.isRebuilt ? `原有 etcd 数据保留在 ${kept}，需要时请自行删除。` : ''}`,
+    },
+    {
+      en: 'Lost: the old addresses. Kubeconfigs that name them stop working, and the nodes get new certificates.',
+      zh: '失效：原有 IP。使用原有 IP 的 kubeconfig 将无法连接，各节点会换用新证书。',
+    },
+  ];
+}

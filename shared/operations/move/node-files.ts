@@ -1,0 +1,212 @@
+// The files of a node that hold an address. Barque's own come from the planners of a deployment.
+import type { Leaf } from '../../cluster/certificates/leaves.ts';
+import { kubeletClientCertPath } from '../../cluster/certificates/leaves.ts';
+import type { Site, SiteNode } from '../../cluster/site.ts';
+import {
+  endpointChoices,
+  findChoice,
+  networkChoices,
+  resolveEndpoint,
+  resolveNetwork,
+  resolveRegistry,
+  resolveRuntime,
+} from '../../components/chosen.ts';
+import { time } from '../../components/preparation/time/definition.ts';
+import { etcdSettingsPath } from '../../health/tracked.ts';
+import { manifestPath } from '../../model/host-layout.ts';
+import { layout, stoppedManifestPath } from '../../model/layout.ts';
+import type { FileResource } from '../../plan/resources/file.ts';
+import type { Resource } from '../../plan/resources/resource.ts';
+import { stepId } from '../../plan/step-draft.ts';
+import { problem, type Problem } from '../../problems/problem.ts';
+import { autoRenewal } from '../../templates/auto-renewal.ts';
+import { buildKubeletPatch, kubeadmInit, kubeadmJoin } from '../../templates/kubeadm.ts';
+import { kubeletKubeconfig } from '../../templates/kubelet.ts';
+import { podResolvConf } from '../../templates/resolver.ts';
+import { renewalTimers } from '../planner/auto-renewal.ts';
+import { componentContext } from '../planner/component-context.ts';
+import { handoverSteps } from '../planner/handover.ts';
+import { kubeletFiles, kubeletHost } from '../planner/kubelet.ts';
+import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
+import { prepare } from '../planner/prepare.ts';
+import { etcdConfigPath } from '../planner/reconfigure/etcd.ts';
+import { controlPlaneConfigPath } from '../planner/reconfigure/kubeadm-manifests.ts';
+import type { StepDraft } from '../planner/step.ts';
+import { trust } from '../planner/trust.ts';
+import type { AnswerTo, HostQuery } from '../queries.ts';
+import { registryResources } from '../renew/resources.ts';
+
+import {
+  parseImage,
+  readdressApiServer,
+  readdressCniManifest,
+  readdressEtcd,
+  readdressKubeletFlags,
+  withResolvConf,
+} from './kubeadm-files.ts';
+
+const readQuery = ({ name }: SiteNode, path: string): HostQuery => ({ host: name, argv: ['cat', path] });
+
+/** Lists the registries that the container runtime has mirrors for. The move has no bundle that would name them. */
+const mirroredQuery = ({ name }: SiteNode, kind: string): HostQuery => ({
+  host: name,
+  argv: ['ls', `${layout.registryHosts}/${kind}`],
+});
+
+/** Where a master has the manifest of a CNI that Barque configures, if it has applied it. */
+const cniManifestPaths = ({ network: { plugin } }: Site['spec']): string[] =>
+  resolveNetwork(plugin).daemonSet === undefined
+    ? []
+    : findChoice(networkChoices, plugin.kind).steps.map(({ title }) => `${layout.manifests}/${title}.yaml`);
+
+const endpointManifestPaths = ({ endpoint }: Site['spec']): string[] =>
+  [findChoice(endpointChoices, endpoint.kind).pod ?? []].flat().map((pod) => manifestPath(layout, pod));
+
+/** The files that are changed in place, so that manual edits stay. */
+export const listEditedInPlace = (spec: Site['spec'], { master }: SiteNode): string[] => [
+  layout.kubeletFlags,
+  layout.kubeletConfig,
+  ...(master ? [manifestPath(layout, 'kube-apiserver'), etcdSettingsPath(spec, layout)] : []),
+];
+
+export const nodeFileQueries = ({ spec }: Pick<Site, 'spec'>, node: SiteNode): HostQuery[] => [
+  ...[
+    ...listEditedInPlace(spec, node),
+    ...(node.master ? ['kube-apiserver', 'etcd'].map(stoppedManifestPath) : []),
+    ...(node.master ? [...cniManifestPaths(spec), ...endpointManifestPaths(spec)] : []),
+  ].map((path) => readQuery(node, path)),
+  ...(spec.registry && resolveRegistry(spec.registry).tls ? [mirroredQuery(node, spec.registry.kind)] : []),
+];
+
+/** Reads a file of `nodeFileQueries`. A static pod's manifest may have been moved, to stop the pod. */
+function readFile(node: SiteNode, wanted: string, answerTo: AnswerTo): { readonly path: string; readonly text: string } {
+  const pod = ['kube-apiserver', 'etcd'].find((name) => manifestPath(layout, name) === wanted);
+  const paths = [wanted, ...(pod === undefined ? [] : [stoppedManifestPath(pod)])];
+  const path = paths.find((one) => answerTo(readQuery(node, one)).status === 0);
+  return path === undefined ? { path: wanted, text: '' } : { path, text: answerTo(readQuery(node, path)).output };
+}
+
+export const findEtcdImage = (node: SiteNode, answerTo: AnswerTo): string | undefined =>
+  parseImage(readFile(node, manifestPath(layout, 'etcd'), answerTo).text);
+
+/** Gives the files that kubeadm wrote, and etcd's settings, the new addresses. `refused` has those that are missing or damaged. */
+export function readdressFiles(site: Site, node: SiteNode, answerTo: AnswerTo): { files: FileResource[]; refused: Problem[] } {
+  const { spec, masters } = site;
+  const [files, refused]: [FileResource[], Problem[]] = [[], []];
+  const edit = (wanted: string, mode: number, change: (text: string) => string | undefined) => {
+    const { path, text } = readFile(node, wanted, answerTo);
+    const content = text === '' ? undefined : change(text);
+    if (content === undefined) refused.push(problem('move.file-unreadable', { path }, { host: node.name }));
+    else if (content !== text) files.push({ kind: 'file', path, mode, content });
+  };
+  edit(layout.kubeletFlags, 0o644, (text) => readdressKubeletFlags(text, node));
+  // the new site may have no nameserver, and CoreDNS does not start without one
+  const { resolvConf } = buildKubeletPatch(spec, node, kubeletHost(node));
+  const chosenByBarque = [ownResolvConf, '/etc/resolv.conf', '/run/systemd/resolve/resolv.conf'];
+  edit(layout.kubeletConfig, 0o644, (text) =>
+    typeof resolvConf === 'string' ? withResolvConf(text, resolvConf, chosenByBarque) : text,
+  );
+  if (!node.master) return { files, refused };
+
+  edit(manifestPath(layout, 'kube-apiserver'), 0o600, (text) => readdressApiServer(text, node));
+  edit(etcdSettingsPath(spec, layout), spec.etcd.topology === 'stacked' ? 0o600 : 0o644, (text) =>
+    readdressEtcd(text, node, masters),
+  );
+  for (const path of cniManifestPaths(spec))
+    if (readFile(node, path, answerTo).text !== '')
+      edit(path, 0o600, (text) => readdressCniManifest(text, spec.endpoint.address));
+  // the first release's pod lacks a directory that today's configuration needs, and a new pod needs an image from a bundle
+  const revisionDirectory = findChoice(endpointChoices, spec.endpoint.kind).revisionFile?.replace(/\/[^/]+$/, '') ?? '';
+  for (const path of endpointManifestPaths(spec)) {
+    const { text } = readFile(node, path, answerTo);
+    if (text !== '' && !text.includes(revisionDirectory))
+      refused.push(problem('move.unsupported', { reason: 'old-endpoint' }, { host: node.name }));
+  }
+  return { files, refused };
+}
+
+const ownResolvConf = `${layout.config}/resolv.conf`;
+
+/** Plans Barque's own files. It returns functions of a node, because the planners of a deployment plan all nodes at once. */
+export function planOwnFiles(site: Site, skippedSteps: readonly string[], answerTo: AnswerTo) {
+  const { spec, unreachable, bootstrapMaster } = site;
+  const context = componentContext(site);
+  const endpoint = resolveEndpoint(spec.endpoint);
+  const byNode = (drafts: readonly StepDraft[]) => {
+    const found = new Map<SiteNode, StepDraft[]>();
+    for (const draft of drafts) found.set(draft.node, [...(found.get(draft.node) ?? []), draft]);
+    return (node: SiteNode): StepDraft[] => found.get(node) ?? [];
+  };
+  const deploymentSteps = byNode([...prepare(site), ...endpoint.steps(context), ...handoverSteps(site), ...renewalTimers(site)]);
+  // as in a removal, the keys of unreachable nodes must not be dropped
+  const trustSteps = byNode(site.trust === undefined || unreachable.length > 0 ? [] : trust(site));
+  const pathsWithAddress: readonly string[] = [layout.identity, autoRenewal.script, autoRenewal.kubeadmConfig];
+
+  /** The files that list other nodes: /etc/hosts, firewall rules, the endpoint's peers, SSH trust. */
+  const nodeLists = (node: SiteNode): Resource[] => [
+    ...deploymentSteps(node).flatMap(({ membership }) => membership?.resources ?? []),
+    ...(node.master ? (endpoint.peers?.(context, node) ?? []) : []),
+    ...trustSteps(node).flatMap(({ resources }) => resources),
+  ];
+
+  const all = (node: SiteNode, leaves: readonly Leaf[]): Resource[] => {
+    const isBootstrapMaster = node.name === bootstrapMaster.name;
+    const hasTimeServer =
+      spec.time.source === 'first-master' && !isBootstrapMaster && !skippedSteps.includes(stepId(time.step, node));
+    const hasRegistry = resolveRegistry(spec.registry)
+      .steps(context)
+      .some(({ kind }) => !skippedSteps.includes(stepId(kind, node)));
+    const client = kubeletClientCertPath(layout);
+    return [
+      ...leaves.filter(({ on, group }) => on?.host === node.name && group !== 'registry').flatMap(leafCertificateFiles),
+      { kind: 'link', path: client, to: renewedClientCertificatePath(client), unlessPresent: false },
+      { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
+      ...kubeletFiles(spec, node),
+      ...(podResolvConf(node).content === undefined ? [{ kind: 'absent', path: ownResolvConf } as const] : []),
+      {
+        kind: 'file',
+        path: layout.kubeadmConfig,
+        mode: 0o600,
+        content: (isBootstrapMaster ? kubeadmInit : kubeadmJoin)(site, node),
+      },
+      // inputs of earlier runs, which write them again when they need them
+      ...(node.master ? [controlPlaneConfigPath, etcdConfigPath, `${layout.manifests}/kubeadm-config.yaml`] : []).map(
+        (path) => ({ kind: 'absent', path }) as const,
+      ),
+      ...deploymentSteps(node).flatMap(({ resources }) =>
+        resources.filter((one) => one.kind === 'file' && pathsWithAddress.includes(one.path)),
+      ),
+      ...mirrorFiles(site, node, answerTo),
+      ...nodeLists(node),
+      ...(node.master ? (endpoint.vipRelease?.undo ?? []) : []),
+      ...(hasTimeServer ? time.resources(spec.time, { ...context, first: bootstrapMaster }, node) : []),
+      ...(hasRegistry ? registryResources(site, node, leaves) : []),
+    ];
+  };
+  return { all, nodeLists };
+}
+
+/** The runtime's mirrors, if the masters run a registry. Images that are named after the old endpoint can still be pulled. */
+function mirrorFiles(site: Site, node: SiteNode, answerTo: AnswerTo): readonly Resource[] {
+  const { registry, runtime } = site.spec;
+  const context = componentContext(site);
+  const { tls, mirror: buildMirror } = resolveRegistry(registry);
+  const mirror = tls && buildMirror?.(context, node);
+  if (mirror === undefined) return [];
+  const { output } = answerTo(mirroredQuery(node, mirror.kind));
+  const names = output.split('\n').filter((name) => /^\w[\w.:-]*$/.test(name));
+  const port = mirror.name.replace(/^.*:/, ':');
+  const { servers } = resolveRuntime(runtime);
+  const withImagesOf = (registries: readonly string[]) => {
+    const image = { kind: 'image', arch: context.arch, digest: '', size: 0, blobs: [] } as const;
+    return {
+      ...context,
+      bundle: { ...site.bundle, parts: registries.map((name) => ({ ...image, blobs: [], name: `${name}/any:any` })) },
+    };
+  };
+  const formerNames = names.filter((name) => name.endsWith(port) && name !== mirror.name);
+  return [
+    ...servers(withImagesOf(names.filter((name) => !name.endsWith(port))), mirror),
+    ...formerNames.flatMap((name) => servers(withImagesOf([]), { ...mirror, name })),
+  ];
+}

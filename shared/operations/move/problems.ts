@@ -1,0 +1,440 @@
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
+
+const listFaults = {
+  'not-an-address': {
+    en: ['something that is not an IPv4 address', 'Write four numbers without leading zeros, and no port'],
+    zh: ['不是有效的 IPv4 地址', '请写四段数字，不带前导零和端口'],
+  },
+  'no-address': {
+    en: ['a node without an address', 'Add its new address, or delete the line'],
+    zh: ['节点没有对应的 IP', '补上新 IP，或删除该行'],
+  },
+  'several-nodes': { en: ['several nodes', 'Write one node per line'], zh: ['包含多个节点', '每行只写一个节点'] },
+  'many-addresses': {
+    en: ['more than two addresses for a node', 'Delete the other columns, such as the netmask and the gateway'],
+    zh: ['一个节点对应的 IP 多于两个', '删除子网掩码、网关等其他列'],
+  },
+  'unknown-node': {
+    en: ['an address, but the name of no node', 'Use the name in the spec or the host name, or give the address alone'],
+    zh: ['有 IP，但名称不是任何节点', '使用配置中的节点名称或主机名，或者只写 IP'],
+  },
+  'unknown-old-address': {
+    en: ['an old address that the node or the cluster does not have', 'Write the old address first, and then the new one'],
+    zh: ['原 IP 不属于该节点或本集群', '先写原 IP，再写新 IP'],
+  },
+  'listed-twice': {
+    en: ['a second new address', 'Keep one line for it'],
+    zh: ['重复指定了不同的新 IP', '只保留一行'],
+  },
+  'one-prefix': {
+    en: ['a network without exactly one other', 'Write the old and the new network, without host bits'],
+    zh: ['网段没有成对出现', '写出原网段和新网段，主机位为零'],
+  },
+  'prefix-too-small': {
+    en: ['a new network that is too small for this address', 'List the nodes one by one'],
+    zh: ['新网段容纳不下该 IP', '请逐个列出节点'],
+  },
+  empty: { en: ['no address', 'Write one node per line'], zh: ['没有 IP', '每行写一个节点'] },
+  'too-long': {
+    en: ['more than 2 MiB of text', 'Check that this is the right file'],
+    zh: ['文本超过 2 MiB', '确认文件是否正确'],
+  },
+  unreadable: { en: ['a file that cannot be opened', 'Check its path'], zh: ['无法打开文件', '检查文件路径'] },
+  'not-text': {
+    en: ['a file that is not text', 'Save it as CSV, or copy its cells'],
+    zh: ['不是文本文件', '另存为 CSV，或复制其中的单元格'],
+  },
+} as const;
+export type ListFault = keyof typeof listFaults;
+
+const unsupported = {
+  'endpoint-hosts': {
+    en: ['LVS directors, whose addresses Barque cannot change', 'Give the hosts their old addresses again'],
+    zh: ['使用 LVS 调度器，Barque 无法更换其 IP', '为各主机恢复原有 IP'],
+  },
+  'no-vip': {
+    en: ['a new endpoint address, but every node has its own load balancer', 'Leave the endpoint as it is'],
+    zh: ['指定了新的 API 地址，但集群使用节点本地负载均衡', '不要更改 API 地址'],
+  },
+  'old-endpoint': {
+    en: ['the Keepalived pod of Barque’s first release', 'Upgrade the cluster at its old addresses first'],
+    zh: ['Keepalived Pod 来自 Barque 的第一个版本', '先在原有 IP 上升级集群'],
+  },
+  'no-record': {
+    en: ['a workspace without the record of a finished deployment', 'Apply the spec at the old addresses first'],
+    zh: ['工作区没有已完成部署的记录', '先在原有 IP 上应用配置'],
+  },
+  'joining-master': {
+    en: ['a master that has not finished joining', 'At the old addresses, finish the apply or remove that master'],
+    zh: ['有 master 尚未完成加入', '在原有 IP 上完成应用，或移除该 master'],
+  },
+  'no-namespace': {
+    en: ['`unshare --net --mount` fails on this master', 'Install util-linux, and allow root to create namespaces'],
+    zh: ['此 master 上无法执行 `unshare --net --mount`', '安装 util-linux，并允许 root 创建命名空间'],
+  },
+} as const;
+
+const moveAgain = {
+  en: { cli: 'run barque move again', ui: 'choose “Change addresses…” on the overview again' },
+  zh: { cli: '再次执行 barque move', ui: '在概览中再次点击“更换 IP…”' },
+};
+
+/** The problems of `barque move`. */
+export const moveProblems = {
+  'move.list': kind<{ line: number; fault: ListFault; found: string }>({
+    retry: false,
+    en: (p) => ({
+      what: p.line === 0 ? 'The new addresses cannot be read' : `Line ${p.line} of the new addresses cannot be read`,
+      found: `${listFaults[p.fault].en[0]}${p.found && `: ${p.found}`}`,
+      expected: 'on each line `m1 10.78.0.11`, `10.77.0.11 10.78.0.11`, `10.77.0.0/24=10.78.0.0/24`, or one address',
+      remedies: [listFaults[p.fault].en[1]],
+    }),
+    zh: (p) => ({
+      what: p.line === 0 ? '无法识别新 IP' : `无法识别新 IP 列表的第 ${p.line} 行`,
+      found: `${listFaults[p.fault].zh[0]}${p.found && `：${p.found}`}`,
+      expected: '每行为 `m1 10.78.0.11`、`10.77.0.11 10.78.0.11`、`10.77.0.0/24=10.78.0.0/24` 或单个 IP',
+      remedies: [listFaults[p.fault].zh[1]],
+    }),
+  }),
+  'move.nothing': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'There is nothing to move',
+      found: 'the node addresses and the endpoint that the cluster has already',
+      expected: 'at least one new address',
+      remedies: [
+        { cli: 'Give the new addresses with a list, --prefix, --vip or -f', ui: 'Enter the new addresses' },
+        'On a line with two addresses, write the old one first',
+        'If only the SSH addresses have changed, edit them in the spec',
+      ],
+    }),
+    zh: () => ({
+      what: '没有需要更换的 IP',
+      found: '节点 IP 和 API 地址与集群现有的相同',
+      expected: '至少一个新 IP',
+      remedies: [
+        { cli: '通过列表、--prefix、--vip 或 -f 指定新 IP', ui: '请填写新 IP' },
+        '一行中有两个 IP 时，请把原 IP 写在前面',
+        '如果只有 SSH 地址变化，直接在配置中修改',
+      ],
+    }),
+  }),
+  'move.duplicate': kind<{ address: string; names: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An address would be used twice',
+      found: `${p.address} for ${list(p.names)}`,
+      expected: 'a different address for each node and for the VIP',
+      remedies: ['Correct the new addresses. A node that is not listed keeps its address'],
+    }),
+    zh: (p) => ({
+      what: 'IP 重复',
+      found: `${list(p.names, '、')} 都使用 ${p.address}`,
+      expected: '各节点和虚拟 IP 的地址互不相同',
+      remedies: ['更正新 IP；未列出的节点保持原有 IP'],
+    }),
+  }),
+  'move.unsupported': kind<{ reason: keyof typeof unsupported }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Barque cannot move this cluster',
+      found: unsupported[p.reason].en[0],
+      expected: 'a cluster whose addresses can all be changed',
+      remedies: [unsupported[p.reason].en[1]],
+    }),
+    zh: (p) => ({
+      what: 'Barque 无法更换此集群的 IP',
+      found: unsupported[p.reason].zh[0],
+      expected: '所有 IP 都可更换的集群',
+      remedies: [unsupported[p.reason].zh[1]],
+    }),
+  }),
+  'move.still-running': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'The cluster still runs at its old addresses',
+      found: 'etcd has a quorum',
+      expected: 'a cluster that is down: a move stops every container',
+      remedies: [
+        {
+          cli: 'Run barque shutdown, give the hosts their new addresses, and run barque move again',
+          ui: 'Shut the cluster down, give the hosts their new addresses, and change the addresses again',
+        },
+        'If the masters keep their addresses, do not reboot them in between: the cluster would start again',
+      ],
+    }),
+    zh: () => ({
+      what: '集群仍在原有 IP 上运行',
+      found: 'etcd 仍满足法定人数',
+      expected: '集群已停止：更换 IP 会停止所有容器',
+      remedies: [
+        { cli: '执行 barque shutdown，为主机配置新 IP，再执行 barque move', ui: '先停机，为主机配置新 IP，再更换集群 IP' },
+        '如果 master 的 IP 不变，其间不要重启它们，否则集群会再次启动',
+      ],
+    }),
+  }),
+  'move.wrong-host': kind<{ address: string; node: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Another node of the cluster has this address',
+      found: `the host key of ${p.node} at ${p.address}`,
+      expected: 'the host key of this node',
+      remedies: [
+        `List ${p.address} for ${p.node}`,
+        'Or list the addresses without names: Barque finds each node by its host key',
+      ],
+    }),
+    zh: (p) => ({
+      what: '该 IP 属于集群中的另一个节点',
+      found: `${p.address} 使用的是 ${p.node} 的主机密钥`,
+      expected: '此节点的主机密钥',
+      remedies: [`将 ${p.address} 指定给 ${p.node}`, '或者只列出 IP，不写名称：Barque 会按主机密钥识别各节点'],
+    }),
+  }),
+  'move.unknown-host': kind<{ address: string; by: 'key' | 'marker' | 'shared-key' }>({
+    retry: false,
+    en: (p) => ({
+      what: `The host at ${p.address} is not recognised as a node of the cluster`,
+      found: {
+        key: 'no trusted host key of a node, and no known node with this address',
+        marker: 'no marker of this cluster on its disk',
+        'shared-key': 'a host key that several nodes have',
+      }[p.by],
+      expected: 'the host key, the marker and the machine ID of one node',
+      remedies:
+        p.by === 'shared-key'
+          ? ['Write the name of the node before each address']
+          : [
+              'Check the address',
+              'If the node has new host keys, remove the key of its old address from the workspace, and list it by name',
+              'If a worker was reinstalled, switch it off, move the cluster without it, and then replace it',
+            ],
+    }),
+    zh: (p) => ({
+      what: `无法确认 ${p.address} 是本集群的节点`,
+      found: {
+        key: '不是任何节点已信任的主机密钥，也没有已知节点使用该 IP',
+        marker: '其磁盘上没有本集群的标记',
+        'shared-key': '多个节点使用同一个主机密钥',
+      }[p.by],
+      expected: '某个节点的主机密钥、集群标记和 machine ID',
+      remedies:
+        p.by === 'shared-key'
+          ? ['在每个 IP 前写上节点名称']
+          : [
+              '检查该 IP',
+              '如果节点的主机密钥已重新生成，从工作区删除其原有 IP 的密钥，并按名称列出该节点',
+              '如果是重装过的 worker，将其关机，跳过它完成更换，然后替换该节点',
+            ],
+    }),
+  }),
+  'move.master-missing': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'A move needs every master',
+      found: 'no connection to this one',
+      expected: 'all masters at their new addresses',
+      remedies: ['Switch it on, and check its new address. A node that is not listed keeps its address'],
+    }),
+    zh: () => ({
+      what: '更换 IP 需要所有 master 在线',
+      found: '无法连接此 master',
+      expected: '所有 master 都可通过新 IP 访问',
+      remedies: ['为其开机并检查新 IP；未列出的节点保持原有 IP'],
+    }),
+  }),
+  'move.worker-missing': kind<{ nodes: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Workers are unreachable',
+      found: `no connection to ${list(p.nodes)}`,
+      expected: 'all nodes at their new addresses',
+      remedies: [
+        'Switch them on, and check their new addresses',
+        { cli: 'Or move the cluster without them: barque move --skip-unreachable', ui: 'Or continue without them' },
+      ],
+    }),
+    zh: (p) => ({
+      what: '部分 worker 无法连接',
+      found: `无法连接 ${list(p.nodes, '、')}`,
+      expected: '所有节点都可通过新 IP 访问',
+      remedies: ['为其开机并检查新 IP', { cli: '或者跳过它们：barque move --skip-unreachable', ui: '或者跳过它们继续' }],
+    }),
+  }),
+  'move.skipped': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'This worker is unreachable, and is not moved',
+      found: 'It stays NotReady.',
+      expected: 'Its pods are evicted five minutes after the cluster has started.',
+      remedies: [{ cli: `When it is back, ${moveAgain.en.cli}`, ui: `When it is back, ${moveAgain.en.ui}` }],
+    }),
+    zh: () => ({
+      what: '无法连接此 worker，不会更换其 IP',
+      found: '该节点将保持 NotReady。',
+      expected: '集群启动五分钟后，其上的 Pod 会被驱逐。',
+      remedies: [{ cli: `主机恢复后，${moveAgain.zh.cli}`, ui: `主机恢复后，${moveAgain.zh.ui}` }],
+    }),
+  }),
+  'move.file-unreadable': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A file that holds the node’s address is missing or damaged',
+      found: `no usable ${p.path}`,
+      expected: 'the file as kubeadm or Barque wrote it',
+      remedies: ['Restore it from the copy in /var/lib/barque/baseline.json on the same host'],
+    }),
+    zh: (p) => ({
+      what: '保存节点 IP 的文件缺失或已损坏',
+      found: `${p.path} 不可用`,
+      expected: 'kubeadm 或 Barque 写入的文件',
+      remedies: ['用同一主机上 /var/lib/barque/baseline.json 中的副本恢复该文件'],
+    }),
+  }),
+  'move.unfinished': kind<{ addresses: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An unfinished move has given etcd other addresses',
+      found: `members at ${list(p.addresses)}`,
+      expected: 'the same addresses for the masters until that move has finished',
+      remedies: ['Give the masters these addresses, finish the move, and then move the cluster again'],
+    }),
+    zh: (p) => ({
+      what: '未完成的 IP 更换已为 etcd 设置了其他地址',
+      found: `成员地址为 ${list(p.addresses, '、')}`,
+      expected: '该次更换完成之前 master 的 IP 保持不变',
+      remedies: ['为 master 配置这些 IP 并完成该次更换，然后再更换一次'],
+    }),
+  }),
+  'move.no-majority': kind<{ hosts: readonly string[]; masters: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Too few etcd members could be read',
+      found: `no snapshot from ${list(p.hosts)}`,
+      expected: `snapshots from a majority of the ${p.masters} members, which together have every acknowledged write`,
+      remedies: [
+        'Remove the cause that the output shows, and resume. The old data is unchanged, in barque-before-* in etcd’s directory',
+        'If the data is lost, restore a backup, and then finish the move',
+      ],
+    }),
+    zh: (p) => ({
+      what: '可读取的 etcd 成员太少',
+      found: `无法从 ${list(p.hosts, '、')} 生成快照`,
+      expected: `${p.masters} 个成员中多数成员的快照，它们包含全部已确认的写入`,
+      remedies: [
+        '根据输出排除故障后继续。原有数据未被更改，位于 etcd 目录下的 barque-before-*',
+        '如果数据已丢失，请恢复备份，然后完成 IP 更换',
+      ],
+    }),
+  }),
+  'move.balancer': kind<{ address: string; masters: readonly string[] }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: 'The load balancer must know the new addresses',
+      found: `Barque does not manage ${p.address}.`,
+      expected: 'The move waits until an API server answers through it.',
+      remedies: [`Set its backends to ${list(p.masters)}`],
+    }),
+    zh: (p) => ({
+      what: '负载均衡需要使用新 IP',
+      found: `Barque 不管理 ${p.address}。`,
+      expected: '只有通过它能访问 API server，更换才会继续。',
+      remedies: [`将其后端设为 ${list(p.masters, '、')}`],
+    }),
+  }),
+  'move.custom-network': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'The pod network is your own manifest',
+      found: 'Barque does not change its objects.',
+      expected: 'If they name the old endpoint, its pods do not start, and the move stops at its health checks.',
+      remedies: ['Then change those objects with kubectl, and resume'],
+    }),
+    zh: () => ({
+      what: 'Pod 网络使用的是自定义清单',
+      found: 'Barque 不会更改其中的对象。',
+      expected: '如果其中写有原 API 地址，其 Pod 将无法启动，更换会停在健康检查。',
+      remedies: ['此时用 kubectl 修改这些对象，然后继续'],
+    }),
+  }),
+  'move.old-settings': kind<{ settings: readonly string[] }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: 'Other settings of the spec name the old network',
+      found: `${list(p.settings, '; ')}.`,
+      expected: 'A move changes only the addresses of the nodes and the endpoint.',
+      remedies: ['Change these settings after the move, and apply the spec'],
+    }),
+    zh: (p) => ({
+      what: '配置中的其他设置仍使用原网段',
+      found: `${list(p.settings, '；')}。`,
+      expected: '更换 IP 只会更改节点 IP 和 API 地址。',
+      remedies: ['更换完成后修改这些设置，并应用配置'],
+    }),
+  }),
+  'move.old-objects': kind<{ objects: readonly string[]; count: number; path: string }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: 'Objects in the cluster still name the old network',
+      found: `${list(p.objects, '; ')}.`,
+      expected: `Barque has not changed them. ${p.path} lists all ${p.count}. Secrets were not searched.`,
+      remedies: ['Change them with kubectl, or with the tool that created them'],
+    }),
+    zh: (p) => ({
+      what: '集群中仍有对象使用原网段',
+      found: `${list(p.objects, '；')}。`,
+      expected: `Barque 没有更改这些对象。全部 ${p.count} 个对象见 ${p.path}。未搜索 Secret。`,
+      remedies: ['用 kubectl 或创建它们的工具进行修改'],
+    }),
+  }),
+  'move.search-incomplete': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'Not all objects could be searched for old addresses',
+      found: 'The API did not list some types.',
+      expected: 'The move is complete all the same.',
+      remedies: ['Check load balancer pools, NFS volumes, external IPs and network policies yourself'],
+    }),
+    zh: () => ({
+      what: '未能在所有对象中搜索原有 IP',
+      found: 'API 未能列出部分类型的对象。',
+      expected: 'IP 更换本身已完成。',
+      remedies: ['请自行检查负载均衡地址池、NFS 存储卷、外部 IP 和网络策略'],
+    }),
+  }),
+};
+
+export const moveSamples: SamplesOf<typeof moveProblems> = {
+  'move.list': [
+    { line: 3, fault: 'not-an-address', found: '10.78.0.300' },
+    { line: 0, fault: 'empty', found: '' },
+  ],
+  'move.nothing': [{}],
+  'move.duplicate': [{ address: '10.78.0.11', names: ['m1', 'm2'] }],
+  'move.unsupported': [{ reason: 'endpoint-hosts' }, { reason: 'no-namespace' }],
+  'move.still-running': [{}],
+  'move.wrong-host': [{ address: '10.78.0.11', node: 'm2' }],
+  'move.unknown-host': [
+    { address: '10.78.0.11', by: 'key' },
+    { address: '10.78.0.11', by: 'shared-key' },
+  ],
+  'move.master-missing': [{}],
+  'move.worker-missing': [{ nodes: ['w2'] }],
+  'move.skipped': [{}],
+  'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
+  'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
+  'move.no-majority': [{ hosts: ['m2', 'm3'], masters: 3 }],
+  'move.balancer': [{ address: '10.78.0.5', masters: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
+  'move.custom-network': [{}],
+  'move.old-settings': [{ settings: ['time: 10.77.0.1'] }],
+  'move.old-objects': [
+    { objects: ['PersistentVolume data: 10.77.0.40'], count: 1, path: 'prod.barque/exports/old-addresses.txt' },
+  ],
+  'move.search-incomplete': [{}],
+};

@@ -1,0 +1,18 @@
+import { comment } from '../../model/text/shell-quoting.ts';
+import type { ResourceKind } from './resource-kind.ts';
+
+/** A copy of the snapshot of that etcd member whose log is the newest. Which one that is, is known only during the run. */
+export interface NewestSnapshotResource {
+  readonly kind: 'newest-snapshot';
+  readonly path: string;
+  /** The masters that have a snapshot, by their names in the spec. */
+  readonly masters: readonly string[];
+}
+
+export const newestSnapshot: ResourceKind<NewestSnapshotResource> = {
+  subject: ({ path }) => path,
+  label: { en: 'newest snapshot', zh: '最新快照' },
+  action: { en: 'copies the newest etcd snapshot from a master', zh: '从 master 复制最新的 etcd 快照' },
+  chineseTerms: { snapshot: '快照', 'not copied in this run': '本次运行尚未复制', copied: '已复制' },
+  shell: ({ path, masters }) => comment(`${path}: copy the snapshot with the highest term and index among ${masters.join(', ')}`),
+};
