@@ -40,6 +40,12 @@ export function PracticeExercises() {
     goTo({ page: 'cluster', dir });
     refresh();
   });
+  const move = useAction(async (engine, signal) => {
+    const { prefix } = await engine['practice.move']({ dir }, signal);
+    goTo({ page: 'cluster', dir });
+    refresh();
+    openDialog?.({ operation: 'move', list: prefix });
+  });
   const upgrade = () =>
     openDialog?.({
       operation: 'upgrade',
@@ -47,7 +53,7 @@ export function PracticeExercises() {
       accepted: [],
       services: [],
     });
-  const [failure] = inject.problems;
+  const [failure] = [...inject.problems, ...move.problems];
   return (
     <>
       <b className="exercises" role="status">
@@ -75,6 +81,9 @@ export function PracticeExercises() {
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => inject.run(nodes.at(-1), 'damage', 'isDamaged')}>
             {messages.loseRedundancy}
+          </Menu.Item>
+          <Menu.Item disabled={!isDeployed || !openDialog || move.busy} onClick={() => move.run()}>
+            {messages.move}
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => openDialog?.({ operation: 'add-nodes' })}>
             {messages.scaleOut}

@@ -46,6 +46,7 @@ export type OperationDialogRequest =
   | OperationRequest
   | { readonly operation: 'add-nodes' }
   | { readonly operation: 'discard' }
+  | { readonly operation: 'move'; readonly list?: string }
   | { readonly operation: 'repair' }
   | { readonly operation: 'replace'; readonly node: string }
   // the version of Kubernetes that ran at the time of the backup

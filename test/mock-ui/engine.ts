@@ -214,6 +214,10 @@ export function createMockEngine(options: MockEngineOptions): Engine {
       await sleep(120, signal);
       yield { type: 'plan', steps: [], warnings: [], notes: [] };
     },
+    'move.preview': async function* () {
+      yield await Promise.reject(new Error('no test here moves a cluster'));
+    },
+    'move.begin': async ({ dir }) => Promise.resolve(startRun(dir)),
     'repair.preview': async function* ({ discardEdits }, signal) {
       await sleep(120, signal);
       yield repairPlan(discardEdits);
@@ -375,6 +379,7 @@ export function createMockEngine(options: MockEngineOptions): Engine {
     'practice.faults': () => Promise.resolve([]),
     'practice.inject': emptyResponse,
     'practice.damage': emptyResponse,
+    'practice.move': async () => Promise.resolve({ prefix: '10.90.0.0/16=10.91.0.0/16' }),
     'practice.mend': emptyResponse,
   };
 }

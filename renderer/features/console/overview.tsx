@@ -89,6 +89,10 @@ export function Overview() {
               <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
                 {consoleLabels.add.openDialogButton}
               </OperationButton>
+              {/* not while the cluster is healthy; unreachable hosts may take long to give any status */}
+              {(status === undefined || !isHealthy(status)) && (
+                <OperationButton buildRequest={() => ({ operation: 'move' })}>{consoleLabels.move}</OperationButton>
+              )}
             </>
           )}
           <SupportButton />
@@ -145,7 +149,9 @@ function StatusPanels({ status }: { readonly status: ClusterStatus }) {
   // 'absent' means that no host has any part of the cluster
   const { kind } = status.state;
   const isShutDown = deriveDisplayState(status) === 'shut-down';
-  const findings = !isShutDown && <Findings findings={status.health?.findings ?? []} />;
+  // the first finding of a cluster that is shut down only says so; any others say why it does not start
+  const found = (status.health?.findings ?? []).filter(({ problem }) => !isShutDown || problem.code !== 'health.cluster-state');
+  const findings = (!isShutDown || found.length > 0) && <Findings findings={found} />;
   return (
     <>
       {!isHealthy(status) && findings}

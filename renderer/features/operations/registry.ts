@@ -15,6 +15,7 @@ export const operationPages = {
 };
 
 export const operationDialogs = {
+  move: lazyScreen(async () => (await import('../move/move-dialog.tsx')).MoveDialog),
   renew: lazyScreen(async () => (await import('../renew/renew-dialog.tsx')).RenewDialog),
   repair: lazyScreen(async () => (await import('../repair/repair-dialog.tsx')).RepairDialog),
 } satisfies Partial<Dialogs>;

@@ -46,6 +46,7 @@ export function RunProblems({
   const perHost = groupByKey(problems, (one) => (one.code === 'resource.disk-full' ? [one.host, one.code] : one)).map(
     ([first]) => first,
   );
+  const severity = store.getState().status === 'success' ? 'warning' : 'blocker';
   const groups = groupByKey(perHost, (one) => ({ ...one, host: undefined }));
   const { visibleRows, filter, showMore } = useLongList(groups, { limit: initialCards });
   return (
@@ -56,7 +57,7 @@ export function RunProblems({
         const hosts = [...new Set(group.flatMap(({ host }) => host ?? []))];
         const step = findStepWithProblem(store.getState(), problem);
         return (
-          <ProblemCard key={`${index} ${problem.code} ${problem.host ?? ''}`} problem={problem} hosts={hosts}>
+          <ProblemCard key={`${index} ${problem.code} ${problem.host ?? ''}`} problem={problem} hosts={hosts} severity={severity}>
             {resume === undefined ? undefined : (
               <>
                 {index === 0 &&
