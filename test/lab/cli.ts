@@ -6,10 +6,11 @@ import { secretsFile, sshArgv } from './access.ts';
 import { inLabInteractive } from './network.ts';
 import { bundle } from './bundle/bundle.ts';
 import { kit } from './kit/kit.ts';
-import { cut, down, list, mend, off, on, shape, up } from './nodes.ts';
+import { cut, down, list, mend, move, off, on, shape, up } from './nodes.ts';
 import { labFromEnvironment, type Lab } from './settings.ts';
 import { labSpecYaml } from './spec.ts';
 import { findLabNode, readState } from './state.ts';
+import { networks, newNetwork } from './topology.ts';
 
 const usage = `npm run lab -- <verb>
   needs                                                what this machine lacks; installs what Debian has
@@ -19,6 +20,7 @@ const usage = `npm run lab -- <verb>
   ssh NODE [CMD...]                                    a shell, or a command, as root
   exec CMD...                                          a command on this machine, in the nodes' network
   off NODE | on NODE                                   power
+  move [--to 10.79.0|10.77.0] [--swap m1,m2]           cuts the power, and boots all nodes with new addresses
   cut NODE | mend NODE                                 cables
   shape [--rate 200mbit] [--delay 20ms] | --off        a slow line to every node
   spec [--as ops|root] [--kubernetes ${defaultVersion}] [--etcd external|stacked] [--card 1|2]   a cluster.yaml for these nodes
@@ -127,6 +129,13 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
   },
   off: async (args) => off(lab, singleArgument(args, 'a node')).then(() => 0),
   on: async (args) => on(lab, singleArgument(args, 'a node'), { signal, tell: printError }).then(() => 0),
+  move: async (args) => {
+    const values = options(args, 'to', 'swap');
+    const network = parseChoice('to', values['to'], [newNetwork, networks[0]]);
+    for (const node of await move(lab, { network, swap: values['swap']?.split(','), signal, tell: printError }))
+      say(`${node.name} ${node.addresses.join(' ')}`);
+    return 0;
+  },
   cut: async (args) => cut(lab, singleArgument(args, 'a node')).then(() => 0),
   mend: async (args) => mend(lab, singleArgument(args, 'a node')).then(() => 0),
   shape: async (args) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { containerConfig } from './container.ts';
-import { buildLabNodes } from './topology.ts';
+import { containerConfig, withAddress } from './container.ts';
+import { buildLabNodes, newNetwork, withNetwork } from './topology.ts';
 
 const paths = { tree: '/cache/tree', directory: '/lab/nodes/m1', cgroup: 'lab', cgroupVersion: 1 } as const;
 const [m1] = buildLabNodes({ masters: 1, workers: 0, cards: 2 });
@@ -15,6 +15,14 @@ describe('the configuration of a node', () => {
         ...['lxc.net.1.link = br1', 'lxc.net.1.veth.pair = m1e1', 'lxc.net.1.ipv4.address = 10.78.0.11/24'],
       ]),
     );
+  });
+
+  it('changes only the first address and the gateway in a move', () => {
+    const [moved = m1] = withNetwork(buildLabNodes({ masters: 2, workers: 0, cards: 2 }), newNetwork, ['m1', 'm2']);
+    const changed = withAddress(lines.join('\n'), moved)
+      .split('\n')
+      .filter((line) => !lines.includes(line));
+    expect(changed).toEqual(['lxc.net.0.ipv4.address = 10.79.0.12/24', 'lxc.net.0.ipv4.gateway = 10.79.0.1']);
   });
 
   it('gives a NIC a fixed MAC address', () => {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { linkName, macAddress, networks, type LabNode } from './topology.ts';
+import { linkName, macAddress, networkOf, type LabNode } from './topology.ts';
 
 export interface ContainerPaths {
   /** The read-only file system that all nodes share. */
@@ -49,7 +49,13 @@ export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroup
     'lxc.mount.entry = /dev/kmsg dev/kmsg none bind,create=file,optional 0 0',
     'lxc.mount.entry = /dev/fuse dev/fuse none bind,create=file,optional 0 0',
     ...nics,
-    `lxc.net.0.ipv4.gateway = ${networks[0]}.1`,
+    `lxc.net.0.ipv4.gateway = ${networkOf(node)}.1`,
   ];
   return `${lines.join('\n')}\n`;
 }
+
+/** A container's configuration with the node's present address and gateway. Its MAC address stays. */
+export const withAddress = (config: string, node: LabNode): string =>
+  config
+    .replace(/(?<=^lxc\.net\.0\.ipv4\.address = )[\d.]+/m, node.addresses[0] ?? '')
+    .replace(/(?<=^lxc\.net\.0\.ipv4\.gateway = ).+/m, `${networkOf(node)}.1`);

@@ -119,6 +119,10 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'old-release': clusterState,
   power: units,
   shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],
+  move: [
+    ...shared('operations/move', 'cluster/system-addresses.ts'),
+    ...engine('operations/move', 'resources/system-addresses.ts'),
+  ],
   'cluster-states': clusterState,
   'apply-guards': clusterState,
   matrix: [...endpoint, ...firewall, ...shared('components/network')],

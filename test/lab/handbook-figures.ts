@@ -131,6 +131,11 @@ export const operationRows: readonly OperationRow[] = [
     downtime: { en: 'until the masters run', zh: '直到 master 运行' },
   },
   {
+    name: { en: 'new addresses:', zh: '更换 IP：' },
+    cases: [{ scenarios: ['move', 'move-stacked'], line: /^moved in ([\d.]+) s/ }],
+    downtime: { en: 'until the move has finished', zh: '直到更换完成' },
+  },
+  {
     name: { en: 'reset:', zh: '卸载：' },
     cases: [{ scenarios: ['reset'], line: /^took ([\d.]+) s/ }],
     downtime: { en: 'permanent', zh: '永久' },

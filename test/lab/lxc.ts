@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run, succeeds } from './command.ts';
-import { cgroupVersion, containerConfig, disks } from './container.ts';
+import { cgroupVersion, containerConfig, disks, withAddress } from './container.ts';
 import { thaw } from './leftovers.ts';
 import { argvInLab, inLab } from './network.ts';
 import { files, type Lab } from './settings.ts';
@@ -43,6 +43,12 @@ export async function createNode(lab: Lab, node: LabNode, tree: string): Promise
   }
   const config = containerConfig(node, { tree, directory, cgroup: lab.net, cgroupVersion: cgroupVersion() });
   await writeFile(join(directory, 'config'), config);
+}
+
+/** Configures the address that a stopped container boots with. */
+export async function writeAddress(lab: Lab, node: LabNode): Promise<void> {
+  const path = join(files.node(lab, node.name), 'config');
+  await writeFile(path, withAddress(await readFile(path, 'utf8'), node));
 }
 
 /** Starts a node. @throws CommandError with the end of LXC's log. */

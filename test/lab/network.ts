@@ -20,6 +20,13 @@ export async function createNetwork(lab: Lab): Promise<void> {
   }
 }
 
+/** Puts the first bridge into a network. Nothing has a route to its former one. */
+export async function replaceFirstNetwork(lab: Lab, network: string): Promise<void> {
+  await ip(lab, ['-4', 'address', 'flush', 'dev', 'br0']);
+  await ip(lab, ['address', 'add', `${network}.1/24`, 'dev', 'br0']);
+  await ip(lab, ['neighbour', 'flush', 'dev', 'br0']);
+}
+
 export async function removeNetwork(lab: Lab): Promise<void> {
   if (!(await hasNetwork(lab))) return;
   if (await succeeds('ip', ['netns', 'delete', lab.net])) return;

@@ -4,15 +4,23 @@ import { waitForSsh, ensureKey } from './access.ts';
 import { run } from './command.ts';
 import { raiseInotifyLimit } from './inotify.ts';
 import { killLabProcesses } from './leftovers.ts';
-import { hostKeyLines, writeIdentity } from './identity.ts';
+import { hostKeyLines, writeIdentity, writeResolvConf } from './identity.ts';
 import * as container from './lxc.ts';
-import { hasNetwork, createNetwork, setLinkState, removeNetwork, shapePorts, type Shape } from './network.ts';
+import {
+  hasNetwork,
+  createNetwork,
+  setLinkState,
+  removeNetwork,
+  replaceFirstNetwork,
+  shapePorts,
+  type Shape,
+} from './network.ts';
 import { installNeeds } from './needs.ts';
 import { setLabCpuWeight } from './processor-time.ts';
 import { type NodeImage, nodeTree } from './rootfs.ts';
 import { files, type Lab } from './settings.ts';
 import { findLabNode, readState, writeState } from './state.ts';
-import { linkNames, buildLabNodes, type LabNode, type Size } from './topology.ts';
+import { linkNames, buildLabNodes, withNetwork, type LabNode, type Size } from './topology.ts';
 import * as vm from './vm.ts';
 import { withTimeLimit } from './within.ts';
 
@@ -85,13 +93,37 @@ export async function up(
     );
     const containers = nodes.length - vms.length;
     if (containers > 0) await setLabCpuWeight(lab, containers);
-    await writeFile(files.knownHosts(lab), (await Promise.all(nodes.map((node) => hostKeyLines(lab, node)))).join(''));
+    await writeKnownHosts(lab, nodes);
     await Promise.all(nodes.map((node) => waitForSsh(lab, node, wait)));
     return nodes;
   } catch (error) {
     await down(lab, tell);
     throw error;
   }
+}
+
+const writeKnownHosts = async (lab: Lab, nodes: readonly LabNode[]): Promise<void> =>
+  writeFile(files.knownHosts(lab), (await Promise.all(nodes.map((node) => hostKeyLines(lab, node)))).join(''));
+
+export interface MoveOptions extends Pick<UpOptions, 'signal' | 'tell'> {
+  /** The network of the first NICs from now on, such as `10.79.0`. */
+  readonly network: string;
+  /** Two nodes that also exchange their addresses. */
+  readonly swap?: readonly string[] | undefined;
+}
+
+/** Cuts the power of the running nodes, gives all nodes new addresses, and boots them. The old network is gone. */
+export async function move(lab: Lab, { network, swap, ...wait }: MoveOptions): Promise<LabNode[]> {
+  const state = await readState(lab);
+  if (state.nodes.some((node) => node.vm)) throw new Error('only containers can move');
+  const nodes = withNetwork(state.nodes, network, swap);
+  await Promise.all((await list(lab)).flatMap(({ name, running }) => (running ? [off(lab, name)] : [])));
+  await Promise.all(nodes.flatMap((node) => [container.writeAddress(lab, node), writeResolvConf(lab, node)]));
+  await writeState(lab, { ...state, nodes });
+  await writeKnownHosts(lab, nodes);
+  await replaceFirstNetwork(lab, network);
+  await Promise.all(nodes.map(({ name }) => on(lab, name, wait)));
+  return nodes;
 }
 
 /** Removes everything that `up` created, in any state; the key and the caches stay. */

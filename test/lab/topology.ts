@@ -24,6 +24,22 @@ export interface Size {
 
 /** The networks of the first and the second NIC; the operator's machine is host 1 on both. */
 export const networks = ['10.77.0', '10.78.0'] as const;
+/** The network that replaces the first one when the lab moves. */
+export const newNetwork = '10.79.0';
+
+/** The network of a node's first NIC, in the format of `networks`. */
+export const networkOf = ({ addresses: [address = ''] }: LabNode): string => address.replace(/\.\d+$/, '');
+
+/** The nodes with their first NICs in a network. The two of `swap` also exchange their host parts. */
+export function withNetwork(nodes: readonly LabNode[], network: string, swap: readonly string[] = []): LabNode[] {
+  const swapped = nodes.filter(({ name }) => swap.includes(name));
+  if (swap.length > 0 && (swap.length !== 2 || swapped.length !== 2)) throw new Error(`'${swap.join()}' are not two nodes`);
+  return nodes.map((node) => {
+    const source = swapped.includes(node) ? swapped.find((other) => other !== node) : node;
+    return { ...node, addresses: node.addresses.with(0, `${network}.${source?.addresses[0]?.split('.')[3] ?? ''}`) };
+  });
+}
+
 /** The VIP of the Kubernetes API, on the network of the given NIC. */
 export const vipAddress = (nic: 1 | 2): string => `${networks[nic === 1 ? 0 : 1]}.5`;
 /** The name of the bridge side of a node's link. */

@@ -53,6 +53,7 @@ import { resumeRelease } from './resume-release.ts';
 import { scheduledBackup } from './scheduled-backup.ts';
 import { secrets } from './secrets.ts';
 import type { SharingScenario } from './shared-cluster.ts';
+import { move, moveStacked } from './move.ts';
 import { shutdown } from './shutdown.ts';
 import { smoke } from './smoke.ts';
 import { stacked } from './stacked.ts';
@@ -83,6 +84,7 @@ const listed: Areas<SharingScenario> = {
   'adding and removing nodes': [[members, membersStacked], ...each(addWorkers, removeWorker, reset, neighbours)],
   'changing a cluster': each(reconfigure, applyGuards, clusterStates),
   'power and shutdown': each(power, shutdown),
+  'new addresses': [[move, moveStacked]],
   upgrade: each(upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
   'a year of operation': [lifeScenarios],
 };

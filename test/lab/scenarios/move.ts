@@ -1,0 +1,231 @@
+import assert from 'node:assert/strict';
+import { X509Certificate } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { layout } from '../../../shared/model/layout.ts';
+import { checkNodesAndPods } from '../../life/observer.ts';
+import type { Site } from '../../life/site.ts';
+import { checkEditsKept, cordonedBySite, deployWorkloads, enforcePolicy } from '../../life/workloads.ts';
+import { move as moveLab, networks, newNetwork, onNode } from '../lab.ts';
+import type { BarqueOptions, BarqueResult } from './barque.ts';
+import { checkReapplyIsNoOp, deploy, expectSuccess, fromParts } from './deploy.ts';
+import { runDrill } from './drill/measured.ts';
+import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.ts';
+import { lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
+import { kubectlOutside } from './kubectl.ts';
+import { labSite } from './life/site.ts';
+import { newestBackup } from './operator.ts';
+import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
+import type { Scenario, Stage } from './stage.ts';
+import { until } from './until.ts';
+import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
+
+/** One and a half deployments. */
+const budgetMs = 112_000;
+const toNewNetwork = ['move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`];
+const oldAddress = `${networks[0]}.`;
+
+function scenario(name: string, etcd: EtcdTopology): Scenario {
+  const part = (
+    title: string,
+    shows: string,
+    expectedSeconds: number,
+    how: Pick<SharingScenario, 'run' | 'shares'>,
+  ): SharingScenario => ({
+    ...{ name: `${name}/${title}`, shows, minutes: 25, expectedSeconds },
+    ...how,
+  });
+  return {
+    name,
+    shows: `a cluster with ${etcd} etcd gets new addresses while it is down: it is the same cluster, no write is lost, and no old address is left`,
+    minutes: 80,
+    ...fromParts([
+      part('in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
+        run: async (stage) => moveInUse(stage, await deploy(stage, { etcd, workers: 2 })),
+      }),
+      part(
+        'power-cut',
+        'after a power cut under writes, with two masters swapped',
+        280,
+        onStandardCluster(etcd, 'changed', moveSwapped),
+      ),
+      part('killed', 'killed in each step, and resumed', 420, onStandardCluster(etcd, 'changed', moveKilled)),
+      part(
+        'restore',
+        'a backup from before the move is restored, and the drill passes',
+        520,
+        onStandardCluster(etcd, 'changed', moveAndRestore),
+      ),
+    ]),
+  };
+}
+
+export const move = scenario('move', 'external');
+export const moveStacked = scenario('move-stacked', 'stacked');
+
+/** Cuts the power, and boots the nodes in the new network. Nobody has the lab's usual VIP then. */
+const relocate = async ({ lab, step, signal }: Stage, cluster: Cluster): Promise<Cluster> => ({
+  ...cluster,
+  nodes: await step(`the nodes boot in ${newNetwork}.0/24`, () => moveLab(lab, { network: newNetwork, signal })),
+  vipHolderCount: 0,
+});
+
+async function runMove({ step, say, budget }: Stage, { operator }: Cluster, args: readonly string[]): Promise<BarqueResult> {
+  const ended = await step('barque move', () => expectSuccess(operator.operate(args).ended));
+  say(`        moved in ${ended.seconds.toFixed(1)} s`);
+  budget('barque move', 1000 * ended.seconds, budgetMs);
+  return ended;
+}
+
+/** Applies the workspace's spec, which has the new addresses. */
+async function checkNothingToApply(stage: Stage, { operator }: Cluster): Promise<void> {
+  await writeFile(operator.specFile, await readFile(join(operator.workspace, 'cluster.yaml')));
+  await checkReapplyIsNoOp(stage, operator);
+}
+
+const objectList = z.object({
+  items: z.array(z.looseObject({ kind: z.string(), metadata: z.looseObject({ name: z.string() }) })),
+});
+
+async function checkNoOldAddress(
+  stage: Stage,
+  { operator, nodes, version }: Cluster,
+  expected: readonly string[] = [],
+): Promise<void> {
+  const { lab, check, signal } = stage;
+  const kubectl = await kubectlOutside(stage, operator, version);
+  // controllers and the kubelets' clean-up of deleted pods need a moment
+  const eventually = (what: string, find: () => Promise<readonly string[]>, allowed: readonly string[] = []) =>
+    check(
+      what,
+      async () => void (await until(what, 60, async () => (assert.deepEqual(await find(), allowed), true), signal, 3000)),
+    );
+  const history = ['before', 'commands', 'backups'].map((name) => `--exclude-dir=${name}`).join(' ');
+  const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet; :`;
+  await eventually('no file on a node names an old address', async () => {
+    const found = nodes.map(async ({ name }) =>
+      (await onNode(lab, name, grep)).split('\n').flatMap((path) => (path ? `${name} ${path}` : [])),
+    );
+    return (await Promise.all(found)).flat();
+  });
+  await check('the API server’s certificate names no old address', async () => {
+    const { subjectAltName = '' } = new X509Certificate(await onNode(lab, 'm1', `cat ${layout.kubernetesPki}/apiserver.crt`));
+    assert.ok(subjectAltName.includes(`${newNetwork}.5`) && !subjectAltName.includes(oldAddress), subjectAltName);
+  });
+  const types = 'configmaps,daemonsets,deployments,controllerrevisions,endpointslices,nodes,pods';
+  const listObjects = async () => {
+    const { items } = objectList.parse(JSON.parse(await kubectl(['get', types, '--all-namespaces', '-o', 'json'])));
+    return items
+      .filter((item) => JSON.stringify(item).includes(oldAddress))
+      .map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+  };
+  await eventually('no system object names an old address', listObjects, expected);
+}
+
+async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
+  const { step, check, progress } = stage;
+  const { operator } = deployed;
+  const whole = await labSite(stage, deployed, operator.bundle, progress);
+  // Barque does not move a node that has joined without it
+  const site: Site = {
+    ...whole,
+    joinByHand: () => Promise.resolve(),
+    importImages: (host, names) => (host === whole.spare ? Promise.resolve() : whole.importImages(host, names)),
+  };
+  const expected = { nodes: deployed.nodes.map(({ name }) => name), cordoned: [cordonedBySite(site)], isDrained: false };
+  const settle = () => site.eventually('all workloads are Ready', 240, () => checkNodesAndPods(site, expected));
+  const readIdentities = async () =>
+    (await site.kubectl('get', 'namespaces,nodes,pv', '-o', 'jsonpath={.items[*].metadata.uid} {.items[*].spec.podCIDR}')) +
+    (await site.kubectl('get', 'validatingwebhookconfigurations', '-o', 'jsonpath={.items[*].webhooks}'));
+  const before = await step('deploy the site’s workloads and manual edits', async () => {
+    await deployWorkloads(site);
+    await site.kubectl('create', 'configmap', 'nfs', `--from-literal=server=${oldAddress}200`);
+    await settle();
+    await enforcePolicy(site);
+    return readIdentities();
+  });
+  await step('barque shutdown', () => expectSuccess(operator.operate(['shutdown']).ended));
+  const cluster = await relocate(stage, deployed);
+  const ended = await runMove(stage, cluster, toNewNetwork);
+  await check('the site’s object with an old address is listed', async () => {
+    assert.match(JSON.stringify(ended.events.at(-1)), /move\.old-objects/);
+    assert.equal(
+      await readFile(join(operator.workspace, 'exports', 'old-addresses.txt'), 'utf8'),
+      `ConfigMap default/nfs: ${oldAddress}200\n`,
+    );
+  });
+  await check('the workloads are back, with their volumes', settle);
+  await check('it is the same cluster, with the same webhook', async () => assert.equal(await readIdentities(), before));
+  await check('the manual edits are kept', () => checkEditsKept(site));
+  await check('status is healthy', async () => void (await waitForHealthyStatus(stage, operator, 60)));
+  await checkNoOldAddress(stage, cluster, ['ConfigMap nfs']);
+}
+
+async function moveSwapped(stage: Stage, deployed: Cluster): Promise<void> {
+  const { lab, step, check, say, signal } = stage;
+  const { operator } = deployed;
+  const inUse = await startClusterUse(stage, deployed);
+  const acknowledged = () => inUse.writer.writes.filter(({ ok }) => ok).length;
+  const nodes = await step('the power is cut under writes, and m1 and m2 boot with each other’s address', async () => {
+    await until('50 writes', 60, () => Promise.resolve(acknowledged() >= 50 || undefined), signal);
+    return moveLab(lab, { network: networks[0], swap: ['m1', 'm2'], signal });
+  }).finally(inUse.close);
+  const cluster = { ...deployed, nodes };
+  await check('status recognises both hosts', async () => {
+    const moved = (await readHealth(stage, operator)).findings.filter(({ problem }) => problem.code === 'health.host-moved');
+    assert.deepEqual(moved.map(({ problem }) => problem.params['node']).sort(), ['m1', 'm2']);
+  });
+  const list = join(operator.directory, 'addresses.txt');
+  await writeFile(list, `\ufeffaddress\r\n${nodes.map(({ addresses }) => addresses[0]).join('\r\n')}\r\n`);
+  await runMove(stage, cluster, ['move', list]);
+  await check('no acknowledged write is lost', async () => {
+    const lost = await lostWrites(inUse, inUse.masters);
+    say(`        ${acknowledged()} acknowledged writes; ${lost.join('; ') || 'none lost'}`);
+    assert.deepEqual(lost, []);
+  });
+  await checkHealthy(stage, cluster, 'after the move', 60);
+  await checkNothingToApply(stage, cluster);
+  await verifyClusterExternally(stage, cluster);
+}
+
+async function moveKilled(stage: Stage, deployed: Cluster): Promise<void> {
+  const cluster = await relocate(stage, deployed);
+  const killedIn: string[] = [];
+  await stage.step('barque move, killed once in each kind of step, and resumed', async () => {
+    for (let args = toNewNetwork; ; args = ['resume']) {
+      const kills = killedIn.length;
+      const onEvent: BarqueOptions['onEvent'] = (event) => {
+        const title = event.type === 'resource-changing' ? event.step.replace(/\/.*/, '') : undefined;
+        if (title === undefined || killedIn.includes(title) || killedIn.length > kills) return;
+        killedIn.push(title);
+        barque.kill();
+      };
+      const barque = cluster.operator.operate(args, { onEvent });
+      if ((await barque.ended).status !== null) return expectSuccess(barque.ended);
+    }
+  });
+  stage.say(`        killed in ${killedIn.join(', ')}`);
+  await checkHealthy(stage, cluster, 'after the move', 60);
+  await checkNoOldAddress(stage, cluster);
+  await checkNothingToApply(stage, cluster);
+  await verifyClusterExternally(stage, cluster);
+}
+
+async function moveAndRestore(stage: Stage, deployed: Cluster): Promise<void> {
+  const { step, check } = stage;
+  const { operator } = deployed;
+  await step('barque backup', () => expectSuccess(operator.operate(['backup']).ended));
+  const backup = await newestBackup(operator);
+  const cluster = await relocate(stage, deployed);
+  await runMove(stage, cluster, toNewNetwork);
+  await checkNoOldAddress(stage, cluster);
+  await checkNothingToApply(stage, cluster);
+  await step('barque restore, of the backup from before the move', () =>
+    expectSuccess(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
+  );
+  await checkHealthy(stage, cluster, 'after the restore', 60);
+  await checkNoOldAddress(stage, cluster);
+  await verifyClusterExternally(stage, cluster);
+  await check('the drill passes', async () => void (await expectSuccess(runDrill(stage, cluster))));
+}
