@@ -1,4 +1,4 @@
-import { rename } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { emptyDraft } from '../../../shared/spec/draft/draft.ts';
@@ -68,4 +68,32 @@ test('each operation prints its plan summary and its result', async () => {
     printed: expect.stringContaining('reset.not-named') as string,
   });
   expect((await barque('reset', '--all', '--confirm', 'practice')).code).toBe(exit.success);
+});
+
+test('`barque move` reads a list from Windows, shows its plan, and is resumed after a failure', async () => {
+  const { hosts, folder } = practice;
+  expect((await barque('apply', '-b', hosts.bundle)).code).toBe(exit.success);
+  await hosts.readdress(new Map([['master-1', '10.91.0.11']]));
+  const list = join(folder, 'addresses.csv');
+  await writeFile(list, '\ufeffNode\tAddress\r\nmaster-1\t10.91.0.11\r\n', 'utf16le');
+  expect(await barque('move', list)).toMatchObject({
+    code: exit.refused,
+    printed: expect.stringContaining('check.vip-outside') as string,
+  });
+  const move = (...options: string[]) => barque('move', list, '--vip', '10.91.0.10', ...options);
+  expect((await move('--dry-run')).printed).toMatch(/master-1: 10\.90\.0\.11 → 10\.91\.0\.11[^]*Interrupted:[^]*Kept:[^]*Lost:/);
+  expect(await practice.workspace.readSpec()).not.toContain('10.91.');
+
+  const database = '/var/lib/etcd/member/snap/db';
+  const master = practice.onHost('master-1');
+  const data = master.readFile(database) ?? '';
+  master.writeFile(database, 'damaged');
+  expect((await move()).printed).toContain('move.no-majority');
+  const [kept = ''] = master.listDiskContents().flatMap((line) => /^\S+barque-before-\S+\/snap\/db/.exec(line) ?? []);
+  master.writeFile(kept, data);
+  expect(await barque('resume')).toMatchObject({
+    code: exit.success,
+    printed: expect.stringContaining('The cluster runs at its new addresses') as string,
+  });
+  expect((await barque('status')).printed).not.toContain('10.90.');
 });

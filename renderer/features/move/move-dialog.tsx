@@ -1,5 +1,6 @@
 import { Button, Modal, Textarea, TextInput } from '@mantine/core';
 import { useState } from 'react';
+import { resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import type { MoveRequest } from '../../../shared/operations/move/request.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -50,10 +51,10 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
     check === undefined ? '' : String(attempt),
     (engine, signal) => engine['move.preview']({ dir, ...input }, signal),
     (item) => {
-      if (item.type === 'question') return store.getState().showQuestion(item.question);
-      const change =
-        item.type === 'doing' ? { activity: item.what } : item.type === 'plan' ? { plan: item } : { request: item.request };
-      setCheck((current) => current && { ...current, ...change });
+      const update = (change: Partial<typeof check>) => setCheck((current) => current && { ...current, ...change });
+      if (item.type === 'question') store.getState().showQuestion(item.question);
+      else if (item.type === 'doing') update({ activity: item.what });
+      else update(item.type === 'plan' ? { plan: item } : { request: item.request });
     },
   );
   const start = useAction(async (engine, signal, request: MoveRequest) => {
@@ -81,7 +82,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
           value={input.list}
           onChange={({ currentTarget }) => edit({ list: currentTarget.value })}
         />
-        {spec !== undefined && spec.endpoint.kind !== 'node-local' && (
+        {spec !== undefined && !resolveEndpoint(spec.endpoint).isNodeLocal && (
           <TextInput
             label={messages.endpoint}
             description={messages.endpointHint(spec.endpoint.address)}

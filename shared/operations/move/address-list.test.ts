@@ -9,7 +9,7 @@ const nodes = [
   { name: 'w1', hostname: 'node-a.example' },
 ];
 const parse = (text: string) => parseAddressList(text, nodes);
-const withoutLines = (text: string) => parse(text).entries.map(({ line: _, ...entry }) => entry);
+const withoutLines = (text: string) => parse(text).entries.map((entry) => ({ ...entry, line: undefined }));
 const faults = (text: string) => parse(text).problems.map(({ params }) => `${String(params['line'])} ${String(params['fault'])}`);
 
 describe('a list of new addresses', () => {

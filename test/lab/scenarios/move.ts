@@ -97,10 +97,9 @@ async function checkNoOldAddress(
   const kubectl = await kubectlOutside(stage, operator, version);
   // controllers and the kubelets' clean-up of deleted pods need a moment
   const eventually = (what: string, find: () => Promise<readonly string[]>, allowed: readonly string[] = []) =>
-    check(
-      what,
-      async () => void (await until(what, 60, async () => (assert.deepEqual(await find(), allowed), true), signal, 3000)),
-    );
+    check(what, async () => {
+      await until(what, 60, async () => (assert.deepEqual(await find(), allowed), true), signal, 3000);
+    });
   const history = ['before', 'commands', 'backups'].map((name) => `--exclude-dir=${name}`).join(' ');
   const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet; :`;
   await eventually('no file on a node names an old address', async () => {
@@ -158,7 +157,9 @@ async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
   await check('the workloads are back, with their volumes', settle);
   await check('it is the same cluster, with the same webhook', async () => assert.equal(await readIdentities(), before));
   await check('the manual edits are kept', () => checkEditsKept(site));
-  await check('status is healthy', async () => void (await waitForHealthyStatus(stage, operator, 60)));
+  await check('status is healthy', async () => {
+    await waitForHealthyStatus(stage, operator, 60);
+  });
   await checkNoOldAddress(stage, cluster, ['ConfigMap nfs']);
 }
 
@@ -227,5 +228,7 @@ async function moveAndRestore(stage: Stage, deployed: Cluster): Promise<void> {
   await checkHealthy(stage, cluster, 'after the restore', 60);
   await checkNoOldAddress(stage, cluster);
   await verifyClusterExternally(stage, cluster);
-  await check('the drill passes', async () => void (await expectSuccess(runDrill(stage, cluster))));
+  await check('the drill passes', async () => {
+    await expectSuccess(runDrill(stage, cluster));
+  });
 }

@@ -25,7 +25,6 @@ import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-m
 import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
-import type { Fleet } from '../../hosts/fleet.ts';
 import { checkCurrentHealth, healthCheckTimeoutSeconds } from '../../reports/export/current-health.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
