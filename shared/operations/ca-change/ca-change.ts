@@ -31,6 +31,7 @@ import {
   kubeletUpdate,
   type PhaseContext,
   publishedMarker,
+  signerUpdate,
 } from './node-resources.ts';
 import { checkCaChange, describeImpact, preflightQueries } from './preflight.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
@@ -121,6 +122,7 @@ function updateMastersInTurn(context: PhaseContext): StepDraft[] {
       releasesVip: true,
       ...withEtcdRestart(site, node, etcdFiles(context, node), [
         ...controlPlaneFiles(context, node),
+        ...signerUpdate(context, node, true),
         ...kubeletUpdate(context, node),
         ...controlPlaneRestart(context, node),
         ...apiServerReady(site, node, leaves),
@@ -141,6 +143,7 @@ function updateAtOnce(context: PhaseContext, node: SiteNode): StepDraft {
     resources: [
       ...etcdFiles(context, node),
       ...controlPlaneFiles(context, node),
+      ...signerUpdate(context, node, false),
       ...kubeletUpdate(context, node),
       ...[etcdRestart, etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)],
       ...controlPlaneRestart(context, node),

@@ -98,18 +98,11 @@ export function kubeletUpdate({ site, leaves }: PhaseContext, node: SiteNode): R
 /** Restarts a master's static pods other than etcd, and its registry. The kubelet's restart before it has reset their back-off. */
 export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node: SiteNode): Resource[] {
   const { layout } = node;
-  const manifest = manifestPath(layout, controllerManager);
-  const [from, to] = trustsBoth(phase) ? [caPath(layout), signerPath(layout)] : [signerPath(layout), caPath(layout)];
   // they mount the CA as a single file, so they still see the file that was replaced
   const endpointPods = (resolveEndpoint(site.spec.endpoint).pods ?? [])
     .filter(({ on }) => on === 'masters')
     .map(({ name }) => ({ component: name, watch: [caPath(layout)] }));
-  const signerChange = [
-    replaceSigner(layout, from, to),
-    { ...staticPods(node, [{ component: controllerManager, watch: [manifest] }]), replaceTimeoutSeconds },
-  ];
   return [
-    ...(phase === 'extend' ? [] : signerChange),
     staticPods(node, [...controlPlanePods(site, node, leaves), ...endpointPods]),
     ...(trustsBoth(phase) ? [] : [{ kind: 'absent', path: signerPath(layout) } as const]),
     ...registryResources(site, node, leaves),
@@ -117,6 +110,19 @@ export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node:
 }
 
 const controllerManager = 'kube-controller-manager';
+
+/**
+ * Points the controller manager to the certificate that signs. This must precede the kubelet's restart: a kubelet that has just
+ * started may wait two minutes for the volumes of a pod that is replaced.
+ * @param isKubeletUp whether to wait for the new pod
+ */
+export function signerUpdate({ phase }: PhaseContext, node: SiteNode, isKubeletUp: boolean): Resource[] {
+  if (phase === 'extend') return [];
+  const { layout } = node;
+  const [from, to] = trustsBoth(phase) ? [caPath(layout), signerPath(layout)] : [signerPath(layout), caPath(layout)];
+  const pod = { component: controllerManager, watch: [manifestPath(layout, controllerManager)] };
+  return [replaceSigner(layout, from, to), ...(isKubeletUp ? [{ ...staticPods(node, [pod]), replaceTimeoutSeconds }] : [])];
+}
 
 /**
  * The controller manager refuses a signing certificate file with two certificates. Only that flag is edited, so that other edits

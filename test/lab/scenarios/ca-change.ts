@@ -37,7 +37,7 @@ export const rotateCa: readonly SharingScenario[] = topologies.map(([suffix, etc
   ...onStandardCluster(etcd, 'changed', testRotation),
 }));
 
-export async function testExtension(stage: Stage, cluster: Cluster): Promise<void> {
+async function testExtension(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab, signal } = stage;
   const { operator } = cluster;
   const nodes = cluster.nodes.map(({ name }) => name);
@@ -136,7 +136,7 @@ function credentialProbes({ nodes, topology }: Cluster, directory: string): Read
   );
 }
 
-export async function testRotation(stage: Stage, cluster: Cluster): Promise<void> {
+async function testRotation(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab } = stage;
   const { operator } = cluster;
   const leak = (directory: string) =>
@@ -146,10 +146,9 @@ export async function testRotation(stage: Stage, cluster: Cluster): Promise<void
       `mkdir ${directory} && cp -a /etc/kubernetes ${directory} && { [ ! -d /etc/etcd ] || cp -a /etc/etcd ${directory}; } && ${layout.kubectl} --kubeconfig ${layout.adminConf} create token default --duration 24h >${directory}/token`,
     );
   const listAccepting = async (directory: string): Promise<string[]> => {
-    const results = Object.entries(credentialProbes(cluster, directory)).map(async ([name, command]) =>
-      (await onNode(lab, 'm1', `if ${command} >/dev/null 2>&1; then echo yes; fi`)).includes('yes') ? [name] : [],
-    );
-    return (await Promise.all(results)).flat();
+    const probes = Object.entries(credentialProbes(cluster, directory));
+    const script = probes.map(([name, command]) => `if ${command} >/dev/null 2>&1; then echo '${name}'; fi`).join('\n');
+    return (await onNode(lab, 'm1', script)).split('\n').filter((line) => line !== '');
   };
   const servers = Object.keys(credentialProbes(cluster, ''));
   await step('copied credentials work at every API server, kubelet and etcd member', async () => {
