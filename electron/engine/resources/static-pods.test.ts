@@ -92,9 +92,10 @@ describe('static pods', () => {
   });
 
   test.each([
-    ['is requeued once its old sandbox has stopped', false, 1],
-    ['is left to the kubelet while a sandbox runs', true, 0],
-  ])('a pod with a new manifest %s', async (_, hasSandbox, expected) => {
+    ['is requeued once its old sandbox has stopped', false, 10, 1],
+    ['is left to the kubelet while a sandbox runs', true, 10, 0],
+    ['is left to the kubelet if the manifest was only moved back', false, 0, 0],
+  ])('a pod with a new manifest %s', async (_, hasSandbox, replaceTimeoutSeconds, expected) => {
     const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
     node.put(manifest, 'new');
     pods.delete('kube-scheduler');
@@ -110,8 +111,34 @@ describe('static pods', () => {
       if (argv[0] === 'find' && ++polls === 4) pods.set('kube-scheduler', { id: id('b'), started: after });
       return argv.at(-1)?.endsWith('==sandbox') ? { status: 0, output: `${id('d')}\n` } : answer(argv);
     };
-    await reconcile([{ ...resource, pods: [{ component: 'kube-scheduler', watch: [manifest] }] }], context);
+    await reconcile(
+      [{ ...resource, replaceTimeoutSeconds, pods: [{ component: 'kube-scheduler', watch: [manifest] }] }],
+      context,
+    );
     expect(requeued).toEqual(Array(expected).fill(manifest));
+  });
+
+  test('a container that a requeue kills as it starts is not taken for the new one', async () => {
+    const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+    node.put(manifest, 'new');
+    pods.delete('kube-scheduler');
+    // every poll takes a second; the first after the requeue sees the doomed container, and the fourth its successor
+    let [polls, requeuedAt] = [0, NaN];
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => polls * 1000);
+    onTestFinished(() => clock.mockRestore());
+    const answer = node.run;
+    node.run = (argv) => {
+      if (argv[0] === 'sh' && Number.isNaN(requeuedAt)) requeuedAt = polls;
+      const sinceRequeue = argv[0] === 'find' ? ++polls - requeuedAt : NaN;
+      if (sinceRequeue === 2) pods.delete('kube-scheduler');
+      if (sinceRequeue === 1 || sinceRequeue === 4) pods.set('kube-scheduler', { id: id(String(sinceRequeue)), started: after });
+      return argv.at(-1)?.endsWith('==sandbox') ? { status: 0, output: `${id('d')}\n` } : answer(argv);
+    };
+    await reconcile(
+      [{ ...resource, replaceTimeoutSeconds: 10, pods: [{ component: 'kube-scheduler', watch: [manifest] }] }],
+      context,
+    );
+    expect(pods.get('kube-scheduler')?.id).toBe(id('4'));
   });
 
   test('that are not running are out of date; an exited container does not count', async () => {

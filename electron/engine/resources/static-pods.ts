@@ -125,6 +125,8 @@ const requeueRequest = (layout: HostLayout, { component }: Pod) =>
  * cgroup. There is no third attempt, because each one interrupts a sandbox that is slow to start.
  */
 const REQUEUE_AFTER_MS = [700, 4000];
+/** A container that starts within this time after a requeue may belong to the pod that the requeue has removed. */
+const REQUEUE_SETTLES_MS = 1500;
 const POLL_MS = 250;
 
 /** Returns a poll function. Each query starts a process, so it reruns only if it failed or the running containers changed. */
@@ -163,7 +165,8 @@ async function reconcile(
   const { graceSeconds, replaceTimeoutSeconds = 0, timeoutSeconds } = resource;
   const isReplaceable = ({ component, watch }: Pod): boolean =>
     watch.includes(manifestPath(layout, component)) && observedPath(current, manifestPath(layout, component)).type !== 'missing';
-  const replaceable = resource.pods.filter(isReplaceable);
+  // a manifest that was only moved back has no old pod to wait for, and a requeue would kill the new one as it starts
+  const replaceable = replaceTimeoutSeconds > 0 ? resource.pods.filter(isReplaceable) : [];
   const poll = createContainerPoller(context, [
     ...buildQueries(layout, resource),
     ...replaceable.map((pod) => sandboxIdsQuery(layout, resource, pod)),
@@ -192,12 +195,17 @@ async function reconcile(
     nextKills.set(id, { at: now + graceSeconds * 1000, signalName: signalName === 'SIGTERM' ? 'SIGKILL' : undefined });
     return signalName;
   };
+  let settledAt = 0;
   for (let lastReported = ''; ;) {
     const resultOf = await poll();
     const pods = parsePodStates(layout, resource, resultOf);
     const mismatches = findMismatches(pods, current);
     const [firstDifference] = toDifferences(mismatches);
-    if (firstDifference === undefined) return;
+    if (firstDifference === undefined) {
+      if (performance.now() >= settledAt) return;
+      await sleep(node.speed.pauseMs(POLL_MS), undefined, { signal });
+      continue;
+    }
     const kills = pods.flatMap(({ pod, container }) => {
       const signalName = container && changedAt(pod, current) > container.started ? nextSignal(container.id) : undefined;
       return container && signalName ? [{ id: container.id, signalName }] : [];
@@ -210,6 +218,7 @@ async function reconcile(
       ],
       signal,
     );
+    if (requeues.length > 0) settledAt = performance.now() + REQUEUE_SETTLES_MS * node.speed.factor;
     deadline.recordState(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
     if (deadline.passed) {
       const params = { resource: nameOf(resource), ...firstDifference };
