@@ -23,6 +23,9 @@ export const countStandIns = (members: number): number => Math.floor(members / 2
  * peers and elect it, so it commits its whole log. `result` gets the term and index of the log's last entry, or the reason for a
  * failure: a minority of damaged members must not prevent the move.
  *
+ * A stacked member's binary comes from a container that is never started. `ctr images mount` would not do: containerd 2 mounts
+ * in its own mount namespace.
+ *
  * The leases of the API servers, the controller manager and the scheduler are deleted. Their holders are stopped, and the new
  * ones would wait 15 s for them to expire.
  */
@@ -32,7 +35,7 @@ own=$1
 shift
 umask 077
 rm -rf "$work" && mkdir -p "$work/run/copy" "$work/run/image" && cd "$work/run" || exit
-images() { "$ctr" -a "$socket" -n k8s.io images "$@"; }
+containerd() { "$ctr" -a "$socket" -n k8s.io "$@"; }
 runs() { [ -f "$1.pid" ] && kill -0 "$(cat "$1.pid")" 2>/dev/null; }
 start() {
   name=$1
@@ -45,8 +48,9 @@ start() {
 client() { "$etcdctl" --endpoints="http://$own:2379" "$@"; }
 recover() {
   if [ "$image" != - ]; then
-    images unmount --rm "$work/run/image" >/dev/null 2>&1
-    images mount "$image" "$work/run/image" && etcd=$work/run/image/usr/local/bin/etcd || return
+    containerd containers delete barque-recover-etcd 2>/dev/null
+    containerd containers create "$image" barque-recover-etcd || return
+    containerd snapshots mounts "$work/run/image" barque-recover-etcd | sh && etcd=$work/run/image/usr/local/bin/etcd || return
   fi
   members=
   ip link set lo up || return
@@ -82,7 +86,7 @@ else
 fi >"$work/result.new" 2>&1
 kill -9 $(cat *.pid 2>/dev/null) 2>/dev/null
 wait
-[ "$image" = - ] || images unmount --rm "$work/run/image" >/dev/null
+[ "$image" = - ] || { umount "$work/run/image"; containerd containers delete barque-recover-etcd; }
 cd "$work" && rm -rf run
 sync result.new . 2>/dev/null
 cat result.new && mv result.new result || exit
