@@ -131,6 +131,26 @@ export const operationRows: readonly OperationRow[] = [
     downtime: { en: 'until the masters run', zh: '直到 master 运行' },
   },
   {
+    name: { en: 'extend the CAs:', zh: '延长 CA：' },
+    cases: [
+      {
+        label: { en: 'after expiry', zh: '过期之后' },
+        scenarios: ['extend-ca', 'extend-ca-stacked'],
+        line: /^extended after expiry in (\d+) s/,
+      },
+    ],
+  },
+  {
+    name: { en: 'rotate the CAs:', zh: '轮换 CA：' },
+    cases: [
+      {
+        label: { en: 'each phase', zh: '每个阶段' },
+        scenarios: ['rotate-ca', 'rotate-ca-stacked'],
+        line: /^(?:trust|switch|drop): (\d+) s/,
+      },
+    ],
+  },
+  {
     name: { en: 'new addresses:', zh: '更换 IP：' },
     cases: [{ scenarios: ['move', 'move-stacked'], line: /^moved in ([\d.]+) s/ }],
     downtime: { en: 'until the move has finished', zh: '直到更换完成' },

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { hostileCases } from '../../../test/fixtures/cases.ts';
 import { limits } from '../../model/limits.ts';
 import { parseAddressList } from './address-list.ts';
 
@@ -66,7 +65,7 @@ describe('a list of new addresses', () => {
       expect(withoutLines(text)).toEqual(rows.map(({ name, to }) => ({ kind: 'named', name, to })));
       expect(faults(text)).toEqual([]);
     });
-    fc.assert(property, { ...hostileCases, numRuns: hostileCases.numRuns / 4 });
+    fc.assert(property, { seed: 1, numRuns: 500 });
   });
 
   test('gives an entry or a problem for any text, and invents no address', () => {
@@ -77,6 +76,6 @@ describe('a list of new addresses', () => {
       expect(entries.length + problems.length > 0).toBe(text.trim() !== '');
       for (const { to } of entries) expect(text).toContain(to);
     });
-    fc.assert(property, hostileCases);
+    fc.assert(property, { seed: 1, numRuns: 2000 });
   });
 });
