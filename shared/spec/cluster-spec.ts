@@ -298,7 +298,10 @@ const parentAuthority = z.strictObject({
     about: { en: 'its certificate and chain', zh: '企业 CA 的证书，含其上级证书' },
   }),
   secret: setting(secretName, {
-    about: { en: 'its private key, which is needed once', zh: '企业 CA 的私钥，只需使用一次' },
+    about: {
+      en: 'its private key, which is needed only to create, extend or rotate the CAs',
+      zh: '企业 CA 的私钥，仅在创建、延期或轮换 CA 时使用',
+    },
     mutability: 'operators-own',
   }),
   passphrase: setting(secretName.optional(), {

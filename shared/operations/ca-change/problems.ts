@@ -70,7 +70,10 @@ export const caChangeProblems = {
       expected: 'a later date',
       remedies: [
         p.limitedBy === 'parent'
-          ? 'Have the company’s CA renewed with the same key, and put its certificate into certificates.parent'
+          ? {
+              cli: 'Have the company’s CA renewed with the same key. Put its certificate into certificates.parent in a copy of the spec, and give that copy to this command only, with -f',
+              ui: 'Have the company’s CA renewed with the same key, and extend the CAs on the command line',
+            }
           : 'Check the clock of this machine, and certificates.validity.authorities in the spec',
       ],
     }),
@@ -80,7 +83,10 @@ export const caChangeProblems = {
       expected: '更晚的日期',
       remedies: [
         p.limitedBy === 'parent'
-          ? '请使用原密钥续期企业 CA，并将其证书填入 certificates.parent'
+          ? {
+              cli: '请使用原密钥续期企业 CA，将其证书填入配置副本的 certificates.parent，并仅在本命令中通过 -f 指定该副本',
+              ui: '请使用原密钥续期企业 CA，然后在命令行中延长 CA 有效期',
+            }
           : '请检查本机时钟和配置中的 certificates.validity.authorities',
       ],
     }),

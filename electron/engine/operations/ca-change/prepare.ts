@@ -15,6 +15,7 @@ import { type Generations, loadGenerations, signingGeneration } from '../../clus
 import { loadClusterPki, readParent, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate, splitPem } from '../../secrets/pki/inspect.ts';
+import { parseParentCaCertificate } from '../../secrets/pki/parent.ts';
 import {
   type CaChangeRecord,
   deleteCaChange,
@@ -137,8 +138,10 @@ async function createGenerations(
   isResumed: boolean,
   now: Date,
 ): Promise<Generations> {
-  // the operator's spec may have the renewed certificate of the company's CA
-  const parentSpec = spec.certificates.parent && (phase === 'extend' ? wanted : spec).certificates.parent;
+  // the operator's spec may have a renewed certificate of the same company CA; the recorded one never changes
+  const [recorded, given] = [spec.certificates.parent, wanted.certificates.parent];
+  const publicKey = ({ certificate }: { readonly certificate: string }) => parseParentCaCertificate(certificate).publicKey;
+  const parentSpec = recorded && given && publicKey(recorded).equals(publicKey(given)) ? given : recorded;
   const parent = parentSpec && (await readParent(parentSpec, connectOptions.secrets, now));
   return {
     old: signingGeneration(stored),
