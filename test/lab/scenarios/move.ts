@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { checkNodesAndPods } from '../../life/observer.ts';
 import type { Site } from '../../life/site.ts';
@@ -101,7 +102,9 @@ async function checkNoOldAddress(
       await until(what, 60, async () => (assert.deepEqual(await find(), allowed), true), signal, 3000);
     });
   const history = ['before', 'commands', 'backups'].map((name) => `--exclude-dir=${name}`).join(' ');
-  const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet; :`;
+  // the kubelet keeps a pod's former sandbox, with its hosts file, for the logs of the previous container
+  const withoutStoppedSandboxes = `while read -r path; do id=\${path##*/sandboxes/}; [ "$id" != "$path" ] && [ ! -d "${containerBundles(layout)}/\${id%%/*}" ] || echo "$path"; done`;
+  const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet | ${withoutStoppedSandboxes}; :`;
   await eventually('no file on a node names an old address', async () => {
     const found = nodes.map(async ({ name }) =>
       (await onNode(lab, name, grep)).split('\n').flatMap((path) => (path ? `${name} ${path}` : [])),
