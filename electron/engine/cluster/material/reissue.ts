@@ -5,8 +5,19 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { loadAuthorities, requireSigner } from '../../secrets/pki/authorities.ts';
 import { type ClusterPki, kubeconfigTrust } from '../../secrets/pki/cluster-pki.ts';
 import { lifetimeInDays } from '../../secrets/pki/identities.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
+
+/** Whether every leaf has a stored certificate that is valid at `now`. An earlier attempt may have had a wrong clock. */
+export function hasValidCertificates({ certificates }: ClusterPki, leaves: readonly Leaf[], now: Date): boolean {
+  return leaves.every(({ names }) => {
+    const pem = certificates[names.certificate];
+    if (pem === undefined) return false;
+    const { notBefore, notAfter } = describeCertificate(pem);
+    return notBefore <= now && now < notAfter;
+  });
+}
 
 /**
  * Reissues these leaf certificates, signed by the cluster's existing CAs. `now` is the time on the operator's machine. Save the

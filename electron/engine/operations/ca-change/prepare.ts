@@ -2,7 +2,6 @@ import { X509Certificate } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CaPhase, nextPhases, trustsBoth } from '../../../../shared/cluster/certificates/ca-change.ts';
-import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { isUserCertificate, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { caChangePlanner, type PlannedCaChange } from '../../../../shared/operations/ca-change/ca-change.ts';
@@ -13,8 +12,9 @@ import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { type Generations, loadGenerations, signingGeneration } from '../../cluster/material/ca-generations.ts';
 import { loadClusterPki, readParent, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { hasValidCertificates } from '../../cluster/material/reissue.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { describeCertificate, splitPem } from '../../secrets/pki/inspect.ts';
+import { splitPem } from '../../secrets/pki/inspect.ts';
 import { parseParentCaCertificate } from '../../secrets/pki/parent.ts';
 import {
   type CaChangeRecord,
@@ -63,7 +63,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   const issue = async (site: Site, { leaves }: PlannedCaChange): Promise<ClusterPki> => {
     refuseRenamedHosts({ site });
     refuseWrongClock(site.nodes.map(({ facts }) => facts));
-    if (!(change?.phase === phase && change.isIssued && areValid(stored, leaves, now))) {
+    if (!(change?.phase === phase && change.isIssued && hasValidCertificates(stored, leaves, now))) {
       const generations = begun ?? (await createGenerations(stored, site, context, phase, isResumed, now));
       issued = { generations, pki: await issueForPhase(stored, { spec: site.spec, phase, leaves }, generations, now, signal) };
     }
@@ -123,12 +123,6 @@ function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, is
   if (nextPhases(change).includes(phase) || isRescue) return;
   throw new ProblemError(change ? unfinishedCaChange(change) : problem('ca.no-rotation', {}));
 }
-
-const areValid = ({ certificates }: ClusterPki, leaves: readonly Leaf[], now: Date): boolean =>
-  leaves.every(({ names }) => {
-    const pem = certificates[names.certificate];
-    return pem !== undefined && describeCertificate(pem).notBefore <= now && now < describeCertificate(pem).notAfter;
-  });
 
 async function createGenerations(
   stored: ClusterPki,

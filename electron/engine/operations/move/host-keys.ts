@@ -15,7 +15,7 @@ type SshAddress = Pick<MovingHost['to'], 'address' | 'port'>;
 
 const hostId = ({ address, port }: SshAddress): string => `[${address}]:${port}`;
 
-/** Returns a function that looks up the keys that a known_hosts file trusts at the first of these addresses that has any. */
+/** Reads a known_hosts file. The lookup returns the trusted keys of the first address that has an entry. */
 export async function readTrustedKeys(file: string): Promise<(...addresses: readonly SshAddress[]) => MovingHost['hostKeys']> {
   const entries = parseKnownHostLines(await readKnownHostLines(file));
   const revoked = new Set(entries.filter(({ marker }) => marker === '@revoked').map(({ key }) => key));

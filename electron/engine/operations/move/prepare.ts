@@ -1,5 +1,4 @@
 import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
-import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { type ClusterRecord, identityOf, isDeployed } from '../../../../shared/cluster/record.ts';
 import { assembleSite, type Site } from '../../../../shared/cluster/site.ts';
 import { deriveClusterState } from '../../../../shared/cluster/state.ts';
@@ -26,8 +25,6 @@ import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
 import { checkCurrentHealth, healthCheckTimeoutSeconds } from '../../reports/export/current-health.ts';
-import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { readRecord } from '../../workspace/record.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
@@ -38,7 +35,7 @@ import { createContextFactory, type Deployment, diffPlan, listChangingSteps } fr
 import { loadSpecWithAccess, pickMasterToQuery } from '../existing-cluster.ts';
 import { writeReport } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
-import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
+import { hasValidCertificates, reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
 import { copyNewestSnapshot } from './copy-snapshot.ts';
 import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
@@ -75,7 +72,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   stage('survey'); // probes the hosts
   const renewedAt = parseBackupTime(request.ordered);
   const leaves = listMovedLeaves({ spec, nodes: listNamedNodes(spec, record) }, record, request);
-  const isIssued = hasBegun && stored.renewedAt === renewedAt && leaves.every((leaf) => isValid(storedPki, leaf));
+  const isIssued = hasBegun && stored.renewedAt === renewedAt && hasValidCertificates(storedPki, leaves, new Date());
   // keys take seconds to generate, and so does waiting for an etcd that is down
   const [{ facts, observed }, pki] = await Promise.all([
     observeForPreflight(spec, fleet, signal),
@@ -161,14 +158,6 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
 
 const listNamedNodes = (spec: ClusterSpec, record: ClusterRecord) =>
   spec.nodes.map((row) => ({ ...resolveNode(spec, row), hostname: identityOf(record, row.name)?.hostname ?? row.name }));
-
-/** Whether the workspace has a certificate that is valid now. An earlier attempt may have had a wrong clock. */
-function isValid({ certificates }: ClusterPki, { names }: Leaf): boolean {
-  const pem = certificates[names.certificate];
-  if (pem === undefined) return false;
-  const { notBefore, notAfter } = describeCertificate(pem);
-  return notBefore.getTime() <= Date.now() && Date.now() < notAfter.getTime();
-}
 
 /** Only a worker at whose address nothing answers can be skipped. Any other failure may be another host. */
 function checkConnections(

@@ -6,7 +6,6 @@ import { problem, ProblemError, throwAll } from '../../../../shared/problems/pro
 import { type ClusterState, isUnresponsive, wipedHosts } from '../../../../shared/cluster/state.ts';
 import { isAllowedInState, type RequestOf } from '../../../../shared/operations/requests.ts';
 import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
-import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
 import { findCluster, type ExistingCluster, loadSpecWithAccess } from '../existing-cluster.ts';
 import { writeHandoverFiles } from '../handover.ts';
@@ -17,7 +16,7 @@ import type { Prepare } from '../prepared-run.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
-import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
+import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
 import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
@@ -67,12 +66,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   refuseWrongClock([...found.observation.facts.values()]);
   const leaves = renewedLeaves(site, renewal);
   // certificates that were issued with a wrong clock, or have expired since, must be reissued
-  const isValid = ({ names }: (typeof leaves)[number]) => {
-    const pem = storedPki.certificates[names.certificate];
-    const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describeCertificate(pem);
-    return notBefore <= now && now < notAfter;
-  };
-  const isIssued = resumed !== undefined && leaves.every(isValid);
+  const isIssued = resumed !== undefined && hasValidCertificates(storedPki, leaves, now);
   // certificates may have expired since a rolling renewal began
   const strategy = previousStrategy === allAtOnce ? previousStrategy : chooseStrategy(found);
   // an unresponsive master may first need repair by an apply, which an unfinished renewal would block
