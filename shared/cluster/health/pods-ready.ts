@@ -50,6 +50,12 @@ export function podsNotReady(
   return truncateReasons(waiting.map(([, name = '']) => name));
 }
 
+/** Removes the pods on other nodes from the output of `podsQuery`. Pods that are not scheduled yet stay. */
+export const filterPodsByNode = (output: string, hostnames: ReadonlySet<string>): string =>
+  [...output.matchAll(podLine)]
+    .flatMap(([line, , , , node = '']) => (node === '' || hostnames.has(node) ? `${line}\n` : []))
+    .join('');
+
 /** A pod that the API shows as Ready, with the host name of its node and the ids of its containers. */
 export interface ReadyPod {
   readonly name: string;

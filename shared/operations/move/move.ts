@@ -114,7 +114,7 @@ export const move: Planner<MoveRequest> = {
         ...(resolveNetwork(spec.network.plugin).daemonSet === undefined ? [problem('move.custom-network', {})] : []),
       ],
       notes: () => describeMove(site, request, etcd),
-      steps: [...drafts, ...healthChecksAfter(site, drafts)],
+      steps: [...drafts, ...healthChecksAfter(site, drafts, { onlyOnHosts: true })],
       recordAtStart: (current) => withPending(current, [...nodes, ...skipped]),
       recordOnSuccess: (current) => withPending(current, skipped),
     };

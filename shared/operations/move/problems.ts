@@ -392,6 +392,22 @@ export const moveProblems = {
       remedies: ['用 kubectl 或创建它们的工具进行修改'],
     }),
   }),
+  'move.unmanaged-nodes': kind<{ nodes: readonly string[] }>({
+    retry: false,
+    isNotice: true,
+    en: (p) => ({
+      what: 'Nodes that joined without Barque were not moved',
+      found: `${list(p.nodes)}.`,
+      expected: 'Their kubelets still have the old addresses, and may no longer reach the API.',
+      remedies: ['Delete these nodes with kubectl, reset them, and join them again'],
+    }),
+    zh: (p) => ({
+      what: '未通过 Barque 加入的节点没有更换 IP',
+      found: `${list(p.nodes, '、')}。`,
+      expected: '这些节点的 kubelet 仍使用原有 IP，可能无法再访问 API。',
+      remedies: ['请用 kubectl 删除这些节点，重置后重新加入集群'],
+    }),
+  }),
   'move.search-incomplete': kind<Record<string, never>>({
     retry: false,
     isNotice: true,
@@ -436,5 +452,6 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.old-objects': [
     { objects: ['PersistentVolume data: 10.77.0.40'], count: 1, path: 'prod.barque/exports/old-addresses.txt' },
   ],
+  'move.unmanaged-nodes': [{ nodes: ['gpu-1'] }],
   'move.search-incomplete': [{}],
 };

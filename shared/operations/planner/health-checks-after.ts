@@ -13,6 +13,7 @@ import { healthCheck } from './restart.ts';
 /**
  * Plans the health checks that follow `steps`: nodes, system pods, etcd, the VIP and endpoint hosts (dedicated load balancers).
  * They run on `first`, a reachable master. The etcd check is skipped while any master is unreachable.
+ * @param podOptions `onlyOnHosts` if nodes that joined without Barque may lose the API
  */
 export function healthChecksAfter(
   {
@@ -24,6 +25,7 @@ export function healthChecksAfter(
     endpointHosts,
   }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'endpointHosts'>,
   steps: readonly StepDraft[],
+  podOptions: { readonly onlyOnHosts?: true } = {},
 ): StepDraft[] {
   const { vip } = resolveEndpoint(spec.endpoint);
   const needs = steps.map(({ kind, node, target = node }) => stepId(kind, target));
@@ -37,7 +39,7 @@ export function healthChecksAfter(
   });
   return [
     checkStep(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),
-    checkStep(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, unreachable }), 240),
+    checkStep(healthCheckKinds.systemPodsReady, { ...systemPodsReady({ spec, nodes, unreachable }), ...podOptions }, 240),
     ...(unreachable.some(({ master }) => master)
       ? []
       : [

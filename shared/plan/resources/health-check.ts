@@ -44,6 +44,8 @@ export type HealthCheck =
       readonly workloads?: readonly string[];
       /** On these hosts, a pod counts as Ready only if the containers that its status names still run. */
       readonly hosts?: readonly HealthCheckHost[];
+      /** Ignores the pods on nodes that are not among `hosts`. */
+      readonly onlyOnHosts?: true;
       readonly except?: readonly UnreadyPod[];
       /** In kube-system, only static pods and the workloads with these names are checked. */
       readonly only?: readonly string[] | undefined;

@@ -2,6 +2,7 @@ import type { HealthCheck } from '../../../../shared/plan/resources/health-check
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { nodesNotReady, parseNodeReadiness, nodesQuery } from '../../../../shared/cluster/health/nodes-ready.ts';
 import {
+  filterPodsByNode,
   filterPodsByWorkload,
   podsNotReady,
   podsQuery,
@@ -65,7 +66,8 @@ export function systemPodsReady(
   healthCheck: Extract<HealthCheck, { name: 'system-pods-ready' }>,
   connected: Nodes,
 ): HealthProbe {
-  const { namespaces, unreachableNodes, workloads, hosts = [], except = [], only } = healthCheck;
+  const { namespaces, unreachableNodes, workloads, hosts = [], onlyOnHosts, except = [], only } = healthCheck;
+  const hostnames = new Set(hosts.map(({ hostname }) => hostname));
   const exceptIn = (namespace = '') => except.filter((pod) => pod.namespace === namespace);
   // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
   let watchRequests: ReturnType<typeof watchPod> = [];
@@ -73,8 +75,9 @@ export function systemPodsReady(
     if (!node.speed.isSlow) await node.request(watchRequests.slice(0, 1), signal);
     const listPods = (namespace: string) => node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
     const answers = (await concurrently(namespaces, 2, listPods)).flat();
-    const found = answers.map(({ status, output: all }, index) => {
+    const found = answers.map(({ status, output: listed }, index) => {
       const namespace = namespaces[index] ?? '';
+      const all = onlyOnHosts ? filterPodsByNode(listed, hostnames) : listed;
       const output = only && namespace === 'kube-system' ? filterPodsByWorkload(all, only) : all;
       return {
         namespace,

@@ -179,6 +179,16 @@ it('skips an unreachable worker on request, and moves it later while the cluster
   expect(listOldFiles()).toEqual([]);
 });
 
+it('does not wait for a node that joined without Barque, and names it afterwards', async () => {
+  await start({ spare: ['worker-2'] });
+  practice.onHost('worker-2').joinWithCredentialsOf('worker-1');
+  await relocate();
+  expect(await move()).toMatchObject({
+    outcome: 'success',
+    problems: [{ code: 'move.unmanaged-nodes', params: { nodes: ['worker-2'] } }],
+  });
+});
+
 it('finds nodes by plain addresses, keeps manual edits and webhooks, and lists the objects with an old address', async () => {
   await start();
   const webhooks = [{ name: 'policy.example', rules: [{ resources: ['pods'] }] }];

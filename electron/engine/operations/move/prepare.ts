@@ -39,7 +39,7 @@ import { hasValidCertificates, reissueLeafCertificates } from '../../cluster/mat
 import { refuseWrongClock } from '../renew/renew.ts';
 import { copyNewestSnapshot } from './copy-snapshot.ts';
 import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
-import { searchOldAddresses } from './search.ts';
+import { findUnmanagedNodes, searchOldAddresses } from './search.ts';
 import { saveMovedSpec, updateExports } from './workspace.ts';
 
 /** The record of a cluster that can be moved. @throws {ProblemError} `move.unsupported` */
@@ -134,7 +134,13 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     },
     findNotices: async (abort) => {
       const master = fleet.nodes.get(site.first.name);
-      return old && master ? searchOldAddresses(workspace, master, old, abort) : [];
+      if (!master) return [];
+      const notices = [
+        ...(request.strategy === 'all-at-once' ? await findUnmanagedNodes(master, record, abort) : []),
+        ...(old ? await searchOldAddresses(workspace, master, old, abort) : []),
+      ];
+      // both may say that the search is incomplete
+      return [...new Map(notices.map((notice) => [notice.code, notice])).values()];
     },
     bundle: noBundle,
     secrets: connectOptions.secrets,

@@ -1,5 +1,6 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import { adminKubectl } from '../../../../shared/model/host-layout.ts';
 import { listOldObjects, type OldAddresses, selectSearchedTypes } from '../../../../shared/operations/move/old-addresses.ts';
 import { problem, type Problem } from '../../../../shared/problems/problem.ts';
@@ -39,4 +40,18 @@ export async function searchOldAddresses(
       : []),
     ...(isComplete ? [] : [problem('move.search-incomplete', {})]),
   ];
+}
+
+/** Names the Nodes that joined without Barque. They are not known before the move, while the API is down. */
+export async function findUnmanagedNodes(
+  master: Node,
+  { nodes: recorded }: ClusterRecord,
+  signal: AbortSignal,
+): Promise<Problem[]> {
+  const get = adminKubectl(master.layout, '--request-timeout=20s', 'get', 'nodes', '-o', 'name');
+  const [{ status, output }] = await master.request([run(60, get)], signal);
+  if (status !== 0) return [problem('move.search-incomplete', {})];
+  const hostnames = new Set(recorded.map(({ hostname }) => hostname));
+  const nodes = output.match(/(?<=^node\/)[a-z0-9.-]{1,253}$/gm)?.filter((name) => !hostnames.has(name)) ?? [];
+  return nodes.length === 0 ? [] : [problem('move.unmanaged-nodes', { nodes })];
 }
