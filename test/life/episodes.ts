@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { z } from 'zod';
+import type { Problem, ProblemCode } from '../../shared/problems/problem.ts';
+import type { BarqueResult } from '../lab/scenarios/barque.ts';
 import { cordonedBySite, customizeHosts } from './workloads.ts';
 import type { Life } from './life.ts';
 import type { Episode, EpisodeKind } from './story.ts';
@@ -34,6 +37,31 @@ const resetExpectedWrites = (life: Life, backup: string): void =>
 
 /** The backups from before the upgrade. */
 const backupsBeforeUpgrade = new WeakMap<Life, readonly string[]>();
+
+/** Checks that Barque has named the worker that joined without it. Its advice is to join that worker again. */
+function expectSpareNamed({ site, operator }: Life, problems: readonly Problem[], code: ProblemCode): void {
+  assert.deepEqual(problems.find((one) => one.code === code)?.params['nodes'], [site.spare], JSON.stringify(problems));
+  operator.note(`advice ${code}`);
+}
+
+const noticesOf = ({ events }: BarqueResult): Problem[] =>
+  events.flatMap((event) => (event.type === 'run-finished' ? event.problems : []));
+
+/** Restarts the pods that the dry run of a rotation's switch lists, one at a time. */
+async function restartListedPods(life: Life): Promise<void> {
+  const { operator, site } = life;
+  const listPods = async () =>
+    (await operator.dryRun(['certs', 'rotate-ca', 'switch'])).flatMap(({ code, params }) =>
+      code === 'ca.pods-not-restarted' ? z.array(z.string()).parse(params['names']) : [],
+    );
+  for (const pod of await listPods()) {
+    const [namespace = '', name = ''] = pod.split('/');
+    operator.note('advice ca.pods-not-restarted', pod);
+    await site.kubectl('--namespace', namespace, 'delete', 'pod', name, '--ignore-not-found');
+    await life.waitUntilSettled();
+  }
+  assert.deepEqual(await listPods(), [], 'restarted pods are still listed');
+}
 
 export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
   backup: singleCommand(() => ['backup']),
@@ -86,7 +114,10 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
       disruption,
       spares: excludesMasters ? life.masters : [],
       stopsWorkloads: true,
-      done: () => resetExpectedWrites(life, backup),
+      done: async () => {
+        resetExpectedWrites(life, backup);
+        if (life.backupsBeforeJoin.includes(backup)) await life.rejoinSpare();
+      },
     });
   },
 
@@ -134,6 +165,7 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
       resetExpectedWrites(life, backup);
       // a rollback resets the hosts, as Barque has warned
       await customizeHosts(site);
+      if (life.backupsBeforeJoin.includes(backup)) await life.rejoinSpare();
     };
     await life.operate({
       args,
@@ -141,6 +173,43 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
       stopsWorkloads: true,
       done,
     });
+  },
+
+  move: async (life, { pick, disruptions: [disruption] }) => {
+    const { operator, site } = life;
+    const isShutDown = pick % 2 === 0;
+    if (isShutDown) await operator.run(['shutdown']);
+    const prefix = await site.relocate();
+    operator.note(`relocation after a ${isShutDown ? 'shutdown' : 'power cut'}`, prefix);
+    const done = async (ended: BarqueResult) => {
+      await site.handOutKubeconfig();
+      expectSpareNamed(life, noticesOf(ended), 'move.unmanaged-nodes');
+      await life.rejoinSpare();
+    };
+    await life.operate({ args: ['move', '--prefix', prefix], disruption, stopsWorkloads: true, done });
+  },
+
+  'extend-ca': async (life, { disruptions: [disruption] }) => {
+    const args = ['certs', 'extend-ca'];
+    expectSpareNamed(life, await life.operator.dryRun(args), 'ca.unmanaged-nodes');
+    // the earlier kubeconfig works until the old expiry, so the invariants are checked with it
+    await life.operate({ args, disruption });
+    await life.site.handOutKubeconfig();
+    await life.drainSpare();
+    await life.rejoinSpare();
+    await life.waitUntilSettled();
+  },
+
+  'rotate-ca': async (life, { disruptions: [trust, switchOver, drop] }) => {
+    const phase = (name: string) => ['certs', 'rotate-ca', name];
+    expectSpareNamed(life, await life.operator.dryRun(phase('trust')), 'ca.unmanaged-nodes');
+    await life.drainSpare();
+    await life.operate({ args: phase('trust'), disruption: trust });
+    // this one must work for the rest of the story
+    await life.site.handOutKubeconfig();
+    await restartListedPods(life);
+    await life.operate({ args: phase('switch'), disruption: switchOver });
+    await life.operate({ args: phase('drop'), disruption: drop, done: () => life.rejoinSpare() });
   },
 };
 

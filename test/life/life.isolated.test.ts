@@ -9,7 +9,7 @@ import { yaml } from '../../shared/model/text/yaml.ts';
 import { runEpisodes } from './episodes.ts';
 import { Life } from './life.ts';
 import { simulatedSite } from './simulated-site.ts';
-import { generateStory } from './story.ts';
+import { countOperations, type Episode, generateStory, parseStory, rareKinds } from './story.ts';
 
 // BARQUE_SEQUENCES=1000 runs more, beginning with the seed in BARQUE_SEED.
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
@@ -41,8 +41,21 @@ vi.mock('../../electron/engine/simulator/saved/autosave.ts', async (original) =>
   return { Autosave: OnClose };
 });
 
+const mastersOf = (seed: number): number => (seed % 7 === 0 ? 1 : 3);
+
+/** BARQUE_LAB_CASES chooses the episodes, as in the lab. Otherwise two of three stories have a rare one. */
+function storyOf(seed: number): Episode[] {
+  const chosen = process.env['BARQUE_LAB_CASES'];
+  if (chosen !== undefined) return parseStory(chosen, seed);
+  return generateStory(seed, {
+    ...{ operations: 3, masters: mastersOf(seed), upgrades: seed % 10 === 5, goesBack: seed % 50 === 5 },
+    adds: rareKinds.filter((_, at) => seed % 3 !== 0 && at === Math.floor(seed / 3) % rareKinds.length),
+    ...{ without: 'drill', disruptionEvery: 2 },
+  });
+}
+
 async function runSequence(seed: number, lane: number, log: string[]): Promise<Life> {
-  const [topology, masters] = [seed % 2 === 0 ? 'external' : 'stacked', seed % 7 === 0 ? 1 : 3] as const;
+  const [topology, masters] = [seed % 2 === 0 ? 'external' : 'stacked', mastersOf(seed)] as const;
   const variant = { name: `life ${lane}`, prepare: () => undefined };
   const { practice, spec } = await savedCluster(masters, 3, { topology, spare: ['worker-3'], variant });
   practices.set(practice.workspace.dir, practice);
@@ -61,17 +74,7 @@ async function runSequence(seed: number, lane: number, log: string[]): Promise<L
       await simulatedSite(practice, (line) => (count === 1 ? process.stdout.write(`${line}\n`) : log.push(line))),
     );
     await life.setUp();
-    await runEpisodes(
-      life,
-      generateStory(seed, {
-        operations: 3,
-        masters,
-        upgrades: seed % 10 === 5,
-        goesBack: seed % 50 === 5,
-        without: 'drill',
-        disruptionEvery: 2,
-      }),
-    );
+    await runEpisodes(life, storyOf(seed));
     return life;
   } finally {
     await practice.close();
@@ -83,6 +86,7 @@ test(
   { timeout: 180_000 + count * 30_000 },
   async () => {
     const seeds = Array.from({ length: count }, (_, at) => firstSeed + at);
+    const operationCount = countOperations(seeds.flatMap(storyOf));
     const [failures, counts] = [new Array<string>(), new Map<string, number>()];
     const lane = async (at: number) => {
       for (let seed = seeds.shift(); seed !== undefined && failures.length < 20; seed = seeds.shift()) {
@@ -101,6 +105,6 @@ test(
     if (process.env['BARQUE_SEQUENCES'] !== undefined)
       process.stdout.write(`${JSON.stringify(Object.fromEntries([...counts].sort()))}\n`);
     expect(failures.map((log) => log.split('\n')[0])).toEqual([]);
-    expect(counts.get('operations')).toBe(3 * count);
+    expect(counts.get('operations')).toBe(operationCount);
   },
 );

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { listBackups } from '../../electron/engine/workspace/backups/backups.ts';
 import { openWorkspace } from '../../electron/engine/workspace/workspace.ts';
 import { listFaults } from '../../shared/cluster/health-report.ts';
-import { describeExit } from '../lab/scenarios/barque.ts';
+import { type BarqueResult, describeExit } from '../lab/scenarios/barque.ts';
 import { formatFinding } from '../lab/scenarios/health/status.ts';
 import { type Fault, chooseFault } from './faults.ts';
-import { cordonedBySite, checkEditsKept, enforcePolicy, deployWorkloads, volumePath } from './workloads.ts';
+import { cordonedBySite, checkEditsKept, enforcePolicy, deployWorkloads, joinSpare, volumePath } from './workloads.ts';
 import { Client, type Expected, checkNodesAndPods } from './observer.ts';
 import { Operator } from './operator.ts';
 import type { Site } from './site.ts';
@@ -18,8 +18,8 @@ export interface Operation {
   readonly spares?: readonly string[];
   /** Whether it stops the workloads by design. */
   readonly stopsWorkloads?: true;
-  /** Updates the expected state after the operation has succeeded. */
-  readonly done?: () => Promise<void> | void;
+  /** After the operation has succeeded: updates the expected state, and does what Barque has told the operator to do next. */
+  readonly done?: (ended: BarqueResult) => Promise<void> | void;
 }
 
 /** Runs operations on a cluster with workloads, and checks the invariants after each. */
@@ -34,6 +34,9 @@ export class Life {
   operations = 0;
   /** For each backup, the writes that were acknowledged before the operation that made it. */
   readonly backups = new Map<string, readonly string[]>();
+  /** The backups that lack the spare's current Node object. */
+  backupsBeforeJoin: readonly string[] = [];
+  #isSpareJoined = true;
   #rows = 'row 0\n';
   #fault: Fault | undefined;
 
@@ -46,7 +49,7 @@ export class Life {
   get #expected(): Expected {
     const { site, masters, maintenance } = this;
     return {
-      nodes: [...masters, ...site.workers, site.spare],
+      nodes: [...masters, ...site.workers, ...(this.#isSpareJoined ? [site.spare] : [])],
       cordoned: [cordonedBySite(site), ...(maintenance ? [maintenance.node] : [])],
       isDrained: maintenance?.isDrained === true,
     };
@@ -59,12 +62,38 @@ export class Life {
   }
 
   async setUp(): Promise<void> {
+    await this.site.handOutKubeconfig();
     await deployWorkloads(this.site);
     await this.waitUntilSettled();
     await enforcePolicy(this.site);
     await this.client.write();
     await this.operator.run(['backup']);
     await this.#recordBackups([...this.client.acknowledged]);
+  }
+
+  /** Drains and removes the worker that has joined without Barque. */
+  async drainSpare(): Promise<void> {
+    const { site } = this;
+    // an eviction fails if the webhook's own pod is evicted at that moment
+    await site.eventually(`${site.spare} is drained`, 240, async () => {
+      await site.kubectl('drain', site.spare, '--ignore-daemonsets', '--delete-emptydir-data', '--timeout=120s');
+    });
+    await this.#removeSpare();
+    await this.waitUntilSettled();
+  }
+
+  async #removeSpare(): Promise<void> {
+    await this.site.removeByHand();
+    this.#isSpareJoined = false;
+  }
+
+  /** Joins that worker again. If it is still a member, it is removed without a drain: it may have lost the API. */
+  async rejoinSpare(): Promise<void> {
+    if (this.#isSpareJoined) await this.#removeSpare();
+    await joinSpare(this.site, this.operator.bundle);
+    this.operator.note('joined by hand', this.site.spare);
+    this.#isSpareJoined = true;
+    this.backupsBeforeJoin = [...this.backups.keys()];
   }
 
   async injectFault(pick: number, excludedHosts: readonly string[] = []): Promise<void> {
@@ -90,12 +119,11 @@ export class Life {
     if (disruption?.kind === 'fault' && !this.isShutDown) await this.injectFault(disruption.pick, excludedHosts);
     const before = [...client.acknowledged];
     const hosts = [...this.masters, ...site.workers].filter((host) => !excludedHosts.includes(host));
-    let poweredOff: readonly string[] = [];
-    const unavailable = await client.monitorDuring(async () => void (poweredOff = await operator.run(args, disruption, hosts)));
+    const [{ ended, poweredOff }, unavailable] = await client.monitorDuring(() => operator.run(args, disruption, hosts));
     if (!stopsWorkloads && !site.workers.some((worker) => poweredOff.includes(worker)))
       assert.deepEqual(unavailable, [], 'workloads had no Ready replica');
     await this.#recordBackups(before);
-    await done?.();
+    await done?.(ended);
     if (!this.isShutDown) await this.#checkInvariants();
     else assert.notEqual((await site.health()).works, 'yes', 'status reports that a shut-down cluster works');
     site.say(`  ${((performance.now() - from) / 1000).toFixed(0)} s`);

@@ -84,9 +84,9 @@ export class Client {
 
   /**
    * Writes and polls the workloads while `work` runs.
-   * @returns the workloads that had no Ready replica at some time
+   * @returns its result, and the workloads that had no Ready replica at some time
    */
-  async monitorDuring(work: () => Promise<void>): Promise<string[]> {
+  async monitorDuring<T>(work: () => Promise<T>): Promise<[T, string[]]> {
     const { site } = this;
     const done = new AbortController();
     const unavailable = new Set<string>();
@@ -98,7 +98,6 @@ export class Client {
         await site.nextPoll(done.signal);
       }
     })();
-    await work().finally(() => (done.abort(), watching));
-    return [...unavailable];
+    return [await work().finally(() => (done.abort(), watching)), [...unavailable]];
   }
 }

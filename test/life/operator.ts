@@ -24,6 +24,13 @@ const findAdvisedCommands = (problems: readonly Problem[]): string[] =>
     ].map(([, word = '']) => word),
   );
 
+interface Success {
+  /** The attempt that succeeded. */
+  readonly ended: BarqueResult;
+  /** The hosts that lost power meanwhile. */
+  readonly poweredOff: readonly string[];
+}
+
 /** Repeats a command until it succeeds. Between attempts it does only what Barque advises. */
 export class Operator {
   bundle: string;
@@ -54,8 +61,7 @@ export class Operator {
   /** Dry-runs a command that drains, and follows its advice about images. */
   async prepareDrain(args: Args): Promise<void> {
     const { site } = this;
-    const { warnings } = await site.barque([...args, '--dry-run']).ended;
-    for (const { code, params, host } of warnings.map(({ problem }) => problem)) {
+    for (const { code, params, host } of await this.dryRun(args)) {
       if (code !== 'leave.local-images') continue;
       const others = [...site.workers, site.spare].filter((worker) => worker !== host);
       this.note(`advice ${code}`);
@@ -75,14 +81,17 @@ export class Operator {
     return current;
   }
 
-  /**
-   * @param hosts the hosts that a power cut may hit
-   * @returns the hosts that lost power
-   */
-  async run(args: Args, disruption?: Disruption, hosts: readonly string[] = []): Promise<string[]> {
+  /** The blockers and warnings of a command's dry run. */
+  async dryRun(args: Args): Promise<Problem[]> {
+    const { problems, warnings } = await this.site.barque([...args, '--dry-run']).ended;
+    return [...problems, ...warnings.map(({ problem }) => problem)];
+  }
+
+  /** @param hosts the hosts that a power cut may hit */
+  async run(args: Args, disruption?: Disruption, hosts: readonly string[] = []): Promise<Success> {
     const powerCutHost = disruption?.kind === 'power cut' ? hosts[disruption.pick % hosts.length] : undefined;
     let ended = await this.#runFirstAttempt(args, disruption, powerCutHost);
-    const lost = this.#outage && powerCutHost !== undefined ? [powerCutHost] : [];
+    const poweredOff = this.#outage && powerCutHost !== undefined ? [powerCutHost] : [];
     let current = args;
     for (let attempt = 0; ended.status !== 0; attempt++) {
       assert.ok(attempt < 6, `the command still fails after following the advice: ${describeExit(ended)}`);
@@ -96,7 +105,7 @@ export class Operator {
       this.note('advice upgrade.apply-afterwards');
       await this.run(['apply', '-b', this.site.bundles.next]);
     }
-    return lost;
+    return { ended, poweredOff };
   }
 
   async #runFirstAttempt(

@@ -20,6 +20,9 @@ const applyChange = (change: () => void): Promise<void> => Promise.resolve().the
 
 const rejectPrompt = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
 
+/** These commands identify their runs by a timestamp in seconds, so two must not start in the same second. */
+const timestamped = ['backup', 'restore', 'move', 'extend-ca', 'rotate-ca'];
+
 /** A command that prints nothing for this long is considered hung. */
 const hangTimeoutMs = 60_000;
 
@@ -108,8 +111,7 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
         options?.onEvent?.(event);
       };
       let started: Barque | undefined;
-      // backups and restores are named by a timestamp in seconds, so two must not start in the same second
-      const isTimestamped = ['backup', 'restore'].includes(commandArgs[0] ?? '') && !commandArgs.includes('--dry-run');
+      const isTimestamped = timestamped.some((word) => commandArgs.includes(word)) && !commandArgs.includes('--dry-run');
       const ended = sleep(isTimestamped ? Math.max(0, 1000 * Math.ceil(lastTimestamp / 1000) - Date.now()) : 0)
         .then(() => (started = commandLine([...commandArgs, ...access], { onEvent })).ended)
         .finally(() => (lastTimestamp = Date.now() + 1));
@@ -137,6 +139,17 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     images: (host) => Promise.resolve(practice.onHost(host).images()),
     importImages: (host, names) => applyChange(() => names.forEach(practice.onHost(host).importImage)),
     joinByHand: () => applyChange(() => practice.onHost('worker-3').joinWithCredentialsOf('worker-1')),
+    removeByHand: async () => {
+      await kubectl(['delete', 'node', 'worker-3', '--ignore-not-found']);
+      await practice.onHost('worker-3').reinstall();
+    },
+    // the simulator does not verify clients, and kubectl runs on the masters
+    handOutKubeconfig: () => Promise.resolve(),
+    relocate: async () => {
+      const [from, to] = hosts.all[0]?.nodeAddress.startsWith('10.90.') ? ['10.90.', '10.91.'] : ['10.91.', '10.90.'];
+      await hosts.readdress(new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
+      return `${from}0.0/16=${to}0.0/16`;
+    },
     powerOff: (host) => applyChange(practice.onHost(host).cutPower),
     powerOn: (host) => practice.onHost(host).start(),
     reinstall: (host) => practice.onHost(host).reinstall(),

@@ -32,8 +32,14 @@ export interface Site {
   readonly images: (host: string) => Promise<readonly string[]>;
   /** The site's own images, or those of the next bundle. */
   readonly importImages: (host: string, names: readonly string[]) => Promise<void>;
-  /** Prepares the spare host, and joins it as a worker without Barque. */
-  readonly joinByHand: () => Promise<void>;
+  /** Prepares the spare host with the programs of a bundle, and joins it as a worker without Barque. */
+  readonly joinByHand: (bundle: string) => Promise<void>;
+  /** Deletes the spare host's Node, if there is one, and resets the host. */
+  readonly removeByHand: () => Promise<void>;
+  /** From now on, `kubectl` and `put` use a copy of the kubeconfig that the workspace exports at this moment. */
+  readonly handOutKubeconfig: () => Promise<void>;
+  /** Cuts the power of all hosts, and boots them in another network. @returns both networks, as `OLD/24=NEW/24` */
+  readonly relocate: () => Promise<string>;
   readonly powerOff: (host: string) => Promise<void>;
   /** Resolves when the host accepts logins. */
   readonly powerOn: (host: string) => Promise<void>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lifeVariants, labStory } from '../lab/scenarios/life/life.ts';
-import { eachKindOnce, episodeKinds, generateStory } from './story.ts';
+import { eachKindOnce, episodeKinds, generateStory, parseStory, rareKinds } from './story.ts';
 
 it('a generated operation sequence has the requested length, and is the same for the same seed', () => {
   const story = (seed: number) => generateStory(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
@@ -25,3 +25,24 @@ it.each(lifeVariants)(
     expect(story.some(({ disruptions }) => disruptions.some(Boolean))).toBe(true);
   },
 );
+
+it('rare episodes are inserted without changing the rest of a story, and a rollback stays last', () => {
+  const options = { operations: 5, masters: 3, upgrades: true, goesBack: true, disruptionEvery: 2 };
+  for (let seed = 1; seed <= 20; seed++) {
+    const story = generateStory(seed, { ...options, adds: rareKinds });
+    expect(story.filter(({ kind }) => !rareKinds.some((rare) => rare === kind))).toEqual(generateStory(seed, options));
+    expect(story.at(-1)?.kind).toBe('go back');
+  }
+});
+
+it('a chosen story has its episodes in order, with only the disruptions that it names', () => {
+  const story = parseStory('move:1:power cut, rotate-ca:kill,remove and add', 1);
+  expect(story.map(({ kind, disruptions }) => [kind, ...disruptions.map((one) => one?.kind)])).toEqual([
+    ['move', 'power cut'],
+    ['rotate-ca', 'kill', 'kill', 'kill'],
+    ['remove and add', undefined, undefined],
+  ]);
+  expect(story[0]?.pick).toBe(1);
+  expect(() => parseStory('moev', 1)).toThrow(/'moev' is none of backup, /);
+  expect(() => parseStory('move:fault', 1)).toThrow("'fault' is no disruption of move");
+});

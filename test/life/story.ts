@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 
 /**
- * A story is a seeded sequence of episodes, and an episode is one or two operations. For each kind of episode: its number of
+ * A story is a seeded sequence of episodes, and an episode is one to three operations. For each kind of episode: its number of
  * operations, its weight in the random draw (`copies`), and roughly how many steps and changes its run has.
  */
 const episodeTable = {
@@ -22,9 +22,14 @@ const episodeTable = {
   replace: { operations: 1, copies: 1, events: 80, needsQuorum: true },
   upgrade: { operations: 1, copies: 0, events: 220 },
   'go back': { operations: 1, copies: 0, events: 300 },
+  move: { operations: 1, copies: 0, events: 120 },
+  'extend-ca': { operations: 1, copies: 0, events: 120 },
+  'rotate-ca': { operations: 3, copies: 0, events: 120 },
 } as const;
 export type EpisodeKind = keyof typeof episodeTable;
 export const episodeKinds = Object.keys(episodeTable).filter((name): name is EpisodeKind => name in episodeTable);
+/** These happen once in a cluster's life, if at all. They are not drawn: a story adds those that its options name. */
+export const rareKinds = ['move', 'extend-ca', 'rotate-ca'] as const satisfies readonly EpisodeKind[];
 
 /** A disruption of an operation. `at` counts the run's steps and changes; a power cut at 0 comes before the command. */
 export type Disruption =
@@ -46,6 +51,8 @@ export interface StoryOptions {
   readonly upgrades: boolean;
   /** Whether the last operation undoes the upgrade. */
   readonly goesBack?: boolean;
+  /** Episodes that are inserted at seeded positions, in addition to `operations`. */
+  readonly adds?: readonly EpisodeKind[];
   /** The simulator has no drill. */
   readonly without?: EpisodeKind;
   /** On average, one in this many operations is disrupted. */
@@ -54,9 +61,10 @@ export interface StoryOptions {
 
 const pick = fc.nat(839);
 
-function arbitraryDisruption(kind: EpisodeKind, every: number): fc.Arbitrary<Disruption | undefined> {
+/** The kinds of disruption that are possible in an episode, each as often as its weight. */
+function possibleDisruptions(kind: EpisodeKind): fc.Arbitrary<Disruption>[] {
   // the drill injects its own faults
-  if (kind === 'drill') return fc.constant(undefined);
+  if (kind === 'drill') return [];
   const at = (min: number) => fc.integer({ min, max: episodeTable[kind].events });
   const kill = fc.record({
     ...{ kind: fc.constant('kill' as const), at: at(1) },
@@ -64,11 +72,30 @@ function arbitraryDisruption(kind: EpisodeKind, every: number): fc.Arbitrary<Dis
   });
   const powerCut = fc.record({ kind: fc.constant('power cut' as const), at: fc.oneof(fc.constant(0), at(1), at(1)), pick });
   const fault = fc.record({ kind: fc.constant('fault' as const), pick });
-  const disruption = kind === 'repair' ? fc.oneof(kill, powerCut) : fc.oneof(kill, kill, powerCut, fault);
+  // a repair has its own fault, and before a move the cluster is down
+  return kind === 'repair' || kind === 'move' ? [kill, powerCut] : [kill, kill, powerCut, fault];
+}
+
+function arbitraryDisruption(kind: EpisodeKind, every: number): fc.Arbitrary<Disruption | undefined> {
+  const possible = possibleDisruptions(kind);
+  if (possible.length === 0) return fc.constant(undefined);
+  const disruption = fc.oneof(...possible);
   // an upgrade is long enough for one in any case
   return kind === 'upgrade'
     ? disruption
     : fc.oneof({ weight: 1, arbitrary: disruption }, { weight: every - 1, arbitrary: fc.constant(undefined) });
+}
+
+function arbitraryEpisode(kind: EpisodeKind, disruption: fc.Arbitrary<Disruption | undefined>): fc.Arbitrary<Episode> {
+  const count = episodeTable[kind].operations;
+  return fc.record({ kind: fc.constant(kind), pick, disruptions: fc.array(disruption, { minLength: count, maxLength: count }) });
+}
+
+/** Returns a function that draws one value, as a list. The same seed gives the same sequence of values. */
+function seededDraws(seed: number): <T>(arbitrary: fc.Arbitrary<T>) => T[] {
+  let draws = 0;
+  return (arbitrary) =>
+    fc.sample(fc.noBias(arbitrary), { seed: seed * 1000 + draws++, numRuns: 1, randomType: 'xoroshiro128plus' });
 }
 
 const isPossible = (kind: EpisodeKind, masters: number): boolean => masters >= 3 || !('needsQuorum' in episodeTable[kind]);
@@ -88,11 +115,9 @@ export function eachKindOnce(story: readonly Episode[], masters: number): Episod
 /** The same seed gives the same story. */
 export function generateStory(
   seed: number,
-  { operations, masters, upgrades, goesBack = false, without, disruptionEvery }: StoryOptions,
+  { operations, masters, upgrades, goesBack = false, adds = [], without, disruptionEvery }: StoryOptions,
 ): Episode[] {
-  let draws = 0;
-  const draw = <T>(arbitrary: fc.Arbitrary<T>): T[] =>
-    fc.sample(fc.noBias(arbitrary), { seed: seed * 1000 + draws++, numRuns: 1, randomType: 'xoroshiro128plus' });
+  const draw = seededDraws(seed);
   const pool = episodeKinds
     .filter((kind) => kind !== without && isPossible(kind, masters))
     .flatMap((kind) => Array<EpisodeKind>(episodeTable[kind].copies).fill(kind));
@@ -106,9 +131,33 @@ export function generateStory(
     }
   if (upgrades) kinds.splice(draw(fc.nat(kinds.length))[0] ?? 0, 0, 'upgrade');
   if (goesBack) kinds.push('go back');
-  return kinds.flatMap((kind) => {
-    const count = episodeTable[kind].operations;
-    const disruptions = fc.array(arbitraryDisruption(kind, disruptionEvery), { minLength: count, maxLength: count });
-    return draw(fc.record({ kind: fc.constant(kind), pick, disruptions }));
+  const drawEpisode = (kind: EpisodeKind) => draw(arbitraryEpisode(kind, arbitraryDisruption(kind, disruptionEvery)));
+  const story = kinds.flatMap(drawEpisode);
+  // drawn last, so that they do not change the rest of the story
+  for (const kind of adds) story.splice(draw(fc.nat(story.length - Number(goesBack)))[0] ?? 0, 0, ...drawEpisode(kind));
+  return story;
+}
+
+/**
+ * A story of chosen episodes, such as `move:1:kill,rotate-ca,restore`. After a colon, a number is the episode's `pick`, and a kind
+ * of disruption hits each of its operations. The seed draws the rest.
+ * @throws {TypeError} for an unknown word
+ */
+export function parseStory(text: string, seed: number): Episode[] {
+  const draw = seededDraws(seed);
+  return text.split(',').flatMap((item) => {
+    const [name, ...options] = item.split(':').map((word) => word.trim());
+    const kind = episodeKinds.find((one) => one === name);
+    if (kind === undefined) throw new TypeError(`'${name ?? ''}' is none of ${episodeKinds.join(', ')}`);
+    const number = options.find((word) => /^\d+$/.test(word));
+    const wanted = options.filter((word) => word !== number).join(':');
+    const disruption = possibleDisruptions(kind).find((one) => draw(one)[0]?.kind === wanted);
+    if (wanted !== '' && disruption === undefined) throw new TypeError(`'${wanted}' is no disruption of ${kind}`);
+    return draw(arbitraryEpisode(kind, disruption ?? fc.constant(undefined))).map((episode) => ({
+      ...episode,
+      pick: Number(number ?? episode.pick),
+    }));
   });
 }
+
+export const countOperations = (story: readonly Episode[]): number => story.flatMap(({ disruptions }) => disruptions).length;

@@ -125,9 +125,15 @@ export async function customizeHosts(site: Site): Promise<void> {
 
 export const cordonedBySite = ({ masters }: Site): string => masters.at(-1) ?? '';
 
+/** Joins the spare host without Barque, and gives it the webhook's image. */
+export async function joinSpare(site: Site, bundle: string): Promise<void> {
+  await site.joinByHand(bundle);
+  await site.importImages(site.spare, [siteImages.webhook]);
+}
+
 export async function deployWorkloads(site: Site): Promise<void> {
   const [first, second] = site.workers;
-  await Promise.all([site.joinByHand().then(() => site.importImages(site.spare, [siteImages.webhook])), customizeHosts(site)]);
+  await Promise.all([joinSpare(site, site.bundles.deployed), customizeHosts(site)]);
   for (const worker of site.workers) await site.writeFile(worker, `${volumePath}/rows`, 'row 0\n');
   const dns = await coreDns(site);
   const { spec } = dns.spec.template;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { inLab, labSpec, onNode, sshArgv, type LabNode } from '../lab.ts';
+import { inLab, labSpec, off, on, onNode, sshArgv, type LabNode } from '../lab.ts';
 import { packOfflineFiles } from '../offline-files.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { Cluster } from './verify-cluster.ts';
@@ -64,11 +64,11 @@ export async function joinByHand(
 ): Promise<void> {
   const { lab, signal } = stage;
   const offlineFiles = await packOfflineFiles(stage, cluster.version, cluster.operator.bundle, labSpec(cluster.nodes));
-  const on = (script: string) => inLab(lab, [...sshArgv(lab, node), script], { signal });
+  const shell = (script: string) => inLab(lab, [...sshArgv(lab, node), script], { signal });
   await copyDirectoryToNode(stage, offlineFiles, node, '/root/in');
-  await on(`cd /root/in && ${installScript}`);
+  await shell(`cd /root/in && ${installScript}`);
   // the lab uses cgroups v1 (see the lab's README)
-  const output = await on(`${joinCommand} --ignore-preflight-errors=SystemVerification 2>&1`);
+  const output = await shell(`${joinCommand} --ignore-preflight-errors=SystemVerification 2>&1`);
   assert.match(output, /This node has joined the cluster/);
   const ready = async () =>
     (await kubectl(['wait', 'node', node.name, '--for', 'condition=Ready', '--timeout', '5s'])) || undefined;
@@ -78,8 +78,16 @@ export async function joinByHand(
 }
 
 export async function removeByHand({ lab, signal }: Stage, node: LabNode, kubectl: Kubectl): Promise<void> {
-  await kubectl(['delete', 'node', node.name]);
+  await kubectl(['delete', 'node', node.name, '--ignore-not-found']);
   await onNode(lab, node.name, 'systemctl disable -q --now kubelet');
   const gone = async () => (await kubectl([...podsOn(node), '-o', 'name'])) === '' || undefined;
   await until(`the pods of ${node.name} are gone`, 180, gone, signal);
+}
+
+/** Lets a removed machine join again, with the programs of any version. The reboot removes its pods' mounts and its pod network. */
+export async function resetByHand({ lab, signal }: Stage, node: string): Promise<void> {
+  await onNode(lab, node, 'systemctl disable -q kubelet containerd');
+  await off(lab, node);
+  await on(lab, node, { signal });
+  await onNode(lab, node, 'rm -rf /etc/kubernetes /var/lib/kubelet /root/in');
 }

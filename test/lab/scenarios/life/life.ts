@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts';
 import { runEpisodes } from '../../../life/episodes.ts';
 import { Life } from '../../../life/life.ts';
-import { eachKindOnce, type Episode, generateStory } from '../../../life/story.ts';
+import { eachKindOnce, type Episode, generateStory, parseStory, rareKinds } from '../../../life/story.ts';
 import { hasKits } from '../../kit/kit.ts';
 import { labSpec } from '../../lab.ts';
 import { prepareLab, expectSuccess } from '../deploy.ts';
@@ -21,23 +21,29 @@ export const lifeVariants = [
 ] as const;
 
 export const labStory = (seed: number, masters: number): Episode[] =>
-  generateStory(seed, { operations, masters, upgrades: true, disruptionEvery: 4 });
+  generateStory(seed, { operations, masters, upgrades: true, adds: rareKinds, disruptionEvery: 4 });
+
+function chosenStory(seed: number): Episode[] | undefined {
+  const text = process.env['BARQUE_LAB_CASES'];
+  return text === undefined ? undefined : parseStory(text, seed);
+}
 
 export const lifeScenarios: readonly Scenario[] = lifeVariants.map(({ name, etcd, masters, seed: defaultSeed }) => {
   const seed = Number(process.env['BARQUE_SEED'] ?? defaultSeed);
-  const common = { minutes: masters === 1 ? 60 : 90, isCached: hasKits(from) };
+  const common = { minutes: masters === 1 ? 90 : 150, isCached: hasKits(from) };
   return {
     name: `life-${name}`,
-    shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
+    shows: `a year in the life of a cluster in use: ${operations} seeded operations, a move and both CA changes, with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
     ...common,
-    run: (stage) => runLife(stage, { etcd, masters, seed }, labStory(seed, masters)),
+    run: (stage) => runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? labStory(seed, masters)),
     parts: [
       {
         name: `life-${name}/short`,
         shows: 'each kind of operation once',
         ...common,
-        expectedSeconds: masters === 1 ? 1200 : 2300,
-        run: (stage) => runLife(stage, { etcd, masters, seed }, eachKindOnce(labStory(seed, masters), masters)),
+        expectedSeconds: masters === 1 ? 1900 : 4700,
+        run: (stage) =>
+          runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? eachKindOnce(labStory(seed, masters), masters)),
       },
     ],
   };

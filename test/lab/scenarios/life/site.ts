@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { copyFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { layout } from '../../../../shared/model/layout.ts';
@@ -10,10 +10,12 @@ import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { run } from '../../command.ts';
 import { buildPrograms } from '../../kit/kit.ts';
-import { inLab, list, off, on, onNode, sshArgv } from '../../lab.ts';
+import { inLab, list, move, networks, newNetwork, off, on, onNode, sshArgv } from '../../lab.ts';
 import { writeImageArchive } from '../../offline-files.ts';
+import { findLabNode } from '../../state.ts';
+import { networkOf } from '../../topology.ts';
 import { program } from '../barque.ts';
-import { joinByHand } from '../manual-join.ts';
+import { joinByHand, removeByHand, resetByHand } from '../manual-join.ts';
 import { readHealth } from '../health/status.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
@@ -25,6 +27,9 @@ import { image } from '../upgrade/workload.ts';
 const spare = 'w3';
 const ctr = (host: string): string =>
   `${host === spare ? 'ctr' : `${layout.bin}/ctr -a ${layout.containerdSocket}`} -n k8s.io images`;
+
+const readManifest = async (bundle: string) =>
+  bundleManifest.parse(JSON.parse(await readFile(join(bundle, 'barque.json'), 'utf8')));
 
 /** Builds the site's own images into a directory of blobs. */
 async function buildSiteImages({ lab, say, signal }: Stage, directory: string): Promise<ImagePart[]> {
@@ -47,14 +52,15 @@ async function webhookKeys({ directory, signal }: Stage): Promise<Site['webhookK
 export async function labSite(stage: Stage, cluster: Cluster, next: string, say: Site['say']): Promise<Site> {
   const { lab, signal } = stage;
   const { operator } = cluster;
-  const kubectl = await kubectlOutside(stage, operator, cluster.version);
+  let kubectl = await kubectlOutside(stage, operator, cluster.version);
   const nodes = await list(lab);
-  const findNode = (host: string) => nodes.find(({ name }) => name === host) ?? assert.fail(host);
+  // addresses change
+  const findNode = (host: string) => findLabNode(lab, host);
   const shell = (host: string, command: string, input?: string) =>
     onNode(lab, host, command, { signal, ...(input !== undefined && { input }) });
 
   const blobs = await stage.directory();
-  const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(next, 'barque.json'), 'utf8')));
+  const { parts } = await readManifest(next);
   const customImages = await buildSiteImages(stage, blobs);
   return {
     masters: nodes.filter(({ role }) => role === 'master').map(({ name }) => name),
@@ -84,12 +90,28 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       const directory = await stage.directory();
       await writeImageArchive(directory, isCustom ? blobs : next, images);
       const stdinFromFile = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
-      await inLab(lab, [...stdinFromFile, ...sshArgv(lab, findNode(host)), `${ctr(host)} import -`], { signal });
+      await inLab(lab, [...stdinFromFile, ...sshArgv(lab, await findNode(host)), `${ctr(host)} import -`], { signal });
     },
-    joinByHand: async () => {
+    joinByHand: async (bundle) => {
       const access = ['-w', operator.workspace, '--secrets', operator.secrets];
       const line = await inLab(lab, [process.execPath, program, 'join-command', ...access], { signal });
-      await joinByHand(stage, cluster, findNode(spare), line.trim(), kubectl);
+      const current = { ...cluster, version: (await readManifest(bundle)).kubernetes, operator: operator.with({ bundle }) };
+      await joinByHand(stage, current, await findNode(spare), line.trim(), kubectl);
+    },
+    removeByHand: async () => {
+      await removeByHand(stage, await findNode(spare), kubectl);
+      await resetByHand(stage, spare);
+    },
+    handOutKubeconfig: async () => {
+      const adminConf = join(await stage.directory(), 'admin.conf');
+      await copyFile(operator.adminConf, adminConf);
+      kubectl = await kubectlOutside(stage, { adminConf }, cluster.version);
+    },
+    relocate: async () => {
+      const from = networkOf(await findNode(spare));
+      const to = from === newNetwork ? networks[0] : newNetwork;
+      await move(lab, { network: to, signal });
+      return `${from}.0/24=${to}.0/24`;
     },
     powerOff: (host) => off(lab, host),
     powerOn: (host) => on(lab, host, { signal }),
