@@ -24,6 +24,8 @@ export interface ProblemCardProps {
   /** Tries the failed action again. */
   readonly retry?: (() => void) | undefined;
   readonly retrying?: boolean | undefined;
+  /** For a card in a confirmation, where it describes a consequence and there is no error to look up. */
+  readonly hidesCode?: boolean;
   /** Additional action buttons. */
   readonly children?: ReactNode;
 }
@@ -39,6 +41,7 @@ export function ProblemCard({
   severity = 'blocker',
   retry,
   retrying = false,
+  hidesCode = false,
   children,
 }: ProblemCardProps) {
   const messages = useMessages(commonMessages);
@@ -71,7 +74,7 @@ export function ProblemCard({
       <header>
         {problem.host !== undefined && hosts.length < 2 && <span className="host">{problem.host}</span>}
         <h3 id={titleId}>{text.what}</h3>
-        <code>{problem.code}</code>
+        {!hidesCode && <code>{problem.code}</code>}
       </header>
       {cause !== undefined && <KnownCause recognised={cause} renderName={renderName} />}
       {isNotice(problem) && hosts.length > 1 && (

@@ -151,10 +151,7 @@ const en = {
     rollBack: {
       openDialogButton: 'Roll back…',
       title: (version: string) => `Roll back to Kubernetes ${version}`,
-      lost: 'Lost: what was written to Kubernetes since this backup, edits to the hosts’ cluster files, and images that the bundle does not have.',
-      kept: 'Kept: the data in volumes, the certificate authorities, and a backup of the present state.',
-      downtime:
-        'All pods are down during a reset, a deployment and a restore. After an interruption, roll back again to continue.',
+      lead: 'Resets the hosts, deploys the earlier version, and restores the backup. If it is interrupted, roll back again to continue.',
       bundle: (version: string) => `Bundle of ${version}`,
       confirm: 'Roll back',
     },
@@ -321,9 +318,7 @@ export const consoleMessages = dictionary({
       rollBack: {
         openDialogButton: '回退…',
         title: (version) => `回退到 Kubernetes ${version}`,
-        lost: '将丢失：此备份之后写入 Kubernetes 的内容、对主机上集群文件的手工修改，以及离线包中没有的镜像。',
-        kept: '将保留：存储卷中的数据、CA 证书，以及当前状态的一份备份。',
-        downtime: '重置、部署和恢复期间所有 Pod 均会停止。如被中断，再次回退即可继续。',
+        lead: '依次重置主机、部署原版本并恢复备份。如被中断，再次回退即可继续。',
         bundle: (version) => `${version} 的离线包`,
         confirm: '回退',
       },

@@ -97,10 +97,9 @@ const en = {
       ...(workers === 0 ? [] : [`${workers} ${workers === 1 ? 'worker' : 'workers'}`]),
     ].join(' + '),
   changes: 'Changes',
-  estimatedTime: 'Takes about',
-  minutes: (n: number) => (n === 1 ? '1 minute' : `${n} minutes`),
+  preflight: 'Preflight checks',
+  preflightPassed: 'passed',
   nothingToDo: 'Everything is up to date; only the tests will run',
-  confirmByName: (name: string) => `Some changes cannot be undone. Type the cluster's name, ${name}, to start.`,
   typeName: "Cluster's name",
 };
 
@@ -192,10 +191,9 @@ export const wizardMessages = dictionary({
     shownHost: '显示哪台主机的步骤',
     nodeSummary: (masters, workers) => [`${masters} 台 master`, ...(workers === 0 ? [] : [`${workers} 台 worker`])].join(' + '),
     changes: '更改',
-    estimatedTime: '预计用时',
-    minutes: (n) => `约 ${n} 分钟`,
+    preflight: '预检',
+    preflightPassed: '通过',
     nothingToDo: '全部已就绪，只运行验证',
-    confirmByName: (name) => `其中部分操作不可撤销。请输入集群名称 ${name} 以开始。`,
     typeName: '集群名称',
   },
 });

@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { call } from './define.ts';
 import { plannedStep } from './plans.ts';
 import { path } from './scalars.ts';
+import { runOperation } from '../operations/requests.ts';
+import { operationPlan } from './operations.ts';
 
 /** A sheet of a workbook: title, column headings and rows. */
 export const sheet = z.strictObject({
@@ -36,6 +38,18 @@ export const documents = {
       steps: z.array(plannedStep),
       language: z.enum(['en', 'zh']),
       template: path.optional(),
+    }),
+    z.strictObject({ name: z.string(), content: z.base64() }),
+  ),
+  /** The change request (.docx) of an operation, from the last item of its preview. `windowEnd` is a local time such as `05:30`. */
+  'documents.changeRequest': call(
+    z.strictObject({
+      operation: runOperation,
+      cluster: z.string(),
+      practice: z.boolean(),
+      plan: operationPlan,
+      windowEnd: z.string().max(5).optional(),
+      language: z.enum(['en', 'zh']),
     }),
     z.strictObject({ name: z.string(), content: z.base64() }),
   ),

@@ -5,6 +5,7 @@ import { stream } from './define.ts';
 import { question } from './hosts.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { host, path } from './scalars.ts';
+import { impact } from '../operations/impact.ts';
 
 /** What a run would change about one resource, line by line if it is a file. */
 export const change = z.strictObject({
@@ -48,6 +49,8 @@ export const preview = z.discriminatedUnion('type', [
     type: z.literal('plan'),
     /** Findings of the checks: warnings, and blockers that were accepted. */
     warnings: z.array(finding),
+    /** What is lost, kept and interrupted; absent if nothing changes. */
+    impact: impact.optional(),
     /** `steps`, `markdown` and `shell` repeat all earlier chunks; they are empty with `piecesOnly`. */
     steps: z.array(plannedStep),
     markdown: z.string(),

@@ -11,15 +11,16 @@ export interface DialogTexts<Request> {
   readonly confirm?: (request: Request) => string;
 }
 
-/** The keys of a request's booleans. */
-type Flag<Request> = Request extends unknown
-  ? { [K in keyof Request]-?: boolean extends Request[K] ? K : never }[keyof Request] & string
-  : never;
+/** The keys of a request. */
+type FieldName<Request> = Request extends unknown ? keyof Request & string : never;
 
-/** A boolean of the request that the dialog can set. The plan is previewed again when it changes. */
+/** A field of the request that the dialog can set. The plan is previewed again when it changes. */
 export interface DialogField<Name extends string> {
   readonly name: Name;
+  /** A positive integer, or a list of Services; by default a boolean. */
+  readonly kind?: 'count' | 'services';
   readonly label: LocalizedText;
+  readonly hint?: LocalizedText;
   /** The problems that this field overrides. If set, the field is a button shown after one of them; otherwise a checkbox. */
   readonly overrides?: readonly ProblemCode[];
 }
@@ -33,12 +34,10 @@ export interface OperationSwitch {
 
 /** The dialog that previews an operation and starts it. */
 export interface Dialog<Request> extends Readonly<Record<Language, DialogTexts<Request>>> {
-  readonly fields?: readonly DialogField<Flag<Request>>[];
+  readonly fields?: readonly DialogField<FieldName<Request>>[];
   readonly operationSwitch?: OperationSwitch;
-  /** A name must be typed even if no single step is irreversible. */
-  readonly isIrreversible?: true;
-  /** The nodes whose data is erased. For a single node, the user types its name instead of the cluster's. */
-  readonly erasedNodes?: (request: Request) => readonly string[];
+  /** Warnings that only add detail to the impact, such as lists of paths. They are folded. */
+  readonly foldedWarnings?: readonly ProblemCode[];
   /** The plan can be saved as a change request. */
   readonly offersChangeRequest?: true;
 }

@@ -17,3 +17,8 @@ export const losePodsField: DialogField<'losePods'> = {
   // the drain's problem for pods without a controller
   overrides: ['leave.bare-pods'],
 };
+
+export const skipDrainField: DialogField<'skipDrain'> = {
+  name: 'skipDrain',
+  label: { en: 'Do not drain: pods stay on their nodes', zh: '不排空节点，Pod 留在原处' },
+};

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { DialogField } from './dialog.ts';
 
 /** Each Service is probed twice a second. */
 export const maxMonitoredServices = 20;
@@ -10,3 +11,10 @@ export const monitorFields = {
   services: z.array(serviceName).max(maxMonitoredServices).optional(),
 };
 export type MonitorFields = z.infer<z.ZodObject<typeof monitorFields>>;
+
+export const servicesField: DialogField<'services'> = {
+  name: 'services',
+  kind: 'services',
+  label: { en: 'Services to monitor', zh: '要监测的 Service' },
+  hint: { en: 'namespace/name; their downtime is reported', zh: '命名空间/名称；其中断时间会写入报告' },
+};

@@ -12,6 +12,7 @@ import type { StepId } from '../plan/plan.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import type { Backup } from '../cluster/backups/backup.ts';
 import type { Dialog, RunDisplay } from './dialog.ts';
+import type { DescribeImpact } from './impact.ts';
 import type { Monitoring } from './run/availability.ts';
 import type { AnswerTo, HostQuery } from './queries.ts';
 import type { ClusterCondition } from '../cluster/condition.ts';
@@ -141,6 +142,11 @@ export interface Operation<Request> {
   readonly variants?: Readonly<Record<string, Readonly<Record<Language, Titles>>>>;
   readonly variantOf?: (request: Request) => string | undefined;
   readonly display?: RunDisplay;
+  /**
+   * What its confirmation begins with, in the UI and on the command line, and whether a name must be typed. Every operation that
+   * asks for confirmation declares it (impact.test.ts).
+   */
+  readonly impact?: DescribeImpact<Request>;
   /** The states of the cluster in which it may start; absent if that depends on the spec. */
   readonly allowedIn?: readonly StateKind[];
   /** The kinds of steps that only this operation has. */

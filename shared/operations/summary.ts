@@ -18,6 +18,10 @@ const texts = {
   },
 };
 
+/** The node that a step acts on, with its stage if the plan has several: `m1 (1.35.12)`. */
+export const stepTarget = ({ id, title }: Pick<Step, 'id' | 'title'>): string =>
+  id.slice(title.length + 1).replace(/@(.*)/, ' ($1)');
+
 /** Counts the steps that would change something, in one line. */
 export function changeSummary(changes: readonly Step[], language: Language): string {
   const hosts = new Set(changes.map(({ host }) => host)).size;
@@ -28,7 +32,7 @@ export function changeSummary(changes: readonly Step[], language: Language): str
 export function changeList(changes: readonly Step[], language: Language): string[] {
   const { step, nothing } = texts[language];
   const lines = changes.map(({ id, title, risk }) =>
-    step(stepLabel(title, language), id.slice(title.length + 1), risk === 'irreversible'),
+    step(stepLabel(title, language), stepTarget({ id, title }), risk === 'irreversible'),
   );
   return lines.length === 0 ? [nothing] : lines;
 }

@@ -13,7 +13,7 @@ const parallelism = { inTransferPhase: 4, inOtherPhases: 64, perHost: 3 };
 const priorWeightMs = 20_000;
 const maxSlowdown = 20;
 
-const typicalMs = ({ title }: Pick<StepState, 'title'>): number => typicalStepMs(title) ?? defaultStepMs;
+export const typicalMs = ({ title }: Pick<StepState, 'title'>): number => typicalStepMs(title) ?? defaultStepMs;
 
 /** Estimates the duration of steps from their typical durations, in ms. */
 export const estimateDuration = (steps: readonly Pick<StepState, 'title' | 'phase' | 'host'>[]): number =>

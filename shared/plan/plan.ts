@@ -33,3 +33,11 @@ export interface Plan {
   /** In topological order: every step comes after the steps in its `needs`. */
   readonly steps: readonly Step[];
 }
+
+/** The duration of the longest chain of steps. @param steps in topological order, each with its duration */
+export function criticalPathMs(steps: readonly (Pick<Step, 'id' | 'needs'> & { readonly ms: number })[]): number {
+  const finishTimes = new Map<StepId, number>();
+  const latest = (times: Iterable<number>) => [...times].reduce((a, b) => Math.max(a, b), 0);
+  for (const { id, needs, ms } of steps) finishTimes.set(id, ms + latest(needs.map((need) => finishTimes.get(need) ?? 0)));
+  return latest(finishTimes.values());
+}

@@ -3,7 +3,9 @@ import type { PlannedStep } from '../contract/plans.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
 import { type RunOperation, titlesOf } from '../operations/requests.ts';
 import { stepLabel } from '../operations/step-kinds.ts';
+import { stepTarget } from '../operations/summary.ts';
 import { explainForUi, type Problem } from '../problems/problem.ts';
+import { type Impact, impactLines } from '../operations/impact.ts';
 
 /** The plan of an operation that has not been started. */
 export interface PlannedChange {
@@ -11,6 +13,9 @@ export interface PlannedChange {
   readonly cluster: string;
   /** Whether the cluster is simulated. */
   readonly practice: boolean;
+  readonly impact?: Impact | undefined;
+  /** The local time at which the maintenance window ends, such as `05:30`. */
+  readonly windowEnd?: string | undefined;
   readonly notes: readonly LocalizedText[];
   readonly warnings: readonly { readonly problem: Problem }[];
   readonly steps: readonly Pick<PlannedStep, 'id' | 'title' | 'risk' | 'satisfied'>[];
@@ -23,7 +28,15 @@ const messages = {
     none: 'The preflight checks found none.',
     steps: 'Steps',
     irreversible: 'cannot be undone',
-    approval: 'Approved by, and date:',
+    impact: 'Impact',
+    window: 'Maintenance window',
+    windowStart: 'Start:',
+    windowEnd: (time: string) => `End: ${time}. After it, the run starts no drain and no irreversible step.`,
+    openWindowEnd: 'End:',
+    rollback: 'Rollback',
+    approval: 'Approval',
+    signatureColumns: ['Role', 'Name', 'Date', 'Signature'],
+    roles: ['Requested by', 'Approved by', 'Carried out by'],
   },
   zh: {
     title: '变更申请',
@@ -31,42 +44,84 @@ const messages = {
     none: '预检未发现风险。',
     steps: '步骤',
     irreversible: '不可撤销',
-    approval: '审批人及日期：',
+    impact: '影响',
+    window: '维护窗口',
+    windowStart: '开始：',
+    windowEnd: (time: string) => `结束：${time}。此后不再开始排空或不可撤销的步骤。`,
+    openWindowEnd: '结束：',
+    rollback: '回退方案',
+    approval: '审批',
+    signatureColumns: ['角色', '姓名', '日期', '签字'],
+    roles: ['申请人', '审批人', '执行人'],
   },
 };
+
+/** The content of a change request in one language, as plain text. */
+export interface ChangeRequestContent {
+  readonly title: string;
+  /** Says that the cluster is simulated. */
+  readonly practiceNote: string | undefined;
+  readonly sections: readonly {
+    readonly heading: string;
+    readonly isNumbered?: true;
+    readonly items: readonly {
+      readonly text: string;
+      readonly details?: readonly string[];
+      readonly flag?: string | undefined;
+    }[];
+  }[];
+  readonly approval: { readonly heading: string; readonly columns: readonly string[]; readonly roles: readonly string[] };
+}
+
+export function buildChangeRequest(change: PlannedChange, language: Language): ChangeRequestContent {
+  const { operation, cluster, practice, impact, windowEnd, notes, warnings, steps } = change;
+  const msg = messages[language];
+  const section = (heading: string, lines: readonly string[]) => ({ heading, items: lines.map((text) => ({ text })) });
+  const risks = warnings.map(({ problem }) => {
+    const { what, found, remedies } = explainForUi(problem, language);
+    return { text: `${problem.host === undefined ? '' : `${problem.host}: `}${what}`, details: [found, ...remedies] };
+  });
+  const pending = steps
+    .filter(({ satisfied }) => !satisfied)
+    .map(({ id, title, risk }) => ({
+      text: `${stepTarget({ id, title })}: ${stepLabel(title, language)}`,
+      flag: risk === 'irreversible' ? msg.irreversible : undefined,
+    }));
+  return {
+    title: `${msg.title}: ${titlesOf(operation, language).name}, ${cluster}`,
+    practiceNote: practice ? practiceLabels[language].note : undefined,
+    sections: [
+      section(msg.impact, [...(impact ? impactLines(impact, language) : []), ...notes.map((note) => note[language])]),
+      section(msg.window, [msg.windowStart, windowEnd === undefined ? msg.openWindowEnd : msg.windowEnd(windowEnd)]),
+      risks.length > 0 ? { heading: msg.risks, items: risks } : section(msg.risks, [msg.none]),
+      section(msg.rollback, impact?.rollback ? [impact.rollback[language]] : []),
+      { heading: msg.steps, isNumbered: true as const, items: pending },
+    ].filter(({ items }) => items.length > 0),
+    approval: { heading: msg.approval, columns: msg.signatureColumns, roles: msg.roles },
+  };
+}
 
 /** Names come from the cluster, and must not become markup. */
 const escapeMarkdown = (text: string): string => text.replace(/\s+/g, ' ').replace(/[\\`*_<>[\]&]/g, '\\$&');
 
 /** Renders the change request for approval as Markdown, in Chinese and then in English. */
 export const renderChangeRequest = (change: PlannedChange): string =>
-  (['zh', 'en'] as const).map((language) => renderInLanguage(change, language)).join('\n');
+  (['zh', 'en'] as const).map((language) => renderMarkdown(buildChangeRequest(change, language))).join('\n');
 
-function renderInLanguage({ operation, cluster, practice, notes, warnings, steps }: PlannedChange, language: Language): string {
-  const msg = messages[language];
-  const risks = warnings.flatMap(({ problem }) => {
-    const { what, found, remedies } = explainForUi(problem, language);
-    return [
-      `- ${escapeMarkdown(`${problem.host === undefined ? '' : `${problem.host}: `}${what}`)}`,
-      ...[found, ...remedies].map((line) => `  - ${escapeMarkdown(line)}`),
-    ];
-  });
-  const pending = steps.filter(({ satisfied }) => !satisfied);
+function renderMarkdown({ title, practiceNote, sections, approval }: ChangeRequestContent): string {
+  const row = (cells: readonly string[]) => `| ${approval.columns.map((_, index) => cells[index] ?? '').join(' | ')} |`;
   const blocks = [
-    [`# ${msg.title}: ${titlesOf(operation, language).name}, ${escapeMarkdown(cluster)}`],
-    practice ? [`**${practiceLabels[language].note}**`] : [],
-    notes.map((note) => `- ${escapeMarkdown(note[language])}`),
-    [`## ${msg.risks}`],
-    risks.length > 0 ? risks : [msg.none],
-    [`## ${msg.steps}`],
-    pending.map(
-      ({ id, title, risk }, index) =>
-        `${index + 1}. ${escapeMarkdown(id.slice(title.length + 1))}: ${stepLabel(title, language)}${risk === 'irreversible' ? ` (**${msg.irreversible}**)` : ''}`,
-    ),
-    [msg.approval],
+    [`# ${escapeMarkdown(title)}`],
+    ...(practiceNote === undefined ? [] : [[`**${practiceNote}**`]]),
+    ...sections.flatMap(({ heading, isNumbered, items }) => [
+      [`## ${heading}`],
+      items.flatMap(({ text, details = [], flag }, index) => [
+        `${isNumbered ? `${index + 1}.` : '-'} ${escapeMarkdown(text)}${flag === undefined ? '' : ` (**${flag}**)`}`,
+        ...details.map((line) => `  - ${escapeMarkdown(line)}`),
+      ]),
+    ]),
+    [`## ${approval.heading}`],
+    [row(approval.columns), row(approval.columns.map(() => '---')), ...approval.roles.map((role) => row([role]))],
   ];
-  return blocks
-    .filter((lines) => lines.length > 0)
-    .map((lines) => `${lines.join('\n')}\n`)
-    .join('\n');
+  return blocks.map((lines) => `${lines.join('\n')}\n`).join('\n');
 }

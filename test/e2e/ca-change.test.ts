@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { captureScreen, findSeriousA11yViolations, openUi } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
-import { openPage } from './page-actions.ts';
+import { openPage, plannedSteps } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
@@ -17,7 +17,7 @@ describe.skipIf(browser === undefined)('changing the CAs of a simulated cluster 
     };
     const preview = async (name: string) => {
       await panel.getByRole('button', { name }).click();
-      await dialog.getByRole('list', { name: 'Steps' }).waitFor();
+      await page.locator(plannedSteps).waitFor();
     };
     const confirm = async (name: string, result: string) => {
       await dialog.getByRole('button', { name, exact: true }).click();
@@ -35,7 +35,7 @@ describe.skipIf(browser === undefined)('changing the CAs of a simulated cluster 
       await confirm('Switch to the new CAs', 'Switched to the new CAs');
       await expectButtons('Drop the old CAs…', 'Switch back to the old CAs…');
       await preview('Drop the old CAs…');
-      await captureScreen(page, 'ca-drop', '[role=dialog] ol');
+      await captureScreen(page, 'ca-drop', plannedSteps);
       expect(await dialog.getByRole('button', { name: 'Drop the old CAs', exact: true }).isEnabled()).toBe(false);
       await dialog.getByRole('textbox', { name: /practice/ }).fill('practice');
       await confirm('Drop the old CAs', 'CAs rotated');

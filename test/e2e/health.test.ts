@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { deployPracticeCluster, openStep } from './deployed.ts';
 import { openUi, type UiSession, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
 import { provideBrowser } from './prerequisites.ts';
-import { startExercise, openPage } from './page-actions.ts';
+import { startExercise, openPage, plannedSteps } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const { signal } = new AbortController();
@@ -50,13 +50,14 @@ describe.skipIf(browser === undefined)(
       await checkScreen('health-at-risk', '.health-findings');
 
       await page.locator('.to-do').getByRole('button', { name: 'Repair…' }).click();
-      const steps = page.getByRole('dialog').getByRole('list', { name: 'Steps' });
+      const steps = page.locator(plannedSteps);
+      await steps.locator('summary').click();
       await steps.getByText('worker-2').first().waitFor();
       // a second preview follows the first
       await page.getByLabel('Discard manual edits').check();
       await page.getByLabel('Discard manual edits').uncheck();
       await steps.waitFor();
-      await checkScreen('operation-repair', '[role=dialog] ol');
+      await checkScreen('operation-repair', plannedSteps);
       await button('Repair').click();
       await page.getByRole('heading', { level: 1, name: 'The cluster is healthy' }).waitFor();
       await page.getByRole('link', { name: 'To the overview' }).click();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { captureScreen, findSeriousA11yViolations, openUi } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
-import { startExercise } from './page-actions.ts';
+import { startExercise, plannedSteps } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
@@ -26,7 +26,7 @@ test.skipIf(browser === undefined)(
       await page.getByLabel('New VIP').fill('');
       await button('Check the addresses').click();
       await page.getByText('master-1: 10.90.0.11 → 10.91.0.11').waitFor();
-      await captureScreen(page, 'operation-move', '[role=dialog] ol');
+      await captureScreen(page, 'operation-move', plannedSteps);
       expect(await findSeriousA11yViolations(page)).toEqual([]);
 
       await button('Change the addresses').click();

@@ -12,6 +12,7 @@ import {
   openPage,
   replaceLostMaster,
   trustHost,
+  plannedSteps,
 } from './page-actions.ts';
 
 const browser = await provideBrowser();
@@ -43,7 +44,9 @@ async function openDeployedCluster(masters: number, workers: number): Promise<Ui
 /** Starts the operation whose dialog is open. @param confirmation the name that must be typed */
 async function confirmOperation(page: Page, button: string, confirmation?: string): Promise<void> {
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('list', { name: 'Steps' }).waitFor();
+  await page.locator(plannedSteps).waitFor();
+  expect(await dialog.locator('.stack > :first-child dt').allInnerTexts()).toEqual(['Lost', 'Kept', 'Duration']);
+  expect(await dialog.innerText()).not.toMatch(/\/etc\/|\w@\d/);
   // so that typing it takes no click
   const name = dialog.getByPlaceholder(/'s name$/);
   if (confirmation !== undefined) await name.and(page.locator(':focus')).waitFor();
@@ -90,8 +93,11 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await openPage(page, 'Backups');
     await checkScreen(page, 'backups-saved', 'tbody tr');
     await page.getByRole('button', { name: /^Restore…/ }).click();
-    const notice = page.getByRole('article').filter({ hasText: 'restore.goes-back' });
-    expect(await notice.textContent()).not.toMatch(/Found|Expected|T\d\d:.*Z/);
+    await page.getByText('Details and paths').click();
+    const notice = page.getByRole('dialog').getByRole('article');
+    expect(await notice.textContent()).not.toMatch(/Found|Expected|restore\.|T\d\d:.*Z/);
+    await page.getByText('Details and paths').click();
+    await page.getByPlaceholder("Cluster's name").focus();
     await confirmOperation(page, 'Restore', 'practice');
     await expectSuccess(page, 'Backup restored', 'Restore', 'healthy');
 
@@ -108,7 +114,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expectSuccess(page, 'Cluster verified', 'Verification', 'healthy');
 
     await click(page, 'Shut down…');
-    await confirmOperation(page, 'Shut down');
+    await confirmOperation(page, 'Shut down', 'practice');
     await expectSuccess(page, 'Cluster shut down', 'Shutdown', 'shut down');
     await checkScreen(page, 'status-shut-down', '.to-do');
     await expect.poll(() => page.locator('.main :is(.chip.bad, .problem)').count()).toBe(0);
@@ -168,8 +174,22 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await waitForHeading(page, 'Upgrade cancelled');
     await openOverview(page);
     await click(page, 'Resume the upgrade…');
-    const { content } = await captureDownload(page, () => click(page, 'Save as a change request'));
-    expect(content.toString()).toContain('# 变更申请');
+    await page.getByLabel('Maintenance window ends at').fill('25:00');
+    await page.getByText('Enter a time such as 05:30.').waitFor();
+    // a time that has just passed means tomorrow
+    const windowEnd = new Date().toTimeString().slice(0, 5);
+    await page.getByLabel('Maintenance window ends at').fill(windowEnd);
+    await page.getByLabel('Workers at a time').fill('2');
+    await page.getByLabel('Workers at a time').blur();
+    const saveChangeRequest = (format: RegExp) =>
+      captureDownload(page, async () => {
+        await click(page, 'Save as a change request');
+        await page.getByRole('menuitem', { name: format }).click();
+      });
+    expect((await saveChangeRequest(/Markdown/)).content.toString()).toMatch(
+      new RegExp(`# 变更申请[^]*- Lost: [^]*End: ${windowEnd}[^]*## Rollback[^]*Approved by`),
+    );
+    expect((await saveChangeRequest(/Word/)).name).toBe('practice-upgrade.docx');
     await page.getByPlaceholder("Cluster's name").focus();
     await confirmOperation(page, 'Upgrade', 'practice');
     await expectSuccess(page, 'Cluster upgraded', 'Upgrade', 'healthy');
@@ -226,7 +246,8 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await trustHost(page);
     await expect.poll(() => requested.innerText()).toMatch(/^Add worker-2\t–\tworker · 10\.90\.0\.101/);
     await checkScreen(page, 'review-add', '.planned');
-    await page.getByPlaceholder("Cluster's name").fill('practice');
+    expect(await page.locator('section:has(> .planned) h2').first().innerText()).toBe('worker-2');
+    await page.getByText('Preflight checks', { exact: true }).waitFor();
     await click(page, 'Apply');
     await expectSuccess(page, 'Nodes added: worker-2', 'Scale-out: worker-2', 'healthy');
 

@@ -193,6 +193,9 @@ export async function startExercise(page: Page, name: string): Promise<void> {
   await page.getByRole('menuitem', { name }).click();
 }
 
+/** The folded steps in an operation's dialog, which appear with its plan. */
+export const plannedSteps = '[role=dialog] .folded-steps';
+
 /** Accepts the key of a new host. */
 export const trustHost = (page: Page): Promise<void> =>
   page.getByRole('dialog', { name: 'Is this the right host?' }).getByRole('button', { name: 'Accept' }).click();
@@ -212,10 +215,10 @@ export async function replaceLostMaster(page: Page, onScreen: ScreenVisitor): Pr
   const dialog = page.getByRole('dialog');
   const clicks = await countClicks(page, async () => {
     await page.getByRole('button', { name: 'Replace…' }).click();
-    await dialog.getByRole('list', { name: 'Steps' }).waitFor();
+    await page.locator(plannedSteps).waitFor();
     await dialog.getByPlaceholder("Node's name").click();
     await page.keyboard.type('master-1');
-    await onScreen('operation-replace', '[role=dialog] ol');
+    await onScreen('operation-replace', plannedSteps);
     await dialog.getByRole('button', { name: 'Replace node' }).click();
   });
   await trustHost(page);

@@ -3,6 +3,7 @@ import { followToEnd } from '../contract/engine-contract.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
 import { openUi, captureScreen, findSeriousA11yViolations } from './browser.ts';
 import { provideBrowser } from './prerequisites.ts';
+import { plannedSteps } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const { signal } = new AbortController();
@@ -15,8 +16,8 @@ describe.skipIf(browser === undefined)('a host that comes back after its node wa
       const expectSuccess = async ({ run }: { readonly run: string }) =>
         expect((await followToEnd(api, dir, run)).state).toMatchObject({ status: 'success' });
       const confirmDialog = async (picture: string) => {
-        await page.getByRole('list', { name: 'Steps', exact: true }).waitFor();
-        await captureScreen(page, picture, '[role=dialog] ol');
+        await page.locator(plannedSteps).waitFor();
+        await captureScreen(page, picture, plannedSteps);
         expect(await findSeriousA11yViolations(page)).toEqual([]);
         await page.getByRole('dialog').getByRole('textbox').fill('worker-2');
         await page

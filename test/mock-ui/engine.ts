@@ -251,6 +251,7 @@ export function createMockEngine(options: MockEngineOptions): Engine {
     'documents.nodeTemplate': () => Promise.resolve({ name: 'nodes.xlsx', content: '' }),
     'documents.wordTemplate': () => Promise.resolve({ name: 'delivery.docx', content: '' }),
     'documents.changeSheet': () => Promise.resolve({ name: 'change-sheet.docx', content: '' }),
+    'documents.changeRequest': () => Promise.resolve({ name: 'change-request.docx', content: '' }),
     'documents.workbook': ({ name }) => Promise.resolve({ name: `${name}.xlsx`, content: '' }),
     'documents.readNodes': () => Promise.resolve({ sheets: [], rows: [] }),
     'hosts.survey': async function* ({ dir, spec: text, hosts }: Input<'hosts.survey'>, signal: AbortSignal) {

@@ -7,6 +7,7 @@ import { jsonLine } from '../json-lines.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { buildPlanLine } from './plan.ts';
+import { impactLines } from '../../../shared/operations/impact.ts';
 
 /** `--dry-run`: prints what a request would do, and changes nothing. */
 export async function dryRun(
@@ -21,7 +22,19 @@ export async function dryRun(
   if (args.json) console.print(jsonLine(buildPlanLine(result)));
   else if (args.markdown) {
     const practice = session.workspace.cluster.practice === true;
-    console.print(renderChangeRequest({ ...result, operation: request.operation, cluster: result.plan.cluster, practice }));
-  } else console.print([...result.notes.map((note) => note[language]), ...changeList(result.changes, language), ''].join('\n'));
+    console.print(
+      renderChangeRequest({
+        ...result,
+        operation: request.operation,
+        cluster: result.plan.cluster,
+        practice,
+        windowEnd: args.until,
+      }),
+    );
+  } else {
+    const impact = result.impact ? impactLines(result.impact, language) : [];
+    const notes = result.notes.map((note) => note[language]);
+    console.print([...impact, ...notes, ...changeList(result.changes, language), ''].join('\n'));
+  }
   return exit.success;
 }

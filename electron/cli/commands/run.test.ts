@@ -7,6 +7,10 @@ import { type Practice, startPractice } from '../../engine/simulator/practice.fi
 import { takeLease } from '../../engine/workspace/lease.ts';
 import { exit } from '../exit.ts';
 import { main } from '../main.ts';
+import { parseTestArguments } from '../arguments.fixture.ts';
+import { openConsole } from '../console.ts';
+import { openSession } from '../session.ts';
+import { runInTerminal } from './run.ts';
 
 let practice: Practice;
 beforeEach(async () => {
@@ -62,12 +66,32 @@ test('each operation prints its plan summary and its result', async () => {
   expect((await barque('certs', 'renew', '--only', 'etcd')).printed).toMatch(
     /new certificates on 1 nodes[^]*are renewed and in use/,
   );
-  expect((await barque('backup')).printed).toMatch(/master-1: take a snapshot of etcd[^]*Done\.\n$/);
+  expect((await barque('backup')).printed).toMatch(
+    /master-1: take a snapshot of etcd[^]*Lost: Nothing\.\nKept: .*\nDuration: [^]*Done\.\n$/,
+  );
   expect(await barque('reset', '--all')).toMatchObject({
     code: exit.refused,
     printed: expect.stringContaining('reset.not-named') as string,
   });
   expect((await barque('reset', '--all', '--confirm', 'practice')).code).toBe(exit.success);
+});
+
+test('a shutdown in a terminal starts only after the cluster’s name, or with --yes', async () => {
+  expect((await barque('apply', '-b', practice.hosts.bundle)).code).toBe(exit.success);
+  const { signal } = new AbortController();
+  const shutDown = async (answer: string, yes: boolean) => {
+    const prompts: string[] = [];
+    const line = (prompt: string) => (prompts.push(prompt), Promise.resolve(answer));
+    const quiet = { print: () => undefined, note: () => undefined, warnings: () => undefined };
+    const console = { ...openConsole('en', false, () => undefined), ...quiet, interactive: true, line };
+    const args = parseTestArguments('shutdown', '-w', practice.workspace.dir, ...(yes ? ['--yes'] : []));
+    const session = await openSession(args, console, false, signal);
+    return [await runInTerminal({ arguments: args, console, signal }, session, { operation: 'shut-down' }), ...prompts];
+  };
+  expect(await shutDown('y', false)).toEqual([exit.refused, expect.stringContaining("type the cluster's name: practice")]);
+  expect(await shutDown('practice', false)).toEqual([exit.success, expect.any(String)]);
+  expect((await barque('start')).code).toBe(exit.success);
+  expect(await shutDown('', true)).toEqual([exit.success]);
 });
 
 test('`barque move` reads a list from Windows, shows its plan, and is resumed after a failure', async () => {

@@ -6,6 +6,7 @@ import { readTemplate } from '../reports/documents/custom-template.ts';
 import { readWorkbook } from '../reports/documents/read-workbook.ts';
 import { buildWorkbook } from '../reports/documents/workbook.ts';
 import { wordTemplate } from '../reports/documents/word-templates.ts';
+import { changeRequestDocument } from '../reports/documents/change-request.ts';
 
 export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents> => ({
   'documents.nodeTemplate': async ({ language }) => {
@@ -22,6 +23,11 @@ export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents
       content: changeSheet({ name: cluster, practice }, steps, language, customTemplate).toString('base64'),
     };
   },
+  'documents.changeRequest': ({ plan, language, ...change }) =>
+    Promise.resolve({
+      name: `${change.cluster}-${change.operation}.docx`,
+      content: changeRequestDocument({ ...plan, ...change }, language).toString('base64'),
+    }),
   'documents.workbook': async ({ name, sheets }) => ({
     name: `${name}.xlsx`,
     content: (await buildWorkbook(sheets)).toString('base64'),

@@ -21,6 +21,8 @@ export interface LiveRunOptions {
   /** Only in practice mode: the speed relative to real hosts. */
   readonly speed?: number | undefined;
   readonly timeoutFactor?: Operator['timeoutFactor'];
+  /** The end of the maintenance window, in ms since the epoch. */
+  readonly until?: number | undefined;
   /** The language of the webhook notification. */
   readonly language?: Language | undefined;
   /** Called after all checks have passed, before the first step. */
@@ -58,7 +60,7 @@ export class LiveRun {
 
   /** Resolves as soon as the run has the workspace's lease. @throws {ProblemError} `workspace.held` */
   async start(questions: Questions): Promise<void> {
-    const { workspace, spec, request: newRequest, simulatedTransport, speed, timeoutFactor, language } = this.#options;
+    const { workspace, spec, request: newRequest, simulatedTransport, speed, timeoutFactor, until, language } = this.#options;
     const { signal } = this.#cancel;
     const show = (question: Question) => {
       this.#openQuestions.set(question.id, question);
@@ -75,7 +77,7 @@ export class LiveRun {
     const operator = { ...createUiOperator(questions, signal, { show, onClosed }, simulatedTransport), timeoutFactor };
     const { run, request, ended, notified } = await startRun(
       {
-        ...{ workspace, spec, speed, language },
+        ...{ workspace, spec, speed, until, language },
         request: newRequest,
         yaml: newRequest.spec,
         skipped: newRequest.skipped,

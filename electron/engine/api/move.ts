@@ -18,12 +18,12 @@ export const moveCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
           const access = await openClusterAccess(engine, dir, emit, abort);
           const request = await moveRequest(access, input, abort);
           emit({ type: 'request', request });
-          const { steps, warnings, notes } = await planRun(
+          const { steps, warnings, notes, impact } = await planRun(
             { ...access, request },
             { stage: (what) => emit({ type: 'doing', what }) },
             abort,
           );
-          emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
+          emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes], impact });
         }),
       signal,
     ),

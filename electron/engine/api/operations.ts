@@ -43,16 +43,16 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
         yaml,
         request,
       };
-      const { steps, warnings, notes } = await planRun(
+      const { steps, warnings, notes, impact } = await planRun(
         options,
         { stage: (activity) => emit({ type: 'doing', what: activity }) },
         abort,
       );
-      emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
+      emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes], impact });
     }, signal),
-  'operations.begin': async ({ dir, order: request }) => {
+  'operations.begin': async ({ dir, order: request, until }) => {
     const workspace = await engine.clusters.get(dir);
-    return beginRun(engine, workspace, { ...request, spec: await buildSpecText(workspace, request), skipped: [] });
+    return beginRun(engine, workspace, { ...request, spec: await buildSpecText(workspace, request), skipped: [] }, { until });
   },
   'operations.replace': async ({ dir, node, by: newHost, skipBackup }, signal) => {
     const workspace = await engine.clusters.get(dir);

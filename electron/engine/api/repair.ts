@@ -19,8 +19,12 @@ export const repairCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
           const access = await openClusterAccess(engine, dir, emit, abort);
           const options = { ...access, request: await repairRequest(access.workspace, { discardEdits }) };
           // `doing` reports the current planning stage
-          const { steps, warnings, notes } = await planRun(options, { stage: (what) => emit({ type: 'doing', what }) }, abort);
-          emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
+          const { steps, warnings, notes, impact } = await planRun(
+            options,
+            { stage: (what) => emit({ type: 'doing', what }) },
+            abort,
+          );
+          emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes], impact });
         }),
       signal,
     ),

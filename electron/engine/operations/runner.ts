@@ -19,6 +19,8 @@ import type { PreparationStage } from './deployment.ts';
 import type { Prepare, PrepareContext, PreparedRun } from './prepared-run.ts';
 import { prepareRequest } from './preparers.ts';
 import { isDelta } from '../../../shared/bundle/delta.ts';
+import type { Impact } from '../../../shared/operations/impact.ts';
+import { describeImpact } from './impact.ts';
 
 export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'workspace' | 'spec' | 'yaml'> {
   readonly request: AnyRequest;
@@ -40,7 +42,7 @@ export interface RunListener extends PlanListener {
   /** Called with the hosts that do not answer yet; the run waits up to `within` ms for them. */
   readonly missing?: (hosts: readonly string[], within: number) => void;
   /** Called when everything is planned and nothing is changed yet. */
-  readonly planned?: (prepared: PreparedRun) => void;
+  readonly planned?: (prepared: PreparedRun, impact: Impact | undefined) => void;
   /** Called next, if the run needs confirmation; returns whether to start. */
   readonly confirm: () => Promise<boolean>;
   /** Called before the first step, if the run is to change hosts from a bundle. */
@@ -68,7 +70,10 @@ export function executeOperation(
   const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
   return withContext(options, { ...listener, saveRequest, bootWait }, signal, async (context) => {
     const prepared = await prepare(options.request, context, signal);
-    listener.planned?.(prepared);
+    listener.planned?.(
+      prepared,
+      prepared.start === 'if-confirmed' ? describeImpact(options.request, prepared.deployment) : undefined,
+    );
     if (prepared.start === 'never' || (prepared.start === 'if-confirmed' && !(await listener.confirm()))) return 'declined';
     await prepared.beforeStart?.(run);
     if (needsBundle(options.request) && prepared.start === 'if-confirmed') listener.verifyingBundle?.();

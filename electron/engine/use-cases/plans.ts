@@ -6,6 +6,8 @@ import { listChangingSteps, type Deployment } from '../operations/deployment.ts'
 import { describePlannedSteps } from '../operations/planned-steps.ts';
 import { type PlanListener, planOperation, type PlanOptions } from '../operations/runner.ts';
 import { takeLease } from '../workspace/lease.ts';
+import type { Impact } from '../../../shared/operations/impact.ts';
+import { describeImpact } from '../operations/impact.ts';
 
 /** A plan, compared with the hosts. */
 export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warnings'> {
@@ -15,6 +17,8 @@ export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warning
   readonly changes: readonly Step[];
   /** The operation's notes on its plan, such as the upgrade path. */
   readonly notes: readonly LocalizedText[];
+  /** What is lost, kept and interrupted; absent if there is nothing to confirm. */
+  readonly impact: Impact | undefined;
 }
 
 /** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
@@ -22,13 +26,14 @@ export async function planRun(options: PlanOptions, listener: PlanListener, sign
   // requests such as apply create missing certificates in the workspace even when only planned, so they must lock it
   const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
   try {
-    return await planOperation(options, listener, signal, async ({ deployment, notes = [] }) => {
+    return await planOperation(options, listener, signal, async ({ deployment, start, notes = [] }) => {
       const { plan, diffs, warnings } = deployment;
       return {
         plan,
         diffs,
         warnings,
         notes,
+        impact: start === 'if-confirmed' ? describeImpact(options.request, deployment) : undefined,
         steps: await describePlannedSteps(deployment, signal),
         changes: listChangingSteps(deployment),
       };

@@ -1,5 +1,6 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { PlannedStep, Preview } from '../../../shared/contract/plans.ts';
+import type { Impact } from '../../../shared/operations/impact.ts';
 
 /** A plan: its steps, and its runbook as Markdown and as a shell script. */
 export interface Plan {
@@ -7,6 +8,7 @@ export interface Plan {
   readonly steps: readonly PlannedStep[];
   /** Warnings, and blockers that were accepted. */
   readonly warnings: readonly Finding[];
+  readonly impact?: Impact | undefined;
   readonly markdown: string;
   readonly shell: string;
 }

@@ -27,6 +27,8 @@ import { type Plan, assemblePlan } from './assemble-plan.ts';
 import { consoleMessages } from '../../locales/console.ts';
 import { hasPending } from '../../store/pending.ts';
 import { PermanentSettings, RequestedChanges } from './requested-changes.tsx';
+import { nameGuard } from '../../../shared/operations/impact.ts';
+import { ImpactSummary, isConfirmed } from '../../components/impact.tsx';
 
 const connectingToHosts = 'reach';
 
@@ -129,8 +131,7 @@ function PlanPreview() {
     const sheet = await engine['documents.changeSheet'](input, signal);
     saveBytes(sheet.name, [sheet.content]);
   });
-  const isIrreversible = currentPlan?.steps.some((step) => step.risk === 'irreversible' && !step.satisfied) ?? false;
-  const isConfirmed = !isIrreversible || confirmation.trim() === name;
+  const guard = currentPlan?.impact && nameGuard(currentPlan.impact, name, language);
   return (
     <Screen
       title={isDeployed ? consoleLabels.settingsPages.confirm : titles.confirm}
@@ -155,7 +156,7 @@ function PlanPreview() {
           </Menu>
         )
       }
-      actionHint={isIrreversible ? messages.confirmByName(name) : undefined}
+      actionHint={guard?.prompt}
       actions={
         <>
           {mayDiscard && (
@@ -166,7 +167,7 @@ function PlanPreview() {
           <Button variant="default" disabled={specText === ''} onClick={replan}>
             {messages.compareAgain}
           </Button>
-          {isIrreversible && (
+          {guard && (
             <TextInput
               aria-label={messages.typeName}
               placeholder={messages.typeName}
@@ -174,13 +175,18 @@ function PlanPreview() {
               onChange={(event) => setConfirmation(event.currentTarget.value)}
             />
           )}
-          <Button disabled={currentPlan === undefined || !isConfirmed} loading={start.busy} onClick={() => start.run()}>
+          <Button
+            disabled={currentPlan === undefined || !isConfirmed(guard, confirmation)}
+            loading={start.busy}
+            onClick={() => start.run()}
+          >
             {isDeployed ? consoleLabels.pending.apply : messages.start}
           </Button>
         </>
       }
     >
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
+      {currentPlan?.impact && <ImpactSummary impact={currentPlan.impact} />}
       <RequestedChanges changes={pending?.changes ?? []} />
       {'problems' in draftSpec && <DraftErrors problems={draftSpec.problems} />}
       {isRefused &&
@@ -196,7 +202,7 @@ function PlanPreview() {
       )}
       {currentPlan !== undefined && 'spec' in draftSpec && (
         <>
-          <PlanSummary spec={draftSpec.spec} steps={currentPlan.steps} practice={isSimulated} />
+          <PlanSummary spec={draftSpec.spec} steps={currentPlan.steps} warnings={currentPlan.warnings} />
           <PermanentSettings settings={pending?.permanent ?? []} />
           <NewFindings spec={draftSpec.spec} findings={currentPlan.warnings} onReplan={replan} />
           <Hosts steps={currentPlan.steps} />

@@ -28,3 +28,8 @@ test('sorts the host names of a group numerically', () => {
   const [group = []] = groupSimilarHosts(['m3', 'm10', 'm1'].map((host) => step(host, 'join', 'file /etc/hosts', '')));
   expect(sortedHostNames(group)).toEqual(['m1', 'm3', 'm10']);
 });
+
+test('lists the hosts that join before those that are only updated', () => {
+  const plan = [step('m1', 'follow', 'file /etc/hosts', ''), step('w2', 'join', 'file /etc/kubernetes/kubelet.conf', '')];
+  expect(groupSimilarHosts(plan).map(sortedHostNames)).toEqual([['w2'], ['m1']]);
+});

@@ -12,6 +12,7 @@ import { commonMessages } from '../../locales/shared.ts';
 import { wizardMessages } from '../../locales/wizard.ts';
 import type { NonEmptyGroup } from '../../components/group-by-key.ts';
 import { type HostSteps, sortedHostNames } from './host-groups.ts';
+import { formatNameList } from '../../locales/format.ts';
 
 /**
  * The plan for a group of similar hosts, shown for one of them: its steps with their diffs, the affected services, and how to
@@ -29,7 +30,7 @@ export function HostPlan({ hosts }: { readonly hosts: NonEmptyGroup<HostSteps> }
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const satisfiedSteps = steps.filter(({ satisfied }) => satisfied);
   const [impact] = changesByHost(steps, language);
-  const title = names.length === 1 ? first[0].host : `${names[0] ?? ''} … ${names.at(-1) ?? ''}`;
+  const title = formatNameList(names, language);
   return (
     <section className="panel" aria-label={title}>
       <div className="title">

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
-import { estimateDuration } from '../../../shared/operations/time-left.ts';
+import type { Finding } from '../../../shared/preflight/check.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ClusterOverview } from '../../components/handover-tables.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
@@ -8,23 +8,28 @@ import { useMessages } from '../../locales/language.tsx';
 import { wizardMessages } from '../../locales/wizard.ts';
 import { countChanges } from './host-plan.tsx';
 
-/** A summary of the deployment: version, endpoint, nodes, number of changes and estimated duration. */
+/** A summary of the deployment: version, endpoint, nodes, number of changes and the result of the preflight checks. */
 export const PlanSummary = memo(function PlanSummary({
   spec: { kubernetes, endpoint, nodes },
   steps,
-  practice,
+  warnings,
 }: {
   readonly spec: ClusterSpec;
   readonly steps: readonly PlannedStep[];
-  /** Whether the hosts are simulated, in which case no duration is estimated. */
-  readonly practice: boolean;
+  /** Warnings and accepted blockers. A plan exists only if there is no other blocker. */
+  readonly warnings: readonly Finding[];
 }) {
   const messages = useMessages(wizardMessages);
   const handoverLabels = useMessages(handoverMessages);
   // a `satisfied` step is already up to date
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const masters = nodes.filter(({ roles }) => roles.includes('master')).length;
-  const minutes = Math.max(1, Math.round(estimateDuration(pendingSteps) / 60_000));
+  const accepted = warnings.filter(({ severity }) => severity === 'blocker').length;
+  const preflight = [
+    messages.preflightPassed,
+    ...(warnings.length > accepted ? [messages.warnings(warnings.length - accepted)] : []),
+    ...(accepted > 0 ? [messages.acceptedCount(accepted)] : []),
+  ];
   return (
     <ClusterOverview
       facts={[
@@ -32,7 +37,7 @@ export const PlanSummary = memo(function PlanSummary({
         [handoverLabels.endpoint, `${endpoint.address}:${endpoint.port}`],
         [handoverLabels.nodes, messages.nodeSummary(masters, nodes.length - masters)],
         [messages.changes, messages.changeSummary(...countChanges(pendingSteps))],
-        ...(practice || pendingSteps.length === 0 ? [] : ([[messages.estimatedTime, messages.minutes(minutes)]] as const)),
+        [messages.preflight, <span key="result">{preflight.join(' · ')}</span>],
       ]}
     />
   );

@@ -1,29 +1,32 @@
-import { Button, Checkbox, Modal, TextInput } from '@mantine/core';
+import { Button, Checkbox, Menu, Modal, TextInput } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
-import type { OperationPreview } from '../../../shared/contract/operations.ts';
+import type { Input } from '../../../shared/contract/engine-api.ts';
+import type { OperationPlan } from '../../../shared/contract/operations.ts';
+import { nextTimeOfDay } from '../../../shared/model/time-of-day.ts';
+import { nameGuard } from '../../../shared/operations/impact.ts';
 import {
   clusterOperationOf,
   type OperationRequest,
   operationRequest,
   withoutBackup,
 } from '../../../shared/operations/requests.ts';
-import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { renderChangeRequest } from '../../../shared/reports/change-request.ts';
+import type { Engine } from '../../api/engine.tsx';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
-import { useLongList } from '../../components/long-list.tsx';
-import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
-import { saveText } from '../../components/save-file.ts';
+import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+import { ProblemList } from '../../components/problem-card.tsx';
+import { saveBytes, saveText } from '../../components/save-file.ts';
 import { Loading } from '../../components/states.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { operationDialogText, operationDialogMessages } from '../../locales/operations.ts';
 import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-import type { Engine } from '../../api/engine.tsx';
-import type { Input } from '../../../shared/contract/engine-api.ts';
+import { PlanDetails } from './plan-details.tsx';
+import { RequestField } from './request-field.tsx';
 
-type Plan = Extract<OperationPreview, { type: 'plan' }>;
+export { Steps } from './plan-details.tsx';
 
 const connectingToHosts = 'reach';
 
@@ -41,127 +44,147 @@ interface Props {
 export function OperationDialog({ request: initialRequest, close, children, isIncomplete = false, start }: Props) {
   const messages = useMessages(operationDialogMessages);
   const common = useMessages(commonMessages);
+  const language = useLanguage();
   const store = useClusterStore();
-  const { dir, name, practice: isSimulated } = useCluster(({ summary }) => summary);
+  const { dir, name, practice } = useCluster(({ summary }) => summary);
   const [request, setRequest] = useState(initialRequest);
   const [attempt, setAttempt] = useState(0);
   const [activity, setActivity] = useState<keyof typeof messages.activities>(connectingToHosts);
-  const [plan, setPlan] = useState<Plan | undefined>(undefined);
+  // the previous plan's impact stays while a changed request is previewed, so that the options do not move
+  const [latest, setLatest] = useState<{ readonly key: string; readonly plan: OperationPlan }>();
   const [confirmation, setConfirmation] = useState('');
+  const [typedWindowEnd, setWindowEnd] = useState('');
+  const isValid = operationRequest.safeParse(request).success;
+  const key = isValid ? `${attempt} ${JSON.stringify(request)}` : '';
   // the engine's calls take the operation's request as `order`
   const preview = useStream(
-    `${attempt} ${JSON.stringify(request)}`,
+    key,
     (engine, signal) => engine['operations.preview']({ dir, order: request }, signal),
     (item) => {
       if (item.type === 'doing') setActivity(item.what);
       else if (item.type === 'question') store.getState().showQuestion(item.question);
-      else setPlan(item);
+      else setLatest({ key, plan: item });
     },
   );
+  const isRefused = preview.state === 'failed';
+  const plan = latest?.key === key && !isRefused ? latest.plan : undefined;
+  const { dialog, stopsAtWindowEnd } = clusterOperationOf(request);
+  const { fields = [], operationSwitch, foldedWarnings, offersChangeRequest } = dialog;
+  const windowEnd = stopsAtWindowEnd && typedWindowEnd.trim() !== '' ? typedWindowEnd.trim().replace('：', ':') : undefined;
+  const isWindowValid = windowEnd === undefined || nextTimeOfDay(windowEnd, new Date(0)) !== undefined;
   const startOperation = useAction(async (engine, signal) => {
-    const input = { dir, order: request };
+    const until = windowEnd === undefined ? undefined : nextTimeOfDay(windowEnd, new Date())?.getTime();
+    const input = { dir, order: request, until };
     await store.getState().flush();
     await (start?.(engine, input, signal) ?? engine['operations.begin'](input, signal));
     await store.getState().reload();
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const language = useLanguage();
+  const change = { operation: request.operation, cluster: name, practice, windowEnd };
+  const saveAsWord = useAction(async (engine, signal, planned: OperationPlan) => {
+    // the document does not show how files differ, which is most of a large plan
+    const steps = planned.steps.map((step) => ({ ...step, changes: [] }));
+    const document = await engine['documents.changeRequest']({ ...change, plan: { ...planned, steps }, language }, signal);
+    saveBytes(document.name, [document.content]);
+  });
   const { title, lead, confirm: confirmLabel } = operationDialogText(request, language);
-  const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
-  // a field is a checkbox; one with `overrides` is a button instead, offered after a refusal with one of those problem codes
-  const { fields = [], operationSwitch, isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
   const values: Readonly<Record<string, unknown>> = request;
-  const refusals = preview.state === 'failed' ? preview.problems.map(({ code }) => code) : [];
-  const needsConfirmation = isIrreversible ?? pendingSteps.some(({ risk }) => risk === 'irreversible');
-  // the user confirms by typing the name of what will be erased
-  const [firstNode, ...otherNodes] = erasedNodes?.(request) ?? [];
-  const node = otherNodes.length === 0 ? firstNode : undefined;
+  const refusals = isRefused ? preview.problems.map(({ code }) => code) : [];
+  const impact = latest?.plan.impact;
+  const guard = impact && nameGuard(impact, name, language);
+  const hasWork = plan?.steps.some(({ satisfied }) => !satisfied) === true;
   return (
-    <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal
+      opened
+      onClose={close}
+      title={title}
+      size={stopsAtWindowEnd || operationSwitch ? 900 : 'xl'}
+      closeButtonProps={{ 'aria-label': common.close }}
+    >
       <div className="stack">
-        <p>{lead}</p>
+        {impact && <ImpactSummary impact={impact} isStale={plan === undefined} />}
+        <p className="quiet">{lead}</p>
         {children}
-        {operationSwitch && (
-          <Checkbox
-            label={operationSwitch.label[language]}
-            checked={request.operation === operationSwitch.checked}
-            onChange={(event) => {
-              const operation = event.currentTarget.checked ? operationSwitch.checked : operationSwitch.unchecked;
-              setPlan(undefined);
-              setRequest(operationRequest.parse({ ...request, operation }));
-            }}
-          />
-        )}
-        {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
-        {fields.map(({ name: field, label, overrides }) =>
-          overrides === undefined ? (
+        <div className="dialog-options">
+          {stopsAtWindowEnd && (
+            <TextInput
+              label={messages.windowEnd}
+              description={messages.windowEndHint}
+              placeholder="05:30"
+              error={!isWindowValid && messages.windowEndInvalid}
+              value={typedWindowEnd}
+              onChange={(event) => setWindowEnd(event.currentTarget.value)}
+            />
+          )}
+          {fields
+            .filter(({ overrides }) => overrides === undefined)
+            .map((field) => (
+              <RequestField
+                key={field.name}
+                field={field}
+                value={values[field.name]}
+                onChange={(value) => setRequest({ ...request, [field.name]: value })}
+              />
+            ))}
+          {operationSwitch && (
             <Checkbox
-              key={field}
-              label={label[language]}
-              checked={values[field] === true}
+              className="whole-line"
+              label={operationSwitch.label[language]}
+              checked={request.operation === operationSwitch.checked}
+              disabled={!isValid}
               onChange={(event) => {
-                setPlan(undefined);
-                setRequest({ ...request, [field]: event.currentTarget.checked });
+                const operation = event.currentTarget.checked ? operationSwitch.checked : operationSwitch.unchecked;
+                setRequest(operationRequest.parse({ ...request, operation }));
               }}
             />
-          ) : (
-            overrides.some((code) => refusals.includes(code)) && (
-              <Button key={field} variant="default" onClick={() => setRequest({ ...request, [field]: true })}>
-                {label[language]}
-              </Button>
-            )
-          ),
-        )}
+          )}
+        </div>
+        {isRefused && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
+        {fields
+          .filter(({ overrides }) => overrides?.some((code) => refusals.includes(code)))
+          .map(({ name: field, label }) => (
+            <Button key={field} variant="default" onClick={() => setRequest({ ...request, [field]: true })}>
+              {label[language]}
+            </Button>
+          ))}
         {refusals.includes('backup.required') && (
           <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>
             {messages.skipBackup}
           </Button>
         )}
-        {plan === undefined && preview.state !== 'failed' && <Loading label={`${messages.activities[activity]}…`} />}
-        {plan !== undefined && plan.notes.length > 0 && (
-          <ul>
-            {plan.notes.map((note) => (
-              <li key={note.en}>{note[language]}</li>
-            ))}
-          </ul>
-        )}
-        {plan?.warnings.map(({ problem }, index) => (
-          <ProblemCard key={index} problem={problem} severity="warning" />
-        ))}
-        {plan !== undefined && <Steps steps={pendingSteps} />}
-        <ProblemList problems={startOperation.problems} />
+        {plan === undefined && isValid && !isRefused && <Loading label={`${messages.activities[activity]}…`} />}
+        {plan !== undefined && <PlanDetails plan={plan} foldedWarnings={foldedWarnings} />}
+        <ProblemList problems={[...startOperation.problems, ...saveAsWord.problems]} />
         <div className="dialog-actions">
-          {needsConfirmation && (
-            <TextInput
-              className="whole-line"
-              label={node === undefined ? messages.confirmByClusterName(name) : messages.confirmByNodeName(node)}
-              placeholder={node === undefined ? messages.typeName : messages.typeNode}
-              {...(children === undefined && { autoFocus: true, 'data-autofocus': true })}
-              value={confirmation}
-              onChange={(event) => setConfirmation(event.currentTarget.value)}
-            />
+          {guard && (
+            <GuardInput guard={guard} value={confirmation} onChange={setConfirmation} takesFocus={children === undefined} />
           )}
           {plan !== undefined && offersChangeRequest && (
-            <Button
-              variant="default"
-              onClick={() =>
-                saveText(
-                  `${name}-${request.operation}.md`,
-                  'text/markdown',
-                  renderChangeRequest({ ...plan, operation: request.operation, cluster: name, practice: isSimulated }),
-                )
-              }
-            >
-              {messages.saveChangeRequest}
-            </Button>
+            <Menu>
+              <Menu.Target>
+                <Button variant="default" disabled={!isWindowValid} loading={saveAsWord.busy}>
+                  {messages.saveChangeRequest}
+                </Button>
+              </Menu.Target>
+              <Menu.Dropdown>
+                <Menu.Item onClick={() => saveAsWord.run(plan)}>Word (.docx)</Menu.Item>
+                <Menu.Item
+                  onClick={() =>
+                    saveText(`${name}-${request.operation}.md`, 'text/markdown', renderChangeRequest({ ...plan, ...change }))
+                  }
+                >
+                  Markdown (.md)
+                </Menu.Item>
+              </Menu.Dropdown>
+            </Menu>
           )}
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
           <Button
-            {...(needsConfirmation && { color: 'red' })}
-            disabled={pendingSteps.length === 0 || isIncomplete || (needsConfirmation && confirmation.trim() !== (node ?? name))}
+            {...(guard && { color: 'red' })}
+            disabled={!hasWork || isIncomplete || !isWindowValid || !isConfirmed(guard, confirmation)}
             loading={startOperation.busy}
             onClick={() => startOperation.run()}
           >
@@ -170,30 +193,5 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
         </div>
       </div>
     </Modal>
-  );
-}
-
-/** The steps that would change something, each with its node. */
-export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
-  const messages = useMessages(operationDialogMessages);
-  const language = useLanguage();
-  const { visibleRows, filter, showMore } = useLongList(steps, {
-    getSearchText: ({ id, title }) => `${id} ${stepLabel(title, language)}`,
-  });
-  if (steps.length === 0) return <p role="status">{messages.nothing}</p>;
-  return (
-    <>
-      <h3>{messages.steps}</h3>
-      {filter}
-      <ol aria-label={messages.steps}>
-        {visibleRows.map(({ id, title, risk }) => (
-          <li key={id}>
-            <span className="mono">{id.slice(title.length + 1)}</span> {stepLabel(title, language)}{' '}
-            {risk === 'irreversible' && <span className="chip warn">{messages.irreversible}</span>}
-          </li>
-        ))}
-      </ol>
-      {showMore}
-    </>
   );
 }

@@ -4,16 +4,32 @@ import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { consoleMessages } from '../../locales/console.ts';
-import { useMessages } from '../../locales/language.tsx';
-import { operationDialogMessages } from '../../locales/operations.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import type { DialogProps } from './extensions.ts';
+import { type Impact, nameGuard } from '../../../shared/operations/impact.ts';
+import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+
+/** A rollback is three runs in a row, so no single operation describes it. */
+const impact: Impact = {
+  lost: {
+    en: 'Every change to Kubernetes objects since this backup, manual edits to cluster files, and images that are not in the bundle.',
+    zh: '此备份之后对 Kubernetes 对象的所有更改、对集群文件的手工修改，以及离线包中没有的镜像。',
+  },
+  kept: {
+    en: 'The data in persistent volumes, and the CAs. The current state is backed up first.',
+    zh: '持久卷中的数据和 CA。开始前会先备份当前状态。',
+  },
+  interrupted: { en: 'All pods and the API are down meanwhile.', zh: '期间所有 Pod 和 API 均不可用。' },
+  // the sum of a reset, a deployment and a restore in the lab
+  seconds: 300,
+  risk: 'data-loss',
+};
 
 /** Goes back to a backup from before an upgrade. The engine checks hosts, bundle and backup before it resets anything. */
 export function RollBackDialog({ flow: { backup, version }, close }: DialogProps<'roll-back'>) {
   const messages = useMessages(consoleMessages).backups.rollBack;
-  const { confirmByClusterName, typeName } = useMessages(operationDialogMessages);
   const store = useClusterStore();
   const { dir, name } = useCluster(({ summary }) => summary);
   const [bundle, setBundle] = useState('');
@@ -27,7 +43,8 @@ export function RollBackDialog({ flow: { backup, version }, close }: DialogProps
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const ready = bundle.trim() !== '' && confirmation.trim() === name;
+  const guard = nameGuard(impact, name, useLanguage());
+  const ready = bundle.trim() !== '' && isConfirmed(guard, confirmation);
   return (
     <FormDialog
       title={messages.title(version)}
@@ -37,11 +54,8 @@ export function RollBackDialog({ flow: { backup, version }, close }: DialogProps
       canSubmit={ready}
       close={close}
     >
-      <ul>
-        <li>{messages.lost}</li>
-        <li>{messages.kept}</li>
-        <li>{messages.downtime}</li>
-      </ul>
+      <ImpactSummary impact={impact} />
+      <p className="quiet">{messages.lead}</p>
       <TextInput
         label={messages.bundle(version)}
         value={bundle}
@@ -51,12 +65,7 @@ export function RollBackDialog({ flow: { backup, version }, close }: DialogProps
       <div className="buttons">
         <BrowseButton size="xs" title={messages.bundle(version)} target="bundle" onSelect={setBundle} />
       </div>
-      <TextInput
-        label={confirmByClusterName(name)}
-        placeholder={typeName}
-        value={confirmation}
-        onChange={(event) => setConfirmation(event.currentTarget.value)}
-      />
+      {guard && <GuardInput guard={guard} value={confirmation} onChange={setConfirmation} />}
     </FormDialog>
   );
 }

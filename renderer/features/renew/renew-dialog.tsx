@@ -15,6 +15,10 @@ import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useSpec } from '../../store/use-spec.ts';
 import type { DialogProps } from '../operations/extensions.ts';
 import { renewDialogMessages } from './words.ts';
+import { states } from '../../../shared/operations/operation.ts';
+import { renewalImpact } from '../../../shared/operations/renew/impact.ts';
+import { ImpactSummary } from '../../components/impact.tsx';
+import { useLiveStatus } from '../../store/use-live-status.ts';
 
 /** Explains a renewal and lets the operator choose certificates. Its progress is shown on the deployment page. */
 export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>) {
@@ -30,6 +34,9 @@ export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>)
   // the registry has a certificate to renew only if the masters run it
   const renewableGroups = leafGroups.filter((group) => group !== 'registry' || resolveRegistry(spec?.registry).tls !== undefined);
   const steps = spec && outlineRenewal(spec, selectedGroups, node);
+  const masters = spec?.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name) ?? [];
+  const updatedMasters = masters.filter((name) => steps?.some(({ hosts }) => hosts.includes(name)));
+  const isApiUp = useLiveStatus().snapshot?.status.state.kind !== states.credentialsRejected;
   const renew = useAction(async (engine, signal) => {
     const groups = selectedGroups.length < leafGroups.length ? { groups: [...selectedGroups] } : {};
     const nodes = node === null ? {} : { nodes: [node] };
@@ -39,9 +46,10 @@ export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>)
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   return (
-    <Modal opened onClose={close} title={messages.title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <p>{messages.lead}</p>
+        <ImpactSummary impact={renewalImpact({ masters, isApiUp }, updatedMasters.length)} />
+        <p className="quiet">{messages.lead}</p>
         {!isResume && spec !== undefined && (
           <Select
             label={messages.nodes}

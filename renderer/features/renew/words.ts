@@ -4,7 +4,7 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const renewDialogMessages = dictionary({
   en: {
     title: 'Renew certificates',
-    lead: 'The cluster’s own CAs sign new certificates. One master after the other is taken out of service, restarts with its new certificates, is tested, and returns. The API stays available. The CAs themselves are not renewed.',
+    lead: 'The cluster’s CAs sign new certificates, which are rolled out to one master at a time.',
     certificates: 'Certificates',
     nodes: 'Nodes',
     allNodes: 'all nodes',
@@ -28,7 +28,7 @@ export const renewDialogMessages = dictionary({
   },
   zh: {
     title: '证书续期',
-    lead: '由集群现有的 CA 签发新证书。逐台 master 进行：先让出虚拟 IP，用新证书重启组件，确认新证书已生效后再重新加入；期间 API 保持可用。CA 不续期。',
+    lead: '由集群现有的 CA 签发新证书，并逐台更新到各 master。',
     certificates: '范围',
     nodes: '节点',
     allNodes: '所有节点',

@@ -6,7 +6,7 @@ import { explainForUi, type Problem } from '../../../shared/problems/problem.ts'
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
 import { useLongList } from '../../components/long-list.tsx';
-import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
+import { ProblemList } from '../../components/problem-card.tsx';
 import { Prose } from '../../components/prose.tsx';
 import { groupByKey } from '../../components/group-by-key.ts';
 import { Loading } from '../../components/states.tsx';
@@ -17,8 +17,9 @@ import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
-import { Steps } from '../operations/operation-dialog.tsx';
+import { Steps, Warnings as WarningCards } from '../operations/plan-details.tsx';
 import { repairDialogMessages } from './words.ts';
+import { ImpactSummary } from '../../components/impact.tsx';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
@@ -60,7 +61,8 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
   return (
     <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <p>{messages.lead}</p>
+        {hasWork && plan?.impact && <ImpactSummary impact={plan.impact} />}
+        <p className="quiet">{messages.lead}</p>
         <Checkbox
           label={messages.discard}
           description={messages.discardLead}
@@ -75,7 +77,7 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
         {plan !== undefined && <Warnings problems={plan.warnings.map(({ problem }) => problem)} discardEdits={discardEdits} />}
         {plan !== undefined &&
           (hasWork ? (
-            <Steps steps={pendingSteps} />
+            <Steps steps={pendingSteps} total={plan.steps.length} />
           ) : (
             <p role="status">{needsManualFix ? messages.onlyByHand : messages.nothing}</p>
           ))}
@@ -105,15 +107,9 @@ function Warnings({ problems, discardEdits }: { readonly problems: readonly Prob
     (group) => group.find(({ evidence }) => evidence !== undefined) ?? group[0],
   );
   const findings = problems.filter((one) => isFinding(one) && !isEdit(one));
-  const others = groupByKey(
-    problems.filter((one) => !isFinding(one)),
-    ({ code, params }) => [code, params],
-  );
   return (
     <>
-      {others.map((group, index) => (
-        <ProblemCard key={index} problem={group[0]} hosts={group.flatMap(({ host }) => host ?? [])} severity="warning" />
-      ))}
+      <WarningCards problems={problems.filter((one) => !isFinding(one))} />
       <FindingList title={discardEdits ? messages.discarded : messages.kept} problems={edits} />
       <FindingList title={messages.findings} problems={findings} />
     </>

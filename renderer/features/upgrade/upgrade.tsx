@@ -12,7 +12,6 @@ import { consoleMessages } from '../../locales/console.ts';
 import { OperationButton } from '../console/operation-button.tsx';
 import { ResumeUpgrade } from '../console/resume-upgrade.tsx';
 import { WithStatus } from '../console/with-status.tsx';
-import { areValidServiceNames, ServicesInput } from '../../components/services-input.tsx';
 import { upgradePage } from './page.ts';
 import { upgradePageMessages } from './words.ts';
 
@@ -67,7 +66,6 @@ function TargetBundlePanel({ variant }: { readonly variant: 'filled' | 'default'
   const practice = useCluster(({ summary }) => summary.practice);
   const currentBundle = useDraft((draft) => draft.bundle);
   const [bundle, setBundle] = useState(practice ? practiceUpgradeBundlePath(currentBundle) : '');
-  const [services, setServices] = useState<string[]>([]);
   return (
     <Panel title={messages.target}>
       <div className="stack">
@@ -77,13 +75,12 @@ function TargetBundlePanel({ variant }: { readonly variant: 'filled' | 'default'
           value={bundle}
           onChange={(event) => setBundle(event.currentTarget.value)}
         />
-        {!practice && <ServicesInput value={services} onChange={setServices} />}
         <div className="buttons">
           <BrowseButton size="xs" title={messages.bundle} target="bundle" onSelect={setBundle} />
           <OperationButton
             variant={variant}
-            disabled={bundle.trim() === '' || !areValidServiceNames(services)}
-            buildRequest={() => ({ operation: 'upgrade', bundle: bundle.trim(), accepted: [], services })}
+            disabled={bundle.trim() === ''}
+            buildRequest={() => ({ operation: 'upgrade', bundle: bundle.trim(), accepted: [] })}
           >
             {operationButtonLabel('upgrade', language)}
           </OperationButton>

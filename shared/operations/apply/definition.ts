@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { LocalizedText } from '../../model/language.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
+import { applyImpact } from './impact.ts';
 
 /** The success message of a deployment in which no step was skipped. `exports` is the directory of the exported files. */
 export const deployedAndVerifiedMessage = (exports: string): LocalizedText => ({
@@ -25,6 +26,7 @@ export const applyOperation = engineOperation(request, {
   resumable: 'always',
   stopsAtWindowEnd: true,
   installsBundle: true,
+  impact: applyImpact,
   titles: {
     en: { name: 'Deployment', running: 'Deploying', success: 'Cluster deployed', failed: 'The deployment stopped' },
     zh: { name: '部署', running: '正在部署', success: '集群部署完成', failed: '部署已停止' },

@@ -8,6 +8,13 @@ export const backUpOperation = clusterOperation(backUpRequest, {
   resumable: 'until-done',
   // `fetch` downloads a scheduled snapshot, which keeps its own name
   backupName: ({ fetch, name }) => (fetch ? undefined : name),
+  impact: (_, { typicalSeconds }) => ({
+    kept: {
+      en: 'Everything. The backup holds the Kubernetes objects, but not the data in persistent volumes.',
+      zh: '全部内容。备份包含 Kubernetes 对象，但不包含持久卷中的数据。',
+    },
+    seconds: typicalSeconds,
+  }),
   titles: {
     en: { name: 'Backup', running: 'Backing up', success: 'Backup made', failed: 'The backup stopped' },
     zh: { name: '备份', running: '正在备份', success: '备份完成', failed: '备份已停止' },

@@ -3,6 +3,7 @@ import type { Language, LocalizedText } from '../../model/language.ts';
 import { clusterOperation, states, type Titles } from '../operation.ts';
 import { extendCaRequest, rotateCaRequest } from './request.ts';
 import * as steps from './steps.ts';
+import { caChangeImpact } from './impact.ts';
 
 // with an expired CA, and halfway through its extension, no API server answers
 const allowedIn = [states.running, states.degraded, states.credentialsRejected, states.unresponsive];
@@ -14,6 +15,7 @@ export const extendCaOperation = clusterOperation(extendCaRequest, {
   allowedIn,
   steps: Object.values(steps),
   resumable: 'until-done',
+  impact: caChangeImpact,
   titles: {
     en: { name: 'CA extension', running: 'Extending the CAs', success: 'CAs extended', failed: 'The CA extension stopped' },
     zh: { name: 'CA 延期', running: '正在延长 CA 有效期', success: 'CA 已延期', failed: 'CA 延期已停止' },
@@ -113,6 +115,7 @@ const nextCommands: Readonly<Partial<Record<RotationPhase, string>>> = {
 export const rotateCaOperation = clusterOperation(rotateCaRequest, {
   planner,
   allowedIn,
+  impact: caChangeImpact,
   titles: titles(phaseTexts.trust),
   variants: byPhase(titles),
   variantOf: ({ phase }) => phase,

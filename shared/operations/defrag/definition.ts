@@ -1,9 +1,24 @@
 import { clusterOperation, states } from '../operation.ts';
 import { defragRequest } from './request.ts';
+import { everythingKept, sentences } from '../impact.ts';
 
 export const defragOperation = clusterOperation(defragRequest, {
   planner: async () => (await import('./defrag.ts')).defrag,
   allowedIn: [states.running, states.degraded, states.unresponsive],
+  impact: (_, { masters, typicalSeconds }) => ({
+    lost: {
+      en: 'Old revisions in etcd. Clients that watch from one of them list again.',
+      zh: 'etcd 中的历史版本。依赖这些版本的 watch 会重新 list。',
+    },
+    kept: everythingKept,
+    interrupted: sentences(
+      masters.length < 3
+        ? { en: 'The API is unavailable while a member is defragmented.', zh: '整理期间 API 不可用。' }
+        : { en: 'One etcd member pauses at a time, so the API stays available.', zh: 'etcd 成员逐个暂停，API 保持可用。' },
+      { en: 'A large database takes longer.', zh: '数据库较大时用时更长。' },
+    ),
+    seconds: typicalSeconds,
+  }),
   titles: {
     en: {
       name: 'Defragmentation',

@@ -1,6 +1,7 @@
 import { clusterOperation, states } from '../operation.ts';
 import { drillRequest } from './request.ts';
 import { drillSteps } from './steps.ts';
+import { everythingKept, sentences } from '../impact.ts';
 
 /** The failover drill: injects faults into a running cluster, and measures each outage. */
 export const drillOperation = clusterOperation(drillRequest, {
@@ -16,6 +17,28 @@ export const drillOperation = clusterOperation(drillRequest, {
   eventFormatter: async () => {
     const { formatFaultResult } = await import('./verdict.ts');
     return (event, language) => (event.type === 'fault-measured' ? formatFaultResult(event.result, language) : undefined);
+  },
+  impact: ({ reboot, unplug }, { typicalSeconds }) => {
+    const stopsHost = (reboot ?? unplug) !== undefined;
+    return {
+      kept: everythingKept,
+      interrupted: sentences(
+        {
+          en: 'Each fault may interrupt the API, DNS or pod traffic for some seconds.',
+          zh: '每个故障都可能使 API、DNS 或 Pod 通信中断数秒。',
+        },
+        stopsHost && {
+          en: 'A node goes down without a drain, and its pods with it.',
+          zh: '一个节点将不经排空直接停机，其上的 Pod 随之停止。',
+        },
+      ),
+      seconds: typicalSeconds,
+      rollback: {
+        en: 'Cancelling the run heals the injected fault at once. So does a timer on the host.',
+        zh: '取消运行会立即恢复已注入的故障；主机上的定时器也会自动恢复。',
+      },
+      risk: stopsHost ? 'outage' : undefined,
+    };
   },
   titles: {
     en: { name: 'Failover drill', running: 'Running the drill', success: 'The drill passed', failed: 'The drill failed' },

@@ -1,6 +1,7 @@
 import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { maintenanceRequest } from './request.ts';
+import { everythingKept, lostByDrain } from '../impact.ts';
 
 const en = {
   cordon: ['Cordon', 'No new pods are scheduled on the node. Running pods stay.'],
@@ -19,6 +20,17 @@ const zh = {
 export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   planner: async () => (await import('./maintenance.ts')).maintenance,
   allowedIn: [states.running, states.degraded],
+  impact: (request, { typicalSeconds }) => ({
+    kept: everythingKept,
+    seconds: typicalSeconds,
+    ...(request.action === 'drain' && {
+      lost: lostByDrain(request),
+      interrupted: {
+        en: 'Evicted pods are recreated on other nodes. A workload with one replica is down until then.',
+        zh: '被驱逐的 Pod 会在其他节点上重建；只有一个副本的工作负载在此之前不可用。',
+      },
+    }),
+  }),
   titles: {
     en: {
       name: 'Node maintenance',

@@ -1,7 +1,9 @@
-import { losePodsField } from '../drain-fields.ts';
+import { losePodsField, skipDrainField } from '../drain-fields.ts';
+import { servicesField } from '../monitor-fields.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { rebootRequest } from './request.ts';
 import * as steps from './steps.ts';
+import { rebootImpact } from './impact.ts';
 
 export const rebootOperation = clusterOperation(rebootRequest, {
   planner: async () => (await import('./reboot.ts')).reboot,
@@ -11,12 +13,13 @@ export const rebootOperation = clusterOperation(rebootRequest, {
   rebootsHosts: true,
   restarts: 'hosts',
   stopsAtWindowEnd: true,
+  impact: rebootImpact,
   titles: {
     en: { name: 'Reboot', running: 'Rebooting the nodes', success: 'Nodes rebooted', failed: 'The rolling reboot stopped' },
     zh: { name: '重启', running: '正在重启节点', success: '节点已重启', failed: '滚动重启已停止' },
   },
   dialog: {
-    fields: [losePodsField],
+    fields: [servicesField, skipDrainField, losePodsField],
     offersChangeRequest: true,
     en: {
       buttonLabel: 'Reboot…',

@@ -1,6 +1,7 @@
 import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { removeNodeRequest } from './request.ts';
+import { removeNodeImpact } from './impact.ts';
 
 export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   planner: async () => (await import('./remove-node.ts')).removeNodes,
@@ -19,6 +20,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
     const nodes = request.gone === 'replaced' ? request.nodes.filter((name) => joining.includes(name)) : [];
     return nodes.length > 0 ? { kind: 'replacement-unfinished', nodes } : undefined;
   },
+  impact: removeNodeImpact,
   titles: {
     en: { name: 'Removal of nodes', running: 'Removing nodes', success: 'Nodes removed', failed: 'The removal stopped' },
     zh: { name: '移除节点', running: '正在移除节点', success: '节点已移除', failed: '移除已停止' },
@@ -50,7 +52,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   },
   dialog: {
     fields: [losePodsField],
-    erasedNodes: ({ nodes }) => nodes,
+    foldedWarnings: ['clean.deletes'],
     en: {
       buttonLabel: 'Remove…',
       confirm: ({ gone }) => (gone === 'replaced' ? 'Replace node' : 'Remove node'),

@@ -1,6 +1,9 @@
 import { z } from 'zod';
 import { leafGroups } from '../../cluster/certificates/leaf-groups.ts';
 import { engineOperation, states } from '../operation.ts';
+import { renew } from '../../plan/steps/renewal.ts';
+import { targetsOf } from '../impact.ts';
+import { renewalImpact } from './impact.ts';
 
 const request = z.object({
   operation: z.literal('renew'),
@@ -15,6 +18,7 @@ export const renewOperation = engineOperation(request, {
   allowedIn: [states.running, states.degraded, states.credentialsRejected],
   // an interrupted renewal can be resumed whatever has run since
   resumable: 'until-done',
+  impact: (_, plan) => renewalImpact(plan, targetsOf(plan, renew).filter((name) => plan.masters.includes(name)).length),
   titles: {
     en: {
       name: 'Renewal',

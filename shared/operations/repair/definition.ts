@@ -3,6 +3,7 @@ import { limits } from '../../model/limits.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation, states } from '../operation.ts';
 import * as steps from './steps.ts';
+import { everythingKept, manualEditsLost, sentences, targetsOf } from '../impact.ts';
 
 export const repairRequest = z.object({
   operation: z.literal('repair'),
@@ -19,6 +20,18 @@ export type RepairRequest = z.infer<typeof repairRequest>;
 export const repairOperation = engineOperation(repairRequest, {
   allowedIn: [states.running, states.degraded, states.unresponsive, states.dataDiverged],
   steps: Object.values(steps),
+  impact: ({ discardEdits }, plan) => ({
+    lost: sentences(
+      discardEdits === true && manualEditsLost,
+      targetsOf(plan, steps.retireMember, steps.replaceMember).length > 0 && {
+        en: 'The local data of the damaged etcd member, which gets a fresh copy from the others.',
+        zh: '损坏的 etcd 成员的本地数据；它会从其他成员重新同步。',
+      },
+    ),
+    kept: everythingKept,
+    interrupted: { en: 'The repaired components restart, on one master at a time.', zh: '被修复的组件会重启，master 逐台进行。' },
+    seconds: plan.typicalSeconds,
+  }),
   titles: {
     en: { name: 'Repair', running: 'Repairing', success: 'The cluster is healthy', failed: 'The cluster is not healthy yet' },
     zh: { name: '修复', running: '正在修复', success: '集群已恢复健康', failed: '集群尚未恢复健康' },

@@ -1,6 +1,7 @@
 import { problem } from '../../problems/problem.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { resetRequest } from './request.ts';
+import { resetImpact } from './impact.ts';
 
 export const resetOperation = clusterOperation(resetRequest, {
   planner: async () => (await import('./reset.ts')).reset,
@@ -22,6 +23,7 @@ export const resetOperation = clusterOperation(resetRequest, {
     }),
     mismatch: (typed, name) => problem('reset.not-named', { typed, name }),
   },
+  impact: resetImpact,
   titles: {
     en: { name: 'Deletion', running: 'Deleting the cluster', success: 'Cluster deleted', failed: 'The deletion stopped' },
     zh: { name: '卸载', running: '正在卸载集群', success: '集群已卸载', failed: '卸载已停止' },
@@ -46,15 +48,15 @@ export const resetOperation = clusterOperation(resetRequest, {
     },
   },
   dialog: {
-    erasedNodes: ({ nodes = [] }) => nodes,
+    foldedWarnings: ['clean.deletes'],
     en: {
       buttonLabel: 'Delete this cluster…',
       confirm: ({ nodes }) => (nodes ? 'Clean host' : 'Delete cluster'),
       title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
       description: ({ nodes }) =>
         nodes
-          ? 'Everything that Barque changed on the host is undone, and the cluster’s data on it is deleted. Then it can join as a new node.'
-          : 'All data of the cluster is deleted, and everything that Barque changed on the hosts is undone. A backup is made first.',
+          ? 'Removes Kubernetes from the host, and reverts what Barque changed on it. It can then join as a new node.'
+          : 'Removes Kubernetes from all hosts, and reverts what Barque changed on them.',
     },
     zh: {
       buttonLabel: '卸载集群…',
@@ -63,7 +65,7 @@ export const resetOperation = clusterOperation(resetRequest, {
       description: ({ nodes }) =>
         nodes
           ? '将删除该主机上的集群数据，并把它恢复到部署之前的状态。之后它可以作为新节点加入。'
-          : '将删除集群的全部数据，并把主机恢复到部署之前的状态。会先进行备份。',
+          : '从所有主机上移除 Kubernetes，并还原 Barque 所做的更改。',
     },
   },
 });

@@ -2,6 +2,7 @@ import { problem } from '../../problems/problem.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { restoreRequest } from './request.ts';
+import { restoreImpact } from './impact.ts';
 
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
@@ -21,22 +22,22 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     }),
     mismatch: (typed, name) => problem('restore.not-named', { typed, name }),
   },
+  impact: restoreImpact,
   titles: {
     en: { name: 'Restore', running: 'Restoring the backup', success: 'Backup restored', failed: 'The restore stopped' },
     zh: { name: '恢复', running: '正在恢复备份', success: '备份已恢复', failed: '恢复已停止' },
   },
   dialog: {
-    // only another restore could undo a restore
-    isIrreversible: true,
+    foldedWarnings: ['restore.goes-back'],
     en: {
       buttonLabel: 'Restore…',
       title: ({ backup }, formatTime) => `Restore the backup of ${formatTime(parseBackupTime(backup))}`,
-      description: () => 'Replaces everything in Kubernetes with its state at that time.',
+      description: () => 'Replaces etcd’s data on all masters with the snapshot in the backup.',
     },
     zh: {
       buttonLabel: '恢复…',
       title: ({ backup }, formatTime) => `恢复 ${formatTime(parseBackupTime(backup))} 的备份`,
-      description: () => 'Kubernetes 中的全部内容将回到当时的状态。',
+      description: () => '用备份中的快照替换所有 master 上的 etcd 数据。',
     },
   },
 });

@@ -166,7 +166,8 @@ describe('the plan of a restore', () => {
         ?.resources.map(nameOf)
         .join(),
     ).toContain('old-w1');
-    expect(intent.warnings.at(-1)?.params).toMatchObject({ joined: ['m3', 'w1'], gone: ['old-w1'] });
+    // w1 only has another host now, so it is not also listed as removed
+    expect(intent.warnings.at(-1)?.params).toMatchObject({ joined: ['m3', 'w1'], gone: [] });
   });
 
   test('resumes with the same masters that it started with', () => {

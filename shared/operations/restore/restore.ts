@@ -241,11 +241,15 @@ function describeConsequences(
 ): Problem[] {
   const backupTime = new Date(parseBackupTime(backup.name)).toISOString();
   const previousDataPaths = [...new Set(masters.map((node) => previousDataPath(node, requestedAt)))];
+  const joinedNames = [...joined].map(({ name }) => name);
   return [
     problem('restore.goes-back', {
       made: backupTime,
-      joined: [...joined].map(({ name }) => name),
-      gone,
+      joined: joinedNames,
+      // a node whose host was replaced is in the backup under its former host name, and was not removed
+      gone: gone.filter(
+        (hostname) => !backup.record.nodes.some((node) => node.hostname === hostname && joinedNames.includes(node.name)),
+      ),
       kept: previousDataPaths,
     }),
     ...excludedMasters.map((host) => problem('restore.left-out', {}, { host })),

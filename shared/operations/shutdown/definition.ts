@@ -1,6 +1,7 @@
 import { clusterOperation, states } from '../operation.ts';
 import { shutDownRequest } from './request.ts';
 import * as steps from './steps.ts';
+import { everythingKept } from '../impact.ts';
 
 export const shutDownOperation = clusterOperation(shutDownRequest, {
   planner: async () => (await import('./shut-down.ts')).shutDown,
@@ -9,6 +10,17 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   button: { request: { operation: 'shut-down' }, shownIn: [states.running, states.degraded, states.credentialsRejected] },
   steps: Object.values(steps),
   shutsDown: true,
+  impact: (_, { typicalSeconds }) => ({
+    lost: { en: 'Whatever pods hold only in memory.', zh: 'Pod 仅保存在内存中的内容。' },
+    kept: everythingKept,
+    interrupted: {
+      en: 'All pods and the API are down until the cluster is started again.',
+      zh: '再次启动集群之前，所有 Pod 和 API 均不可用。',
+    },
+    // as in the lab's scenario `shutdown`
+    seconds: Math.max(typicalSeconds, 105),
+    risk: 'outage',
+  }),
   titles: {
     en: { name: 'Shutdown', running: 'Shutting down', success: 'Cluster shut down', failed: 'The shutdown stopped' },
     zh: { name: '停机', running: '正在停机', success: '集群已停机', failed: '停机未完成' },

@@ -1,6 +1,7 @@
 import { clusterOperation, states } from '../operation.ts';
 import { startRequest } from './request.ts';
 import { startNode } from './steps.ts';
+import { everythingKept } from '../impact.ts';
 
 export const startOperation = clusterOperation(startRequest, {
   planner: async () => (await import('./start.ts')).start,
@@ -8,6 +9,7 @@ export const startOperation = clusterOperation(startRequest, {
   // if no API server answers, the overview's advice has the button
   button: { request: { operation: 'start' }, shownIn: [states.degraded] },
   steps: [startNode],
+  impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),
   titles: {
     en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The start stopped' },
     zh: { name: '启动', running: '正在启动集群', success: '集群已启动', failed: '启动未完成' },

@@ -1,11 +1,22 @@
 import { commandLine } from '../../model/text/shell-quoting.ts';
 import type { Dialog, OperationSwitch } from '../dialog.ts';
-import { losePodsField } from '../drain-fields.ts';
+import { losePodsField, skipDrainField } from '../drain-fields.ts';
+import { servicesField } from '../monitor-fields.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { stageRequest, unstageRequest, type UpgradeRequest, upgradeRequest } from './request.ts';
 import * as steps from './steps.ts';
+import { upgradeImpact } from './impact.ts';
+import { everythingKept } from '../impact.ts';
 
 const fields: NonNullable<Dialog<UpgradeRequest>['fields']> = [
+  {
+    name: 'batch',
+    kind: 'count',
+    label: { en: 'Workers at a time', zh: '每批 worker 数' },
+    hint: { en: 'After one canary; by default 10%', zh: '先升级一台；默认 10%' },
+  },
+  servicesField,
+  skipDrainField,
   losePodsField,
   {
     name: 'discardEdits',
@@ -41,6 +52,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   // a refused upgrade has changed nothing
   resultingCondition: ({ bundle, services = [] }, { hasChangedHosts }) =>
     hasChangedHosts ? { kind: 'upgrade-paused', bundle, services } : undefined,
+  impact: upgradeImpact,
   titles: {
     en: { name: 'Upgrade', running: 'Upgrading the cluster', success: 'Cluster upgraded', failed: 'The upgrade stopped' },
     zh: { name: '升级', running: '正在升级集群', success: '集群已升级', failed: '升级已停止' },
@@ -53,14 +65,13 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
       buttonLabel: 'Plan the upgrade…',
       confirm: () => 'Upgrade',
       title: () => 'Upgrade the cluster',
-      description: () =>
-        'A rolling update to the versions of the bundle: the control plane, etcd, the nodes, then the add-ons. Nothing has been changed yet.',
+      description: () => 'A rolling update to the versions of the bundle: the control plane, etcd, the nodes, then the add-ons.',
     },
     zh: {
       buttonLabel: '预览升级…',
       confirm: () => '升级',
       title: () => '升级集群',
-      description: () => '滚动升级到离线包中的版本：依次为控制平面、etcd、各节点和附加组件。目前尚未做任何更改。',
+      description: () => '滚动升级到离线包中的版本：依次为控制平面、etcd、各节点和附加组件。',
     },
   },
   successMessage: () => ({
@@ -78,6 +89,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
   // for the upgrade's preflight; staging itself restarts nothing
   restarts: 'kubelets',
   usesDraftMerge: true,
+  impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),
   titles: {
     en: { name: 'Upgrade staging', running: 'Staging the upgrade', success: 'Upgrade staged', failed: 'Staging stopped' },
     zh: { name: '升级预分发', running: '正在预分发升级文件', success: '升级文件已预分发', failed: '预分发已停止' },
@@ -118,6 +130,7 @@ export const unstageUpgradeOperation = clusterOperation(unstageRequest, {
   allowedIn: [states.running, states.degraded],
   readOnly: true,
   resumable: 'until-used',
+  impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),
   titles: {
     en: { name: 'Unstaging', running: 'Removing the staged files', success: 'Staged files removed', failed: 'Unstaging stopped' },
     zh: { name: '撤销预分发', running: '正在移除预分发的文件', success: '预分发的文件已移除', failed: '撤销预分发已停止' },

@@ -1,8 +1,10 @@
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import type { LocalizedText } from '../../model/language.ts';
-import { stepId } from '../../plan/step-draft.ts';
+import { criticalPathMs } from '../../plan/plan.ts';
+import { step } from '../../plan/step-draft.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { UpgradePath } from './path.ts';
+import { upgradeEtcd } from './steps.ts';
 
 /** What an operator must know to schedule an upgrade. @param drainCount the number of nodes that are drained */
 export function buildUpgradeNotes(
@@ -14,39 +16,35 @@ export function buildUpgradeNotes(
     const text = [...new Set(versions)].join(' → ');
     return [{ en: `${name}: ${text}`, zh: `${name}：${text}` }];
   };
-  const minutes = Math.ceil(criticalPathMs(steps) / 60_000);
   const isIrreversible =
     [from, ...kubernetes].some((version) => minorOf(version) !== minorOf(from)) ||
     etcd.some((version) => minorOf(version) !== minorOf(etcdFrom ?? version));
   const firstIrreversible = steps.find(({ risk }) => risk === 'irreversible');
-  const pointOfNoReturn = firstIrreversible && stepId(firstIrreversible.kind, firstIrreversible.target ?? firstIrreversible.node);
+  // its target is `node@version`
+  const [node, version] = firstIrreversible?.target?.name.split('@') ?? [];
+  const part = firstIrreversible?.kind === upgradeEtcd ? 'etcd' : 'Kubernetes';
   return [
     ...formatVersions('Kubernetes', [from, ...kubernetes]),
     ...(etcdFrom === undefined ? [] : formatVersions('etcd', [etcdFrom, ...etcd])),
     { en: `Nodes to drain, each once: ${drainCount}`, zh: `需要排空的节点（每个一次）：${drainCount} 个` },
-    ...(kubernetes.length + etcd.length + drainCount > 0
+    ...(isIrreversible && node !== undefined && version !== undefined
       ? [
           {
-            en: `Expected time: about ${minutes} min, plus the time to evict your pods`,
-            zh: `预计用时：约 ${minutes} 分钟，另加业务 Pod 迁移的时间`,
-          },
-        ]
-      : []),
-    ...(isIrreversible && pointOfNoReturn !== undefined
-      ? [
-          {
-            en: `After the step ${pointOfNoReturn}, a rollback requires restoring a backup.`,
-            zh: `步骤 ${pointOfNoReturn} 完成之后，只能通过备份回到当前版本。`,
+            en: `Once ${node} runs ${part} ${version}, the only way back is to restore a backup.`,
+            zh: `${node} 升级到 ${part} ${version} 之后，只能通过恢复备份回到当前版本。`,
           },
         ]
       : []),
   ];
 }
 
-/** The duration of the critical path, by the steps' typical durations. @param steps in topological order */
-function criticalPathMs(steps: readonly StepDraft[]): number {
-  const finishTimes = new Map<string, number>();
-  for (const { kind, node, target = node, needs = [] } of steps)
-    finishTimes.set(stepId(kind, target), (kind.typicalMs ?? 0) + Math.max(0, ...needs.map((id) => finishTimes.get(id) ?? 0)));
-  return Math.max(0, ...finishTimes.values());
+/** For a staged upgrade, whose own impact is shown only in the maintenance window. */
+export function upgradeDurationNote(steps: readonly StepDraft[]): LocalizedText {
+  const minutes = Math.ceil(
+    criticalPathMs(steps.map((draft) => ({ ...step(draft, 0), ms: draft.kind.typicalMs ?? 0 }))) / 60_000,
+  );
+  return {
+    en: `Expected time: about ${minutes} min, plus the time to evict your pods`,
+    zh: `预计用时：约 ${minutes} 分钟，另加业务 Pod 迁移的时间`,
+  };
 }

@@ -19,6 +19,7 @@ import type { StageRequest, UpgradeRequest } from './request.ts';
 import { parsePinnedImages, parseStaged, stagedImagesPath, stagedPath, stagedQueries, stagingDirectory } from './staged.ts';
 import * as kinds from './steps.ts';
 import { upgrade } from './upgrade.ts';
+import { upgradeDurationNote } from './forecast.ts';
 
 const toUpgradeRequest = (request: StageRequest): UpgradeRequest => ({ ...request, operation: 'upgrade' });
 
@@ -50,6 +51,7 @@ export const stageUpgrade: Planner<StageRequest> = {
           zh: '预分发不会重启任何组件。维护窗口内的升级：',
         },
         ...(planned.notes?.(now) ?? []),
+        upgradeDurationNote(planned.steps),
       ],
       recordOnSuccess: (record) => record,
     };

@@ -177,7 +177,12 @@ test('a change request is bilingual, and escapes Markdown in names from the clus
     warnings: [{ problem: problem('upgrade.single-replicas', { workloads: ['<b>[x](y)'] }) }],
     steps: [{ id: 'upgrade-etcd/m1@3.7.0', title: 'upgrade-etcd', risk: 'irreversible', satisfied: false }],
   });
-  for (const part of ['- 路径', '- the path', '\\<b\\>\\[x\\](y)', '1. m1@3.7.0: upgrade the etcd member (**cannot be undone**)'])
+  for (const part of [
+    '- 路径',
+    '- the path',
+    '\\<b\\>\\[x\\](y)',
+    '1. m1 (3.7.0): upgrade the etcd member (**cannot be undone**)',
+  ])
     expect(text).toContain(part);
 });
 

@@ -1,0 +1,22 @@
+import type { Impact } from '../../../shared/operations/impact.ts';
+import { states } from '../../../shared/operations/operation.ts';
+import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
+import { estimateDuration, typicalMs } from '../../../shared/operations/time-left.ts';
+import { criticalPathMs } from '../../../shared/plan/plan.ts';
+import { type Deployment, isSatisfied, listChangingSteps } from './deployment.ts';
+
+/** Asks an operation for the impact of its plan. @returns undefined if there is nothing to do */
+export function describeImpact(request: AnyRequest, deployment: Deployment): Impact | undefined {
+  const { plan, diffs, site, state } = deployment;
+  const pending = new Set(plan.steps.filter((step) => !isSatisfied(diffs, step)));
+  if (pending.size === 0) return undefined;
+  const longestChainMs = criticalPathMs(plan.steps.map((step) => ({ ...step, ms: pending.has(step) ? typicalMs(step) : 0 })));
+  return operationOf(request).impact?.(request, {
+    steps: listChangingSteps(deployment),
+    masters: site.masters.map(({ name }) => name),
+    isNewCluster: site.scope.kind === 'create',
+    isApiUp: state.kind === states.running || state.kind === states.degraded,
+    // with many hosts, the limits on concurrency take longer than the longest chain
+    typicalSeconds: Math.max(longestChainMs, estimateDuration([...pending])) / 1000,
+  });
+}

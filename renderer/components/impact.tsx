@@ -1,0 +1,43 @@
+import { TextInput } from '@mantine/core';
+import { type Impact, impactRows, type NameGuard } from '../../shared/operations/impact.ts';
+import { useLanguage, useMessages } from '../locales/language.tsx';
+import { operationDialogMessages } from '../locales/operations.ts';
+
+/** The three lines that every confirmation begins with. @param isStale while the plan is previewed again */
+export function ImpactSummary({ impact, isStale = false }: { readonly impact: Impact; readonly isStale?: boolean }) {
+  return (
+    <dl className="impact" data-risk={impact.risk} aria-busy={isStale}>
+      {impactRows(impact, useLanguage()).map(([label, text]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{text}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+interface GuardProps {
+  readonly guard: NameGuard;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  readonly takesFocus?: boolean;
+}
+
+/** The field in a dialog's action bar in which a risky run is confirmed by name. */
+export function GuardInput({ guard: { prompt, isNode }, value, onChange, takesFocus = false }: GuardProps) {
+  const messages = useMessages(operationDialogMessages);
+  return (
+    <TextInput
+      className="whole-line"
+      label={prompt}
+      placeholder={isNode ? messages.typeNode : messages.typeName}
+      {...(takesFocus && { autoFocus: true, 'data-autofocus': true })}
+      value={value}
+      onChange={(event) => onChange(event.currentTarget.value)}
+    />
+  );
+}
+
+export const isConfirmed = (guard: NameGuard | undefined, typed: string): boolean =>
+  guard === undefined || typed.trim() === guard.name;

@@ -1,0 +1,52 @@
+import { Checkbox, NumberInput } from '@mantine/core';
+import { useState } from 'react';
+import { limits } from '../../../shared/model/limits.ts';
+import type { DialogField } from '../../../shared/operations/dialog.ts';
+import { ServicesInput } from '../../components/services-input.tsx';
+import { useLanguage } from '../../locales/language.tsx';
+
+interface Props {
+  readonly field: DialogField<string>;
+  readonly value: unknown;
+  readonly onChange: (value: unknown) => void;
+}
+
+/** The control for an option of an operation. */
+export function RequestField({ field, value, onChange }: Props) {
+  const language = useLanguage();
+  const texts = { label: field.label[language], description: field.hint?.[language] };
+  if (field.kind === 'services')
+    return <ServicesInput {...texts} value={Array.isArray(value) ? value.map(String) : []} onChange={onChange} />;
+  if (field.kind === 'count') return <CountInput {...texts} value={value} onChange={onChange} />;
+  return (
+    <Checkbox
+      className="whole-line"
+      {...texts}
+      checked={value === true}
+      onChange={(event) => onChange(event.currentTarget.checked)}
+    />
+  );
+}
+
+/** Reports its value when it loses the focus, because each new value connects to all hosts. */
+function CountInput({
+  value,
+  onChange,
+  ...texts
+}: Omit<Props, 'field'> & { readonly label: string; readonly description: string | undefined }) {
+  const [typed, setTyped] = useState(typeof value === 'number' ? value : '');
+  return (
+    <NumberInput
+      {...texts}
+      min={1}
+      max={limits.nodes}
+      allowDecimal={false}
+      allowNegative={false}
+      clampBehavior="strict"
+      hideControls
+      value={typed}
+      onChange={setTyped}
+      onBlur={() => onChange(Number(typed) >= 1 ? Number(typed) : undefined)}
+    />
+  );
+}

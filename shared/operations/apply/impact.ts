@@ -1,0 +1,70 @@
+import * as core from '../../plan/steps/core.ts';
+import { changeQuota } from '../../plan/steps/etcd.ts';
+import * as settings from '../../plan/steps/settings.ts';
+import {
+  type DescribeImpact,
+  everythingKept,
+  manualEditsLost,
+  nameNodes,
+  podsKeepRunning,
+  rollingApiRestart,
+  sentences,
+  targetsOf,
+} from '../impact.ts';
+
+/** The steps that restart a master's API server, or the etcd member that it depends on. */
+const apiRestarts = [settings.changeControlPlane, settings.switchEncryption, changeQuota];
+
+export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | undefined }> = ({ discardEdits }, plan) => {
+  const { steps, masters, isNewCluster, typicalSeconds } = plan;
+  if (isNewCluster)
+    return {
+      kept: {
+        en: 'Your data on the hosts. Barque saves the files that it replaces.',
+        zh: '主机上您自己的数据。Barque 会保存被替换文件的原件。',
+      },
+      interrupted: {
+        en: 'The hosts are reconfigured for Kubernetes, and none is rebooted.',
+        zh: '主机将按 Kubernetes 的要求配置，不会重启。',
+      },
+      seconds: typicalSeconds,
+      risk: steps.some(({ risk }) => risk === 'irreversible') ? 'irreversible' : undefined,
+    };
+  const joining = targetsOf(plan, core.join);
+  const addsMaster = joining.some((name) => masters.includes(name));
+  const restartCount = apiRestarts.flatMap((kind) => targetsOf(plan, kind)).length;
+  const kubelets = targetsOf(plan, settings.changeKubelet);
+  const changesPodNetwork = steps.some(({ phase }) => phase === 'network');
+  const isExisting = (name: string) => !joining.includes(name);
+  const runtimes = targetsOf(plan, core.runtime).filter(isExisting);
+  const restarts = sentences(
+    restartCount > 0 && rollingApiRestart(plan),
+    kubelets.length > 0 && {
+      en: `The kubelet restarts on ${nameNodes(kubelets).en}, one node at a time.`,
+      zh: `${nameNodes(kubelets).zh}上的 kubelet 逐个重启。`,
+    },
+    runtimes.length > 0 && {
+      en: `The container runtime may restart on ${nameNodes(runtimes).en}.`,
+      zh: `${nameNodes(runtimes).zh}上的容器运行时可能重启。`,
+    },
+    targetsOf(plan, settings.changeKubeProxy).length > 0 && { en: 'kube-proxy restarts.', zh: 'kube-proxy 会重启。' },
+    targetsOf(plan, settings.changeEndpoint).length > 0 && {
+      en: 'The VIP moves between the masters.',
+      zh: 'VIP 会在 master 之间切换。',
+    },
+    addsMaster && { en: 'The API may pause for a moment while etcd gains a member.', zh: 'etcd 增加成员时，API 可能短暂停顿。' },
+    changesPodNetwork && {
+      en: 'Traffic between pods may be interrupted while the CNI plugin is updated.',
+      zh: '更新 CNI 插件期间，Pod 之间的通信可能中断。',
+    },
+  );
+  return {
+    lost: sentences(discardEdits === true && manualEditsLost),
+    kept: everythingKept,
+    interrupted: restarts && sentences(restarts, podsKeepRunning),
+    // the lab's scenario `hardening` takes about this long for each restart, with its health checks
+    seconds: Math.max(typicalSeconds, 40 * restartCount + 10 * kubelets.length),
+    // a worker can be removed again without a trace; a master changes the quorum of etcd
+    risk: changesPodNetwork ? 'outage' : addsMaster ? 'irreversible' : undefined,
+  };
+};

@@ -1,0 +1,23 @@
+import { saveBackup } from '../../plan/steps/backup.ts';
+import { type DescribeImpact, sentences, targetsOf } from '../impact.ts';
+
+export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
+  lost: {
+    en: 'Every change to Kubernetes objects since the backup. Objects that were deleted since then come back.',
+    zh: '备份之后对 Kubernetes 对象的所有更改。此后删除的对象会重新出现。',
+  },
+  kept: sentences(
+    { en: 'The data in persistent volumes.', zh: '持久卷中的数据。' },
+    targetsOf(plan, saveBackup).length > 0 && {
+      en: 'The current state is backed up first.',
+      zh: '开始前会先备份当前状态。',
+    },
+  ),
+  interrupted: {
+    en: 'The API is unavailable meanwhile. Pods that are not in the backup are terminated; the others keep running.',
+    zh: '期间 API 不可用。备份中没有的 Pod 会被终止，其余 Pod 继续运行。',
+  },
+  // as in the lab's scenario `restore`
+  seconds: Math.max(plan.typicalSeconds, 105),
+  risk: 'data-loss',
+});
