@@ -58,11 +58,11 @@ describe('a formatted problem', () => {
 
   test("starts with the host and the code, and ends with the host's output", () => {
     expect(formatProblem(full, 'en')).toEqual([
-      'm1: Too few processors for a master  [check.cpus]',
+      'm1: Not enough CPUs for a master  [check.cpus]',
       '    found: 1',
       '    expected: 2 or more (kubeadm requires it)',
-      '    to do: Add processors to the machine',
-      '    it said: processor: 0',
+      '    fix: Add CPUs to the machine',
+      '    output: processor: 0',
     ]);
     expect(formatProblem(full, 'zh')[0]).toBe('m1: master 的处理器不足  [check.cpus]');
   });
@@ -80,8 +80,8 @@ describe('a formatted problem', () => {
       'w1: A command failed: kubeadm join  [command.failed]',
       '    cause: The running kernel has no module vxlan',
       `    Linux says: ${evidence[0] ?? ''}`,
-      '    to do: If the kernel was updated, restart the host: the modules of 6.1.0-9 are gone',
-      '    to do: Otherwise install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`)',
+      '    fix: If the kernel was updated, restart the host: the modules of 6.1.0-9 are gone',
+      '    fix: Otherwise install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`)',
       '    on the host: uname -r',
       '    on the host: ls /lib/modules',
     ]);
@@ -89,6 +89,6 @@ describe('a formatted problem', () => {
   });
 
   test('omits the host if the problem has none', () => {
-    expect(formatProblem({ ...full, host: undefined }, 'en')[0]).toBe('Too few processors for a master  [check.cpus]');
+    expect(formatProblem({ ...full, host: undefined }, 'en')[0]).toBe('Not enough CPUs for a master  [check.cpus]');
   });
 });

@@ -6,12 +6,12 @@ import { selectMessages } from '../../shared/model/front-end-message.ts';
 const messages = {
   en: {
     cause: 'cause',
-    logged: 'says',
+    logged: 'log',
     run: 'on the host',
     found: 'found',
     expected: 'expected',
-    remedy: 'to do',
-    evidence: 'it said',
+    remedy: 'fix',
+    evidence: 'output',
     line: (line: number) => `line ${line}: `,
   },
   zh: {

@@ -5,7 +5,7 @@ import { padTo } from './columns.ts';
 import { formatProblem } from './explain.ts';
 
 const messages = {
-  en: { health: 'health', findings: 'findings', more: (count: number) => `${count} more; --json has all of them`, none: 'none' },
+  en: { health: 'health', findings: 'findings', more: (count: number) => `${count} more; use --json to see all`, none: 'none' },
   zh: { health: '健康状况', findings: '发现的问题', more: (count: number) => `另有 ${count} 项；--json 包含全部`, none: '无' },
 };
 

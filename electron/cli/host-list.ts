@@ -9,8 +9,8 @@ const messages = {
   en: {
     nodes: 'Nodes:',
     settings: 'Settings from the list:',
-    assumed: 'Assumed, check these:',
-    skipped: 'Not taken:',
+    assumed: 'Inferred values; please check:',
+    skipped: 'Not imported:',
     colon: ': ',
   },
   zh: { nodes: '节点：', settings: '采用清单中的设置：', assumed: '以下为推断结果，请核对：', skipped: '未采用：', colon: '：' },

@@ -144,7 +144,7 @@ describe('barque', () => {
     [['kubeconfig', '-w', 'x', '--user', 'lin', '--days', 'many'], '--days many: expected a number of days'],
     [['join-command', '-w', 'x', '--ttl', 'ever'], '--ttl ever: expected 90m'],
     [['tokens', 'delete'], 'ID is missing'],
-    [['tokens', 'delete', 'abcdef.0123456789abcdef', '-w', 'x'], 'ID: expected the first six characters'],
+    [['tokens', 'delete', 'abcdef.0123456789abcdef', '-w', 'x'], 'ID: expected a token ID'],
     [['certs'], 'a command is missing after certs'],
     [['certs', 'list', '--within', 'soon', '-w', 'x'], 'soon'],
     [['certs', 'renew', '--only', 'etcd,everything', '-w', 'x'], 'everything'],
@@ -192,7 +192,7 @@ describe('barque spec', () => {
     expect({ exit, out }).toEqual({ exit: 2, out: '' });
     expect(err).toContain('endpoint.address');
     expect(err).toContain('kubernetes.version');
-    expect(err).toContain('    to do: ');
+    expect(err).toContain('    fix: ');
     expect((await barque('spec', 'check', '-f', file, '--lang', 'zh')).err).toMatch(/^问题: /);
   });
 

@@ -4,7 +4,7 @@ import { padTo } from './columns.ts';
 
 const messages = {
   en: {
-    counts: (recommended: number, all: number) => `${recommended} of ${all} settings are as recommended. The others:`,
+    counts: (recommended: number, all: number) => `${recommended} of ${all} settings follow the recommendation. These do not:`,
     wanted: 'recommended',
     listeners: 'TLS listeners',
     unreachable: 'UNREACHABLE',

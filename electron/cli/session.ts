@@ -10,8 +10,8 @@ export type Session = sessions.Session;
 
 const messages = {
   en: {
-    firstContact: (host: string, fingerprint: string) => `${host} is new; its host key is ${fingerprint}. Trust it?`,
-    pinned: (host: string, fingerprint: string) => `${host}: host key ${fingerprint} pinned at first contact`,
+    firstContact: (host: string, fingerprint: string) => `First connection to ${host}; its host key is ${fingerprint}. Trust it?`,
+    pinned: (host: string, fingerprint: string) => `${host}: host key ${fingerprint} trusted on first connection`,
     secret: (name: string) => `secret "${name}"`,
     loginPrompt: (host: string, prompt: string) => `${host} asks: ${prompt}`,
   },

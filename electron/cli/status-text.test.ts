@@ -31,7 +31,7 @@ test('shows the state of the cluster, and the skipped steps of its deployment', 
   ])
     expect(text).toContain(`\n${line}`);
   expect(text).toMatch(/^VIP\n {2}10\.0\.0\.5 {2}m1$/m);
-  expect(text).toMatch(/^ {2}helm\/m2 {2}This master has no Helm/m);
+  expect(text).toMatch(/^ {2}helm\/m2 {2}Helm will not be installed on this master/m);
 });
 
 test('shows an unreachable host as unknown, and distinguishes rejected credentials from no response', () => {
@@ -65,7 +65,7 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
 
 test('shows how many masters may still fail, counting an unreachable one as failed', () => {
   expect(renderStatus({})).toContain('survives the loss of 1 master.');
-  expect(renderStatus({ m2: { ...emptyHost, reached: false } })).toContain('No further master may fail');
+  expect(renderStatus({ m2: { ...emptyHost, reached: false } })).toContain('The cluster cannot tolerate another master failure');
 });
 
 test('lists load balancer hosts with the labels of their endpoint kind', () => {

@@ -8,8 +8,8 @@ const messages = {
     passphrase: (name: string) => `passphrase for the vault of ${name}`,
     wrong: 'Wrong passphrase.',
     choose: (name: string) => `new passphrase for the vault of ${name} (empty: not encrypted)`,
-    repeat: 'repeat it',
-    differ: 'The passphrases differ.',
+    repeat: 'confirm the passphrase',
+    differ: 'The passphrases do not match.',
   },
   zh: {
     passphrase: (name: string) => `${name} 凭据库的口令`,

@@ -10,9 +10,9 @@ import { detectLanguage } from '../cli/language.ts';
 const messages = {
   en: {
     noScreen: 'No display is available.',
-    root: 'Electron has no sandbox as root. To open the window without one, add --no-sandbox.',
+    root: 'Electron cannot use its sandbox as root. To open the window without it, add --no-sandbox.',
     noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing it (npm install -g electron@45) needs Node.js 22.12 or later; this is ${process.versions.node}.`,
-    web: 'Barque is served to a browser on this machine.',
+    web: 'Barque’s UI is served to a browser on this machine instead.',
   },
   zh: {
     noScreen: '本机没有图形界面。',

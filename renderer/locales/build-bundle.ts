@@ -53,7 +53,7 @@ const en = {
   contents: 'Manifests, charts and files',
   withImages: (name: string, count: number) => `${name}: ${count === 1 ? '1 image' : `${count} images`}`,
   plainFile: (name: string) => `${name}: a plain file`,
-  programSums: 'Checksums of programs',
+  programSums: 'Binary checksums',
   programSumsHint:
     'Needed only with a plain HTTP mirror, for programs that the catalogue has no digest of. One SHA-256 or file per line.',
   packages: 'OS packages',

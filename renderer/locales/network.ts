@@ -33,7 +33,7 @@ export const networkMessages = dictionary({
     otherValidity: 'other',
     validityHints: {
       'year-1':
-        'The certificates must be renewed every year, on the page “Certificates”. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
+        'The certificates must be renewed every year, on the “Certificates” page. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
         'No renewal is needed for 10 years. Then all certificates expire on the same day, and the cluster stops working. A stolen key works until then: Kubernetes cannot revoke certificates.',
       'years-100':
@@ -48,7 +48,7 @@ export const networkMessages = dictionary({
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups that each master keeps',
     backupHint:
-      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the page “Backups” the newest can be saved on this machine, encrypted.',
+      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the “Backups” page the newest can be saved on this machine, encrypted.',
     applications: 'Applications from the bundle',
     applicationsHint:
       'Deployed in this order once the cluster is running. A chart that needs values belongs under “Further settings”.',

@@ -10,7 +10,7 @@ export const certificateNameMismatch: KnownCause = {
       what: `The server certificate is not valid for ${address}`,
       remedies: [
         `If clients should use ${address}, add it to the certificate’s SANs (\`extraSans\`) and renew it`,
-        'Otherwise another server answers at this address: find out which',
+        'Otherwise, a different server is responding at this address: identify it',
       ],
     }),
     zh: (address = '') => ({
@@ -30,8 +30,8 @@ export const unknownAuthority: KnownCause = {
       what: 'The certificate is signed by an untrusted CA',
       remedies: [
         {
-          cli: 'Compare the certificates on the masters (`barque certs list`): files of an earlier cluster may be left',
-          ui: 'Compare the certificates on the masters on the page “Certificates”: files of an earlier cluster may be left',
+          cli: 'Compare the certificates on the masters (`barque certs list`): files from a previous cluster may remain',
+          ui: 'Compare the masters’ certificates on the “Certificates” page: files from a previous cluster may remain',
         },
         'For a registry’s certificate, add its CA to the settings (`registry.ca`)',
       ],
@@ -57,7 +57,7 @@ export const webhookUnreachable: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `The admission webhook ${name} is unreachable, so objects cannot be created`,
-      remedies: ['Start its pods, or remove its webhook configuration until they run'],
+      remedies: ['Start the webhook’s pods, or delete its webhook configuration until they are running'],
     }),
     zh: (name = '') => ({
       what: `准入 webhook ${name} 无应答，导致无法创建对象`,
@@ -73,8 +73,8 @@ export const insufficientResources: KnownCause = {
   pattern: /nodes are available: .{0,200}?\d{1,5} Insufficient ([\w.\/-]{0,63}\w)/,
   messages: {
     en: (resource = '') => ({
-      what: `No node has enough ${resource} left for a pod`,
-      remedies: ['Add a node or make one larger', 'Or remove pods that are not needed'],
+      what: `No node has enough free ${resource} to schedule a pod`,
+      remedies: ['Add a node, or add resources to an existing one', 'Or remove pods that are not needed'],
     }),
     zh: (resource = '') => ({
       what: `没有节点有足够的 ${resource} 运行 Pod`,
@@ -89,7 +89,7 @@ export const storageClassMissing: KnownCause = {
   pattern: /storageclass(?:es)?\.storage\.k8s\.io \\?"([\w.-]{1,253})\\?" not found/,
   messages: {
     en: (name = '') => ({
-      what: `A PersistentVolumeClaim asks for the StorageClass ${name}, which the cluster does not have`,
+      what: `A PersistentVolumeClaim requests the StorageClass ${name}, which does not exist`,
       remedies: ['Set an existing StorageClass in the application’s values, or create this one'],
     }),
     zh: (name = '') => ({
@@ -107,17 +107,17 @@ export const claimUnbound: KnownCause = {
     /pod has unbound (?:immediate )?PersistentVolumeClaims|PersistentVolumeClaim is not bound|no persistent volumes available for this claim|didn't find available persistent volumes to bind/,
   messages: {
     en: () => ({
-      what: 'A pod is Pending: its PersistentVolumeClaim has no volume',
+      what: 'A pod is Pending: its PersistentVolumeClaim is unbound',
       remedies: [
         'Give the cluster a default StorageClass: add `local-path` or `nfs` to `applications`',
-        'If it has one, the events of the claim say why it gets no volume: `kubectl describe pvc --all-namespaces`',
+        'If there is one, check the claim’s events: `kubectl describe pvc --all-namespaces`',
       ],
     }),
     zh: () => ({
       what: 'Pod 在等待：其 PersistentVolumeClaim 没有绑定卷',
       remedies: [
         '为集群提供默认 StorageClass：在 `applications` 中添加 `local-path` 或 `nfs`',
-        '如果已有默认 StorageClass，请在申领的事件中查看原因：`kubectl describe pvc --all-namespaces`',
+        '如果已有默认 StorageClass，请在 PVC 的事件中查看原因：`kubectl describe pvc --all-namespaces`',
       ],
     }),
   },
@@ -131,7 +131,7 @@ export const containerCrashes: KnownCause = {
   messages: {
     en: (container = '', pod = '') => ({
       what: `The container ${container} keeps crashing`,
-      remedies: [`Look at what it printed last, in the log of the pod ${pod}`],
+      remedies: [`Check the container’s last log lines in the pod ${pod}`],
     }),
     zh: (container = '', pod = '') => ({
       what: `容器 ${container} 反复退出`,
@@ -152,8 +152,8 @@ export const untoleratedNodeTaint: KnownCause = {
       what: `Pods are Pending: no node is schedulable${taint && ` (${taint})`}`,
       remedies: [
         {
-          cli: 'See why the nodes are not Ready: `barque status`',
-          ui: 'See on the page “Nodes” why the nodes are not Ready',
+          cli: 'Check why the nodes are NotReady: `barque status`',
+          ui: 'Check the “Nodes” page for why the nodes are NotReady',
         },
       ],
     }),
@@ -172,7 +172,7 @@ export const noRouteToHost: KnownCause = {
   pattern: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
   messages: {
     en: (address = '', port = '') => ({
-      what: `${address} is unreachable on port ${port}: it is off, or a firewall rejects it`,
+      what: `${address} is unreachable on port ${port}: the host is down, or a firewall rejects it`,
       remedies: [
         `Check that ${address} is up`,
         `Open port ${port} between the hosts; firewalld rejects connections with this error`,
@@ -194,7 +194,7 @@ export const connectionTimedOut: KnownCause = {
   pattern: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): i\/o timeout)/,
   messages: {
     en: (address = '', port = '') => ({
-      what: `${address} does not answer on port ${port}: a firewall drops it, or it is off`,
+      what: `Connection to ${address} on port ${port} timed out: a firewall drops the traffic, or the host is down`,
       remedies: [`Open port ${port} between the hosts`],
     }),
     zh: (address = '', port = '') => ({
@@ -213,11 +213,11 @@ export const connectionRefused: KnownCause = {
     /^(?!.*(?:proxyconnect|socks connect|check failed at)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: connection refused)/,
   messages: {
     en: (address = '', port = '') => ({
-      what: `Nothing listens at ${address}, port ${port}`,
-      remedies: ['Find out why that component is not running: 6443 is the API, 2379 etcd, 10248 the kubelet'],
+      what: `Connection refused by ${address} on port ${port}`,
+      remedies: ['Check why that component is not running: 6443 is the API server, 2379 etcd, 10248 the kubelet'],
     }),
     zh: (address = '', port = '') => ({
-      what: `${address} 的端口 ${port} 上没有程序在运行`,
+      what: `${address} 的端口 ${port} 拒绝连接`,
       remedies: ['查明本应在此运行的程序为何未运行：6443 是 API，2379 是 etcd，10248 是 kubelet'],
     }),
   },

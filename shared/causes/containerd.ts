@@ -10,10 +10,10 @@ export const criDisabled: KnownCause = {
   pattern: /unknown service runtime\.v1(?:alpha2)?\.(?:RuntimeService|ImageService)/,
   messages: {
     en: () => ({
-      what: 'containerd runs without its Kubernetes plugin (CRI)',
+      what: 'containerd is running without its CRI plugin',
       remedies: [
-        'Look in the log of containerd for why `io.containerd.grpc.v1.cri` was not loaded',
-        'If another containerd on the host answers: remove `cri` from `disabled_plugins` in `/etc/containerd/config.toml`',
+        'Check the containerd log for why `io.containerd.grpc.v1.cri` was not loaded',
+        'If the host runs its own containerd, remove `cri` from `disabled_plugins` in `/etc/containerd/config.toml`',
       ],
     }),
     zh: () => ({
@@ -34,7 +34,7 @@ export const xfsWithoutFtype: KnownCause = {
   pattern: /does not support d_type|upper fs needs to support d_type/,
   messages: {
     en: () => ({
-      what: 'The file system of containerd was created without `ftype=1` and cannot hold images',
+      what: 'containerd’s file system was created without `ftype=1` and cannot store images',
       remedies: [
         'Put the data on another file system (`storage.root`)',
         'Or recreate it: `mkfs.xfs -n ftype=1`; this erases all its files',
@@ -74,7 +74,7 @@ export const libseccompTooOld: KnownCause = {
     /undefined symbol: seccomp_\w{1,40}|runc did not terminate successfully: exit status 127|error while loading shared libraries: libseccomp/,
   messages: {
     en: () => ({
-      what: 'The libseccomp of the host is too old for runc, or missing',
+      what: 'libseccomp on the host is missing or too old for runc',
       remedies: ['Install libseccomp 2.5 or newer', 'Or choose a bundle with a statically linked runc'],
     }),
     zh: () => ({
@@ -92,10 +92,10 @@ export const containerdDataDamaged: KnownCause = {
     /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
   messages: {
     en: () => ({
-      what: 'A database was damaged, most likely by a power failure',
+      what: 'A database is corrupt, most likely after a power failure',
       remedies: [
-        'If it is containerd’s: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run, which imports the images again',
-        'If it is etcd’s: while the other masters are healthy, remove this master from the cluster and rejoin it',
+        'For containerd’s database: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run, which imports the images again',
+        'For etcd’s database: provided the other masters are healthy, remove this master from the cluster and rejoin it',
       ],
     }),
     zh: () => ({
@@ -115,7 +115,7 @@ export const registryPlainHttp: KnownCause = {
   pattern: /server gave HTTP response to HTTPS client/,
   messages: {
     en: () => ({
-      what: 'The registry answers without TLS',
+      what: 'The registry does not use TLS',
       remedies: ['Allow plain HTTP in the settings (`registry.plainHttp`), or give the registry a certificate'],
     }),
     zh: () => ({ what: '镜像仓库未使用 TLS', remedies: ['在配置中注明（`registry.plainHttp`），或为镜像仓库配置证书'] }),
@@ -129,10 +129,10 @@ export const registryRefuses: KnownCause = {
   pattern: /pull access denied|insufficient_scope: authorization failed|failed to authorize: .{0,300}401 Unauthorized/,
   messages: {
     en: () => ({
-      what: 'The registry denies the pull: the image does not exist, or the login is refused',
+      what: 'The registry denied the pull: the image does not exist, or the credentials were rejected',
       remedies: [
-        'Check whether the image is in the registry, in the project that the settings name (`registry.project`)',
-        'Check that the login has pull access (`registry.login`)',
+        'Check that the image exists in the configured registry project (`registry.project`)',
+        'Check that the registry credentials have pull access (`registry.login`)',
       ],
     }),
     zh: () => ({
@@ -155,7 +155,10 @@ export const sandboxImageMissing: KnownCause = {
   messages: {
     en: (image = '') => ({
       what: `The image ${image} is not on the host`,
-      remedies: ['Resume the run: it imports missing images again', 'If it happens again, see what removes images from the host'],
+      remedies: [
+        'Resume the run: it imports missing images again',
+        'If it happens again, find out what deletes images on the host',
+      ],
     }),
     zh: (image = '') => ({
       what: `主机上没有镜像 ${image}`,
@@ -203,10 +206,10 @@ export const runtimeUnreachable: KnownCause = {
     /^(?!.*(?:container factory)).*?(?:dial unix (\/[\w.\/-]{1,200}containerd\.sock): connect: (?:no such file or directory|connection refused))/,
   messages: {
     en: (socket = '') => ({
-      what: `containerd does not answer at ${socket}`,
+      what: `containerd is not responding at ${socket}`,
       remedies: [
         'Check its log for why it is down',
-        'If it runs, the client uses the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
+        'If it is running, the client is using the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
       ],
     }),
     zh: (socket = '') => ({

@@ -7,7 +7,7 @@ export const routerIdTaken: KnownCause = {
   pattern: /ip address associated with VRID (\d{1,3}) not present in MASTER advert/,
   messages: {
     en: (id = '') => ({
-      what: `Another VRRP group in this network uses the virtual router ID ${id} too`,
+      what: `Another VRRP group on this network also uses virtual router ID ${id}`,
       remedies: [
         'Change the ID of the other group: the cluster’s ID is fixed once its first master is deployed',
         {
@@ -41,7 +41,7 @@ export const nicMissing: KnownCause = {
   messages: {
     en: (nic = '') => ({
       what: `The NIC ${nic} does not exist on the host`,
-      remedies: ['If the NIC was renamed, check the hosts again and resume the run: this updates the NIC name'],
+      remedies: ['If the NIC was renamed, rerun the preflight checks and resume the run to pick up the new name'],
     }),
     zh: (nic = '') => ({
       what: `主机上不存在网卡 ${nic}`,

@@ -12,8 +12,8 @@ export const etcdFull: KnownCause = {
     en: () => ({
       what: 'The etcd database has reached its quota and rejects writes',
       remedies: [
-        { cli: 'Defragment etcd: barque etcd defrag', ui: 'Defragment etcd on the page “Overview”' },
-        'Find out what fills it: often events, or objects that an operator keeps creating',
+        { cli: 'Defragment etcd: barque etcd defrag', ui: 'Defragment etcd on the “Overview” page' },
+        'Find out what is filling the database: often Events, or objects that a controller keeps creating',
       ],
     }),
     zh: () => ({
@@ -35,11 +35,11 @@ export const etcdDataDamaged: KnownCause = {
     /wal(?:pb)?: crc mismatch|wal: file not found|recovering backend from snapshot error|failed to (?:read|repair) WAL|read wal error .{0,200}cannot be repaired|wal: max entry size limit exceeded|failed to recover v3 backend from snapshot|(?:tocommit\(|state\.commit )\d{1,20}\)? is out of range|failed to open database.{0,300}(?:invalid database|checksum error|version mismatch|file size too small)|freepages: failed to get all reachable pages|panic: (?:invalid freelist page|invalid page type|assertion failed: Page expected to be)/,
   messages: {
     en: () => ({
-      what: 'The data of this etcd member is damaged',
+      what: 'This etcd member’s data is corrupt',
       remedies: [
         {
-          cli: 'While the other members are healthy: run `barque repair`, which rebuilds this member',
-          ui: 'While the other members are healthy: choose “Repair”, which rebuilds this member',
+          cli: 'If the other members are healthy, run `barque repair` to rebuild this member',
+          ui: 'If the other members are healthy, click “Repair” to rebuild this member',
         },
         'If quorum is permanently lost, restore a snapshot. Do not wipe the data of more than one member',
       ],
@@ -69,12 +69,12 @@ export const etcdDataGone: KnownCause = {
         'If its disk is just not mounted, mount it and resume the run',
         {
           cli: 'Otherwise run `barque repair`, which rebuilds the member from the others',
-          ui: 'Otherwise choose “Repair”, which rebuilds the member from the others',
+          ui: 'Otherwise, click “Repair” to rebuild the member from the others',
         },
       ],
     }),
     zh: () => ({
-      what: '此 etcd 成员的数据已丢失，而集群仍记得它',
+      what: '此 etcd 成员的数据已丢失，但仍在成员列表中',
       remedies: [
         '如果只是磁盘未挂载：挂载后继续运行',
         { cli: '否则执行 `barque repair`，从其他成员重建此成员', ui: '否则选择“修复”，从其他成员重建此成员' },
@@ -91,11 +91,11 @@ export const etcdClusterIdMismatch: KnownCause = {
   pattern: /cluster ID mismatch/,
   messages: {
     en: () => ({
-      what: 'Members of two different etcd clusters connect to each other',
+      what: 'etcd cluster ID mismatch: members of two different clusters are connecting to each other',
       remedies: [
         {
-          cli: 'One of the masters has data of another cluster: compare `barque status` of each',
-          ui: 'One of the masters has data of another cluster: see the page “Overview”',
+          cli: 'One master has another cluster’s etcd data: compare the masters in `barque status`',
+          ui: 'One master has another cluster’s etcd data: see the “Overview” page',
         },
         'Do not wipe any data until you know which cluster is in use',
       ],
@@ -124,7 +124,7 @@ export const etcdMembersDiffer: KnownCause = {
       remedies: [
         {
           cli: 'Check the member list (`barque status`), and remove members that no longer exist',
-          ui: 'Check the member list on the page “Overview”, and remove members that no longer exist',
+          ui: 'Check the member list on the “Overview” page, and remove members that no longer exist',
         },
         'Then resume the run: it rewrites the member’s configuration',
       ],
@@ -136,7 +136,7 @@ export const etcdMembersDiffer: KnownCause = {
           cli: '查看集群列出的成员（`barque status`），移除已不存在的成员',
           ui: '在“概览”页面查看成员，移除已不存在的成员',
         },
-        '然后继续运行：会重新告知该成员',
+        '然后继续运行：会重写该成员的配置',
       ],
     }),
   },
@@ -166,7 +166,7 @@ export const etcdDowngrade: KnownCause = {
   pattern: /cluster cannot be downgraded|invalid downgrade/,
   messages: {
     en: () => ({
-      what: 'This etcd is older than the one that wrote the data',
+      what: 'This etcd version is older than the one that wrote the data',
       remedies: ['Choose a bundle with at least the cluster’s etcd version'],
     }),
     zh: () => ({ what: '此 etcd 的版本低于写入数据的版本', remedies: ['选用 etcd 版本不低于集群现有版本的离线包'] }),
@@ -185,10 +185,10 @@ export const etcdCertificateRefused: KnownCause = {
       what: 'etcd members reject each other’s certificates',
       remedies: [
         {
-          cli: 'Compare the certificates of the masters (`barque certs list`): all must be signed by the same CA and name the current addresses',
-          ui: 'Compare the certificates of the masters on the page “Certificates”: all must be signed by the same CA and name the current addresses',
+          cli: 'Compare the certificates of the masters (`barque certs list`): all must be signed by the same CA and include the current addresses',
+          ui: 'Compare the certificates of the masters on the “Certificates” page: all must be signed by the same CA and include the current addresses',
         },
-        'Check whether the clocks of the masters agree',
+        'Check that the masters’ clocks are in sync',
       ],
     }),
     zh: () => ({
@@ -211,10 +211,10 @@ export const etcdSlowDisk: KnownCause = {
   pattern: /leader failed to send out heartbeat on time|failed to send out heartbeat on time|slow fdatasync/,
   messages: {
     en: () => ({
-      what: 'The disk of etcd is too slow',
+      what: 'The etcd disk is too slow',
       remedies: [
         'Put etcd on a dedicated disk, ideally an SSD; writes should take less than 10 ms',
-        'See what else keeps the disk busy',
+        'Check what else is causing I/O on that disk',
       ],
     }),
     zh: () => ({
@@ -240,7 +240,7 @@ export const etcdNoQuorum: KnownCause = {
       ],
     }),
     zh: () => ({
-      what: 'etcd 多数成员不可用',
+      what: 'etcd 失去法定人数（quorum）',
       remedies: ['启动失联的 master，并确认它们能通过 2380 端口互相访问', '不要清空任何成员的数据'],
     }),
   },

@@ -9,8 +9,8 @@ export const releasePending: KnownCause = {
     en: () => ({
       what: 'An earlier Helm operation on this release is still pending, and may have been interrupted',
       remedies: [
-        'If nobody else is working on it, undo that change with `helm rollback`, or a first installation with `helm uninstall`',
-        'Then continue the run',
+        'If nobody else is working on it, run `helm rollback`, or `helm uninstall` if it was the first install',
+        'Then resume the run',
       ],
     }),
     zh: () => ({

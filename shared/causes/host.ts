@@ -7,7 +7,7 @@ export const inotifyLimit: KnownCause = {
   pattern: /(?:inotify_init1?|fsnotify watcher): too many open files|inotify_add_watch .{1,500}: no space left on device/,
   messages: {
     en: () => ({
-      what: 'The host has used up its inotify watchers',
+      what: 'The host has reached its inotify limit',
       remedies: ['Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`'],
     }),
     zh: () => ({
@@ -25,8 +25,8 @@ export const diskFull: KnownCause = {
   pattern: /^(?!.*(?:inotify|\/sys\/fs\/cgroup)).*no space left on device/i,
   messages: {
     en: () => ({
-      what: 'A disk of the host is full',
-      remedies: ['See which file system is full and what has filled it, and free space there'],
+      what: 'A disk on the host is full',
+      remedies: ['Find the full file system and what is filling it, and free up space'],
     }),
     zh: () => ({ what: '主机磁盘已满', remedies: ['查看哪个文件系统已满、被什么占用，并释放空间'] }),
   },
@@ -41,11 +41,8 @@ export const readOnly: KnownCause = {
   pattern: /^(?!.*(?: \/(?:proc|sys|tmp)\/|rootfs)).*?(?:Remounting filesystem read-only|: read-only file system)/i,
   messages: {
     en: () => ({
-      what: 'A file system of the host is read-only',
-      remedies: [
-        'Look in the kernel log for an error of the disk or of the file system',
-        'Repair the file system, and restart the host',
-      ],
+      what: 'A file system on the host is read-only',
+      remedies: ['Check the kernel log for disk or file system errors', 'Repair the file system, and restart the host'],
     }),
     zh: () => ({ what: '主机的文件系统为只读', remedies: ['在内核日志中查找磁盘或文件系统错误', '修复文件系统并重启主机'] }),
   },
@@ -62,7 +59,7 @@ export const diskFails: KnownCause = {
   messages: {
     en: () => ({
       what: 'A host disk is failing',
-      remedies: ['Look in the kernel log for the disk, and replace it', 'On a virtual machine, ask the storage administrator'],
+      remedies: ['Identify the disk in the kernel log, and replace it', 'On a virtual machine, ask the storage administrator'],
     }),
     zh: () => ({ what: '主机磁盘发生故障', remedies: ['在内核日志中找出该磁盘并更换', '如果是虚拟机，请联系底层存储的管理员'] }),
   },
@@ -81,7 +78,7 @@ export const outOfMemory: KnownCause = {
     }),
     zh: (name = '') => ({
       what: `主机内存耗尽（${name}）`,
-      remedies: ['查看内存被什么占用，停止不属于此处的程序', '或者增加主机内存'],
+      remedies: ['查看内存被什么占用，停止不需要的进程', '或者增加主机内存'],
     }),
   },
   commands: () => ['free -h', 'ps -eo rss,pid,args --sort -rss | head'],
@@ -98,12 +95,12 @@ export const killed: KnownCause = {
   pattern: /^(?!.*(?:context (?:deadline|canceled)|timed out)).*?(?:exit(?:ed with)? status 137\b|signal: killed|status=9\/KILL)/,
   messages: {
     en: () => ({
-      what: 'The program was killed, most likely for lack of memory',
+      what: 'The process was killed, most likely by the OOM killer',
       remedies: ['Look in the kernel log for “Out of memory”', 'Give the host more memory, or stop unneeded processes'],
     }),
     zh: () => ({
       what: '程序被强制终止，很可能是内存不足',
-      remedies: ['在内核日志中查找“Out of memory”', '增加主机内存，或停止不属于此处的程序'],
+      remedies: ['在内核日志中查找“Out of memory”', '增加主机内存，或停止不需要的进程'],
     }),
   },
   commands: () => ['journalctl --dmesg --grep "out of memory"', 'free -h'],
@@ -120,7 +117,7 @@ export const execDenied: KnownCause = {
     /(?:Failed at step EXEC spawning|Failed to locate executable) ([\w.\/-]{1,200}): Permission denied|fork\/exec ([\w.\/-]{1,200}): permission denied/,
   messages: {
     en: (path = '') => ({
-      what: `The host forbids starting ${path}`,
+      what: `The host denied execution of ${path}`,
       remedies: [
         'Check whether SELinux or fapolicyd denied it, and allow it there',
         'Check whether the file system is mounted with `noexec`, and remove that option',
@@ -165,10 +162,10 @@ export const wrongArchitecture: KnownCause = {
   pattern: /^(?!.*(?:could not insert)).*?(?:exec format error|no match for platform in manifest)/i,
   messages: {
     en: () => ({
-      what: 'A program or image is for another processor architecture',
+      what: 'A binary or image was built for a different CPU architecture',
       remedies: [
         'Check the host’s architecture (`uname -m`), and choose a bundle that was built for it',
-        'If they match, the host lost power while images were unpacked: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run',
+        'If the architecture matches, the host lost power while images were being unpacked: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run',
       ],
     }),
     zh: () => ({
@@ -189,7 +186,7 @@ export const oldProcessor: KnownCause = {
     /CPU does not support x86-64-(v[234])|can only be run on AMD64 processors with (v[234]) microarchitecture|CPU ISA level is lower than required/,
   messages: {
     en: (level = '') => ({
-      what: `The processor lacks instructions that a program or image needs${level && ` (x86-64-${level})`}`,
+      what: `The CPU lacks instructions that a binary or image needs${level && ` (x86-64-${level})`}`,
       remedies: [
         'On a virtual machine, change its CPU type from kvm64 or qemu64 to host, or raise the EVC mode on VMware; then power it off and on',
         'On an old server, choose an image that is built for it',
@@ -214,10 +211,10 @@ export const cgroupControllerMissing: KnownCause = {
     /missing required cgroups: (\w[\w ]{0,80})|Cgroup subsystem not mounted: \[(\w[\w ]{0,80})\]|[Ff]ailed to find subsystem mount for required subsystem: (\w{1,20})|\/sys\/fs\/cgroup\/kubepods(?:\.slice)?\/(cpu|memory|pids)\.(?:weight|max): no such file/,
   messages: {
     en: (controllers = '') => ({
-      what: `The kernel does not offer a cgroup controller that Kubernetes needs: ${controllers}`,
+      what: `The kernel does not provide a cgroup controller that Kubernetes needs: ${controllers}`,
       remedies: [
         'Remove `cgroup_disable=` from the kernel command line, or add `cgroup_enable=memory` for the memory controller, and restart the host',
-        'If the kernel was built without it, install the distribution’s usual kernel. A real-time process can also keep the cpu controller off',
+        'If the kernel was built without it, install the distribution’s standard kernel. A real-time process can also prevent the cpu controller from being enabled',
       ],
     }),
     zh: (controllers = '') => ({
@@ -266,7 +263,7 @@ export const iptablesMissing: KnownCause = {
     en: (table = '') => ({
       what: `The kernel lacks the iptables table ${table}`,
       remedies: [
-        'Load the iptables modules; a run loads the modules that it needs',
+        'Load the iptables kernel modules; Barque also loads them when it deploys',
         'If the host has only nftables, install `iptables-nft`',
       ],
     }),
@@ -330,7 +327,7 @@ export const requestsViaProxy: KnownCause = {
         : 'Requests probably go through a proxy that does not forward them',
       remedies: [
         'Find where the proxy is set on the host: in the environment of systemd, in a drop-in of the unit, or in /etc/environment',
-        'Remove it, or add the nodes, the endpoint, the registry and the pod and service networks to `NO_PROXY`; then restart the service',
+        'Remove it, or add the nodes, the API endpoint, the registry and the pod and service CIDRs to `NO_PROXY`; then restart the service',
       ],
     }),
     zh: (proxy = '') => ({
@@ -354,7 +351,7 @@ export const clockBehind: KnownCause = {
   pattern: /not yet valid: current time \S{1,40} is before|the certificate is not valid yet/,
   messages: {
     en: () => ({
-      what: 'The clock of the host is behind',
+      what: 'The host’s clock is behind',
       remedies: [
         'Synchronise all hosts with the same NTP servers (`time.servers`)',
         'Check on the host whether its clock is synchronised',
@@ -375,12 +372,12 @@ export const certificateExpired: KnownCause = {
   pattern: /not yet valid: current time \S{1,40} is after (\d{4}-\d\d-\d\d)/,
   messages: {
     en: (day = '') => ({
-      what: `A certificate has expired on ${day}`,
+      what: `A certificate expired on ${day}`,
       remedies: [
-        'Check whether the clock of the host is right',
+        'Check that the host’s clock is correct',
         {
           cli: 'Then renew the certificates: `barque certs renew`',
-          ui: 'Then renew the certificates on the page “Certificates”',
+          ui: 'Then renew the certificates on the “Certificates” page',
         },
       ],
     }),
@@ -399,8 +396,8 @@ export const portInUse: KnownCause = {
   pattern: /\[ERROR Port-(\d{1,5})\]|:(\d{1,5}): bind: address already in use/,
   messages: {
     en: (port = '') => ({
-      what: `Port ${port} is taken by another program`,
-      remedies: ['Find that program, and stop it or move it to another port'],
+      what: `Port ${port} is in use by another process`,
+      remedies: ['Find that process, and stop it or move it to another port'],
     }),
     zh: (port = '') => ({ what: `端口 ${port} 已被其他程序占用`, remedies: ['查看占用者，停止该程序或让其使用其他端口'] }),
   },

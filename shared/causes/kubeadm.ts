@@ -5,8 +5,8 @@ import type { KnownCause } from './known-cause.ts';
 /** The remedies for an invalid flag or feature gate. It comes from the spec's `merge` overrides, or from a file on the host. */
 const mergeRemedies = {
   en: [
-    'Look for it below `merge` in the spec, and remove or correct it',
-    'For the kubelet, look also at `KUBELET_EXTRA_ARGS` in `/etc/default/kubelet` and `/etc/sysconfig/kubelet`',
+    'Find it under `merge` in the cluster spec, and remove or correct it',
+    'For the kubelet, also check `KUBELET_EXTRA_ARGS` in `/etc/default/kubelet` and `/etc/sysconfig/kubelet`',
   ],
   zh: [
     '在配置的 `merge` 中查找，并删除或更正',
@@ -86,7 +86,7 @@ export const hostTooSmall: KnownCause = {
     /\[ERROR (?:NumCPU|Mem)\]: the (?:number of available CPUs|system RAM) .{1,60} is less than the (?:required|minimum) (\d{1,6}(?: MB)?)/,
   messages: {
     en: (minimum = '') => ({
-      what: `The host is too small for a master: at least ${minimum} needed`,
+      what: `The host does not meet the minimum requirements for a master: ${minimum}`,
       remedies: ['Add CPUs or memory to the host, or use another host as a master'],
     }),
     zh: (minimum = '') => ({
@@ -103,10 +103,10 @@ export const clusterLeftovers: KnownCause = {
   pattern: /\[ERROR (?:File|Dir)Available-[^\]]{1,200}\]: (\/[\w.\/-]{1,200}) (?:already exists|is not empty)/,
   messages: {
     en: (path = '') => ({
-      what: `The host was part of a cluster before: ${path} is still there`,
+      what: `The host belonged to a previous cluster: ${path} still exists`,
       remedies: [
-        'Make sure that nobody needs that cluster; its data is on this host',
-        'Then reset the host as its installer says (`kubeadm reset`), and resume the run',
+        'Make sure that cluster is no longer needed: its data is on this host',
+        'Then reset the host with the tool that installed it (`kubeadm reset`), and resume the run',
       ],
     }),
     zh: (path = '') => ({
@@ -123,8 +123,8 @@ export const nodeNameTaken: KnownCause = {
   pattern: /a Node with name "([\w.-]{1,253})" and status "Ready" already exists in the cluster/,
   messages: {
     en: (name = '') => ({
-      what: `Another node of the cluster is called ${name}`,
-      remedies: ['Give this host another name (`hostname`): names of nodes are unique'],
+      what: `A node named ${name} already exists in the cluster`,
+      remedies: ['Give this host a different name (`hostname`): node names must be unique'],
     }),
     zh: (name = '') => ({
       what: `集群中已有名为 ${name} 的节点`,
@@ -144,14 +144,14 @@ export const tokenExpired: KnownCause = {
     /(?:could not find a JWS signature in the cluster-info ConfigMap|there is no JWS signed token in the cluster-info ConfigMap)/i,
   messages: {
     en: () => ({
-      what: 'The bootstrap token of this join is not valid',
+      what: 'The bootstrap token used for the join is invalid or expired',
       remedies: [
         'Resume the run: it joins with a new token',
-        'If it happens again, see whether `kube-controller-manager` runs on the masters: it signs the tokens',
+        'If it happens again, check that `kube-controller-manager` is running on the masters: it signs the tokens',
       ],
     }),
     zh: () => ({
-      what: '集群不认识此次加入所用的令牌',
+      what: '此次加入所用的引导令牌无效或已过期',
       remedies: [
         '继续运行：会使用新令牌加入',
         '如果再次发生，检查各 master 上的 `kube-controller-manager` 是否在运行：令牌由它签名',
@@ -168,9 +168,9 @@ export const etcdLearnerStuck: KnownCause = {
     /error (?:execution phase|creating local etcd static pod).{1,400}can only promote a learner member|^etcdserver: can only promote a learner member/,
   messages: {
     en: () => ({
-      what: 'The new etcd member did not start, or does not reach the other members',
+      what: 'The new etcd member did not start, or cannot reach the other members',
       remedies: [
-        'Read the log of etcd on the joining master',
+        'Check the etcd log on the joining master',
         'Open port 2380 between the masters in both directions, then resume the run',
       ],
     }),
@@ -209,7 +209,7 @@ export const kubeletUnhealthy: KnownCause = {
   pattern:
     /\[kubelet-check\] The kubelet is not healthy after|failed while waiting for the kubelet to start|The HTTP call equal to 'curl -sSL http:\/\/\S{1,60}\/healthz' returned error/,
   messages: {
-    en: () => ({ what: 'The kubelet does not start', remedies: ['Look in its log for the reason'] }),
+    en: () => ({ what: 'The kubelet fails to start', remedies: ['Check the kubelet’s log for the cause'] }),
     zh: () => ({ what: 'kubelet 未能启动', remedies: ['在其日志中查找原因'] }),
   },
   commands: () => ['journalctl --unit kubelet --lines 100 --no-pager'],
@@ -226,7 +226,7 @@ export const controlPlaneUnhealthy: KnownCause = {
     /^\s{0,8}timed out waiting for the condition|error execution phase wait-control-plane.{1,200}timed out waiting for the condition|failed while waiting for the control plane to start(?::.{0,1500}?(kube-apiserver) check failed|: \[?(kube-[a-z-]{1,30}) check failed)?|\[api-check\] The API server is not healthy after|\[control-plane-check\] (kube-[a-z-]{1,30}) is not healthy after/,
   messages: {
     en: (component = '') => ({
-      what: `${component || 'A component of the control plane'} does not come up`,
+      what: `${component || 'A control plane component'} fails to start`,
       remedies: ['Check its container’s exit status and last log lines'],
     }),
     zh: (component = '') => ({

@@ -5,7 +5,7 @@ import type { KnownCause } from './known-cause.ts';
 
 /** The remedy "run a repair", for node files that were deleted, or emptied by a full disk or a power cut. */
 const repairAdvice = {
-  en: (effect: string): FrontEndMessage => ({ cli: `Run \`barque repair\`: ${effect}`, ui: `Press “Repair”: ${effect}` }),
+  en: (effect: string): FrontEndMessage => ({ cli: `Run \`barque repair\`: ${effect}`, ui: `Click “Repair”: ${effect}` }),
   zh: (effect: string): FrontEndMessage => ({ cli: `运行 \`barque repair\`：${effect}`, ui: `点击“修复”：${effect}` }),
 };
 
@@ -18,7 +18,7 @@ export const configMissing: KnownCause = {
     en: () => ({
       what: 'The kubelet’s configuration file is missing',
       remedies: [
-        repairAdvice.en('it restores the file on a joined node'),
+        repairAdvice.en('it restores the file if the node has already joined'),
         'If the host was still joining, resume the run instead',
       ],
     }),
@@ -37,7 +37,10 @@ export const configDamaged: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
-      remedies: [repairAdvice.en('it restores the file if empty, and reports manual edits'), 'Check that the disk is not full'],
+      remedies: [
+        repairAdvice.en('it restores the file if it is empty, and reports manual edits'),
+        'Check that the disk is not full',
+      ],
     }),
     zh: () => ({
       what: 'kubelet 的配置文件为空或已损坏',
@@ -71,11 +74,11 @@ export const clientCertificateExpired: KnownCause = {
     en: (day = '') => ({
       what: `The kubelet’s client certificate expired on ${day}`,
       remedies: [
-        'Check first that the clock of the host is right',
+        'First check that the host’s clock is correct',
         repairAdvice.en('the kubelet gets a new certificate'),
         {
           cli: 'If control plane certificates have also expired, run `barque certs renew`',
-          ui: 'If control plane certificates have also expired, renew them on the page “Certificates”',
+          ui: 'If control plane certificates have also expired, renew them on the “Certificates” page',
         },
       ],
     }),
@@ -138,7 +141,7 @@ export const manifestDamaged: KnownCause = {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
       remedies: [
-        repairAdvice.en('it restores a cluster manifest if empty, and reports manual edits'),
+        repairAdvice.en('it restores an empty control plane manifest, and reports manual edits'),
         'Move any other file out of that directory',
       ],
     }),
@@ -162,8 +165,8 @@ export const resolverFileGone: KnownCause = {
       remedies: [
         path.startsWith('/etc/barque/')
           ? repairAdvice.en('it restores the file')
-          : 'Start the service that writes it, usually systemd-resolved, or create it with the nameservers of the site',
-        'Or name another file in `merge.kubeadm.kubelet.resolvConf`',
+          : 'Start the service that writes it, usually systemd-resolved, or create it with the site’s nameservers',
+        'Or set `merge.kubeadm.kubelet.resolvConf` to another file',
       ],
     }),
     zh: (path = '') => ({
@@ -186,10 +189,10 @@ export const swapOn: KnownCause = {
   pattern: /running with swap on is not supported/i,
   messages: {
     en: () => ({
-      what: 'Swap is on',
+      what: 'Swap is enabled',
       remedies: [
         'Resume the run: it turns swap off',
-        'If swap returns, remove it from `/etc/fstab` and from the systemd units (`systemctl --type swap`)',
+        'If swap is enabled again, remove it from `/etc/fstab` and from the systemd units (`systemctl --type swap`)',
       ],
     }),
     zh: () => ({
@@ -209,7 +212,7 @@ export const cgroupDriver: KnownCause = {
     en: (kubelet = '', runtime = '') => ({
       what: `The kubelet uses the cgroup driver ${kubelet}, but the container runtime uses ${runtime}`,
       remedies: [
-        'Find out who changed `/var/lib/kubelet/config.yaml` or the configuration of containerd',
+        'Find out who changed `/var/lib/kubelet/config.yaml` or containerd’s configuration',
         'Both must be `systemd`; resume the run, which restores Barque’s files',
       ],
     }),
@@ -231,7 +234,7 @@ export const cgroupV1: KnownCause = {
   pattern: /kubelet is configured to not run on a host using cgroup v1/,
   messages: {
     en: () => ({
-      what: 'The host uses cgroup v1, and this Kubernetes needs v2',
+      what: 'The host uses cgroup v1, and this Kubernetes version requires v2',
       remedies: [
         'Switch the host to cgroup v2 (kernel parameter `systemd.unified_cgroup_hierarchy=1`) and restart it',
         'Or keep cgroup v1: set `merge.kubeadm.kubelet.failCgroupV1` to false',
@@ -255,7 +258,7 @@ export const mountTableUnreadable: KnownCause = {
   pattern: /wrong number of fields \(expected 6, got \d{1,3}\)/,
   messages: {
     en: () => ({
-      what: 'The kubelet cannot read a line of /proc/mounts',
+      what: 'The kubelet cannot parse a line in /proc/mounts',
       remedies: [
         'Find the mount whose line does not have six fields; often it is a network share with a space in its options',
         'Unmount it, or mount it without the space, and restart the kubelet',
@@ -280,7 +283,7 @@ export const hostRenamed: KnownCause = {
     /node \\?"(\w[\w.-]{0,252})\\?" (?:is not allowed to|cannot) modify node \\?"(\w[\w.-]{0,252})|node '(\w[\w.-]{0,252})' cannot read '(\w[\w.-]{0,252})', only its own Node object/,
   messages: {
     en: (before = '', now = '') => ({
-      what: `The host name is now ${now}, but its node name is ${before}`,
+      what: `The hostname is now ${now}, but the node is registered as ${before}`,
       remedies: [
         `Rename the host to ${before}, and restart the kubelet`,
         'To rename a node, remove it from the cluster and rejoin it',
@@ -302,7 +305,7 @@ export const checkpointDamaged: KnownCause = {
     /could not restore state from checkpoint: (?!configured policy)(?:.{1,400}checkpoint file \\{0,3}"(\/[\w.\/-]{1,200}_state))?/,
   messages: {
     en: (path = '') => ({
-      what: `A state file of the kubelet is damaged${path && `: ${path}`}`,
+      what: `A kubelet checkpoint file is corrupt${path && `: ${path}`}`,
       remedies: [
         'Rename the file named in its log, and restart the kubelet, which recreates it',
         'If pods on this node have exclusive CPUs or memory, drain it first',
@@ -324,7 +327,7 @@ export const imagesNotFreed: KnownCause = {
     /failed to garbage collect required amount of images|Insufficient free disk space on the node's image filesystem|Failed to free sufficient space by deleting unused images/i,
   messages: {
     en: () => ({
-      what: 'The image file system is nearly full, and deleting unused images did not help',
+      what: 'The image file system is nearly full, and image garbage collection did not free enough space',
       remedies: [
         'Find what else fills it, such as logs, volumes or other files, and free space; or enlarge the disk',
         'Do so soon: the kubelet deletes every image that is not in use, and without a registry it cannot pull them again',
@@ -349,8 +352,10 @@ export const diskPressure: KnownCause = {
     /The node was low on resource: (ephemeral-storage|nodefs|imagefs|inodes)|node (?:has|had) conditions?: \[DiskPressure\]|KubeletHasDiskPressure/,
   messages: {
     en: () => ({
-      what: 'The disk of the node is nearly full: pods are being evicted',
-      remedies: ['Free space where `/var/lib/kubelet` and `/var/lib/barque/containerd` are; the kubelet needs 10 to 15 % free'],
+      what: 'The node is under disk pressure: pods are being evicted',
+      remedies: [
+        'Free up space on the file systems of `/var/lib/kubelet` and `/var/lib/barque/containerd`; the kubelet needs 10 to 15 % free',
+      ],
     }),
     zh: () => ({
       what: '节点磁盘即将用尽：Pod 正被驱逐',
@@ -367,8 +372,8 @@ export const memoryPressure: KnownCause = {
   pattern: /The node was low on resource: memory|node (?:has|had) conditions?: \[MemoryPressure\]|KubeletHasInsufficientMemory/,
   messages: {
     en: () => ({
-      what: 'The node is low on memory: pods are being evicted',
-      remedies: ['See what uses the memory, or give the node more'],
+      what: 'The node is under memory pressure: pods are being evicted',
+      remedies: ['Find out what is using the memory, or add memory to the node'],
     }),
     zh: () => ({ what: '节点内存几乎耗尽：Pod 正被驱逐', remedies: ['查看内存被什么占用，或为节点增加内存'] }),
   },
@@ -383,7 +388,7 @@ export const runtimeHangs: KnownCause = {
   pattern: /PLEG is not healthy: pleg was last seen active/,
   messages: {
     en: () => ({
-      what: 'The container runtime of the node hangs',
+      what: 'The node’s container runtime is not responding',
       remedies: [
         'Check whether the host is overloaded or its disk slow',
         'Restart the container runtime; running containers are not affected',
@@ -407,8 +412,8 @@ export const nodeNotReporting: KnownCause = {
   pattern: /Kubelet stopped posting node status/,
   messages: {
     en: () => ({
-      what: 'The node has stopped reporting: it is off, disconnected, or its kubelet does not run',
-      remedies: ['Check whether the host is running and reachable', 'Check on the host whether the kubelet runs'],
+      what: 'The kubelet stopped posting node status: the host is down or disconnected, or the kubelet is not running',
+      remedies: ['Check whether the host is running and reachable', 'Check that the kubelet is running on the host'],
     }),
     zh: () => ({
       what: '节点已停止上报：主机关机、断网，或 kubelet 未运行',

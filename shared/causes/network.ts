@@ -7,8 +7,8 @@ export const staleBridgeAddress: KnownCause = {
   pattern: /\\{0,3}"(cni0|cbr0|kube-bridge)\\{0,3}" already has an IP address different from ([\d.]{7,15}\/\d{1,2})/,
   messages: {
     en: (bridge = '', expected = '') => ({
-      what: `The bridge ${bridge} has the address of an earlier pod network, and not ${expected}`,
-      remedies: ['Remove the bridge: it is recreated with the next pod of the node'],
+      what: `The bridge ${bridge} has an address from a previous pod CIDR instead of ${expected}`,
+      remedies: ['Delete the bridge: it is recreated when the next pod starts on the node'],
     }),
     zh: (bridge = '', expected = '') => ({
       what: `网桥 ${bridge} 仍使用先前 Pod 网络的地址，而不是 ${expected}`,
@@ -46,7 +46,7 @@ export const podCidrsExhausted: KnownCause = {
   pattern: /no remaining CIDRs left to allocate|CIDRNotAvailable/,
   messages: {
     en: () => ({
-      what: 'The pod network is too small for so many nodes',
+      what: 'The cluster’s pod CIDR is too small for this number of nodes',
       remedies: [
         'Each node takes a /24 of it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger one',
       ],
@@ -65,7 +65,7 @@ export const flannelSubnetMismatch: KnownCause = {
   pattern: /subnet \\{0,3}"([\d.\/]{9,18})\\{0,3}" specified in the flannel net config doesn't contain \\{0,3}"([\d.\/]{9,18})/,
   messages: {
     en: (network = '', range = '') => ({
-      what: `Flannel’s manifest has the network ${network}, but the node’s pod range is ${range}`,
+      what: `Flannel’s manifest has the network ${network}, but the node’s pod CIDR is ${range}`,
       remedies: [
         'In your manifest, set `Network` in net-conf.json to the value of `network.podSubnet`, rebuild the bundle, and deploy with it',
       ],
@@ -107,7 +107,7 @@ export const vxlanMissing: KnownCause = {
   pattern: /Error registering network: operation not supported|VXLAN init: operation not supported/,
   messages: {
     en: () => ({
-      what: 'The kernel of the node has no VXLAN',
+      what: 'The node’s kernel does not support VXLAN',
       remedies: [
         'Install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`) and load `vxlan`',
         'Or, if all nodes are in one subnet, use Flannel’s host-gw backend, which needs no VXLAN',
@@ -133,7 +133,7 @@ export const podAddressesExhausted: KnownCause = {
   pattern: /no IP addresses available in range set: ([\d.]{7,15}-[\d.]{7,15})/,
   messages: {
     en: (range = '') => ({
-      what: `The node has no pod address left in ${range}`,
+      what: `The node has no free pod IPs left in ${range}`,
       remedies: [
         'Addresses of deleted pods were not released: drain the node, remove the files in `/var/lib/cni/networks`, and restart it',
       ],
@@ -153,10 +153,10 @@ export const noNameserver: KnownCause = {
   pattern: /plugin\/forward: no nameservers found/,
   messages: {
     en: () => ({
-      what: 'CoreDNS does not start: its node has no nameserver',
+      what: 'CoreDNS fails to start: its node has no nameserver configured',
       remedies: [
         'Add one to the host’s `/etc/resolv.conf`; if the site has none, use the node’s own address',
-        'Then delete the pod of CoreDNS: the new one reads the file again',
+        'Then delete the CoreDNS pod, so that its replacement reads the updated file',
       ],
     }),
     zh: () => ({
@@ -208,10 +208,10 @@ export const servicesUnreachable: KnownCause = {
     /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
   messages: {
     en: (address = '') => ({
-      what: `Pods of this node do not reach the API at its service address${address && ` (${address})`}`,
+      what: `Pods on this node cannot reach the API server through its Service IP${address && ` (${address})`}`,
       remedies: [
-        'Check whether `kube-proxy` runs on the node and what it logs: it sets up that address. On an overloaded host it may get no processor time',
-        'Check whether a firewall of the host drops traffic of the pod network: firewalld, or rules for FORWARD',
+        'Check that `kube-proxy` is running on the node, and check its log. On an overloaded host it may be starved of CPU',
+        'Check whether the host’s firewall drops pod traffic: firewalld, or rules in the FORWARD chain',
       ],
     }),
     zh: (address = '') => ({
@@ -237,7 +237,7 @@ export const flannelNotRunning: KnownCause = {
   pattern: /open \/run\/flannel\/subnet\.env: no such file or directory/,
   messages: {
     en: () => ({
-      what: 'Flannel does not run on the node',
+      what: 'Flannel is not running on the node',
       remedies: ['Check the log of its pod on that node, in the namespace `kube-flannel`'],
     }),
     zh: () => ({
@@ -279,9 +279,9 @@ export const upstreamDns: KnownCause = {
     /(?:plugin\/errors: |unreachable backend: ).{0,400}?(?:->|dial (?:tcp|udp) )\[?([\da-f.:]{3,45})\]?:53: (?:i\/o timeout|(?:read|write|connect): (?:connection refused|no route to host|network is unreachable))/,
   messages: {
     en: (address = '') => ({
-      what: `The nameserver ${address} does not answer CoreDNS`,
+      what: `The upstream nameserver ${address} does not respond to CoreDNS`,
       remedies: [
-        'Only names outside the cluster need it. Set a working one in `/etc/resolv.conf` of the nodes, then delete the pods of CoreDNS',
+        'Only external names are affected. Set a working nameserver in `/etc/resolv.conf` of the nodes, then delete the CoreDNS pods',
         'If the nameserver responds to queries from the host, check that firewalls let pods reach it on port 53, by UDP and TCP',
       ],
     }),

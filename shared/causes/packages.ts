@@ -7,10 +7,10 @@ export const packagesLocked: KnownCause = {
   pattern: /Could not get lock \/var\/lib\/(?:dpkg|apt)\/\S{1,40}(?: It is held by process \d{1,10} \(([\w.-]{1,32})\))?/,
   messages: {
     en: (name = '') => ({
-      what: `Another installation is under way on the host${name ? `: ${name}` : ''}`,
+      what: `Another package installation is in progress on the host${name ? `: ${name}` : ''}`,
       remedies: [
-        'Wait until it has ended, and resume the run',
-        'Automatic updates (`unattended-upgrades`) are best turned off on the nodes of a cluster',
+        'Wait for it to finish, then resume the run',
+        'Consider disabling automatic updates (`unattended-upgrades`) on cluster nodes',
       ],
     }),
     zh: (name = '') => ({
@@ -28,8 +28,8 @@ export const dpkgInterrupted: KnownCause = {
   pattern: /dpkg was interrupted, you must manually run/,
   messages: {
     en: () => ({
-      what: 'An earlier installation of packages was interrupted on the host',
-      remedies: ['Complete it, and resume the run'],
+      what: 'A previous package installation on the host was interrupted',
+      remedies: ['Complete that installation, then resume the run'],
     }),
     zh: () => ({ what: '主机上先前的软件包安装被中断', remedies: ['先完成该安装，然后继续运行'] }),
   },

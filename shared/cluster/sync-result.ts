@@ -18,12 +18,12 @@ export type SyncResult = z.infer<typeof syncResult>;
 const messages = {
   en: {
     current: 'The workspace is up to date.',
-    done: (generation: number) => `The workspace is up to date now, at generation ${generation}. No host was changed.`,
+    done: (generation: number) => `The workspace is now up to date, at generation ${generation}. No host was changed.`,
     added: (names: readonly string[]) => `Nodes added: ${names.join(', ')}`,
     removed: (names: readonly string[]) => `Nodes removed: ${names.join(', ')}`,
     settings: (paths: readonly string[]) => `Settings changed: ${paths.join(', ')}`,
     unfinished:
-      'Another copy has begun a change and not finished it. Let its operator resume it: an apply from here would replace it.',
+      'A change started from another copy of the workspace is incomplete. Ask its owner to resume it: applying from here would overwrite it.',
   },
   zh: {
     current: '工作区已是最新。',

@@ -33,7 +33,7 @@ export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): rea
   ];
 }
 
-const vrrpReason = { en: 'VRRP: which master has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台 master 上' };
+const vrrpReason = { en: 'VRRP: elects the master that holds the VIP', zh: 'VRRP：决定虚拟 IP 在哪台 master 上' };
 const ipipReason = { en: 'traffic between pods (IPIP)', zh: 'Pod 之间的通信（IPIP）' };
-const ntpReason = { en: 'NTP: time from the first master', zh: 'NTP：向第一台 master 对时' };
+const ntpReason = { en: 'NTP: time synchronisation with the first master', zh: 'NTP：向第一台 master 对时' };
 const sshReason = { en: 'SSH between nodes', zh: '节点之间的 SSH' };

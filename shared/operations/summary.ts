@@ -5,7 +5,7 @@ import { stepLabel } from './step-kinds.ts';
 const texts = {
   en: {
     summary: (steps: number, hosts: number, irreversible: number) =>
-      `${steps} steps on ${hosts} hosts have changes; Barque cannot undo ${irreversible} of them.`,
+      `${steps} steps on ${hosts} hosts make changes; ${irreversible} of them cannot be undone.`,
     step: (what: string, node: string, irreversible: boolean) =>
       `  ${node}: ${what}${irreversible ? '  [cannot be undone]' : ''}`,
     nothing: 'There is nothing to do.',

@@ -8,10 +8,10 @@ interface PhaseLabel extends LocalizedText {
 /** The phases of all runs: first those of a deployment, in the order of a manual installation. */
 export const phaseLabels = {
   trust: { en: 'trust', zh: '信任', headings: { en: ['Trust', 'Trust'], zh: ['信任', '信任'] } },
-  check: { en: 'checks', zh: '检查', headings: { en: ['Check', 'Checks'], zh: ['检查', '检查'] } },
+  check: { en: 'preflight', zh: '预检', headings: { en: ['Check', 'Preflight'], zh: ['预检', '预检'] } },
   prepare: { en: 'prepare', zh: '准备', headings: { en: ['Prep', 'Prepare'], zh: ['准备', '准备'] } },
-  distribute: { en: 'distribute', zh: '分发', headings: { en: ['Send', 'Distribute'], zh: ['分发', '分发'] } },
-  packages: { en: 'programs', zh: '程序', headings: { en: ['Progs', 'Programs'], zh: ['组件', '组件'] } },
+  distribute: { en: 'distribute', zh: '分发', headings: { en: ['Copy', 'Distribute'], zh: ['分发', '分发'] } },
+  packages: { en: 'binaries', zh: '程序', headings: { en: ['Bins', 'Binaries'], zh: ['组件', '组件'] } },
   images: { en: 'images', zh: '镜像', headings: { en: ['Image', 'Images'], zh: ['镜像', '镜像'] } },
   certificates: { en: 'certificates', zh: '证书', headings: { en: ['Certs', 'Certs'], zh: ['证书', '证书'] } },
   etcd: { en: 'etcd', zh: 'etcd', headings: { en: ['etcd', 'etcd'], zh: ['etcd', 'etcd'] } },

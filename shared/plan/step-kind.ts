@@ -22,6 +22,6 @@ export interface StepKind {
 
 /** Builds the `skipWarning` of a verification step. */
 export const notVerified = (en: string, zh: string): LocalizedText => ({
-  en: `It was not verified that ${en}. The report says so.`,
+  en: `Not verified: ${en}. This is noted in the report.`,
   zh: `未验证${zh}，报告中会注明。`,
 });

@@ -7,7 +7,7 @@ import { blocker, type HostCheck } from './check.ts';
 /** Every binary that an add-on needs is on the hosts, or in the requested OS packages. */
 export const applicationPrograms: HostCheck = {
   id: 'application-programs',
-  name: { en: 'Programs that add-ons require', zh: '附加组件必需的程序' },
+  name: { en: 'Host tools required by add-ons', zh: '附加组件必需的程序' },
   needs: { programs: ['mount.nfs'] },
   appliesTo: ({ spec }) => spec.applications.some((one) => resolveApplication(one).hostPrograms !== undefined),
   run: ({ spec, nodes }) => {

@@ -10,7 +10,7 @@ const maxSyncMs = 10;
 /** Warns if etcd's disk on a new master is clearly too slow. */
 export const diskSpeed: HostCheck = {
   id: 'disk-speed',
-  name: { en: "Speed of etcd's disk", zh: 'etcd 磁盘速度' },
+  name: { en: 'etcd disk latency', zh: 'etcd 磁盘速度' },
   run: ({ masters }) =>
     masters.flatMap(({ name: host, storage, facts: { syncMs: ms = 0 } }) =>
       // `syncMs`: the mean latency of a synced write; `mostMs`: its limit

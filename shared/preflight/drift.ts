@@ -9,7 +9,7 @@ const binaries = [...runtimeBinaries, ...kubernetesBinaries].map((name) => `${la
 /** Detects settings and binaries that configuration management or a security agent has reverted while the node stays Ready. */
 export const drift: HostCheck = {
   id: 'drift',
-  name: { en: 'Changes since the deployment', zh: '部署后的变更' },
+  name: { en: 'Drift since deployment', zh: '部署后的变更' },
   needs: { paths: [kubeletConf, ...binaries] },
   // only existing nodes have a recorded identity
   appliesTo: ({ nodes }) => nodes.some(({ identity }) => identity !== undefined),

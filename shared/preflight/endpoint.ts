@@ -14,7 +14,7 @@ const addressProbesOf = ({ facts }: SiteNode) => facts.answering;
  */
 export const endpoint: HostCheck = {
   id: 'endpoint',
-  name: { en: 'Endpoint', zh: 'API 地址' },
+  name: { en: 'API endpoint', zh: 'API 地址' },
   needs: { addresses: (settings) => [resolveEndpoint(settings).vip ?? []].flat() },
   appliesTo: ({ spec }) => resolveEndpoint(spec.endpoint).vip !== undefined,
   run: ({ spec, cluster, nodes, masters }) => {

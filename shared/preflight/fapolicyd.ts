@@ -8,7 +8,7 @@ const rules = '/etc/fapolicyd/rules.d/80-barque.rules';
 /** fapolicyd blocks binaries that no OS package installed, unless a rule allows them. */
 export const fapolicyd: HostCheck = {
   id: 'fapolicyd',
-  name: { en: 'Program allowlist', zh: '允许运行的程序' },
+  name: { en: 'Executable allowlist (fapolicyd)', zh: '允许运行的程序' },
   needs: { paths: [pidFile, rules] },
   run: ({ nodes }) =>
     nodes

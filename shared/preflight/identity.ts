@@ -7,7 +7,7 @@ import { blocker, type HostCheck, refusal } from './check.ts';
  */
 export const identity: HostCheck = {
   id: 'identity',
-  name: { en: 'Identity of the nodes', zh: '节点身份' },
+  name: { en: 'Node identity', zh: '节点身份' },
   appliesTo: ({ nodes }) => nodes.some(({ identity }) => identity !== undefined),
   run: ({ nodes }) =>
     nodes.flatMap(({ name: host, identity: recorded, facts }) => {

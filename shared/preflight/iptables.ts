@@ -6,7 +6,7 @@ import { type HostCheck, warning } from './check.ts';
  */
 export const iptables: HostCheck = {
   id: 'iptables',
-  name: { en: 'Back end of iptables', zh: 'iptables 后端' },
+  name: { en: 'iptables backend', zh: 'iptables 后端' },
   run: ({ nodes }) =>
     nodes.flatMap(({ name: host, facts }) => {
       if (facts.iptables === undefined) return [];

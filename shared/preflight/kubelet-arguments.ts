@@ -7,7 +7,7 @@ import { type HostCheck, warning } from './check.ts';
  */
 export const kubeletArguments: HostCheck = {
   id: 'kubelet-arguments',
-  name: { en: 'Arguments of the kubelet', zh: 'kubelet 参数' },
+  name: { en: 'Extra kubelet arguments', zh: 'kubelet 参数' },
   run: ({ nodes }) =>
     // only existing nodes have a recorded identity
     nodes.flatMap(({ name: host, identity, facts: { kubeletArguments: found } }) =>

@@ -30,7 +30,7 @@ const etcdKeys = ['server', 'peer', 'client'].map((name) => `${layout.etcdPki}/$
 /** The preflight check for files of another cluster. Its findings are refusals: blockers that cannot be overridden. */
 export const leftovers: HostCheck = {
   id: 'leftovers',
-  name: { en: 'Files of other clusters', zh: '其他集群的残留' },
+  name: { en: 'Leftovers from other clusters', zh: '其他集群的残留' },
   needs: { paths: [...leftoverPaths, ...etcdKeys], data: (storage) => [...dataPaths(storage), ...prunedPaths(storage)] },
   run: ({ cluster, nodes, spec, members }) =>
     nodes.flatMap((node) => {

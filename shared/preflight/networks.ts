@@ -37,7 +37,7 @@ const clusterNicPrefixes = ['kube-ipvs', 'veth', ...networkChoices.flatMap(({ ni
 /** The pod and service networks must not overlap a network that a node is on: either pods or nodes would be unreachable. */
 export const networks: HostCheck = {
   id: 'networks',
-  name: { en: 'Networks of the cluster', zh: '集群网段' },
+  name: { en: 'Pod and Service CIDRs', zh: '集群网段' },
   run: ({ spec, cluster, nodes }) =>
     nodes.flatMap(({ name, facts }) =>
       networkOverlaps(

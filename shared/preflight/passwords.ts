@@ -7,7 +7,7 @@ const minDays = 14;
 /** Warns if the password of the SSH user or of root is about to expire. */
 export const passwords: HostCheck = {
   id: 'passwords',
-  name: { en: 'Expiry of passwords', zh: '密码有效期' },
+  name: { en: 'Password expiry', zh: '密码有效期' },
   run: ({ nodes }) =>
     nodes.flatMap(({ name: host, facts: { expiring = [] } }) =>
       expiring

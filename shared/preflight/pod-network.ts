@@ -7,7 +7,7 @@ import { isJoined, kubeletConf } from './joined.ts';
 /** Checks that no earlier CNI has left a bridge, or a configuration file that containerd would load first. */
 export const podNetwork: HostCheck = {
   id: 'pod-network',
-  name: { en: 'Earlier pod networks', zh: '以前的 Pod 网络' },
+  name: { en: 'Leftovers from previous CNIs', zh: '以前的 Pod 网络' },
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
     const { configuration, hostCleanup: traces } = resolveNetwork(spec.network.plugin);

@@ -8,7 +8,7 @@ import { blocker, type Check } from './check.ts';
  */
 export const podSecurity: Check = {
   id: 'pod-security',
-  name: { en: 'Pods that need privileges', zh: '需要特权的 Pod' },
+  name: { en: 'Privileged pods', zh: '需要特权的 Pod' },
   appliesTo: ({ baselineViolations }) => baselineViolations !== undefined,
   run: ({ spec, baselineViolations = [] }) => {
     if (baselineViolations === 'unknown') return [blocker(problem('check.pod-security', { namespaces: [] }))];

@@ -13,7 +13,7 @@ const covers = (outer: string, inner: string): boolean =>
  */
 export const podSubnet: Check = {
   id: 'pod-subnet',
-  name: { en: 'Pod subnet in the manifest', zh: '清单中的 Pod 网段' },
+  name: { en: 'Pod CIDR in the CNI manifest', zh: '清单中的 Pod 网段' },
   appliesTo: ({ spec, deployed }) => spec.network.plugin.kind === 'manifest' && deployed === undefined,
   run: ({ spec, bundle, deployed }) => {
     const { plugin, podSubnet: subnet } = spec.network;

@@ -5,7 +5,7 @@ import { refusal, type Check } from './check.ts';
 /** Practice (simulated) hosts need a practice bundle. Real hosts must not get a practice bundle, whose binaries are empty. */
 export const practice: Check = {
   id: 'practice',
-  name: { en: 'Practice and real hosts', zh: '演练与真实主机' },
+  name: { en: 'Practice bundle on real hosts', zh: '演练与真实主机' },
   run: ({ bundle, nodes, endpointHosts = [] }) => {
     const isPractice = isPracticeBundle(bundle);
     return [...nodes, ...endpointHosts]

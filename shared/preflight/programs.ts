@@ -11,7 +11,7 @@ import { isJoined, kubeletConf } from './joined.ts';
  */
 export const programs: HostCheck = {
   id: 'programs',
-  name: { en: 'Programs that kubeadm requires', zh: 'kubeadm 必需的程序' },
+  name: { en: 'Host tools required by kubeadm', zh: 'kubeadm 必需的程序' },
   needs: { paths: [kubeletConf], programs: allKubeadmBinaries },
   run: ({ spec, cluster, nodes }) =>
     nodes

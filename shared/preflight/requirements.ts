@@ -8,7 +8,7 @@ import { isExistingNode } from './joined.ts';
  */
 export const requirements: HostCheck = {
   id: 'requirements',
-  name: { en: 'Requirements of the pod network and add-ons', zh: 'Pod 网络与附加组件的运行要求' },
+  name: { en: 'CNI and add-on requirements', zh: 'Pod 网络与附加组件的运行要求' },
   run: ({ spec, nodes, deployed }) => {
     const running = deployed === undefined ? [] : selectedComponents(deployed);
     return selectedComponents(spec).flatMap((component) => {

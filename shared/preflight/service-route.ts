@@ -9,7 +9,7 @@ import { isExistingNode } from './joined.ts';
  */
 export const serviceRoute: HostCheck = {
   id: 'service-route',
-  name: { en: 'Route to services', zh: '到 Service 网络的路由' },
+  name: { en: 'Route to the Service CIDR', zh: '到 Service 网络的路由' },
   appliesTo: ({ spec }) => spec.merge.kubeadm.kubeProxy['mode'] !== 'ipvs',
   run: ({ spec: { network, merge }, nodes }) =>
     // IPVS binds the Service IPs to a NIC of the host, so no route is needed

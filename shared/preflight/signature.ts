@@ -5,7 +5,7 @@ import { blocker, type Finding } from './check.ts';
 /** The bundle signature check. Only the engine can run it, because the trusted keys are in a file. */
 export const signatureCheck: { readonly id: string; readonly name: LocalizedText } = {
   id: 'bundle-signature',
-  name: { en: 'Signature of the bundle', zh: '离线包签名' },
+  name: { en: 'Bundle signature', zh: '离线包签名' },
 };
 
 /** A bundle without a trusted signature is a blocker that can be accepted. */

@@ -11,9 +11,9 @@ export const accessProblems = {
   'kubeconfig.no-authority': kind<{ workspace: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This workspace has no CA to sign with',
+      what: 'This workspace has no CA to sign certificates with',
       found: `${p.workspace} lacks the Kubernetes CA or its key`,
-      expected: 'the workspace of a cluster that was deployed, with its keys',
+      expected: 'the workspace of a deployed cluster, including its CA keys',
       remedies: [
         { cli: 'Deploy the cluster first: barque apply', ui: 'Deploy the cluster first' },
         'If the vault was handed over, ask its new owner',
@@ -29,7 +29,7 @@ export const accessProblems = {
   'kubeconfig.name': kind<{ name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This is not a valid name for a user or group',
+      what: 'Invalid user or group name',
       found: p.name,
       expected: 'at most 63 letters, digits and @ . _ : -, beginning with a letter or digit',
       remedies: ['Choose another name'],
@@ -44,7 +44,7 @@ export const accessProblems = {
   'kubeconfig.days': kind<{ days: string; longest: number }>({
     retry: false,
     en: (p) => ({
-      what: 'A kubeconfig cannot be valid for that long',
+      what: 'Invalid validity period for the kubeconfig',
       found: `${p.days} days`,
       expected: `a whole number of days from 1 to ${p.longest}`,
       remedies: [{ cli: 'Correct --days', ui: 'Correct the number of days' }],
@@ -61,12 +61,12 @@ export const accessProblems = {
     retry: false,
     en: (p) => ({
       what: 'The group system:masters is not limited by RBAC',
-      found: `${p.user} would be in it for ${p.days} days`,
-      expected: 'a group that RBAC controls, such as kubeadm:cluster-admins, whose rights can be revoked',
+      found: `${p.user} would be a member for ${p.days} days`,
+      expected: 'a group whose permissions come from RBAC and can be revoked, such as kubeadm:cluster-admins',
       remedies: [
         {
           cli: 'Use it only to repair broken RBAC, with a small number of --days',
-          ui: 'Use it only to repair broken RBAC, and for a few days',
+          ui: 'Use it only to repair broken RBAC, with a validity of a few days',
         },
         'Delete the file afterwards',
       ],
@@ -86,8 +86,8 @@ export const accessProblems = {
     en: (p) => ({
       what: 'Names that begin with system: are reserved for Kubernetes',
       found: p.names.join(', '),
-      expected: 'another name, with rights from a RoleBinding or ClusterRoleBinding',
-      remedies: ['Choose another name, unless you mean a component of Kubernetes'],
+      expected: 'another name, with permissions from a RoleBinding or ClusterRoleBinding',
+      remedies: ['Choose another name, unless this is for a Kubernetes component'],
     }),
     zh: (p) => ({
       what: '以 system: 开头的名称由 Kubernetes 保留',
@@ -101,8 +101,8 @@ export const accessProblems = {
     en: (p) => ({
       what: `Failed to ${verbs[p.verb].en} join tokens`,
       found: 'kubeadm or kubectl failed on this master',
-      expected: 'an API server that answers',
-      remedies: [{ cli: 'Check the cluster: barque status', ui: 'Open the page “Overview”' }],
+      expected: 'a responding API server',
+      remedies: [{ cli: 'Check the cluster: barque status', ui: 'Open the “Overview” page' }],
     }),
     zh: (p) => ({
       what: `无法${verbs[p.verb].zh}加入令牌`,
@@ -116,7 +116,7 @@ export const accessProblems = {
     en: (p) => ({
       what: 'This token does not exist',
       found: p.id,
-      expected: 'the first six characters of an existing token',
+      expected: 'the ID (first six characters) of an existing token',
       remedies: [{ cli: 'List them: barque tokens list' }, 'It may have expired'],
     }),
     zh: (p) => ({

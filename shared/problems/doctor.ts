@@ -15,13 +15,13 @@ export const doctorProblems = {
   'doctor.inventory-unusable': kind<{ path: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The inventory cannot be read',
+      what: 'The host inventory file cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: { cli: 'a file that a survey or `barque probe` has written', ui: 'a file that a survey has written' },
+      expected: { cli: 'a file written by a site survey or by `barque probe`', ui: 'a file written by a site survey' },
       remedies: [
         {
-          cli: 'Write it again at the site: “Survey a site” in the wizard, or barque probe -f SPEC --to FILE',
-          ui: 'Write it again at the site, with “Survey a site”',
+          cli: 'Recreate it on site: “Survey a site” in the wizard, or barque probe -f SPEC --to FILE',
+          ui: 'Recreate it on site with “Survey a site”',
         },
       ],
     }),
@@ -40,7 +40,7 @@ export const doctorProblems = {
   'doctor.image-tag': kind<{ wanted: string; held: string; arch: string }>({
     retry: false,
     en: ({ held: bundled, arch, wanted }) => ({
-      what: 'The bundle has an image with a different tag than Kubernetes needs',
+      what: 'An image in the bundle has a different tag than Kubernetes requires',
       found: `${bundled} for ${arch}`,
       expected: wanted,
       remedies: [
@@ -80,13 +80,13 @@ export const doctorProblems = {
   'doctor.system-missing': kind<{ system: string; arch: string; held: readonly string[] }>({
     retry: false,
     en: ({ held: bundled, system, arch }) => ({
-      what: 'The bundle has packages for other systems, and none for this one',
+      what: 'The bundle has no packages for this operating system',
       found: `packages for ${bundled.join(', ')}`,
       expected: `packages for ${system} on ${arch}`,
       remedies: [
         {
-          cli: `Rebuild the bundle with ${system} among --os`,
-          ui: `Rebuild the bundle with the system ${system}`,
+          cli: `Rebuild the bundle, adding ${system} to --os`,
+          ui: `Rebuild the bundle with packages for ${system}`,
         },
       ],
     }),
@@ -100,7 +100,7 @@ export const doctorProblems = {
   'doctor.package-missing': kind<{ package: string; system: string; arch: string; held: readonly string[] }>({
     retry: false,
     en: ({ system, arch, held: bundled, package: packageName }) => ({
-      what: 'The bundle lacks an OS package that the spec asks for, or a dependency of it',
+      what: 'The bundle lacks an OS package that the spec lists, or one of its dependencies',
       found: `for ${system} on ${arch}: ${bundled.join(', ') || 'no packages'}`,
       expected: `${packageName} for ${system} on ${arch}`,
       remedies: [

@@ -9,10 +9,10 @@ export const documentProblems = {
   'document.template': kind<{ path: string; reasons: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The template of the document cannot be used',
-      found: `${p.path === '' ? "Barque's own" : p.path}: ${p.reasons.map((reason) => describeReason(reason, 'en')).join('; ')}`,
-      expected: 'a Word document (.docx) whose tags, such as {cluster} and {#nodes} … {/nodes}, are opened and closed',
-      remedies: ['Correct the template, based on the built-in one', 'Omit the template to use the built-in one'],
+      what: 'The document template is invalid',
+      found: `${p.path === '' ? 'built-in template' : p.path}: ${p.reasons.map((reason) => describeReason(reason, 'en')).join('; ')}`,
+      expected: 'a Word document (.docx) whose tags, such as {cluster} and {#nodes} … {/nodes}, are all closed properly',
+      remedies: ['Correct the template, using the built-in one as a reference', 'Omit the template to use the built-in one'],
     }),
     zh: (p) => ({
       what: '文档模板无法使用',
@@ -24,9 +24,9 @@ export const documentProblems = {
   'document.no-host': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'No host was reached',
+      what: 'No host is reachable',
       found: 'no SSH login succeeded',
-      expected: 'a health check for the first page of the document',
+      expected: 'SSH access, to run the health check whose result goes on the document’s first page',
       remedies: ['Create the document again from a machine that can log in to the hosts'],
     }),
     zh: () => ({
@@ -41,7 +41,7 @@ export const documentProblems = {
     en: () => ({
       what: 'The deployment has not finished',
       found: 'no record of a finished deployment',
-      expected: 'a deployed cluster, whose health the document states',
+      expected: 'a fully deployed cluster, since the document reports its health',
       remedies: ['Finish the deployment, and create the document again'],
     }),
     zh: () => ({
@@ -56,7 +56,7 @@ export const documentProblems = {
     en: (p) => ({
       what: 'The health check timed out',
       found: `no result after ${p.seconds} s`,
-      expected: 'a health check for the first page of the document',
+      expected: 'a completed health check, whose result goes on the document’s first page',
       remedies: ['Check the network to the hosts and their load, and create the document again'],
     }),
     zh: (p) => ({
@@ -71,10 +71,10 @@ export const documentProblems = {
     en: (p) => ({
       what: 'The file cannot be written',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'the path of a file, in an existing folder with free space that this user may write to',
+      expected: 'a file path in an existing, writable directory with free space',
       remedies: [
         'Give the path of a file, not of a folder, or create the folder first',
-        { cli: 'Choose another place (on the command line: --to)', ui: 'Choose another place' },
+        { cli: 'Choose another path (on the command line: --to)', ui: 'Choose another path' },
       ],
     }),
     zh: (p) => ({
@@ -88,7 +88,7 @@ export const documentProblems = {
     retry: false,
     en: (p) => ({
       what: 'The folder is not empty',
-      found: `${p.path} has files`,
+      found: `${p.path} already contains files`,
       expected: 'a new or an empty folder, so that no file is replaced',
       remedies: ['Choose another folder'],
     }),
@@ -106,9 +106,9 @@ export const documentProblems = {
       found: {
         short: `fewer than ${shortest} characters`,
         long: `more than ${longest} characters, which 7-Zip does not accept`,
-        characters: 'characters that are not in ASCII: 7-Zip on Windows would not open the file with them',
+        characters: 'non-ASCII characters, which 7-Zip on Windows does not support in a passphrase',
       }[fault],
-      expected: `${shortest} to ${longest} letters without accents, digits, spaces and symbols on an English keyboard`,
+      expected: `${shortest} to ${longest} ASCII letters, digits, spaces or symbols`,
       remedies: ['Choose several words, for instance in pinyin: they are easier to remember and harder to guess'],
     }),
     zh: ({ fault }) => ({

@@ -6,19 +6,19 @@ export const engineProblems = {
   'engine.disconnected': kind<ProblemParams>({
     retry: true,
     en: () => ({
-      what: 'The connection to the engine was lost',
-      found: 'the engine has stopped, or this page can no longer reach it',
-      expected: 'an engine that answers',
+      what: 'The connection to Barque’s backend was lost',
+      found: 'the backend has stopped, or this page can no longer reach it',
+      expected: 'a responding backend',
       remedies: [
-        'In a browser: open the address that Barque prints. Do not reload the page: another program may answer there by now',
+        'In a browser: open the address that Barque prints. Do not reload the page: another program may be using that port by now',
         'In the desktop application: restart Barque',
         'An interrupted run can be resumed afterwards',
       ],
     }),
     zh: () => ({
-      what: '与引擎的连接已断开',
-      found: '引擎已退出，或当前页面无法再连接到它',
-      expected: '引擎有应答',
+      what: '与 Barque 后端的连接已断开',
+      found: '后端已退出，或当前页面无法再连接到它',
+      expected: '后端正常响应',
       remedies: [
         '在浏览器中：打开 Barque 打印的地址。不要重新加载页面，其他程序可能已占用原地址',
         '在桌面应用中：重新启动 Barque',
@@ -29,16 +29,19 @@ export const engineProblems = {
   'engine.not-understood': kind<{ call: string; issues: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The engine did not understand a request',
+      what: 'Barque’s backend rejected an invalid request',
       found: `${p.call}: ${p.issues.join('; ')}`,
-      expected: 'a request of the same version',
-      remedies: ['Reload the page: its version may differ from the engine’s', 'Otherwise this is a defect of Barque: report it'],
+      expected: 'a request from a UI of the same version',
+      remedies: [
+        'Reload the page: its version may differ from the backend’s',
+        'Otherwise this is a bug in Barque: please report it',
+      ],
     }),
     zh: (p) => ({
-      what: '引擎拒绝了无法识别的请求',
+      what: 'Barque 后端拒绝了无效的请求',
       found: `${p.call}：${p.issues.join('；')}`,
       expected: '符合当前版本接口约定的请求',
-      remedies: ['重新加载页面：它可能与引擎版本不一致', '否则这是 Barque 的缺陷，请反馈'],
+      remedies: ['重新加载页面：它可能与后端版本不一致', '否则这是 Barque 的缺陷，请反馈'],
     }),
   }),
   'engine.folder-unreadable': kind<{ path: string; reason: string }>({
@@ -46,7 +49,7 @@ export const engineProblems = {
     en: (p) => ({
       what: 'A folder cannot be listed',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a folder that this user may read',
+      expected: 'a folder that is readable by the current user',
       remedies: ['Choose another folder', 'Correct its permissions'],
     }),
     zh: (p) => ({
@@ -60,10 +63,10 @@ export const engineProblems = {
   'engine.no-package': kind<ProblemParams>({
     retry: false,
     en: () => ({
-      what: 'No bundle is chosen',
+      what: 'No bundle is selected',
       found: 'this cluster has no bundle',
       expected: 'a bundle to deploy from',
-      remedies: ['Choose a bundle in the step Bundle'],
+      remedies: ['Select a bundle in the wizard’s Bundle step'],
     }),
     zh: () => ({
       what: '尚未选择离线包',
@@ -91,10 +94,10 @@ export const engineProblems = {
   'engine.practice-newer': kind<{ schema: string; known: string }>({
     retry: false,
     en: ({ schema, known: maxSupportedSchema }) => ({
-      what: 'The practice nodes of this cluster were saved by a newer Barque',
+      what: 'This practice cluster was saved by a newer version of Barque',
       found: schema,
       expected: `at most ${maxSupportedSchema}`,
-      remedies: ['Open this cluster with the Barque that made it, or a newer one', 'Start a new practice cluster'],
+      remedies: ['Open it with the version of Barque that created it, or a newer one', 'Start a new practice cluster'],
     }),
     zh: ({ schema, known: maxSupportedSchema }) => ({
       what: '该集群的演练节点由更新版本的 Barque 保存',
@@ -106,9 +109,9 @@ export const engineProblems = {
   'engine.practice-over': kind<ProblemParams>({
     retry: false,
     en: () => ({
-      what: 'The practice nodes of this cluster are gone',
+      what: 'The simulated nodes of this practice cluster no longer exist',
       found: 'they existed only in a Barque process that has exited',
-      expected: 'practice nodes of this Barque',
+      expected: 'simulated nodes created by the running Barque process',
       remedies: ['Start a new practice cluster'],
     }),
     zh: () => ({
@@ -121,13 +124,13 @@ export const engineProblems = {
   'engine.fault': kind<{ call: string; reason: string }>({
     retry: true,
     en: (p) => ({
-      what: 'Unexpected error in the engine',
+      what: 'Internal error in Barque’s backend',
       found: `${p.call}: ${p.reason}`,
-      expected: 'an answer, or a known problem',
-      remedies: ['Try again', 'This is a defect of Barque: report it with the text above'],
+      expected: 'a response or a known error',
+      remedies: ['Try again', 'This is a bug in Barque: please report it with the text above'],
     }),
     zh: (p) => ({
-      what: '引擎发生未知错误',
+      what: 'Barque 后端发生内部错误',
       found: `${p.call}：${p.reason}`,
       expected: '正常应答，或给出明确的问题',
       remedies: ['重试', '这是 Barque 的缺陷：请附上以上内容进行反馈'],

@@ -26,28 +26,28 @@ const kinds = {
   table: { name: { en: 'a table', zh: '表格' } },
   workbook: { name: { en: 'a workbook', zh: '工作簿' } },
   vault: {
-    name: { en: 'a file that ansible-vault has encrypted', zh: 'ansible-vault 加密的文件' },
+    name: { en: 'a file encrypted with ansible-vault', zh: 'ansible-vault 加密的文件' },
     remedy: {
-      en: 'Decrypt it with `ansible-vault view`, and paste what it shows',
+      en: 'Decrypt it with `ansible-vault view`, and paste the output',
       zh: '用 `ansible-vault view` 解密，再粘贴其内容',
     },
   },
   template: {
     name: { en: 'an unrendered template', zh: '尚未填充的模板' },
-    remedy: { en: 'Use the file that the tool renders from it', zh: '请使用该工具由模板生成的文件' },
+    remedy: { en: 'Use the rendered file instead', zh: '请使用该工具由模板生成的文件' },
   },
   'private-key': {
     name: { en: 'a key or a certificate', zh: '密钥或证书' },
-    remedy: { en: 'Enter a private key in the login’s key field', zh: '私钥请填入登录方式的私钥栏' },
+    remedy: { en: 'Enter a private key in the private key field of the SSH login', zh: '私钥请填入登录方式的私钥栏' },
   },
   barque: {
     name: { en: 'a Barque spec', zh: 'Barque 的集群配置' },
-    remedy: { en: 'Open the workspace of its cluster', zh: '请打开该集群的工作区' },
+    remedy: { en: 'Open that cluster’s workspace instead', zh: '请打开该集群的工作区' },
   },
   kubeconfig: {
     name: { en: 'a kubeconfig', zh: 'kubeconfig' },
     remedy: {
-      en: 'It gives access to an existing cluster and lists no hosts. Use the list that the cluster was deployed from',
+      en: 'A kubeconfig lists no hosts. Use the inventory that the cluster was deployed from',
       zh: '它用于访问已有集群，其中没有主机：请使用创建集群时的清单',
     },
   },
@@ -60,7 +60,7 @@ const kinds = {
   },
   playbook: {
     name: { en: 'an Ansible playbook', zh: 'Ansible playbook' },
-    remedy: { en: 'Use the inventory that it is run with', zh: '请使用运行它时的清单' },
+    remedy: { en: 'Use the playbook’s inventory instead', zh: '请使用运行它时的清单' },
   },
   document: {
     name: { en: 'YAML or JSON of an unknown kind', zh: '未知类型的 YAML 或 JSON' },

@@ -7,25 +7,23 @@ export const formatsEn: Record<Format, string> = {
   cidr: 'an IPv4 network with its prefix length and all host bits zero, such as 10.244.0.0/16',
   nfsExport: 'the address or name of an NFS server, a colon and an absolute path, such as 10.0.0.9:/data/k8s',
   port: 'a port: a whole number from 1 to 65535',
-  portRange: 'a range of ports, the smaller first, such as 30000-32767',
+  portRange: 'a range of ports, lowest first, such as 30000-32767',
   hostname:
     'a host name: lower-case letters, digits, `-` and `.`, at most 63 characters, beginning and ending with a letter or digit',
   dnsName:
     'a DNS name: lower-case letters, digits, `-` and `.`, at most 63 characters, beginning and ending with a letter or digit',
   interface: "a NIC's name, such as eth0: at most 15 letters, digits, `.`, `_`, `@` or `-`",
-  path: 'an absolute path of letters, digits and ._@%+=,- without `.` or `..` in it and without a `/` at its end, such as /data/etcd',
+  path: 'an absolute path of letters, digits and ._@%+=,- with no `.` or `..` segments and no trailing `/`, such as /data/etcd',
   repositoryPath:
     'a project or repository in a registry: lower-case letters, digits, `.`, `_`, `-` and `/`, such as k8s or library/mirror',
   partName: 'the name of a file in the bundle, such as metrics-server.yaml',
   namespace: 'lower-case letters, digits and `-`, at most 63 characters',
-  addressRange:
-    'a lower and a higher IPv4 address, in this order, such as 10.0.0.200-10.0.0.220, or a network, such as 10.0.0.192/28',
+  addressRange: 'an IPv4 range, such as 10.0.0.200-10.0.0.220, or a CIDR, such as 10.0.0.192/28',
   releaseName: 'lower-case letters, digits and `-`, at most 53 characters',
-  packageChoice: 'the name of an OS package, optionally after its OS and `/`, such as chrony or rocky9/conntrack-tools',
+  packageChoice: 'the name of an OS package, optionally prefixed with an OS and `/`, such as chrony or rocky9/conntrack-tools',
   secretName:
-    'the name of a secret (not the secret): lower-case letters, digits, `.` and `-`, at most 63 characters, such as ssh.password',
-  certificate:
-    'a certificate in PEM form, or several, with no other text: from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----',
+    'the name of a secret (not its value): lower-case letters, digits, `.` and `-`, at most 63 characters, such as ssh.password',
+  certificate: 'one or more PEM certificates and no other text: from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----',
   days: 'a whole number of days from 1 to 36500',
   outageSeconds: 'seconds from 0.5 to 25',
   count: 'a whole number from 1 to 1000',
@@ -33,18 +31,18 @@ export const formatsEn: Record<Format, string> = {
   user: 'a user name without spaces or colons, at most 128 characters, such as root',
   bastionLogin:
     'the bastion’s login name format, with `{host}` and optionally `{user}` and `{bastion}`, such as {bastion}@{user}@{host}',
-  version: 'a Kubernetes version of three numbers without `v`, such as 1.34.4',
+  version: 'a full Kubernetes version without the `v` prefix, such as 1.34.4',
   labelKey:
-    'a label key: at most 63 letters, digits, `-`, `_` and `.`, optionally after a domain and `/`, such as example.com/disk',
+    'a label key: at most 63 letters, digits, `-`, `_` and `.`, with an optional DNS prefix and `/`, such as example.com/disk',
   labelValue: 'a label value as text: at most 63 letters, digits, `-`, `_` and `.` (quote numbers, true and false)',
   labels: 'labels as key=value, separated by commas, such as disk=ssd, zone=a',
   taints: 'taints as key=value:effect, separated by commas; the effect is NoSchedule, PreferNoSchedule or NoExecute',
-  routerId: 'a whole number from 1 to 255 that no other VRRP router of the network has',
-  text: 'text',
+  routerId: 'a whole number from 1 to 255 that no other VRRP router on the network uses',
+  text: 'a string',
   map: 'a map of keys and values',
   list: 'a list (each entry after `- `)',
   filledList: 'a list with at least one entry',
-  setting: 'any YAML value of text, numbers, true, false, null, lists and maps',
+  setting: 'any YAML value: a string, number, boolean, null, list or map',
 };
 
 export const formatsZh: Record<Format, string> = {

@@ -2,7 +2,11 @@ import { kind } from './define.ts';
 import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
 /** The state of the run that holds a host's lease. */
-const holderStates = { alive: 'is connected now', busy: 'disconnected, but its commands still run', gone: 'disconnected' };
+const holderStates = {
+  alive: 'is connected now',
+  busy: 'has disconnected, but still has commands running',
+  gone: 'disconnected',
+};
 const holderStatesZh = { alive: '仍在连接中', busy: '已断开，但其命令仍在运行', gone: '已断开' };
 const describeHolder = <V>(labels: Readonly<Record<keyof typeof holderStates, V>>, key: string): V =>
   key === 'alive' || key === 'busy' ? labels[key] : labels.gone;
@@ -12,10 +16,10 @@ export const nodeProblems = {
   'node.not-root': kind<{ uid: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The helper on the host does not run as root',
+      what: 'Barque’s helper script on the host is not running as root',
       found: `user id ${p.uid}`,
       expected: 'user id 0',
-      remedies: ['Correct access.become in the spec: none is for a user that is root already, otherwise sudo or su'],
+      remedies: ['Correct access.become in the spec: use none only if the SSH user is root, otherwise sudo or su'],
     }),
     zh: (p) => ({
       what: '主机上的助手程序没有以 root 身份运行',
@@ -28,9 +32,9 @@ export const nodeProblems = {
   'node.no-answer': kind<{ verb: string; seconds: number }>({
     retry: true,
     en: (p) => ({
-      what: 'The host did not answer in time',
-      found: `nothing for ${p.seconds} s after "${p.verb}"`,
-      expected: 'an answer',
+      what: 'Timed out waiting for the host',
+      found: `no response to "${p.verb}" for ${p.seconds} s`,
+      expected: 'a response within the timeout',
       remedies: [
         'Check the host for a full or failing disk, low memory, or a service that hangs at startup',
         'Then resume the run: finished work is not repeated',
@@ -51,11 +55,11 @@ export const nodeProblems = {
   'node.malformed': kind<{ verb: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The host gave an unexpected answer',
-      found: `the answer to "${p.verb}"`,
-      expected: "an answer in the node helper's format",
+      what: 'The host returned an unexpected response',
+      found: `the response to "${p.verb}" cannot be parsed`,
+      expected: 'a response in the format of Barque’s helper script',
       remedies: [
-        'Check that the tools of the host are the usual ones (coreutils or busybox) and that no login script prints text',
+        'Check that the host has standard tools (coreutils or busybox) and that no login script prints output',
         'Then resume the run',
       ],
     }),
@@ -70,9 +74,9 @@ export const nodeProblems = {
     retry: true,
     en: (p) => ({
       what: 'An operation on the host failed',
-      found: `"${p.verb}" ended with status ${p.status}: ${p.target}`,
-      expected: 'status 0',
-      remedies: ['Read what the host printed, correct the cause on the host, and resume the run'],
+      found: `"${p.verb}" exited with status ${p.status}: ${p.target}`,
+      expected: 'exit status 0',
+      remedies: ['Check the host’s output, fix the cause, and resume the run'],
     }),
     zh: (p) => ({
       what: '主机未能完成请求的操作',
@@ -89,7 +93,7 @@ export const nodeProblems = {
       expected: 'one change at a time on a host',
       remedies: [
         'Try again in a few minutes',
-        'If it does not end, read its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops it; it continues the next night',
+        'If it does not finish, check its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops it; it continues the next night',
       ],
     }),
     zh: () => ({
@@ -106,21 +110,21 @@ export const nodeProblems = {
   'node.held': kind<{ who: string; run: string; life: string; session?: string }>({
     retry: true,
     en: ({ who: holder, run, life: holderState, session }) => ({
-      what: 'Another run is working on this host',
+      what: 'This host is locked by another Barque run',
       found: `${holder} (run ${run}), who ${describeHolder(holderStates, holderState)}`,
-      expected: 'one run at a time on a host',
+      expected: 'Wait for that run to finish',
       remedies: [
-        'Wait until that run has ended',
+        'Or stop it on the machine that started it, and retry',
         'Or stop it on its machine, and retry',
         ...(holderState === 'alive' && session !== undefined
           ? [
-              `If its connection was cut off, the host may not notice for two hours: end the session there with \`kill ${session}\``,
+              `If its connection was dropped, the host may not notice for two hours: terminate the session on the host with \`kill ${session}\``,
             ]
           : []),
       ],
     }),
     zh: ({ who: holder, run, life: holderState, session }) => ({
-      what: '其他人正在操作这台主机',
+      what: '这台主机正被另一次 Barque 运行锁定',
       found: `${holder}（运行 ${run}），${describeHolder(holderStatesZh, holderState)}`,
       expected: '一台主机上同一时间只能有一次运行',
       remedies: [

@@ -5,12 +5,12 @@ export const notifyProblems = {
   'notify.not-sent': kind<{ host: string; reason: string }>({
     retry: true,
     en: ({ host, reason }) => ({
-      what: 'The notification was not accepted',
+      what: 'The webhook did not accept the notification',
       found: `${host}: ${reason}`,
-      expected: 'an answer within ten seconds that the message was accepted',
+      expected: 'a success response within 10 seconds',
       remedies: [
-        'Copy the address of the webhook again, completely',
-        'For DingTalk, use the keyword `Barque` as the security setting of the robot',
+        'Copy the complete webhook URL again',
+        'For DingTalk, use the keyword `Barque` in the bot’s security settings',
         'Check that this machine can reach that service',
       ],
     }),
@@ -25,9 +25,9 @@ export const notifyProblems = {
     retry: false,
     en: () => ({
       what: 'No webhook is set for this cluster',
-      found: 'no address',
-      expected: 'an https address, as WeCom, DingTalk and Feishu show it for a robot',
-      remedies: ['Enter the address of the webhook and save it'],
+      found: 'no webhook URL',
+      expected: 'the https webhook URL of a WeCom, DingTalk or Feishu bot',
+      remedies: ['Enter the webhook URL and save it'],
     }),
     zh: () => ({
       what: '此集群未设置 Webhook',

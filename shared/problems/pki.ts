@@ -5,7 +5,7 @@ export type AuthorityFault = 'incomplete' | 'unreadable' | 'mismatch';
 
 const faults: Record<AuthorityFault, { en: string; zh: string }> = {
   incomplete: {
-    en: 'its certificate or its key is missing, but other parts of the cluster exist',
+    en: 'its certificate or its key is missing, but the cluster’s other certificates exist',
     zh: '集群的其他证书仍在，但它的证书或私钥缺失',
   },
   unreadable: { en: 'its certificate or its key cannot be read', zh: '它的证书或私钥无法读取' },
@@ -28,14 +28,14 @@ const parentFaults: Record<ParentFault, { en: string; zh: string }> = {
   },
   mismatch: { en: 'its certificate and its key do not match', zh: '其证书与私钥不匹配' },
   'not-an-authority': {
-    en: 'its certificate is not a CA certificate: it may not sign others',
+    en: 'its certificate is not a CA certificate, so it cannot sign others',
     zh: '该证书不是 CA 证书，不能签发其他证书',
   },
   'no-room': {
     en: 'its certificate allows no subordinate CAs (path length 0)',
     zh: '该证书不允许下级 CA（路径长度为 0）',
   },
-  'out-of-date': { en: 'its certificate is not valid now', zh: '该证书当前不在有效期内' },
+  'out-of-date': { en: 'its certificate has expired or is not yet valid', zh: '该证书当前不在有效期内' },
 };
 
 /** Problems with the certificates and keys that Barque creates and stores. */
@@ -43,7 +43,7 @@ export const pkiProblems = {
   'pki.authority-unusable': kind<{ authority: string; fault: AuthorityFault }>({
     retry: false,
     en: (p) => ({
-      what: `The CA ${p.authority} of this cluster is damaged`,
+      what: `The cluster’s CA ${p.authority} is corrupt`,
       found: faults[p.fault].en,
       expected: 'the original certificate and key',
       remedies: [
@@ -64,14 +64,14 @@ export const pkiProblems = {
   'pki.authority-out-of-date': kind<{ authority: string; notBefore: string; notAfter: string; clock: string }>({
     retry: false,
     en: (p) => ({
-      what: `The CA ${p.authority} of this cluster is not valid now`,
-      found: `valid from ${p.notBefore} to ${p.notAfter}, and the earliest clock says ${p.clock}`,
-      expected: 'a clock within this period',
+      what: `The cluster’s CA ${p.authority} has expired or is not yet valid`,
+      found: `valid from ${p.notBefore} to ${p.notAfter}, but the earliest clock reads ${p.clock}`,
+      expected: 'a current time within the validity period',
       remedies: [
         'Check the clocks of this machine and of the nodes',
         {
           cli: 'If the clocks are right, run barque certs extend-ca',
-          ui: 'If the clocks are right, extend the CAs on the page “Certificates”',
+          ui: 'If the clocks are right, extend the CAs on the “Certificates” page',
         },
       ],
     }),
@@ -88,15 +88,15 @@ export const pkiProblems = {
   'pki.parent-unusable': kind<{ subject: string; fault: ParentFault }>({
     retry: false,
     en: (p) => ({
-      what: "The company's CA cannot sign the CAs of this cluster",
+      what: 'The corporate CA cannot sign this cluster’s CAs',
       found: `${p.subject === '' ? 'certificates.parent' : p.subject}: ${parentFaults[p.fault].en}`,
       expected: 'a CA certificate that allows subordinate CAs, and its private key',
       remedies: [
         {
-          cli: 'Check certificates.parent in the spec, and the secrets that it names: a key of several lines is given by --secrets FILE, such as YAML with the PEM as a block',
+          cli: 'Check certificates.parent in the spec and the secrets that it references. Pass a multi-line key with --secrets FILE, for example as a YAML block scalar',
           ui: 'Check the certificate and the key under `parent`',
         },
-        "Ask the administrators of the company's CA for a subordinate CA for clusters",
+        'Ask your corporate CA’s administrators for an intermediate CA for clusters',
       ],
     }),
     zh: (p) => ({
@@ -116,7 +116,7 @@ export const pkiProblems = {
   'pki.parent-ends': kind<{ subject: string; notAfter: string; days: number }>({
     retry: false,
     en: (p) => ({
-      what: "The company's CA expires before the cluster's CAs would",
+      what: 'The corporate CA expires before the cluster’s CAs would',
       found: `${p.subject} expires on ${p.notAfter}`,
       expected: `${p.days} days, as set in certificates.validity.authorities; the cluster's CAs cannot outlive it`,
       remedies: ['Use a CA that is valid for longer, or continue if this is intended'],
@@ -133,8 +133,8 @@ export const pkiProblems = {
     en: (p) => ({
       what: "The cluster's CAs were not signed by the CA in the spec",
       found: `${p.authority} was issued by ${p.issuer}`,
-      expected: p.wanted === '' ? 'no parent, because certificates.parent is not set' : p.wanted,
-      remedies: ['Restore the original certificates.parent', 'For another parent, build a new cluster'],
+      expected: p.wanted === '' ? 'self-signed CAs, because certificates.parent is not set' : p.wanted,
+      remedies: ['Restore the original certificates.parent', 'To use a different parent CA, create a new cluster'],
     }),
     zh: (p) => ({
       what: '集群 CA 的签发者与配置不符',

@@ -21,7 +21,7 @@ export const recoverProblems = {
     retry: true,
     en: (p) => ({
       what: 'There is no Barque cluster on these hosts',
-      found: `no cluster marker on ${list(p.hosts)}`,
+      found: `no Barque cluster ID found on ${list(p.hosts)}`,
       expected: 'at least one master of the cluster',
       remedies: ['Check the addresses in the spec'],
     }),
@@ -52,7 +52,7 @@ export const recoverProblems = {
     retry: true,
     en: (p) => ({
       what: 'A workspace can only be recovered from a running cluster',
-      found: `its state: ${p.state}`,
+      found: `cluster state: ${p.state}`,
       expected: 'a fully deployed cluster, and a responding API server on a reachable master',
       remedies: ['Start the masters that are off, and try again'],
     }),
@@ -66,9 +66,9 @@ export const recoverProblems = {
   'recover.unknown-nodes': kind<{ nodes: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'The cluster has nodes that the spec does not have',
+      what: 'The cluster has nodes that are not in the spec',
       found: list(p.nodes),
-      expected: 'a row for every node, with its address inside the cluster',
+      expected: 'an entry in the spec for every node, with its internal IP',
       remedies: ['Add these nodes to the spec, and try again'],
     }),
     zh: (p) => ({
@@ -82,7 +82,7 @@ export const recoverProblems = {
     retry: true,
     en: (p) => ({
       what: 'The spec is not the one that this cluster was deployed with',
-      found: `in the cluster, and in the spec: ${list(p.differences)}`,
+      found: `values in the cluster and in the spec: ${list(p.differences)}`,
       expected: 'the same settings',
       remedies: ['Correct these settings in the spec, and try again'],
     }),
@@ -98,11 +98,11 @@ export const recoverProblems = {
     en: (p) => ({
       what: 'The private key of etcd’s CA was only in the lost vault',
       found: 'the masters do not have it',
-      expected: `the key, to add masters, and to renew etcd's certificates, the first of which expires at ${p.until}`,
+      expected: `the CA key, which is needed to add masters and to renew etcd’s certificates (the first expires at ${p.until})`,
       remedies: [
         {
           cli: 'If you have a copy of the old vault.json, recover into a new folder with --vault FILE',
-          ui: 'If you have a copy of the old vault.json, recover into a new folder with it',
+          ui: 'Use a copy of the old vault.json, if you have one, to recover into a new folder',
         },
       ],
     }),

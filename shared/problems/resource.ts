@@ -26,10 +26,10 @@ export const resourceProblems = {
   'resource.failed': kind<{ resource: string }>({
     retry: true,
     en: (p) => ({
-      what: `The host could not be changed: ${translateResourceName(p.resource, 'en')}`,
-      found: 'the host refused it; its output is below',
-      expected: 'the resource in place',
-      remedies: ['Correct the cause on the host, and resume the run'],
+      what: `Failed to apply a change on the host: ${translateResourceName(p.resource, 'en')}`,
+      found: 'the command failed on the host; its output is below',
+      expected: 'the change to be applied successfully',
+      remedies: ['Fix the cause on the host, and resume the run'],
     }),
     zh: (p) => ({
       what: `无法更改主机：${translateResourceName(p.resource, 'zh')}`,
@@ -62,18 +62,18 @@ export const resourceProblems = {
   'resource.disk-full': kind<{ resource: string }>({
     retry: true,
     en: (p) => ({
-      what: 'A disk of the host is full',
-      found: `no space left on it for: ${translateResourceName(p.resource, 'en')}`,
-      expected: 'enough space, as at the preflight checks',
+      what: 'A disk on the host is full',
+      found: `no space left on device for: ${translateResourceName(p.resource, 'en')}`,
+      expected: 'as much free space as during the preflight checks',
       remedies: [
-        'See on the host which file system is full (`df -h`; `df -i` for inodes) and what has filled it, and free space there',
-        'Then try again: files that arrived completely are not sent again',
+        'Find the full file system on the host (`df -h`; `df -i` for inodes) and what is filling it, and free up space',
+        'Then retry: files that were transferred completely are not sent again',
       ],
     }),
     zh: (p) => ({
       what: '主机磁盘已满',
       found: `没有剩余空间：${translateResourceName(p.resource, 'zh')}`,
-      expected: '与检查时一样，有足够的可用空间',
+      expected: '与预检时一样，有足够的可用空间',
       remedies: [
         '在主机上查看哪个文件系统已满（`df -h`；inode 用 `df -i`）以及被什么占用，并释放空间',
         '然后重试：已完整送达的内容不会再次发送',
@@ -83,11 +83,11 @@ export const resourceProblems = {
   'service.failed': kind<{ unit: string; state: string }>({
     retry: true,
     en: (p) => ({
-      what: `A service does not start: ${p.unit}`,
+      what: `A service failed to start: ${p.unit}`,
       found: `its state is ${p.state}; the end of its log is below`,
-      expected: 'the service running',
+      expected: 'the service to be active',
       remedies: [
-        `Correct the cause that its log names (full log: \`journalctl -u ${p.unit}\` on the host)`,
+        `Fix the error shown in its log (full log: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
       ],
     }),
@@ -102,11 +102,11 @@ export const resourceProblems = {
   'service.silent': kind<{ unit: string; seconds: number }>({
     retry: true,
     en: (p) => ({
-      what: `A service runs but is not ready: ${p.unit}`,
+      what: `A service is running but not ready: ${p.unit}`,
       found: `no response ${p.seconds} s after it started; the probe result and the end of its log are below`,
-      expected: 'the service answering',
+      expected: 'the service to pass its readiness probe',
       remedies: [
-        `Correct the cause that its log names (full log: \`journalctl -u ${p.unit}\` on the host)`,
+        `Fix the error shown in its log (full log: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
         raiseTimeoutsRemedy.en,
       ],
@@ -126,16 +126,16 @@ export const resourceProblems = {
   'service.waits': kind<{ unit: string; others: readonly string[]; seconds: number }>({
     retry: true,
     en: ({ unit, others: unreachablePeers, seconds }) => ({
-      what: `A service waits for other nodes: ${unit}`,
+      what: `A service is waiting for its peers on other nodes: ${unit}`,
       found:
         unreachablePeers.length === 0
           ? `all peers responded, but it was still not ready after ${seconds} s; the end of its log is below`
-          : `after ${seconds} s there was still no answer from ${list(unreachablePeers)}; the end of its log is below`,
-      expected: 'a quorum of members that run and can reach each other',
+          : `after ${seconds} s there was still no response from ${list(unreachablePeers)}; the end of its log is below`,
+      expected: 'a quorum of members that are running and can reach each other',
       remedies: [
         unreachablePeers.length === 0
-          ? `Find out from its log what it waits for (full log: \`journalctl -u ${unit}\` on the host)`
-          : `Check on ${list(unreachablePeers)} whether ${unit} runs (\`systemctl status ${unit}\`), and whether the hosts reach each other`,
+          ? `Check its log for what it is waiting for (full log: \`journalctl -u ${unit}\` on the host)`
+          : `Check on ${list(unreachablePeers)} whether ${unit} is running (\`systemctl status ${unit}\`), and whether the hosts can reach each other`,
         'Do not wipe its data directory: it is not damaged',
         'Then resume the run: the service recovers as soon as its peers are reachable',
       ],
@@ -162,7 +162,7 @@ export const resourceProblems = {
       what: `A command failed: ${p.command}`,
       found: `exit status ${p.status}; the end of its output is below`,
       expected: 'exit status 0',
-      remedies: ['Correct the cause that its output names, and resume the run'],
+      remedies: ['Fix the error shown in its output, and resume the run'],
     }),
     zh: (p) => ({
       what: `命令失败：${p.command}`,
@@ -174,10 +174,10 @@ export const resourceProblems = {
   'command.timeout': kind<{ command: string; seconds: number }>({
     retry: true,
     en: (p) => ({
-      what: `A command took too long and was stopped: ${p.command}`,
+      what: `A command timed out and was stopped: ${p.command}`,
       found: `still running after ${p.seconds} s; the end of its output is below`,
       expected: `completion within ${p.seconds} s`,
-      remedies: ['Find out from its output what it waited for, correct that, and resume the run', raiseTimeoutsRemedy.en],
+      remedies: ['Check its output for what it was waiting for, fix that, and resume the run', raiseTimeoutsRemedy.en],
     }),
     zh: (p) => ({
       what: `命令超时并已停止：${p.command}`,
@@ -190,11 +190,11 @@ export const resourceProblems = {
   'command.guarded': kind<{ command: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: `A command was not started: ${p.command}`,
-      found: `found on the host just before: ${p.found}`,
-      expected: 'no trace of an existing cluster',
+      what: `Refused to run a command: ${p.command}`,
+      found: `found on the host: ${p.found}`,
+      expected: 'no files or data from an existing cluster',
       remedies: [
-        { cli: 'Check its status: barque status', ui: 'Open the page “Overview”' },
+        { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
         'This command would damage an existing cluster. If the cluster is no longer needed, delete its etcd data first',
       ],
     }),
@@ -212,10 +212,10 @@ export const resourceProblems = {
   'command.not-shown': kind<{ command: string; seconds: number }>({
     retry: true,
     en: (p) => ({
-      what: `A command succeeded before, but its result is not visible: ${p.command}`,
-      found: `no result for ${p.seconds} seconds: the cluster does not answer, or was removed`,
-      expected: 'a cluster that answers; the command is not run a second time',
-      remedies: ['Find out why the API does not answer (kubelet, etcd, the endpoint), then resume the run'],
+      what: `A command succeeded earlier, but its result cannot be found in the cluster: ${p.command}`,
+      found: `no result for ${p.seconds} seconds: the cluster is not responding, or the result was deleted`,
+      expected: 'a responding cluster; the command is not run a second time',
+      remedies: ['Find out why the API server is not responding (kubelet, etcd, API endpoint), then resume the run'],
     }),
     zh: (p) => ({
       what: `命令此前已成功，但看不到其结果：${p.command}`,
@@ -229,7 +229,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: `A command was interrupted: ${p.command}`,
       found: 'its process is gone, and there is no exit status',
-      expected: 'its exit status',
+      expected: 'the command to exit with a status',
       remedies: [
         'Check whether the host was restarted or the unit stopped, and resume the run: the command then continues or starts again',
       ],
@@ -246,10 +246,10 @@ export const resourceProblems = {
     en: (p) => ({
       what: 'A manifest would replace objects that Barque did not create',
       found: `${list(p.objects)}${p.count > p.objects.length ? `, ${p.count} in all` : ''}`,
-      expected: 'no objects of these names, or ones with the annotation barque/digest',
+      expected: 'no existing objects with these names, unless they have the annotation barque/digest',
       remedies: [
-        'To keep them, leave out the add-on, manifest or runtime class that has the same objects',
-        'Or uninstall their application. Deleting a CustomResourceDefinition deletes all objects of its kind',
+        'To keep them, remove the add-on, manifest or RuntimeClass that contains the same objects',
+        'Or uninstall the application that owns them. Deleting a CustomResourceDefinition deletes all objects of its kind',
         'Or let Barque overwrite them, possibly with an older version. On a master, for each: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
       ],
     }),
@@ -272,7 +272,7 @@ export const resourceProblems = {
       expected: 'one default at most',
       remedies: [
         'For the add-ons local-path and nfs, set “default: false” in the spec; in a manifest, remove the annotation is-default-class',
-        `Or remove that annotation from the present default. On a master: \`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,
+        `Or remove that annotation from the current default. On a master: \`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,
       ],
     }),
     zh: (p) => ({
@@ -288,10 +288,10 @@ export const resourceProblems = {
   'manifest.unchecked': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'It is unknown whether a manifest would replace objects that Barque did not create',
-      found: 'kubectl get failed, or its answer cannot be read',
-      expected: 'a list of the objects that exist',
-      remedies: ['Correct the cause that kubectl names, and try again'],
+      what: 'Cannot check whether a manifest would replace objects that Barque did not create',
+      found: 'kubectl get failed, or its output cannot be parsed',
+      expected: 'a list of the existing objects',
+      remedies: ['Fix the error that kubectl reports, and try again'],
     }),
     zh: () => ({
       what: '无法确定资源清单是否会覆盖他人的对象',
@@ -303,10 +303,10 @@ export const resourceProblems = {
   'manifest.refused': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The cluster refused these objects',
+      what: 'The API server rejected these objects',
       found: `kubectl apply of ${p.path} failed; its output is below`,
-      expected: 'the objects in the cluster',
-      remedies: ['Correct the cause that kubectl names, and resume the run'],
+      expected: 'kubectl apply to succeed',
+      remedies: ['Fix the error that kubectl reports, and resume the run'],
     }),
     zh: (p) => ({
       what: '集群未接受这些对象',

@@ -5,10 +5,10 @@ export const rootProblems = {
   'root.refused': kind<{ user: string; how: string; secret: string }>({
     retry: false,
     en: ({ how: method, user, secret }) => ({
-      what: `${method} refuses the password`,
+      what: `${method} rejected the password`,
       found: `user ${user}, password${savedAs(secret, 'en')}: refused by ${method}`,
       expected: method === 'su' ? "root's password" : `the password of ${user}`,
-      remedies: ['Correct the secret; it was tried once and on this host only, so that no account is locked'],
+      remedies: ['Correct the password. It was tried only once, on this host, to avoid locking the account'],
     }),
     zh: ({ how: method, user, secret }) => ({
       what: `${method} 拒绝了密码`,
@@ -20,9 +20,9 @@ export const rootProblems = {
   'root.not-allowed': kind<{ user: string; how: string }>({
     retry: false,
     en: ({ how: method, user }) => ({
-      what: `The user may not become root with ${method}`,
+      what: `The user is not allowed to become root with ${method}`,
       found: `${method} does not allow it for ${user}`,
-      expected: 'a user that may run any command as root',
+      expected: 'a user that can run any command as root',
       remedies: [
         method === 'su'
           ? `Add ${user} to the group that may use su (often wheel)`
@@ -48,7 +48,7 @@ export const rootProblems = {
     en: ({ how: method }) => ({
       what: `The host has no ${method}`,
       found: `${method}: command not found`,
-      expected: `${method} on the host, as the spec says`,
+      expected: `${method} installed on the host, as set in the spec`,
       remedies: [`Install ${method}, or choose another way to become root in the spec (none, sudo, su)`],
     }),
     zh: ({ how: method }) => ({
@@ -61,10 +61,10 @@ export const rootProblems = {
   'root.password-needed': kind<{ user: string }>({
     retry: false,
     en: (p) => ({
-      what: 'sudo asks for a password, but the spec names none',
+      what: 'sudo requires a password, but none is set in the spec',
       found: `sudo needs the password of ${p.user}`,
       expected: 'the name of a secret in access.become.secret, or NOPASSWD in sudoers',
-      remedies: ['Name the secret in the spec', `Or allow it without a password: ${p.user} ALL=(ALL) NOPASSWD: ALL`],
+      remedies: ['Set access.become.secret in the spec', `Or allow it without a password: ${p.user} ALL=(ALL) NOPASSWD: ALL`],
     }),
     zh: (p) => ({
       what: 'sudo 需要密码，但配置中没有指定',
@@ -77,11 +77,11 @@ export const rootProblems = {
     retry: false,
     en: ({ how: method, exit }) => ({
       what: 'No root shell could be started on the host',
-      found: `${method}: ${exit === 'timeout' ? 'no answer in time' : `ended early (${exit})`}`,
+      found: `${method}: ${exit === 'timeout' ? 'timed out' : `exited early (${exit})`}`,
       expected: '/bin/sh running as root',
       remedies: [
-        'Read what the host printed',
-        'Check that the user has a login shell and that its profile does not exit or wait without a terminal',
+        'Check the host’s output',
+        'Check that the user has a login shell and that its profile does not exit or block when there is no terminal',
       ],
     }),
     zh: ({ how: method, exit }) => ({
@@ -94,9 +94,9 @@ export const rootProblems = {
   'root.shell-ended': kind<{ exit: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The root shell on the host ended unexpectedly',
-      found: `ended (${p.exit})`,
-      expected: 'a shell that runs as long as Barque works on the host',
+      what: 'The root shell on the host exited unexpectedly',
+      found: `exited (${p.exit})`,
+      expected: 'a shell that stays open until Barque has finished on the host',
       remedies: ['Check whether something on the host kills processes (memory, ulimits, log-out), then run again'],
     }),
     zh: (p) => ({
@@ -109,8 +109,8 @@ export const rootProblems = {
   'root.local': kind<{ user: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Barque runs on the host itself, but not as root',
-      found: `running as ${p.user}, and the spec does not say sudo`,
+      what: 'Barque is running locally on this host, but not as root',
+      found: `running as ${p.user}, and the spec does not enable sudo`,
       expected: 'root, or sudo in access.become (su needs a terminal and works over SSH only)',
       remedies: ['Start Barque as root', 'Or set access.become to sudo in the spec'],
     }),

@@ -7,17 +7,17 @@ export const runProblems = {
   'run.plan-broken': kind<{ step: string; reason: 'cycle' | 'unknown-need' | 'duplicate'; others: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The steps of the plan cannot be ordered',
+      what: 'The plan’s steps have invalid dependencies',
       found: {
         cycle: `the steps ${p.others.join(' → ')} wait for each other`,
-        'unknown-need': `step ${p.step} needs ${p.others.join(', ')}, which the plan does not have`,
-        duplicate: `two steps are called ${p.step}`,
+        'unknown-need': `step ${p.step} depends on ${p.others.join(', ')}, which is not in the plan`,
+        duplicate: `two steps are named ${p.step}`,
       }[p.reason],
-      expected: 'steps with different names that need only steps of the same plan, without a cycle',
+      expected: 'unique step names, and dependencies within the plan that form no cycle',
       remedies: [
         {
-          cli: 'This is a defect of Barque: report it together with the output of `barque plan --json`',
-          ui: 'This is a defect of Barque: report it with a support bundle',
+          cli: 'This is a bug in Barque: please report it together with the output of `barque plan --json`',
+          ui: 'This is a bug in Barque: please report it with a support bundle',
         },
       ],
     }),
@@ -40,13 +40,13 @@ export const runProblems = {
   'run.cleanup-failed': kind<{ step: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The run stopped, and could not clean up on a host',
+      what: 'The run stopped, and cleanup failed on a host',
       found: `the step ${p.step} did not finish`,
-      expected: 'a run that stops leaves nothing temporary on the hosts',
+      expected: 'no temporary files or settings left on the hosts',
       remedies: [
         {
-          cli: 'Bring the host back, then continue: barque resume',
-          ui: 'Bring the host back, then continue the run',
+          cli: 'Make the host reachable again, then run: barque resume',
+          ui: 'Make the host reachable again, then resume the run',
         },
       ],
     }),
@@ -60,13 +60,13 @@ export const runProblems = {
   'run.window-over': kind<{ steps: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'The maintenance window is over: the run stopped before a step that cannot be undone',
+      what: 'The maintenance window has ended: the run stopped before an irreversible step',
       found: `not started: ${p.steps.join(', ')}`,
-      expected: 'such steps start within the maintenance window',
+      expected: 'irreversible steps to start within the maintenance window',
       remedies: [
         {
           cli: 'Continue in the next maintenance window: barque resume',
-          ui: 'Continue the run in the next maintenance window',
+          ui: 'Resume the run in the next maintenance window',
         },
       ],
     }),
@@ -83,10 +83,10 @@ export const runProblems = {
     en: (p) => ({
       what: 'The hosts differ from the spec and the bundle',
       found: `steps that would change something: ${p.steps.join(', ')}`,
-      expected: 'a finished cluster with nothing left to change',
+      expected: 'a fully deployed cluster with no pending changes',
       remedies: [
-        { cli: 'See the differences: barque plan', ui: 'See the differences on the page “Review changes”' },
-        { cli: 'Apply them: barque apply, or barque resume', ui: 'Deploy from there' },
+        { cli: 'See the differences: barque plan', ui: 'See the differences on the “Review changes” page' },
+        { cli: 'Apply them: barque apply, or barque resume', ui: 'Apply the changes from that page' },
       ],
     }),
     zh: (p) => ({
@@ -105,11 +105,11 @@ export const runProblems = {
       what: 'This step cannot be skipped',
       found: {
         unknown: `the latest run has no step ${step}`,
-        needed: `${step}: a cluster does not work without it, or data would be lost`,
+        needed: `${step}: the cluster would not work without it, or data would be lost`,
         'not-failed': `${step} has not failed`,
       }[reason],
-      expected: skippable.length > 0 ? `one of: ${skippable.join(', ')}` : 'a failed step that is optional',
-      remedies: ['Fix the problem of the step, then resume: finished work is not repeated'],
+      expected: skippable.length > 0 ? `one of: ${skippable.join(', ')}` : 'an optional step that has failed',
+      remedies: ['Fix the step’s error, then resume: completed work is not repeated'],
     }),
     zh: ({ step, reason, may: skippable }) => ({
       what: '此步骤不能跳过',
@@ -127,10 +127,10 @@ export const runProblems = {
     en: (p) => ({
       what: 'Unexpected error in a step',
       found: `${p.step}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a step that succeeds or reports a known problem',
+      expected: 'the step to succeed, or to fail with a known error',
       remedies: [
         { cli: 'Run `barque resume`: finished work is not repeated', ui: 'Resume the run: finished work is not repeated' },
-        'Report it with the journal of the run',
+        'Report it with the run’s journal',
       ],
     }),
     zh: (p) => ({
@@ -146,9 +146,9 @@ export const runProblems = {
   'run.journal-broken': kind<{ path: string; line: number; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The journal of a run cannot be read',
+      what: 'A run’s journal cannot be read',
       found: `${p.path}, line ${p.line}: ${describeReason(p.reason, 'en')}`,
-      expected: 'one event of a run on each line',
+      expected: 'one JSON event per line',
       remedies: [
         'If a newer Barque wrote it, read it with that version',
         {
@@ -173,9 +173,9 @@ export const runProblems = {
   'run.journal-unwritable': kind<{ path: string; reason: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The journal of the run cannot be written, so the run stops',
+      what: 'The run stopped because its journal cannot be written',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a workspace on a disk with space that this user may write to',
+      expected: 'a writable workspace on a disk with free space',
       remedies: [
         {
           cli: 'Free some space or correct the permissions, then run `barque resume`',

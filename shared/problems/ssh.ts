@@ -4,18 +4,18 @@ import { kind, savedAs } from './define.ts';
 export type UnreachableReason = keyof typeof unreachableReasons;
 
 const unreachableReasons = {
-  refused: { en: 'the connection is refused: nothing listens there', zh: '连接被拒绝：该端口上没有服务在监听' },
-  'no-route': { en: 'there is no route to it', zh: '没有到达该地址的路由' },
-  timeout: { en: 'nothing answers (timeout)', zh: '没有应答（超时）' },
+  refused: { en: 'connection refused', zh: '连接被拒绝：该端口上没有服务在监听' },
+  'no-route': { en: 'no route to host', zh: '没有到达该地址的路由' },
+  timeout: { en: 'connection timed out', zh: '没有应答（超时）' },
   dns: { en: 'the name cannot be resolved', zh: '无法解析该名称' },
   'not-ssh': { en: 'the service on that port is not SSH', zh: '该端口上的服务不是 SSH' },
-  silent: { en: 'the connection is accepted, but no SSH server answers on it', zh: '连接已建立，但没有 SSH 服务应答' },
+  silent: { en: 'the connection was accepted, but no SSH banner was received', zh: '连接已建立，但没有 SSH 服务应答' },
   closed: {
     en: 'the connection was closed before login (too many connections, or an address filter?)',
     zh: '连接在登录之前被关闭（连接数过多或有地址过滤？）',
   },
   'turned-away': {
-    en: 'sshd temporarily rejects this machine: after failed logins (PerSourcePenalties), or while too many are in progress (MaxStartups)',
+    en: 'sshd is temporarily rejecting this machine: after failed logins (PerSourcePenalties), or while too many are in progress (MaxStartups)',
     zh: 'sshd 暂时拒绝本机的连接：此前登录失败过（PerSourcePenalties），或同时进行的登录过多（MaxStartups）',
   },
   'only-root': {
@@ -39,13 +39,13 @@ const methods: Record<string, { en: string; zh: string }> = {
 const methodLabel = (name: string, language: 'en' | 'zh') => methods[name]?.[language] ?? name;
 
 const keyFaults = {
-  'passphrase-missing': { en: 'it is encrypted and the spec names no passphrase', zh: '私钥已加密，但配置中没有指定口令' },
+  'passphrase-missing': { en: 'it is encrypted, and no passphrase is set in the spec', zh: '私钥已加密，但配置中没有指定口令' },
   'passphrase-wrong': { en: 'the passphrase is wrong', zh: '口令无法解开私钥' },
-  format: { en: 'it is not a private key in OpenSSH or PEM form', zh: '不是 OpenSSH 或 PEM 格式的私钥' },
+  format: { en: 'it is not a private key in OpenSSH or PEM format', zh: '不是 OpenSSH 或 PEM 格式的私钥' },
 };
 const agentFaults = {
   unset: { en: 'SSH_AUTH_SOCK is not set', zh: '未设置 SSH_AUTH_SOCK' },
-  unreachable: { en: 'the agent does not answer', zh: 'SSH 代理（agent）没有应答' },
+  unreachable: { en: 'the agent is not responding', zh: 'SSH 代理（agent）没有应答' },
 };
 export type KeyFault = keyof typeof keyFaults;
 export type AgentFault = keyof typeof agentFaults;
@@ -55,18 +55,18 @@ export const sshProblems = {
   'ssh.unreachable': kind<{ address: string; port: number; reason: UnreachableReason }>({
     retry: true,
     en: (p) => ({
-      what: 'The host cannot be reached by SSH',
+      what: 'The host is unreachable over SSH',
       found: `${p.address}:${p.port}: ${unreachableReasons[p.reason].en}`,
-      expected: 'an SSH server that answers there',
+      expected: 'an SSH server listening at that address',
       remedies:
         p.reason === 'turned-away'
           ? [
-              'Wait, and try again: a penalty usually ends within ten minutes, and also blocks the right password',
+              'Wait and try again: an sshd penalty usually expires within ten minutes, and until then blocks even the correct password',
               'Or add the address of this machine, or of the bastion, to PerSourcePenaltyExemptList in the host’s sshd_config',
             ]
           : [
               'Check the address and the port in the spec',
-              'Check that the host is on, that sshd runs and that no firewall blocks the connection',
+              'Check that the host is up, sshd is running, and no firewall blocks the connection',
             ],
     }),
     zh: (p) => ({
@@ -93,10 +93,10 @@ export const sshProblems = {
     en: (p) => ({
       what: 'The SSH connection to the host was lost',
       found:
-        (p.reason === 'silent' ? `${p.address} no longer answers` : `the connection to ${p.address} was closed`) +
+        (p.reason === 'silent' ? `${p.address} stopped responding` : `the connection to ${p.address} was closed`) +
         (p.attempts === undefined ? '' : `; ${p.attempts} attempts to reconnect in ${p.seconds ?? 0} s failed`),
       expected: 'a connection that stays up for the whole run',
-      remedies: ['Check the network and that the host is on, then try again: work on the host continues without the connection'],
+      remedies: ['Check the network and that the host is up, then try again: commands already started on the host keep running'],
     }),
     zh: (p) => ({
       what: '与主机的 SSH 连接中断',
@@ -139,9 +139,9 @@ export const sshProblems = {
   'ssh.host-key-refused': kind<{ address: string; port: number; fingerprint: string }>({
     retry: false,
     en: (p) => ({
-      what: "The host's key was not accepted at first contact; nothing was sent to it",
+      what: 'The SSH host key was not accepted on first connection; nothing was sent to the host',
       found: `${p.address}:${p.port}: \`${p.fingerprint}\``,
-      expected: 'a host key that the operator accepts',
+      expected: 'a host key whose fingerprint you have confirmed',
       remedies: ['Compare the fingerprint with the one that `ssh-keygen -lf` prints on the host itself, then accept it'],
     }),
     zh: (p) => ({
@@ -156,9 +156,9 @@ export const sshProblems = {
     en: (p) => ({
       what: 'The host refused the login',
       found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: refused`,
-      expected: 'a login that the host accepts',
+      expected: 'valid SSH credentials',
       remedies: [
-        'Check the user and the secret; it was tried once and on this host only, so that no account is locked',
+        'Check the user name and credentials. They were tried only once, on this host, to avoid locking the account',
         'Check that sshd allows this user (AllowUsers, PermitRootLogin, authorized_keys)',
       ],
     }),
@@ -175,12 +175,12 @@ export const sshProblems = {
   'ssh.login-cut-off': kind<{ user: string; method: string; secret: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host ended the connection while it was checking the login',
-      found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: no answer, connection closed`,
-      expected: 'a login that the host accepts or refuses',
+      what: 'The host closed the connection during authentication',
+      found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: no response, connection closed`,
+      expected: 'authentication to succeed or be rejected',
       remedies: [
-        "Look into the host's sshd log: the account may be locked, expired or barred by PAM",
-        'It was tried on no other host, so that no account is locked',
+        "Check the host's sshd log: the account may be locked, expired or denied by PAM",
+        'The credentials were not tried on other hosts, to avoid locking the account',
       ],
     }),
     zh: (p) => ({
@@ -193,9 +193,9 @@ export const sshProblems = {
   'ssh.credential-refused': kind<{ user: string; secret: string; refusedBy: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The credential was not tried here, because another host has refused it',
+      what: 'These credentials were not tried on this host, because another host rejected them',
       found: `user ${p.user}, secret${savedAs(p.secret, 'en')}: refused by ${p.refusedBy}`,
-      expected: 'a credential that the first host accepts',
+      expected: 'credentials that are accepted by the first host they are tried on',
       remedies: [`Correct the credential for ${p.refusedBy}, or give this host its own \`access\`, and run again`],
     }),
     zh: (p) => ({
@@ -208,10 +208,10 @@ export const sshProblems = {
   'ssh.method-not-offered': kind<{ user: string; method: string; offered: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The host does not offer the login method in the spec',
+      what: 'The host does not support the SSH authentication method set in the spec',
       found: `offered to ${p.user}: ${p.offered.join(', ') || 'nothing'}`,
       expected: methodLabel(p.method, 'en'),
-      remedies: ['Choose another authentication in the spec, or allow this one in sshd_config'],
+      remedies: ['Choose another authentication method in the spec, or allow this one in sshd_config'],
     }),
     zh: (p) => ({
       what: '主机不提供配置中指定的登录方式',
@@ -225,8 +225,8 @@ export const sshProblems = {
     en: (p) => ({
       what: 'A password on the host has expired and must be changed first',
       found: `the password of ${p.user} has expired`,
-      expected: 'a password that is valid',
-      remedies: [`Log in as ${p.user} by hand, change the password, update the secret, and run again`],
+      expected: 'a password that has not expired',
+      remedies: [`Log in as ${p.user} manually, change the password, update the secret, and run again`],
     }),
     zh: (p) => ({
       what: '主机上的密码已过期，必须先修改',
@@ -240,7 +240,7 @@ export const sshProblems = {
     en: (p) => ({
       what: 'The private key cannot be used',
       found: `secret "${p.secret}": ${keyFaults[p.fault].en}`,
-      expected: 'a private key in OpenSSH or PEM form, and its passphrase if it has one',
+      expected: 'a private key in OpenSSH or PEM format, and its passphrase if it has one',
       remedies: ['Correct the secret or its passphrase', '`ssh-keygen -p -f FILE` rewrites a key in OpenSSH format'],
     }),
     zh: (p) => ({
@@ -256,7 +256,7 @@ export const sshProblems = {
       what: 'The SSH agent cannot be used',
       found: agentFaults[p.fault].en,
       expected: 'a running SSH agent that holds a key for this user',
-      remedies: ['Start an agent and add the key (`ssh-add`), or choose another authentication in the spec'],
+      remedies: ['Start an agent and add the key (`ssh-add`), or choose another authentication method in the spec'],
     }),
     zh: (p) => ({
       what: '无法使用 SSH 代理',
@@ -307,9 +307,9 @@ export const sshProblems = {
   'ssh.no-more-sessions': kind<{ open: number }>({
     retry: true,
     en: (p) => ({
-      what: 'The host allows no more sessions on the connection',
+      what: 'The host refused to open another SSH session',
       found: `refused with ${p.open} sessions open`,
-      expected: 'at least one session on a connection (MaxSessions in sshd_config)',
+      expected: 'at least one session per connection (MaxSessions in sshd_config)',
       remedies: ['Set MaxSessions to 1 or more in sshd_config on the host'],
     }),
     zh: (p) => ({
@@ -323,8 +323,9 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The SSH server rejects a request that Barque requires',
-      found: p.request === 'command' ? 'it does not run commands' : 'it allocates no pty',
-      expected: p.request === 'command' ? 'a server that runs commands' : 'a terminal, which sudo or su ask for here',
+      found: p.request === 'command' ? 'it refuses to run commands' : 'it refuses to allocate a pty',
+      expected:
+        p.request === 'command' ? 'an SSH server that allows running commands' : 'a pty, which sudo or su requires on this host',
       remedies:
         p.request === 'command'
           ? ['Log in as a user that is not restricted to one command or to file transfer']

@@ -8,7 +8,7 @@ describe('the reasons why a health check has not passed', () => {
     expect(describeUnmetCondition(unmet('not-ready', 'kube-apiserver'), 'en')).toBe('kube-apiserver is not ready');
     expect(describeUnmetCondition(unmet('not-ready', 'kube-apiserver'), 'zh')).toBe('kube-apiserver 未就绪');
     expect(describeUnmetCondition(unmet('unreached', 'proof-x 10.0.0.2 service'), 'en')).toBe(
-      'proof-x does not reach 10.0.0.2 service',
+      'proof-x cannot reach 10.0.0.2 service',
     );
     expect(describeUnmetCondition(unmet('not-served', 'm1: x509: unknown authority'), 'zh')).toBe(
       '未提供服务：m1: x509: unknown authority',

@@ -4,26 +4,26 @@ type Messages = Readonly<Record<Language, (detail: string) => string>>;
 
 /** The reasons why a health check has not passed yet. The keys are stored in journals, so they cannot be renamed. */
 const kinds = {
-  'api-silent': { en: () => 'the API does not answer', zh: () => 'API 无应答' },
+  'api-silent': { en: () => 'the API server is not responding', zh: () => 'API 无应答' },
   'not-healthy': { en: (name) => `${name} is not healthy yet`, zh: (name) => `${name} 尚未恢复健康` },
-  'etcd-silent': { en: () => 'etcd does not answer', zh: () => 'etcd 无应答' },
+  'etcd-silent': { en: () => 'etcd is not responding', zh: () => 'etcd 无应答' },
   'etcd-members': { en: (counts) => `${counts} etcd members`, zh: (counts) => `etcd 成员 ${counts}` },
   'etcd-differs': {
-    en: (count) => `${count} different versions of the etcd data`,
+    en: (count) => `the etcd members have ${count} different versions of the data`,
     zh: (count) => `etcd 数据存在 ${count} 种不同状态`,
   },
-  'etcd-alarm': { en: (alarm) => `etcd has the alarm ${alarm}`, zh: (alarm) => `etcd 存在 ${alarm} 告警` },
+  'etcd-alarm': { en: (alarm) => `etcd has an active ${alarm} alarm`, zh: (alarm) => `etcd 存在 ${alarm} 告警` },
   'etcd-compacts': { en: (name) => `${name} is still compacting`, zh: (name) => `${name} 仍在压缩历史版本` },
   'other-data': { en: () => 'it has the data of another cluster', zh: () => '其中是另一个集群的数据' },
-  'still-runs': { en: (name) => `${name} still runs`, zh: (name) => `${name} 仍在运行` },
-  'etcd-away': { en: (name) => `the etcd member ${name} does not answer`, zh: (name) => `etcd 成员 ${name} 无应答` },
+  'still-runs': { en: (name) => `${name} is still running`, zh: (name) => `${name} 仍在运行` },
+  'etcd-away': { en: (name) => `etcd member ${name} is not responding`, zh: (name) => `etcd 成员 ${name} 无应答` },
   'etcd-learns': {
-    en: (detail) => `the etcd learner ${detail.replace(' ', ' has ')} of the log`,
+    en: (detail) => `the etcd learner ${detail.replace(' ', ' has replicated ')} of the log`,
     zh: (detail) => `etcd 成员 ${detail.replace(' ', ' 已同步日志 ')}`,
   },
-  'etcd-unlisted': { en: (name) => `etcd does not list ${name}`, zh: (name) => `etcd 成员列表中没有 ${name}` },
+  'etcd-unlisted': { en: (name) => `${name} is not in the etcd member list`, zh: (name) => `etcd 成员列表中没有 ${name}` },
   'etcd-unstarted': {
-    en: (name) => `the etcd member ${name} was not started yet`,
+    en: (name) => `etcd member ${name} has not started yet`,
     zh: (name) => `etcd 成员 ${name} 尚未启动`,
   },
   'etcd-other-learner': {
@@ -43,9 +43,12 @@ const kinds = {
   'no-other-member': { en: () => 'no other etcd member can become leader', zh: () => '没有其他 etcd 成员可任 leader' },
   'leader-stays': { en: () => 'etcd leadership was not transferred', zh: () => 'etcd 的 leader 未能转移' },
   'no-certificate': { en: (detail) => `no certificate: ${detail}`, zh: (detail) => `没有证书：${detail}` },
-  'other-ca': { en: (name) => `pods in ${name} do not get the current CA yet`, zh: (name) => `${name} 中的 Pod 尚未获得当前 CA` },
+  'other-ca': {
+    en: (name) => `pods in ${name} have not received the current CA yet`,
+    zh: (name) => `${name} 中的 Pod 尚未获得当前 CA`,
+  },
   'certificate-validity': {
-    en: (detail) => `not valid for as long as the spec says: ${detail.replace(/ (\S+)$/, ' (until $1)')}`,
+    en: (detail) => `validity does not match the spec: ${detail.replace(/ (\S+)$/, ' (until $1)')}`,
     zh: (detail) => `有效期与配置不符：${detail.replace(/ (\S+)$/, '（至 $1）')}`,
   },
   'fewer-ready': {
@@ -56,16 +59,16 @@ const kinds = {
   'pods-to-come': { en: (count) => `${count} more pods expected`, zh: (count) => `还差 ${count} 个 Pod` },
   // only in journals of earlier versions
   'namespace-going': {
-    en: (name) => `the namespace ${name} is still being removed`,
+    en: (name) => `the namespace ${name} is still terminating`,
     zh: (name) => `命名空间 ${name} 仍在删除中`,
   },
   unreached: {
-    en: (detail) => detail.replace(' ', ' does not reach '),
+    en: (detail) => detail.replace(' ', ' cannot reach '),
     zh: (detail) => detail.replace(' ', ' 无法访问 '),
   },
   'not-ready': { en: (name) => `${name} is not ready`, zh: (name) => `${name} 未就绪` },
   'not-reported': {
-    en: (name) => `the kubelet of ${name} has not reported since it started`,
+    en: (name) => `the kubelet on ${name} has not posted node status since it started`,
     zh: (name) => `${name} 的 kubelet 启动后尚未上报状态`,
   },
   'stale-status': {
@@ -73,7 +76,7 @@ const kinds = {
     zh: (name) => `${name} 的状态已过时，其中的容器已不在运行`,
   },
   'not-running': { en: (name) => `${name} is not running`, zh: (name) => `${name} 未在运行` },
-  'older-files': { en: (name) => `${name} runs with outdated files`, zh: (name) => `${name} 仍在使用旧文件` },
+  'older-files': { en: (name) => `${name} is still running with outdated files`, zh: (name) => `${name} 仍在使用旧文件` },
   'no-clock': { en: () => "cannot read the host's clock", zh: () => '无法读取主机的时钟' },
   // the next three are about which host holds the VIP
   'still-held': { en: (address) => `it still holds ${address}`, zh: (address) => `仍持有 ${address}` },
@@ -90,7 +93,7 @@ const kinds = {
   },
   // the next two are shown during a failover drill
   'fault-heals': {
-    en: (host) => `the injected fault on ${host} reverts automatically`,
+    en: (host) => `the fault injected on ${host} is reverted automatically`,
     zh: (host) => `${host} 上的故障将自行恢复`,
   },
   'pull-the-plug': {
@@ -98,7 +101,7 @@ const kinds = {
     zh: (host) => `请现在切断 ${host} 的电源，30 秒后重新开机`,
   },
   starting: { en: (unit) => `${unit} is still starting`, zh: (unit) => `${unit} 仍在启动` },
-  'no-answer': { en: (unit) => `${unit} does not answer`, zh: (unit) => `${unit} 无应答` },
+  'no-answer': { en: (unit) => `${unit} is not responding`, zh: (unit) => `${unit} 无应答` },
   more: { en: (count) => `${count} more`, zh: (count) => `另有 ${count} 项` },
 } satisfies Readonly<Record<string, Messages>>;
 

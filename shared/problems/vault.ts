@@ -10,7 +10,7 @@ export const vaultProblems = {
       found: `${p.path} is encrypted, and no passphrase was given`,
       expected: 'its passphrase',
       remedies: [
-        { cli: 'Give it with --passphrase FILE (mode 0600) or --passphrase fd:N, or type it on a terminal' },
+        { cli: 'Pass it with --passphrase FILE (mode 0600) or --passphrase fd:N, or enter it at the prompt' },
         { cli: 'In the application, unlock the cluster', ui: 'Unlock the vault, then try again' },
       ],
     }),
@@ -28,9 +28,9 @@ export const vaultProblems = {
   'vault.no-system': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The keyring of this machine is not available',
+      what: 'The OS keyring is not available',
       found: 'no keychain, DPAPI or secret service that Barque can use, or Barque runs in a browser',
-      expected: 'the desktop application, on a system that keeps keys encrypted for its user',
+      expected: 'the desktop application, on a system with an OS keyring',
       remedies: ['Open the vault with its passphrase', 'On Linux, start GNOME Keyring or KWallet before Barque'],
     }),
     zh: () => ({
@@ -43,7 +43,7 @@ export const vaultProblems = {
   'vault.wrong-passphrase': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The passphrase does not open the vault',
+      what: 'Incorrect vault passphrase',
       found: `this is not the passphrase of ${p.path}`,
       expected: 'the current passphrase of the vault',
       remedies: [
@@ -61,7 +61,7 @@ export const vaultProblems = {
   'vault.damaged': kind<{ path: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The vault is damaged',
+      what: 'The vault is corrupt',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'the file exactly as Barque wrote it',
       remedies: ['Restore vault.json from a backup of the workspace', 'Check the disk for faults'],
@@ -70,16 +70,16 @@ export const vaultProblems = {
       what: '凭据库已损坏',
       found: `${p.path}：${describeReason(p.reason, 'zh')}`,
       expected: '由 Barque 写入的完整文件',
-      remedies: ['从工作区备份中恢复 vault.json', '检查磁盘：文件不会自行改变'],
+      remedies: ['从工作区备份中恢复 vault.json', '检查磁盘是否有故障'],
     }),
   }),
   'vault.tampered': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Somebody has changed the vault',
+      what: 'The vault has been tampered with',
       found: `parts of ${p.path} do not match, or an unencrypted file replaced it`,
-      expected: 'a file in which every part was written with the same key',
-      remedies: ['Find out who can write to the workspace', 'Restore vault.json from a backup that nobody could change'],
+      expected: 'a file whose entries were all encrypted with the same key',
+      remedies: ['Find out who can write to the workspace', 'Restore vault.json from a trusted backup'],
     }),
     zh: (p) => ({
       what: '凭据库被人改动过',
@@ -95,8 +95,8 @@ export const vaultProblems = {
       found: `passwords and private keys in plain text in ${p.workspace}, readable by its owner only`,
       expected: 'a vault with a passphrase',
       remedies: [
-        { cli: `Run: barque vault protect -w '${p.workspace}'`, ui: 'Protect it with a passphrase on the page “Security”' },
-        { cli: 'Or give --passphrase FILE to the command that creates the workspace' },
+        { cli: `Run: barque vault protect -w '${p.workspace}'`, ui: 'Protect it with a passphrase on the “Security” page' },
+        { cli: 'Or pass --passphrase FILE to the command that creates the workspace' },
       ],
     }),
     zh: (p) => ({
@@ -127,10 +127,13 @@ export const vaultProblems = {
   'vault.copy-differs': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The copy for the handover differs from the original',
+      what: 'The handover copy differs from the original',
       found: `${p.path} was read back, and its content differs`,
       expected: 'every key and every certificate of the workspace',
-      remedies: ['Check the medium, and hand over to another one', 'Nothing was erased: the workspace is intact'],
+      remedies: [
+        'Check the storage device, and repeat the handover to another one',
+        'Nothing was erased: the workspace is intact',
+      ],
     }),
     zh: (p) => ({
       what: '移交副本与原件不一致',
@@ -142,11 +145,11 @@ export const vaultProblems = {
   'vault.not-confirmed': kind<{ name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The erasure was not confirmed',
+      what: 'Erasing the keys was not confirmed',
       found: 'a wrong cluster name, or none',
       expected: p.name,
       remedies: [
-        { cli: `Type the cluster's name, or give --confirm ${p.name}`, ui: "Type the cluster's name" },
+        { cli: `Type the cluster's name, or pass --confirm ${p.name}`, ui: "Type the cluster's name" },
         {
           cli: 'Hand the keys over first (barque vault hand-over): an erasure cannot be undone',
           ui: 'Hand the keys over first: an erasure cannot be undone',
@@ -168,7 +171,7 @@ export const vaultProblems = {
     retry: false,
     en: ({ by: erasedBy, at: erasedAt, to: copies }) => ({
       what: 'The keys of this cluster are no longer in this workspace',
-      found: `${erasedBy} erased them at ${erasedAt}; ${copies.length === 0 ? 'no copy was handed over before' : `handed over before: ${copies.join(', ')}`}`,
+      found: `${erasedBy} erased them at ${erasedAt}; ${copies.length === 0 ? 'no copy had been handed over' : `copies handed over: ${copies.join(', ')}`}`,
       expected: 'the keys of the cluster’s CAs, which this operation needs',
       remedies: [
         {

@@ -8,12 +8,12 @@ export const workspaceOwnerProblems = {
   'workspace.owner': kind<{ path: string; owner: number; user: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The workspace belongs to somebody else',
+      what: 'The workspace is owned by another user',
       found: `${p.path} belongs to user id ${p.owner}`,
-      expected: `user id ${p.user}, who runs Barque`,
+      expected: `user id ${p.user} (the user running Barque)`,
       remedies: [
         'Run Barque as the user who owns it',
-        `If you know what is in it and want to take it over: chown -R ${p.user} on its folder`,
+        `If you trust its contents and want to take ownership, run chown -R ${p.user} on its folder`,
       ],
     }),
     zh: (p) => ({
@@ -26,7 +26,7 @@ export const workspaceOwnerProblems = {
   'workspace.writable': kind<{ path: string; mode: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Others may change the workspace',
+      what: 'The workspace is writable by other users',
       found: `${p.path} has the mode ${p.mode}`,
       expected: 'a mode that allows only its owner to write',
       remedies: [
@@ -47,12 +47,12 @@ export const workspaceOwnerProblems = {
   'workspace.link': kind<{ path: string; wanted: 'file' | 'directory'; found: 'link' | 'other' }>({
     retry: false,
     en: (p) => ({
-      what: 'A file or folder of the workspace was replaced by a link or something else',
-      found: `${p.path} is ${p.found === 'link' ? 'a symbolic link' : `not a ${p.wanted === 'file' ? 'plain file' : 'folder'}`}`,
-      expected: p.wanted === 'file' ? 'a plain file' : 'a folder',
+      what: 'A path in the workspace is a symbolic link or has the wrong file type',
+      found: `${p.path} is ${p.found === 'link' ? 'a symbolic link' : `not a ${p.wanted === 'file' ? 'regular file' : 'folder'}`}`,
+      expected: p.wanted === 'file' ? 'a regular file' : 'a folder',
       remedies: [
-        'Find out who put it there: Barque makes no links in a workspace',
-        'Remove it, and if its target belongs there, copy the target into the workspace',
+        'Find out who created it: Barque does not create links in a workspace',
+        'Remove it; if the link’s target is the intended content, copy that into the workspace',
       ],
     }),
     zh: (p) => ({

@@ -8,7 +8,7 @@ import { describeReason } from './failure-reasons.ts';
 /** The remedy for changing a setting that apply cannot change in place. */
 const immutableSettingRemedies = {
   'new-cluster': {
-    en: 'To change it, deploy another cluster with another name in another workspace, and move your workloads there',
+    en: 'To change it, deploy a new cluster with a different name and workspace, and migrate your workloads',
     zh: '如需不同的值，请用另一个名称和工作区新建集群，再迁移业务',
   },
   'change-back': {
@@ -16,7 +16,7 @@ const immutableSettingRemedies = {
     zh: '当前版本的 Barque 不支持就地更改此项',
   },
   rejoin: {
-    en: 'The value is set when a node joins. One node at a time: remove it, set the value in its own row, and deploy again',
+    en: 'The value is set when a node joins. One node at a time: remove it, set the value in its entry under `nodes`, and deploy again',
     zh: '节点只有在加入集群时才会采用新值。请逐台处理：移除节点，在该节点自己的条目中设置新值，然后重新部署',
   },
   'once-finished': {
@@ -32,9 +32,9 @@ export const workspaceProblems = {
   'workspace.missing': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'There is no workspace here',
+      what: 'Workspace not found',
       found: `${p.path} has no cluster.json`,
-      expected: 'the folder of a cluster',
+      expected: 'a cluster’s workspace folder',
       remedies: [
         {
           cli: 'Choose the folder that contains `cluster.json` (on the command line: `--workspace`)',
@@ -61,7 +61,7 @@ export const workspaceProblems = {
       expected: 'a new or an empty folder',
       remedies: [
         { cli: 'Choose another folder with --workspace', ui: 'Choose another folder' },
-        'Open the workspace that is there instead',
+        'Or open the existing workspace',
       ],
     }),
     zh: (p) => ({
@@ -74,7 +74,7 @@ export const workspaceProblems = {
   'workspace.broken': kind<{ path: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A file of the workspace has the wrong format',
+      what: 'A workspace file has an invalid format',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'the file as Barque wrote it',
       remedies: ['Restore the file from a backup of the workspace', 'If a newer Barque wrote it, use that version'],
@@ -89,10 +89,10 @@ export const workspaceProblems = {
   'workspace.newer': kind<{ path: string; schema: string; known: string }>({
     retry: false,
     en: ({ path, schema, known: maxSupportedSchema }) => ({
-      what: 'A file of the workspace was written by a newer Barque',
+      what: 'A workspace file was written by a newer version of Barque',
       found: `${path}: ${schema}`,
-      expected: `at most ${maxSupportedSchema}, which this Barque knows; nothing in the workspace was changed`,
-      remedies: ['Use the Barque that made it, or a newer one'],
+      expected: `at most ${maxSupportedSchema}, the latest that this version supports; the workspace was not modified`,
+      remedies: ['Use the version of Barque that wrote it, or a newer one'],
     }),
     zh: ({ path, schema, known: maxSupportedSchema }) => ({
       what: '工作区中的文件由更新版本的 Barque 创建',
@@ -106,7 +106,7 @@ export const workspaceProblems = {
     en: (p) => ({
       what: 'The workspace cannot be read or written',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a folder on a disk with space that this user may read and write',
+      expected: 'a readable and writable folder on a disk with free space',
       remedies: [
         'Free some space or correct the permissions',
         { cli: 'Choose another folder with --workspace', ui: 'Choose another folder' },
@@ -127,8 +127,8 @@ export const workspaceProblems = {
       found: `run ${p.run}, started by ${p.user} on ${p.machine} at ${p.since} (process ${p.pid})`,
       expected: 'one run at a time',
       remedies: [
-        'Wait until it is done, or stop it there',
-        `If that machine or process is certainly gone, delete ${p.path} and try again`,
+        'Wait for it to finish, or stop it on that machine',
+        `If you are sure that the process is no longer running, delete ${p.path} and try again`,
       ],
     }),
     zh: (p) => ({
@@ -141,9 +141,9 @@ export const workspaceProblems = {
   'spec.cannot-change': kind<{ path: string; was: string; wanted: string; way: keyof typeof immutableSettingRemedies }>({
     retry: false,
     en: ({ path, wanted, was: deployed, way: remedy }) => ({
-      what: 'The spec changes something that cannot be changed in an existing cluster',
+      what: 'The spec changes a field that is immutable after deployment',
       found: `${path} is now ${wanted}`,
-      expected: `${deployed}, as the cluster was built`,
+      expected: `${deployed}, the value that the cluster was deployed with`,
       remedies: [
         `Set ${path} back to ${deployed}`,
         path === 'kubernetes.version'
@@ -166,15 +166,15 @@ export const workspaceProblems = {
   'secrets.missing': kind<{ name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The value of a secret is missing',
+      what: 'A secret referenced by the spec has no value',
       found: `no value for ${p.name}`,
-      expected: { cli: 'its value in the secrets file, in the vault, or typed at a terminal', ui: 'its value in the vault' },
+      expected: { cli: 'a value in the secrets file or the vault, or entered at the prompt', ui: 'a value stored in the vault' },
       remedies: [
         {
           cli: `Add a line "${p.name}: ..." to the file given with --secrets`,
-          ui: 'Type it into its field on the page “Nodes” or “Cluster settings”',
+          ui: 'Enter it on the “Nodes” or “Cluster settings” page',
         },
-        { cli: 'Or run the command in a terminal, where Barque asks for it' },
+        { cli: 'Or run the command in a terminal, where Barque prompts for it' },
       ],
     }),
     zh: (p) => ({
@@ -190,10 +190,10 @@ export const workspaceProblems = {
   'secrets.file-mode': kind<{ path: string; mode: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Others may read or change a file that holds secrets',
+      what: 'A secrets file is readable or writable by other users',
       found: `${p.path} has the mode ${p.mode}`,
       expected: '0600 or 0400',
-      remedies: [`chmod 600 '${p.path}'`, 'Change the secrets if others could have read them'],
+      remedies: [`chmod 600 '${p.path}'`, 'Rotate the secrets if other users could have read them'],
     }),
     zh: (p) => ({
       what: '存放凭据的文件可能被他人读取或修改',
@@ -205,9 +205,9 @@ export const workspaceProblems = {
   'secrets.file-owner': kind<{ path: string; owner: number; user: number }>({
     retry: false,
     en: (p) => ({
-      what: 'A file that holds secrets belongs to somebody else',
+      what: 'A secrets file is owned by another user',
       found: `${p.path} belongs to user id ${p.owner}`,
-      expected: `user id ${p.user}, who runs Barque`,
+      expected: `user id ${p.user} (the user running Barque)`,
       remedies: ['Make a copy of your own with mode 0600', `chown ${p.user} '${p.path}'`],
     }),
     zh: (p) => ({
@@ -220,9 +220,9 @@ export const workspaceProblems = {
   'secrets.character': kind<{ source: string; line: number; kind: ArtifactKind; character: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The secrets have characters that come from pasting or from an input method',
+      what: 'The secrets contain unexpected characters, probably from pasting or an input method',
       found: `${p.source}, line ${p.line}: ${describePasteArtifacts(p.character)[p.kind].en}`,
-      expected: 'a name, a colon, a space and the value on each line; Barque never alters a value',
+      expected: 'one `name: value` pair per line; Barque never alters a value',
       remedies: [
         'Type the line again with the input method off, and save the file as UTF-8',
         ...(p.kind === 'fence' || p.kind === 'encoding'
@@ -248,7 +248,7 @@ export const workspaceProblems = {
       expected: 'a YAML or JSON map of names and text values, such as `ssh-password: "..."`, of at most 1 MiB',
       remedies: [
         'Correct the file; put values with special characters in quotes',
-        { cli: 'Give --secrets a file, or fd:N for an open descriptor' },
+        { cli: 'Pass --secrets a file, or fd:N for an open file descriptor' },
       ],
     }),
     zh: (p) => ({

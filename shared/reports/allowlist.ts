@@ -52,7 +52,7 @@ const messages = {
   en: {
     title: 'Allowlist',
     head: ['Kind', 'Path or name', 'Process', 'Architecture', 'SHA-256'],
-    kinds: { directory: 'directory', program: 'program', image: 'image' },
+    kinds: { directory: 'directory', program: 'binary', image: 'image' },
   },
   zh: {
     title: '白名单',

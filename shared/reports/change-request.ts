@@ -25,7 +25,7 @@ const messages = {
   en: {
     title: 'Change request',
     risks: 'Risks',
-    none: 'The preflight checks found none.',
+    none: 'The preflight checks found no risks.',
     steps: 'Steps',
     irreversible: 'cannot be undone',
     impact: 'Impact',

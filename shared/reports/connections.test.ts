@@ -25,7 +25,7 @@ test('includes the load balancer, bastions, the registry and NTP servers', () =>
   const rows = connectionSheet(other, 'en').rows.map(([from, , to, , protocol, port]) => `${from} > ${to} ${protocol} ${port}`);
   expect(rows).toEqual(
     expect.arrayContaining([
-      'the computer that runs Barque > bastion TCP 22',
+      'the computer running Barque > bastion TCP 22',
       'bastion, all nodes > nodes TCP 22',
       'all nodes, load balancer > masters TCP 6443',
       'all nodes, users of the cluster > load balancer TCP 443',
@@ -40,7 +40,7 @@ test("includes SSH, API and declared peer traffic for the endpoint's own hosts",
   const { rows } = connectionSheet(lvsSpec(3, 4), 'en');
   const directorRows = rows.filter((row) => row.join().includes('LVS directors'));
   expect(directorRows.map(([from, , to, , protocol, port]) => [from, to, protocol, port].join(' | '))).toEqual([
-    'the computer that runs Barque | LVS directors | TCP | 22',
+    'the computer running Barque | LVS directors | TCP | 22',
     'all nodes, LVS directors | masters | TCP | 6443',
     'LVS directors | LVS directors | VRRP (IP protocol 112) | ',
   ]);

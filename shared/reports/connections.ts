@@ -23,7 +23,7 @@ export interface Connection {
   readonly why: LocalizedText;
 }
 
-const operator: Peer = { label: { en: 'the computer that runs Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
+const operator: Peer = { label: { en: 'the computer running Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
 const users: Peer = { label: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
 
 const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => ({ label: { en, zh }, addresses });
@@ -82,7 +82,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
       ? [
           {
             ...{ from: [nodes], to: [peer('image registry', '镜像仓库', registry.address)], protocol: 'tcp' as const },
-            ...{ port: String(registry.port), why: { en: 'images', zh: '拉取镜像' } },
+            ...{ port: String(registry.port), why: { en: 'image pulls', zh: '拉取镜像' } },
           },
         ]
       : []),
@@ -90,7 +90,7 @@ export function listConnections(spec: ClusterSpec): Connection[] {
       ? [
           {
             ...{ from: [nodes], to: [peer('NTP servers', 'NTP 服务器', ...time.servers)], protocol: 'udp' as const },
-            ...{ port: '123', why: { en: 'time', zh: '时间同步' } },
+            ...{ port: '123', why: { en: 'time synchronisation', zh: '时间同步' } },
           },
         ]
       : []),

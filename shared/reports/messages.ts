@@ -58,7 +58,7 @@ interface ReportMessages {
 /** The texts of the cluster's deployment report in both languages. */
 export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
   en: {
-    title: (cluster) => `Report on the cluster ${cluster}`,
+    title: (cluster) => `Cluster report: ${cluster}`,
     cluster: 'Cluster',
     item: 'Item',
     value: 'Value',
@@ -72,12 +72,12 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     node: 'Node',
     address: 'Address',
     versions: 'Versions in the latest bundle',
-    part: 'Part',
+    part: 'Component',
     version: 'Version',
     certificates: 'Certificates',
     certificatesNote: {
       cli: 'The certificates in this workspace, sorted by expiry. For those on the nodes run `barque certs list`. To renew: `barque certs renew`.',
-      ui: 'The certificates in this workspace, sorted by expiry. The page “Certificates” lists those on the nodes, and renews them.',
+      ui: 'The certificates in this workspace, sorted by expiry. Use the “Certificates” page to list and renew those on the nodes.',
     },
     certificate: 'Certificate',
     subject: 'Subject',
@@ -86,7 +86,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     until: 'Valid until',
     runs: 'Runs',
     run: (startTime, duration, outcome, executed, steps) =>
-      `Started ${startTime}, took ${duration}: ${outcome}. ${executed} of ${steps} steps did something.`,
+      `Started ${startTime}, took ${duration}: ${outcome}. ${executed} of ${steps} steps made changes.`,
     outcome: {
       'not-started': 'not started',
       running: 'not finished',
@@ -94,8 +94,8 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
       failed: 'failed',
       cancelled: 'cancelled',
     },
-    hostExcluded: (reason) => `Left out: ${reason}`,
-    journalDamaged: 'The journal of this run is damaged: its result is not known.',
+    hostExcluded: (reason) => `Excluded: ${reason}`,
+    journalDamaged: 'This run’s journal is corrupt, so its result is unknown.',
     phase: 'Phase',
     step: 'Step',
     result: 'Result',
@@ -114,19 +114,19 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     skipped: 'Skipped steps',
     skippedNote: {
       cli: 'The deployment completed without these steps. To run them now: `barque apply`.',
-      ui: 'The deployment completed without these steps. To run them now, deploy again from the page “Review changes”.',
+      ui: 'The deployment completed without these steps. To run them now, deploy again from the “Review changes” page.',
     },
-    skipConsequence: 'What is missing',
+    skipConsequence: 'Impact',
     noOpenIssues: 'None.',
     skippedBy: 'Skipped by',
     when: 'When',
     hardeningScanHeading: 'Hardening',
     scanned: (at, benchmark, recommended, all) =>
-      `On ${at} the nodes were compared with the ${benchmark}. ${recommended} of ${all} settings were as recommended. These differ:`,
+      `On ${at} the nodes were checked against the ${benchmark}. ${recommended} of ${all} settings followed the recommendation. These did not:`,
     setting: 'Setting',
     recommended: 'Recommended',
     reason: 'Reason',
-    erasure: 'Erasure',
+    erasure: 'Erased keys',
     erased: (at, by) => `After the hand-over, ${by} erased the following from this machine at ${at}:`,
   },
   zh: {

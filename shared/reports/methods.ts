@@ -19,12 +19,12 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   swap: { en: ['Read the swap size', 'Off, or turned off by the deployment'], zh: ['读取 swap 大小', '已关闭，或由部署关闭'] },
   hostnames: { en: ['Compare the host names', 'Valid and unique'], zh: ['比对所有主机名', '合法且不重复'] },
   identity: {
-    en: ['Compare existing nodes with their records', 'The same machine and name'],
+    en: ['Compare existing nodes with their recorded identities', 'Same machine ID and host name'],
     zh: ['将已有节点与记录比对', '主机和名称未变'],
   },
-  clones: { en: ['Compare the machine IDs', 'All different'], zh: ['比对各主机的 machine-id', '互不相同'] },
+  clones: { en: ['Compare the machine IDs', 'All unique'], zh: ['比对各主机的 machine-id', '互不相同'] },
   clock: {
-    en: ['Compare the clocks of the hosts and the operator', 'Clock skew within limits'],
+    en: ['Compare the clocks of the hosts and the computer running Barque', 'Clock skew within limits'],
     zh: ['比对各主机与操作机的时钟', '时间一致'],
   },
   resolver: {
@@ -33,16 +33,16 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   // NICs
   cards: {
-    en: ['Read the addresses of the NICs', 'The node’s address is on its NIC'],
+    en: ['Read the NICs’ addresses', 'The node’s address is on its NIC'],
     zh: ['读取网卡地址', '节点地址位于指定网卡上'],
   },
-  mtu: { en: ['Compare the MTU of the NICs', 'The same on all nodes'], zh: ['比对网卡的 MTU', '各节点一致'] },
+  mtu: { en: ['Compare the NICs’ MTUs', 'The same on all nodes'], zh: ['比对网卡的 MTU', '各节点一致'] },
   networks: {
-    en: ['Compare pod and service networks with those of the hosts', 'No overlap'],
+    en: ['Compare the pod and Service CIDRs with the hosts’ networks', 'No overlap'],
     zh: ['将 Pod、Service 网段与主机网段比对', '没有重叠'],
   },
   endpoint: {
-    en: ['Probe the VIP, if one is configured', 'Not in use by another host, in the masters’ subnet'],
+    en: ['Probe the VIP, if one is configured', 'In the masters’ subnet, and not used by another host'],
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],
   },
   ports: {
@@ -54,7 +54,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['查找运行中的防火墙', '未运行，或由部署放行'],
   },
   leftovers: {
-    en: ['Look for files of Kubernetes and etcd', 'No files from another cluster'],
+    en: ['Look for existing Kubernetes and etcd files', 'No files from another cluster'],
     zh: ['查找 Kubernetes 和 etcd 的文件', '没有其他集群的文件'],
   },
   'kubelet-arguments': {
@@ -75,11 +75,14 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取自备网络清单中的 Pod 网段', '与配置一致'],
   },
   requirements: {
-    en: ['Compare Kubernetes, kernels and processors with what the pod network and add-ons require', 'All requirements are met'],
+    en: [
+      'Check the Kubernetes version, kernels and CPUs against the requirements of the CNI and add-ons',
+      'All requirements are met',
+    ],
     zh: ['将 Kubernetes 版本、内核和 CPU 与 Pod 网络及附加组件的要求比对', '全部满足'],
   },
   vxlan: {
-    en: ['Look for VMware NICs', 'None, or checksum offload can be turned off and the port is not that of NSX'],
+    en: ['Look for VMware NICs', 'None, or checksum offload can be turned off and the VXLAN port is not the one that NSX drops'],
     zh: ['查找 VMware 网卡', '没有，或可关闭校验和卸载且未使用 NSX 的端口'],
   },
   'pod-routes': {
@@ -95,7 +98,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取 systemd 和登录环境的代理变量', '未设置，或集群不使用它们'],
   },
   system: {
-    en: ['Read architecture, CPUs, memory, systemd, cgroups and SELinux', 'As Kubernetes requires'],
+    en: ['Read architecture, CPUs, memory, systemd, cgroups and SELinux', 'Meets Kubernetes’ requirements'],
     zh: ['读取架构、CPU、内存、systemd、cgroup 和 SELinux', '满足 Kubernetes 的要求'],
   },
   'audit-log': {
@@ -108,18 +111,18 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取系统名称和版本', 'Barque 已在该系统上测试'],
   },
   disks: {
-    en: ['Read type and free space of the file systems', 'Suitable and large enough'],
+    en: ['Read the file systems’ types and free space', 'Suitable and large enough'],
     zh: ['读取文件系统类型和可用空间', '类型适用，空间充足'],
   },
-  kernel: { en: ['Read the version of the kernel', 'Accepted by kubeadm'], zh: ['读取内核版本', '满足 kubeadm 的要求'] },
+  kernel: { en: ['Read the kernel version', 'Accepted by kubeadm'], zh: ['读取内核版本', '满足 kubeadm 的要求'] },
   modules: { en: ['Check for the required kernel modules', 'All available'], zh: ['查找集群所需的内核模块', '没有缺失'] },
   fapolicyd: {
-    en: ['Check whether fapolicyd is running', 'It does not block the cluster’s programs'],
+    en: ['Check whether fapolicyd is running', 'It does not block the cluster’s binaries'],
     zh: ['查看 fapolicyd 是否运行', '不阻止集群的程序'],
   },
   'cloud-setup': { en: ['Check whether nm-cloud-setup is enabled', 'Disabled'], zh: ['查看是否启用了 nm-cloud-setup', '未启用'] },
   'disk-speed': {
-    en: ['Time synced writes on new masters', '10 ms or less on average'],
+    en: ['Measure fsync latency on new masters', '10 ms or less on average'],
     zh: ['在新 master 上测量同步写入', '平均不超过 10 ms'],
   },
   drift: {
@@ -127,12 +130,12 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取已有节点的设置和程序', '与部署完成时一致'],
   },
   iptables: {
-    en: ['Read version and back end of iptables', 'One back end, no known-faulty version'],
+    en: ['Read the iptables version and backend', 'One backend, and no version with known bugs'],
     zh: ['读取 iptables 的版本和后端', '只用一种后端，且版本可用'],
   },
   'page-size': { en: ['Read the memory page size on workers', '4 KiB'], zh: ['读取 worker 的内存页大小', '4 KiB'] },
   passwords: {
-    en: ['Read the expiry dates of the SSH user and root', 'Not within 14 days'],
+    en: ['Read the password expiry dates of the SSH user and root', 'No expiry within 14 days'],
     zh: ['读取登录用户和 root 的有效期', '14 天内不过期'],
   },
   'security-agents': { en: ['Look for known security agents', 'None'], zh: ['查找已知的主机安全软件', '未发现'] },
@@ -146,7 +149,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['设置了时间源时，查找时间服务', '主机或离线包中已有'],
   },
   'pod-security': {
-    en: ['Look for privileged pods, if hardening becomes strict', 'None that admission would reject'],
+    en: ['Look for privileged pods, when switching to strict hardening', 'None that Pod Security admission would reject'],
     zh: ['改为严格加固时，查找需要特权的 Pod', '没有会被拒绝的 Pod'],
   },
   quorum: { en: ['Count the masters', 'An odd number, at least three'], zh: ['统计 master 数量', '奇数，至少三台'] },
@@ -155,11 +158,11 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['查找加入已有集群的 master', '没有风险和遗留工作'],
   },
   settings: {
-    en: ['Compare the settings with those applied before', 'No downtime, no manual follow-up'],
+    en: ['Compare the settings with those last applied', 'No downtime, no manual follow-up'],
     zh: ['与上次应用的配置比对', '不中断服务，没有遗留工作'],
   },
   registry: {
-    en: ['Push and pull an image, if the registry is the customer’s', 'The pulled image matches the pushed one'],
+    en: ['Push and pull an image, if an external registry is used', 'The pulled image matches the pushed one'],
     zh: ['使用自有仓库时，推送并拉取镜像', '取回的镜像一致'],
   },
   certificates: {
@@ -205,7 +208,7 @@ export const testMethods: Readonly<Record<string, Method>> = {
   },
   'balancer-serves': {
     en: [
-      'Send the load balancer three requests per master, trusting the cluster’s CA only',
+      'Send three requests per master through the load balancer, trusting only the cluster’s CA',
       'A ready API server answers every request',
     ],
     zh: ['按每台 master 三次请求负载均衡，只信任集群的 CA', '每次均由就绪的 API server 应答'],

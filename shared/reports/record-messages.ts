@@ -11,20 +11,20 @@ const en = {
   renewalColumns: {
     what: 'Certificates',
     renewBy: 'Renew by',
-    until: 'First expiry',
+    until: 'Earliest expiry',
     owner: 'Owner',
-    then: 'If the date passes',
+    then: 'If not renewed',
   },
-  noOwner: 'not named',
+  noOwner: 'not assigned',
   expiryConsequences: {
     cluster: {
       what: 'Components and administrator',
-      then: 'The API stops answering: nothing can be deployed, and failed pods are not replaced. Existing containers keep running. Barque can still renew the certificates.',
+      then: 'The API becomes unavailable: nothing can be deployed, and failed pods are not replaced. Existing containers keep running. Barque can still renew the certificates.',
     },
     user: { what: 'Users', then: 'The user cannot log in, and needs a new kubeconfig. The cluster is not affected.' },
     authority: {
       what: 'CAs',
-      then: 'Nothing that the CA has signed is trusted any more. Barque does not renew a CA: replace it manually or migrate to a new cluster before it expires.',
+      then: 'Nothing that the CA has signed is trusted any more. Extend or rotate the CA with Barque before it expires.',
     },
   },
   health: {
@@ -32,19 +32,19 @@ const en = {
     unchecked: (at: string) => `The cluster could not be checked at ${at}. Its health is unknown.`,
     questionAndAnswer: (question: string, answer: string) => `${question} ${answer.charAt(0).toUpperCase()}${answer.slice(1)}.`,
     nodes: (ready: number, all: number) => `Nodes Ready: ${ready} of ${all}.`,
-    openFindingCount: (count: number) => `${count} ${count === 1 ? 'finding is an open point' : 'findings are open points'}.`,
-    earlierTests: 'The tests in this document are from earlier runs. They do not describe the present state.',
+    openFindingCount: (count: number) => `${count} ${count === 1 ? 'finding is an open issue' : 'findings are open issues'}.`,
+    earlierTests: 'The tests in this document are from earlier runs. They do not describe the current state.',
     latestRun: (operation: string, outcome: string) => `The latest run${operation && ` (${operation})`}: ${outcome}.`,
-    unknownState: 'The present state of the cluster is unknown.',
+    unknownState: 'The current state of the cluster is unknown.',
     checkAgain: 'Fix the cause, and generate this document again.',
     earlierResult: (at: string, found: string) => `at ${at}: ${found}`,
-    passedEarlier: (at: string) => `passed at ${at}; not confirmed by the present health check`,
+    passedEarlier: (at: string) => `passed at ${at}; not confirmed by the current health check`,
     notAccepted: 'not accepted',
     sentences: (all: readonly string[]) => all.map((one) => `${one}.`).join(' '),
   },
   findingColumns: { severity: 'Severity', host: 'Node', cause: 'Finding', consequence: 'Consequence', cure: 'What to do' },
   // "open points" are unresolved issues: current findings, and preflight findings that the operator accepted
-  openPoints: 'Open points',
+  openPoints: 'Open issues',
   acceptedFindingColumns: {
     finding: 'Finding',
     host: 'Node',
@@ -59,7 +59,7 @@ const en = {
   recordColumns: { purpose: 'Purpose', steps: 'Steps', expected: 'Expected', found: 'Found', result: 'Conclusion' },
   evidence: 'Evidence',
   inExport: (file: string, digest: string) => `${file} in the export, SHA-256 ${digest}`,
-  checksLead: (evidence: string) => `The facts of the hosts and all findings are in ${evidence}.`,
+  checksLead: (evidence: string) => `The host facts and all findings are in ${evidence}.`,
   notRecorded: 'Not recorded.',
   otherCheck: 'Other findings',
   noFinding: 'no finding',
@@ -67,7 +67,7 @@ const en = {
   notApplicable: 'N/A',
   asExpected: 'as expected',
   warning: 'warning',
-  accepted: 'accepted: open point',
+  accepted: 'accepted: open issue',
   more: (count: number) => `and ${count} more`,
 };
 
@@ -89,7 +89,7 @@ export const recordMessages: Readonly<Record<Language, typeof en>> = {
         then: 'API 不再应答：无法部署应用，故障的 Pod 不会被替换。运行中的容器继续运行。此时仍可用 Barque 续期。',
       },
       user: { what: '用户', then: '该用户无法登录，需要新的 kubeconfig。集群不受影响。' },
-      authority: { what: 'CA', then: '该 CA 签发的所有证书均不再受信任。Barque 不为 CA 续期：请提前手工更换，或迁移到新集群。' },
+      authority: { what: 'CA', then: '该 CA 签发的所有证书均不再受信任。请在到期前用 Barque 延长 CA 有效期或轮换 CA。' },
     },
     health: {
       checked: (at, verdict) => `${at} 的健康检查结果：${verdict}。`,

@@ -81,9 +81,9 @@ describe('the report', () => {
     const run = [{ ...started, steps: [...started.steps, ...steps] }, ...rest.slice(0, -1), ...skips, ...rest.slice(-1)];
     const text = reportText({ ...report, runs: [run.reduce(reduce, initialRunState)] }, 'en');
     expect(text).toContain('## Skipped steps');
-    expect(text).toMatch(/\| Helm \| m1 \| ops@laptop \| 2026-01-02 15:58 \| This master has no Helm/);
-    expect(text).toMatch(/\| test: pods reach each other.*\| m1 \| skipped: not tested \|/);
-    expect(text).toContain('1 of 4 steps did something');
+    expect(text).toMatch(/\| Helm \| m1 \| ops@laptop \| 2026-01-02 15:58 \| Helm will not be installed on this master/);
+    expect(text).toMatch(/\| verify: pods can reach each other.*\| m1 \| skipped: not tested \|/);
+    expect(text).toContain('1 of 4 steps made changes');
     expect(reportText(report, 'en')).not.toContain('Skipped');
   });
 
@@ -101,7 +101,7 @@ describe('the report', () => {
     );
     expect(text).toMatch(/On 2026-01-03 04:00 .* 1 of 4 settings/);
     expect(text.match(/^\| 1\.2\..*/gm)).toEqual([
-      '| 1.2.16 | audit-log-path | none | a\\|b | m1, m2 | Strict hardening has an audit log. |',
+      '| 1.2.16 | audit-log-path | none | a\\|b | m1, m2 | Strict hardening enables audit logging. |',
     ]);
     expect(reportText(report, 'en')).not.toContain('## Hardening');
   });
@@ -124,7 +124,7 @@ describe('the report', () => {
 
   test('shows the name of the cluster in its heading as text, not as markup', () => {
     const cluster = { ...report.cluster, name: '[demo](x)\n# more' };
-    expect(reportText({ ...report, cluster }, 'en').split('\n')[0]).toBe('# Report on the cluster \\[demo\\](x) # more');
+    expect(reportText({ ...report, cluster }, 'en').split('\n')[0]).toBe('# Cluster report: \\[demo\\](x) # more');
   });
 
   test('does not mention a key erasure if there was none', () => {
@@ -146,7 +146,7 @@ describe('the README of an export', () => {
   });
 
   test('explains the risk of private keys, or says that there are none', () => {
-    expect(readmeText(content, 'en')).toContain('be its administrator');
+    expect(readmeText(content, 'en')).toContain('gain administrator access');
     const withoutKeys = readmeText({ ...content, keys: false, pkcs12: false }, 'en');
     expect(withoutKeys).toContain('no private key');
     expect(withoutKeys).not.toContain('admin.conf');

@@ -69,7 +69,7 @@ const messages = {
     role: 'Role',
     shutDown: 'Shut down without Barque, as root on the hosts',
     save: '1. On one master, take an etcd snapshot. Copy the file to another machine:',
-    stop: '2. On every host, stop all containers. Repeat the last command until it prints nothing, for a minute at most:',
+    stop: '2. On every host, stop all containers. Repeat the last command until it prints nothing, for up to a minute:',
     off: '3. When the containers have stopped on all hosts, power them off:',
     start: 'Start',
     on: 'Power on all hosts. All services start automatically. After a few minutes all nodes must be Ready. On a master:',

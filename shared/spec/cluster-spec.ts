@@ -48,7 +48,7 @@ export const authentication = z.discriminatedUnion('kind', [
     kind: z.literal('keyboard-interactive'),
     secret: setting(secretName.optional(), {
       about: {
-        en: 'the answer to the password prompt; you answer all other prompts',
+        en: 'the response to the password prompt; you are asked for any other prompt',
         zh: '用于回答密码提问；其他问题会向您询问',
       },
     }),
@@ -65,7 +65,7 @@ export const become = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('sudo'),
     secret: setting(secretName.optional(), {
-      about: { en: 'the password of the user, if sudo asks for it', zh: '用户的密码，仅当 sudo 需要时填写' },
+      about: { en: 'the user’s password, if sudo asks for it', zh: '用户的密码，仅当 sudo 需要时填写' },
     }),
   }),
   z.strictObject({
@@ -80,7 +80,7 @@ const hop = (host: string) =>
   z.strictObject({
     address: setting(address, { about: { en: 'its address', zh: `${host}的地址` } }),
     port: setting(port.default(22), { about: { en: 'its SSH port', zh: `${host}的 SSH 端口` } }),
-    user: setting(user, { about: { en: 'the user who logs in there', zh: `登录${host}的用户` } }),
+    user: setting(user, { about: { en: 'the SSH user on it', zh: `登录${host}的用户` } }),
     auth: setting(authentication, { about: { en: 'the login method', zh: '登录方式' } }),
   });
 
@@ -96,7 +96,7 @@ const bastionLogin = z
 export const bastion = hop('堡垒机').extend({
   login: setting(bastionLogin.optional(), {
     about: {
-      en: 'the user name format, for a bastion that reads the target host from the user name',
+      en: 'the login name format, for a bastion that takes the target host from the login name',
       zh: '用于由登录名指定目标主机的堡垒机：登录名的格式',
     },
   }),
@@ -107,7 +107,7 @@ export const bastion = hop('堡垒机').extend({
 export type Bastion = z.infer<typeof bastion>;
 
 export const access = z.strictObject({
-  user: setting(user.default('root'), { about: { en: 'the user who logs in to the hosts', zh: '登录主机的用户' } }),
+  user: setting(user.default('root'), { about: { en: 'the SSH user on the hosts', zh: '登录主机的用户' } }),
   auth: setting(authentication, {
     about: {
       en: 'the login method: a password, a private key, your computer’s SSH agent, or keyboard-interactive',
@@ -115,11 +115,11 @@ export const access = z.strictObject({
     },
   }),
   become: setting(become.default({ kind: 'none' }), {
-    about: { en: 'how the user becomes root. `none`: it is root already', zh: '如何提权为 root。`none`：本身就是 root' },
+    about: { en: 'how the user becomes root. `none`: the user is root', zh: '如何提权为 root。`none`：本身就是 root' },
   }),
   bastion: setting(bastion.optional(), {
     about: {
-      en: 'a host through which the others are reached: [Sites behind a bastion](handbook/bastions.md)',
+      en: 'an SSH jump host through which the nodes are reached: [Sites behind a bastion](handbook/bastions.md)',
       zh: '连接其他主机所经过的堡垒机，见 [通过堡垒机部署](handbook/bastions.zh-CN.md)',
     },
   }),
@@ -130,13 +130,13 @@ export type Access = z.infer<typeof access>;
 export const storage = z.strictObject({
   root: setting(path.optional(), {
     about: {
-      en: 'one directory for all data of the cluster, instead of those below',
+      en: 'a single root directory for all cluster data, instead of the separate directories below',
       zh: '集群全部数据的目录，取代以下各默认目录',
     },
     form: {
       label: { en: 'Data directory', zh: '数据目录' },
       hint: {
-        en: 'One directory for all data, such as a separate disk; empty: the usual places',
+        en: 'One directory for all data, for example on a separate disk. Leave empty for the default locations',
         zh: '所有数据放在同一目录下，例如独立磁盘；留空则使用默认位置',
       },
       panel: 'storage',
@@ -144,7 +144,7 @@ export const storage = z.strictObject({
     },
   }),
   etcd: setting(path.optional(), {
-    about: { en: 'the data of etcd', zh: 'etcd 的数据' },
+    about: { en: 'etcd’s data', zh: 'etcd 的数据' },
     form: { label: { en: 'etcd data directory', zh: 'etcd 数据目录' }, draftField: 'storage.etcd' },
   }),
   containerd: setting(path.optional(), {
@@ -157,7 +157,7 @@ export const storage = z.strictObject({
   }),
   logs: setting(path.optional(), {
     about: { en: 'the logs of pods', zh: 'Pod 的日志' },
-    form: { label: { en: "Pods' logs", zh: 'Pod 日志目录' }, draftField: 'storage.logs' },
+    form: { label: { en: 'Pod log directory', zh: 'Pod 日志目录' }, draftField: 'storage.logs' },
   }),
 });
 export type Storage = z.infer<typeof storage>;
@@ -181,38 +181,40 @@ export const role = z.enum(['master', 'worker']);
 export type Role = z.infer<typeof role>;
 
 export const nodeSpec = z.strictObject({
-  name: setting(hostname, { about: { en: 'its name for Barque', zh: '节点在 Barque 中的名称' } }),
-  address: setting(address, { about: { en: 'its SSH address', zh: 'SSH 连接的地址' }, mutability: 'operators-own' }),
-  port: setting(port.default(22), { about: { en: 'its SSH port', zh: 'SSH 端口' }, mutability: 'operators-own' }),
+  name: setting(hostname, { about: { en: 'the node’s name in Barque', zh: '节点在 Barque 中的名称' } }),
+  address: setting(address, { about: { en: 'the node’s SSH address', zh: 'SSH 连接的地址' }, mutability: 'operators-own' }),
+  port: setting(port.default(22), { about: { en: 'the node’s SSH port', zh: 'SSH 端口' }, mutability: 'operators-own' }),
   nodeAddress: setting(address.optional(), {
-    about: { en: 'its node IP, if it differs from the SSH address', zh: '集群内部使用的地址，仅当与上面不同时填写' },
+    about: { en: 'the node IP, if it differs from the SSH address', zh: '集群内部使用的地址，仅当与上面不同时填写' },
   }),
   interface: setting(interfaceName.optional(), {
-    about: { en: 'the NIC with this address; Barque finds it', zh: '该地址所在的网卡，默认自动识别' },
+    about: { en: 'the NIC that has the node IP; detected by default', zh: '该地址所在的网卡，默认自动识别' },
   }),
   hostname: setting(hostname.optional(), {
     about: {
-      en: 'a host name to set. Without it the host keeps its own, which is also its name in Kubernetes',
+      en: 'a host name to set. If omitted, the host keeps its current name, which is also its Kubernetes node name',
       zh: '要设置的主机名。不填则保留主机原有的名称；它也是节点在 Kubernetes 中的名称',
     },
   }),
   roles: setting(z.array(role, withFormat('list')).min(1, withFormat('filledList')), {
-    about: { en: 'its roles; a master can be a worker too', zh: '节点的角色；master 可以同时是 worker' },
+    about: { en: 'the node’s roles; a master can also be a worker', zh: '节点的角色；master 可以同时是 worker' },
   }),
   labels: setting(z.record(labelKey, labelValue, withFormat('map')).default({}), {
-    about: { en: 'labels in Kubernetes', zh: 'Kubernetes 标签' },
+    about: { en: 'Kubernetes node labels', zh: 'Kubernetes 标签' },
     mutability: 'api',
   }),
   taints: setting(z.array(taint, withFormat('list')).default([]), {
-    about: { en: 'taints in Kubernetes', zh: 'Kubernetes 污点' },
+    about: { en: 'Kubernetes node taints', zh: 'Kubernetes 污点' },
     mutability: 'api',
   }),
   access: setting(access.optional(), {
-    about: { en: 'another login for this node, in place of the common one', zh: '该节点单独的登录方式，取代共用的登录方式' },
+    about: { en: 'an SSH login for this node, overriding the default one', zh: '该节点单独的登录方式，取代共用的登录方式' },
     mutability: 'operators-own',
   }),
   /** Merged over the spec's `storage` for this node. */
-  storage: setting(storage.optional(), { about: { en: 'other directories on this node', zh: '该节点单独的数据目录' } }),
+  storage: setting(storage.optional(), {
+    about: { en: 'data directories for this node, overriding the defaults', zh: '该节点单独的数据目录' },
+  }),
 });
 export type NodeSpec = z.infer<typeof nodeSpec>;
 
@@ -224,13 +226,13 @@ const endpointHost = z.strictObject({
   port: nodeSpec.shape.port,
   nodeAddress: setting(address.optional(), {
     about: {
-      en: "its address in the VIP's network, if different",
+      en: 'its address in the VIP’s subnet, if different from the SSH address',
       zh: '虚拟 IP 所在网段中的地址，仅当与上面不同时填写',
     },
   }),
   access: setting(access.optional(), {
     about: {
-      en: 'another login for this director, in place of the common one',
+      en: 'an SSH login for this LVS director, overriding the default one',
       zh: '该调度器单独的登录方式，取代共用的登录方式',
     },
   }),
@@ -248,16 +250,16 @@ const nodePorts = z
 /** The default pod and service CIDRs, which are those of Flannel and kubeadm. */
 export const defaultNetworks = { podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/12' } as const;
 
-const networkHint = { en: 'An IPv4 network that is not used at your site', zh: '现场未占用的 IPv4 网段' };
+const networkHint = { en: 'An IPv4 CIDR that is not in use at your site', zh: '现场未占用的 IPv4 网段' };
 
 export const network = z.strictObject({
   podSubnet: setting(cidr.default(defaultNetworks.podSubnet), {
-    about: { en: 'the network of pods; nothing else at the site may use it', zh: 'Pod 网段，不能与现场已有的网段重复' },
+    about: { en: 'the pod CIDR; it must not overlap any network at the site', zh: 'Pod 网段，不能与现场已有的网段重复' },
     mutability: 'never',
     form: { label: { en: 'Pod CIDR', zh: 'Pod 网段' }, hint: networkHint, panel: 'networks', draftField: 'network.podSubnet' },
   }),
   serviceSubnet: setting(cidr.default(defaultNetworks.serviceSubnet), {
-    about: { en: 'the network of services; nothing else at the site may use it', zh: 'Service 网段，不能与现场已有的网段重复' },
+    about: { en: 'the Service CIDR; it must not overlap any network at the site', zh: 'Service 网段，不能与现场已有的网段重复' },
     mutability: 'never',
     form: {
       label: { en: 'Service CIDR', zh: 'Service 网段' },
@@ -267,17 +269,17 @@ export const network = z.strictObject({
     },
   }),
   nodePorts: setting(nodePorts.default('30000-32767'), {
-    about: { en: 'the ports for services of the type NodePort', zh: 'NodePort 类型的 Service 使用的端口' },
+    about: { en: 'the port range for NodePort Services', zh: 'NodePort 类型的 Service 使用的端口' },
     mutability: 'reconfigure',
     form: { label: { en: 'NodePort range', zh: 'NodePort 范围' }, draftField: 'network.nodePorts' },
   }),
   dnsDomain: setting(dnsName.default('cluster.local'), {
-    about: { en: 'the DNS domain of services', zh: 'Service 的 DNS 域名' },
+    about: { en: 'the cluster’s DNS domain', zh: 'Service 的 DNS 域名' },
     mutability: 'never',
     form: { label: { en: 'DNS domain', zh: 'DNS 域' }, draftField: 'network.dnsDomain' },
   }),
   plugin: setting(networkSchema, {
-    about: { en: 'the pod network; `manifest` is one of your own', zh: 'Pod 网络；`manifest` 为使用自己的清单' },
+    about: { en: 'the CNI; `manifest` uses your own manifest', zh: 'Pod 网络；`manifest` 为使用自己的清单' },
   }),
 });
 
@@ -295,11 +297,11 @@ export type KeyAlgorithm = z.infer<typeof keyAlgorithm>;
 
 const parentAuthority = z.strictObject({
   certificate: setting(certificatePem, {
-    about: { en: 'its certificate and chain', zh: '企业 CA 的证书，含其上级证书' },
+    about: { en: 'the CA’s certificate and chain', zh: '企业 CA 的证书，含其上级证书' },
   }),
   secret: setting(secretName, {
     about: {
-      en: 'its private key, which is needed only to create, extend or rotate the CAs',
+      en: 'the CA’s private key, needed only to create, extend or rotate the cluster’s CAs',
       zh: '企业 CA 的私钥，仅在创建、延期或轮换 CA 时使用',
     },
     mutability: 'operators-own',
@@ -313,7 +315,7 @@ const parentAuthority = z.strictObject({
 export const certificates = z.strictObject({
   algorithm: setting(keyAlgorithm.default('rsa-2048'), {
     about: {
-      en: 'the type of all keys; with rsa-2048, the short-lived key for a join is ecdsa-p256',
+      en: 'the algorithm of all keys; with rsa-2048, the short-lived key used to join a node is ecdsa-p256',
       zh: '全部密钥的类型；选用 rsa-2048 时，节点加入所用的短期密钥为 ecdsa-p256',
     },
     mutability: 'never',
@@ -326,22 +328,22 @@ export const certificates = z.strictObject({
         about: { en: 'how long the CAs are valid', zh: 'CA 的有效期' },
         mutability: 'never',
         form: {
-          label: { en: 'CAs are valid for (days)', zh: 'CA 有效期（天）' },
+          label: { en: 'CA validity (days)', zh: 'CA 有效期（天）' },
           hint: {
-            en: 'A CA cannot be renewed: when it expires, the cluster stops working',
-            zh: 'CA 无法续期：CA 到期，集群即不可用',
+            en: 'The cluster stops working when a CA expires. It can be extended later',
+            zh: 'CA 到期后集群将不可用；之后可以延长有效期',
           },
           draftField: 'certificates.authorities',
         },
       }),
       leaves: setting(days.default(365), {
         about: {
-          en: 'how long all other certificates are valid, from the next renewal on',
+          en: 'how long all other certificates are valid, effective from the next renewal',
           zh: '其他证书的有效期，从下一次续期起生效',
         },
         mutability: 'reconfigure',
         form: {
-          label: { en: 'Certificates are valid for (days)', zh: '证书有效期（天）' },
+          label: { en: 'Certificate validity (days)', zh: '证书有效期（天）' },
           hint: { en: 'Renewed one master at a time while the cluster is in use', zh: '逐台 master 续期，期间集群持续可用' },
           draftField: 'certificates.leaves',
         },
@@ -350,14 +352,14 @@ export const certificates = z.strictObject({
     .prefault({}),
   autoRenew: setting(z.boolean().optional(), {
     about: {
-      en: 'whether the masters [renew their certificates by themselves](handbook/operations.md#certificates-that-renew-themselves); the wizard and `spec new` turn it on',
+      en: 'whether the masters [renew their certificates automatically](handbook/operations.md#certificates-that-renew-themselves); the wizard and `spec new` turn it on',
       zh: 'master 是否[自动续期证书](handbook/operations.zh-CN.md#证书自动续期)；向导和 `spec new` 会将其开启',
     },
     mutability: 'deploy',
     form: {
-      label: { en: 'The masters renew their certificates by themselves', zh: 'master 自动续期证书' },
+      label: { en: 'Renew the masters’ certificates automatically', zh: 'master 自动续期证书' },
       hint: {
-        en: 'At night, one at a time, when a third of the validity is left. For this they store the etcd CA key. Your own kubeconfig still has to be renewed here. Not with strict hardening.',
+        en: 'Masters renew at night, one at a time, when a third of the validity remains. This stores the etcd CA key on them. Your own kubeconfig must still be renewed in Barque. Not available with strict hardening.',
         zh: '有效期剩余三分之一时，在夜间逐台续期。为此 master 会保存 etcd CA 的私钥。您自己的 kubeconfig 仍需在此续期。不能与严格加固同时使用。',
       },
       panel: 'validity',
@@ -365,7 +367,7 @@ export const certificates = z.strictObject({
     },
   }),
   parent: setting(parentAuthority.optional(), {
-    about: { en: "a company CA that signs the cluster's CAs", zh: '为集群 CA 签发证书的企业 CA' },
+    about: { en: "a corporate CA that signs the cluster's CAs", zh: '为集群 CA 签发证书的企业 CA' },
     mutability: 'never',
   }),
 });
@@ -394,7 +396,10 @@ export const drillBudget = z.strictObject({
     about: { en: 'the maximum allowed API downtime', zh: 'API 允许的最长中断（秒）' },
   }),
   workloadSeconds: setting(outageSeconds.default(5), {
-    about: { en: 'the same for DNS, Services and the pod network', zh: 'DNS、Service 和 Pod 网络允许的最长中断（秒）' },
+    about: {
+      en: 'the maximum allowed downtime of DNS, Services and the pod network',
+      zh: 'DNS、Service 和 Pod 网络允许的最长中断（秒）',
+    },
   }),
 });
 export type DrillBudget = z.infer<typeof drillBudget>;
@@ -407,21 +412,21 @@ const etcd = z.strictObject({
     },
     mutability: 'never',
     form: {
-      label: { en: 'etcd runs', zh: 'etcd 运行方式' },
+      label: { en: 'etcd topology', zh: 'etcd 运行方式' },
       choiceLabels: {
-        external: { en: 'as a service of the host', zh: '主机上的服务' },
-        stacked: { en: 'as a static pod of kubeadm', zh: 'kubeadm 的静态 Pod' },
+        external: { en: 'systemd service on the masters', zh: '主机上的服务' },
+        stacked: { en: 'stacked (kubeadm static pod)', zh: 'kubeadm 的静态 Pod' },
       },
       draftField: 'etcd',
     },
   }),
   extraSans: setting(z.array(addressOrName, withFormat('list')).default([]), {
-    about: { en: 'more names and addresses in the certificates of its members', zh: '成员证书中额外的名称和地址' },
+    about: { en: 'additional SANs for the etcd members’ certificates', zh: '成员证书中额外的名称和地址' },
     mutability: 'reconfigure',
     form: {
-      label: { en: 'Additional SANs of etcd', zh: 'etcd 证书的附加 SAN' },
+      label: { en: 'Additional SANs for etcd', zh: 'etcd 证书的附加 SAN' },
       hint: {
-        en: 'Names and addresses in the certificates of its members besides their own, separated by commas',
+        en: 'Comma-separated DNS names and IPs to add to the etcd members’ certificates',
         zh: '除 etcd 成员自身以外写入证书的域名和 IP，以逗号分隔',
       },
       draftField: 'etcdSans',
@@ -429,14 +434,14 @@ const etcd = z.strictObject({
   }),
   files: setting(z.enum(['standard', 'classic']).default('standard'), {
     about: {
-      en: '`classic`: the files of an external etcd have the names that older programs of a site may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes them',
+      en: '`classic`: give an external etcd’s files the legacy names that a site’s older tools may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes them',
       zh: '`classic`：外部 etcd 的文件使用现场旧程序可能需要的名称，例如 `/etc/kubernetes/pki/etcd/server.pem`；`kubeadm reset` 会删除这些文件',
     },
     mutability: 'never',
   }),
   quota: setting(quota.optional(), {
     about: {
-      en: 'the database size at which etcd refuses writes; without it a new cluster gets `8Gi`, and an existing one keeps its quota',
+      en: 'the database size at which etcd refuses writes; if omitted, a new cluster gets `8Gi`, and an existing one keeps its quota',
       zh: 'etcd 数据库达到该大小后拒绝写入；未设置时新集群为 `8Gi`，已有集群保持原配额',
     },
     mutability: 'reconfigure',
@@ -447,7 +452,7 @@ const anyMap = z.record(z.string(), json, withFormat('map')).default({});
 
 const merge = z.strictObject({
   containerd: setting(anyMap, {
-    about: { en: "settings of your own for containerd's configuration", zh: '合并到 containerd 配置中的自定义设置' },
+    about: { en: 'overrides merged into containerd’s configuration', zh: '合并到 containerd 配置中的自定义设置' },
     mutability: 'deploy',
     // changing these would make containerd lose its images and containers
     nestedMutability: {
@@ -461,13 +466,13 @@ const merge = z.strictObject({
     .strictObject({
       init: setting(anyMap, {
         about: {
-          en: "settings of your own for kubeadm's InitConfiguration",
+          en: 'overrides merged into kubeadm’s InitConfiguration',
           zh: '合并到 kubeadm 的 InitConfiguration 中的自定义设置',
         },
       }),
       cluster: setting(anyMap, {
         about: {
-          en: 'the same for its ClusterConfiguration; `apiServer`, `controllerManager` and `scheduler` can be changed later',
+          en: 'overrides merged into kubeadm’s ClusterConfiguration; `apiServer`, `controllerManager` and `scheduler` can be changed later',
           zh: '合并到其 ClusterConfiguration 中；之后可以更改 `apiServer`、`controllerManager` 和 `scheduler`',
         },
         nestedMutability: {
@@ -480,16 +485,16 @@ const merge = z.strictObject({
         },
       }),
       join: setting(anyMap, {
-        about: { en: 'the same for its JoinConfiguration', zh: '合并到其 JoinConfiguration 中的自定义设置' },
+        about: { en: 'overrides merged into kubeadm’s JoinConfiguration', zh: '合并到其 JoinConfiguration 中的自定义设置' },
       }),
       kubelet: setting(anyMap, {
-        about: { en: 'settings of your own for the KubeletConfiguration', zh: '合并到 KubeletConfiguration 中的自定义设置' },
+        about: { en: 'overrides merged into the KubeletConfiguration', zh: '合并到 KubeletConfiguration 中的自定义设置' },
         mutability: 'reconfigure',
         // the kubelet does not start with a checkpoint from another policy
         nestedMutability: { cpuManagerPolicy: 'not-yet', memoryManagerPolicy: 'not-yet' },
       }),
       kubeProxy: setting(anyMap, {
-        about: { en: 'settings of your own for the KubeProxyConfiguration', zh: '合并到 KubeProxyConfiguration 中的自定义设置' },
+        about: { en: 'overrides merged into the KubeProxyConfiguration', zh: '合并到 KubeProxyConfiguration 中的自定义设置' },
         mutability: 'reconfigure',
       }),
     })
@@ -497,11 +502,11 @@ const merge = z.strictObject({
 });
 
 const application = setting(applicationSchema, {
-  about: { en: 'a Helm chart, a manifest, or an add-on by its name', zh: 'Helm chart、清单，或按名称指定的附加组件' },
+  about: { en: 'a Helm chart, a manifest, or the name of an add-on', zh: 'Helm chart、清单，或按名称指定的附加组件' },
 });
 
 export const clusterSpec = z.strictObject({
-  apiVersion: setting(z.literal('barque/v1'), { about: { en: 'the format of this file', zh: '配置文件的格式版本' } }),
+  apiVersion: setting(z.literal('barque/v1'), { about: { en: 'the version of this file format', zh: '配置文件的格式版本' } }),
   kind: setting(z.literal('Cluster'), { about: { en: 'the object kind', zh: '配置文件描述的对象' } }),
   name: setting(clusterName.default('kubernetes'), {
     about: { en: 'the name of the cluster, and of its workspace', zh: '集群名称，也是工作区的名称' },
@@ -509,12 +514,12 @@ export const clusterSpec = z.strictObject({
   }),
   kubernetes: z.strictObject({
     version: setting(semver, {
-      about: { en: 'the version of Kubernetes; the bundle must have it', zh: 'Kubernetes 版本，必须与离线包一致' },
+      about: { en: 'the Kubernetes version; it must match the bundle', zh: 'Kubernetes 版本，必须与离线包一致' },
     }),
   }),
   arch: setting(arch.default('amd64'), {
     about: {
-      en: 'the CPU architecture to assume before hosts are probed; each node gets the binaries for its actual one',
+      en: 'the CPU architecture to assume before hosts are probed; each node gets the binaries for its actual architecture',
       zh: '尚未获知主机信息时假定的架构；各节点按自身架构获得程序',
     },
     mutability: 'never',
@@ -522,13 +527,13 @@ export const clusterSpec = z.strictObject({
   etcd: etcd.prefault({}),
   endpoint: setting(endpoint, {
     about: {
-      en: 'the HA API endpoint: a VIP, an external load balancer, one on every worker, or LVS',
+      en: 'the highly available API endpoint: a VIP, an external load balancer, a node-local load balancer, or LVS',
       zh: 'API 的高可用方式：虚拟 IP、已有的负载均衡、每台 worker 上的负载均衡，或 LVS',
     },
   }),
   directors: setting(z.array(endpointHost, withFormat('list')).min(1, withFormat('filledList')).optional(), {
     about: {
-      en: 'with `lvs`: the hosts that run it, usually two and at most 8. They are not nodes: [LVS](handbook/operations.md#lvs)',
+      en: 'with `lvs`: the LVS director hosts, usually two and at most 8. They are not nodes: [LVS](handbook/operations.md#lvs)',
       zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',
     },
     mutability: 'deploy',
@@ -537,7 +542,7 @@ export const clusterSpec = z.strictObject({
   access,
   nodes: setting(z.array(nodeSpec, withFormat('list')).min(1, withFormat('filledList')), {
     about: {
-      en: 'the nodes. A new entry joins with the next `barque apply`; `barque node remove` removes one',
+      en: 'the nodes. A node added here joins with the next `barque apply`; `barque node remove` removes one',
       zh: '节点列表。新增的节点在下一次 `barque apply` 时加入；移除节点使用 `barque node remove`',
     },
   }),
@@ -559,10 +564,10 @@ export const clusterSpec = z.strictObject({
   }),
   runtime: setting(runtimeSchema.optional(), {
     about: { en: 'the container runtime', zh: '容器运行时' },
-    aboutKind: { en: 'its type', zh: '容器运行时的类型' },
+    aboutKind: { en: 'the runtime’s type', zh: '容器运行时的类型' },
   }),
   packages: setting(packages.schema, {
-    about: { en: 'OS packages of the bundle that every node gets', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
+    about: { en: 'OS packages from the bundle to install on every node', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
     mutability: 'deploy',
   }),
   /** If absent, a new cluster gets `standard`, and an existing one is left unchanged. */
@@ -576,12 +581,12 @@ export const clusterSpec = z.strictObject({
   apiServer: z
     .strictObject({
       extraSans: setting(z.array(addressOrName, withFormat('list')).default([]), {
-        about: { en: 'more names and addresses in the certificate of the API', zh: 'API 证书中额外的名称和地址' },
+        about: { en: 'additional SANs for the API server certificate', zh: 'API 证书中额外的名称和地址' },
         mutability: 'reconfigure',
         form: {
-          label: { en: 'Additional SANs of the API server', zh: 'API server 证书的附加 SAN' },
+          label: { en: 'Additional SANs for the API server', zh: 'API server 证书的附加 SAN' },
           hint: {
-            en: 'Names and addresses in its certificate besides those of the masters and the endpoint, separated by commas',
+            en: 'Comma-separated DNS names and IPs to add to the certificate, besides those of the masters and the endpoint',
             zh: '除 master 和 API 地址以外写入证书的域名和 IP，以逗号分隔',
           },
           draftField: 'extraSans',
@@ -599,7 +604,7 @@ export const clusterSpec = z.strictObject({
   }),
   drill: setting(drillBudget.optional(), {
     about: {
-      en: 'the budgets of the [failover drill](handbook/operations.md#failover-drill)',
+      en: 'the downtime budgets for the [failover drill](handbook/operations.md#failover-drill)',
       zh: '[故障切换测试](handbook/operations.zh-CN.md#故障切换测试)的中断上限',
     },
     mutability: 'operators-own',
@@ -615,7 +620,7 @@ export const clusterSpec = z.strictObject({
   /** `auto` transfers from node to node if that saves at least half a minute at the measured bandwidth. */
   distribution: setting(z.enum(['auto', 'chain', 'direct']).default('auto'), {
     about: {
-      en: 'how files get to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
+      en: 'how files are copied to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
       zh: '文件的传输方式：从您的电脑直接发给每台主机（`direct`），或在节点之间依次传递（`chain`）；`auto` 自动选择较快的方式',
     },
     mutability: 'operators-own',
@@ -627,9 +632,9 @@ export const clusterSpec = z.strictObject({
     },
     mutability: 'deploy',
     form: {
-      label: { en: 'Open the firewalls of the hosts for the cluster', zh: '在主机防火墙中放行集群所需的连接' },
+      label: { en: 'Open the cluster’s ports in the host firewalls', zh: '在主机防火墙中放行集群所需的连接' },
       hint: {
-        en: 'Only for the connections that it needs, and without a reload. Otherwise they must be opened manually before the deployment.',
+        en: 'Opens only the required ports, without reloading the firewall. Otherwise, open them manually before the deployment.',
         zh: '只放行所需的连接，不重载防火墙。如果不选，请在部署前由相关人员放行。',
       },
       checked: 'manage',
@@ -637,14 +642,14 @@ export const clusterSpec = z.strictObject({
   }),
   selinux: setting(z.enum(['keep', 'permissive']).default('keep'), {
     about: {
-      en: '`keep`: SELinux stays as it is, and files get the labels of its policy; `permissive`: it is set to permissive. Neither was tried on a host with SELinux',
+      en: '`keep`: leave the SELinux mode unchanged and label files according to its policy; `permissive`: set it to permissive. Neither has been tested on a host with SELinux',
       zh: '`keep`：SELinux 保持现状，文件按其策略打标签；`permissive`：设为宽容模式。两者均未在启用 SELinux 的主机上验证',
     },
     mutability: 'deploy',
     form: {
       label: { en: 'Set SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
       hint: {
-        en: 'Otherwise it stays as it is, and files get the labels of its policy. Neither was tried on a host with SELinux.',
+        en: 'Otherwise the mode is unchanged, and files are labelled according to the policy. Neither option has been tested on a host with SELinux.',
         zh: '如果不选，SELinux 保持现状，文件按其策略打标签。两者均未在启用 SELinux 的主机上验证。',
       },
       checked: 'permissive',
@@ -652,14 +657,14 @@ export const clusterSpec = z.strictObject({
   }),
   clones: setting(z.enum(['refuse', 'renew']).default('refuse'), {
     about: {
-      en: 'a new host with the machine-id of another node: `refuse` makes it a blocker, `renew` gives it a new one',
+      en: 'what to do when a new host has the same machine-id as another node: `refuse` fails the preflight checks, `renew` generates a new ID',
       zh: '新主机的 machine-id 与其他节点相同时：`refuse` 视为阻断项，`renew` 为其重新生成',
     },
     mutability: 'operators-own',
     form: {
       label: { en: 'Give cloned hosts a new machine-id', zh: '为克隆的主机重新生成 machine-id' },
       hint: {
-        en: 'Addresses from DHCP, MAC addresses of bonds and licences may depend on it.',
+        en: 'DHCP leases, bond MAC addresses and software licences may depend on the machine-id.',
         zh: 'DHCP 分配的地址、bond 的 MAC 地址和软件许可可能依赖于它。',
       },
       checked: 'renew',

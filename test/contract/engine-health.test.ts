@@ -86,7 +86,7 @@ test(
     for (const text of [await readReportFromZip(path), await report(), await documentText()]) {
       expect(text).toMatch(/Health check at [\d :-]+: at risk\./);
       expect(text).toMatch(/Open points[^]*master-2, master-3[^]*keepalived\.yaml[^]*Renewal dates/);
-      expect(text).toContain('not confirmed by the present health check');
+      expect(text).toContain('not confirmed by the current health check');
     }
     expect(await lastHealthCheck()).toMatchObject({ verdict: 'at-risk' });
   },
@@ -137,7 +137,7 @@ test('`barque export` succeeds with unknown host keys and trusts none of them, e
   const pinned = await readFile(keys, 'utf8').catch(() => '');
   await rename(`${keys}.kept`, keys);
   expect([exit, pinned]).toEqual([0, '']);
-  expect(firstPage(await readReportFromZip(to))).toMatch(/could not be checked at[^]*No host was reached/);
+  expect(firstPage(await readReportFromZip(to))).toMatch(/could not be checked at[^]*No host is reachable/);
 });
 
 test('a simulated cluster takes its scheduled backups, so that it is still healthy days later', async () => {

@@ -150,7 +150,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
         titles.push(card.what);
       }
       expect(titles.filter((what) => what === 'The host refused the login')).toHaveLength(1);
-      expect(titles.filter((what) => what.startsWith('The credential was not tried here'))).toHaveLength(2);
+      expect(titles.filter((what) => what.startsWith('These credentials were not tried on this host'))).toHaveLength(2);
       const refusedIndex = titles.indexOf('The host refused the login');
       await page.getByRole('gridcell', { name: hosts[refusedIndex] ?? '' }).click();
       const refused = await readCardInBothLanguages(page, cards(page).first(), 'wrong-password');
@@ -202,9 +202,9 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await injectFaultDuringRun(page, 'The disk is full', 'master-3');
       const card = page.getByRole('alert').getByRole('article').first();
       const full = await readCardInBothLanguages(page, card, 'disk-full');
-      expect(full).toMatchObject({ host: 'master-3', what: 'A disk of the host is full' });
+      expect(full).toMatchObject({ host: 'master-3', what: 'A disk on the host is full' });
       // several steps write there, and any of them may fail first
-      expect(full.found).toMatch(/^no space left on it for: \w+ \S/);
+      expect(full.found).toMatch(/^no space left on device for: \w+ \S/);
       // what was corrected meanwhile is reviewed first, instead of repeating the run with the earlier settings
       await editSetting(page, 'Service CIDR', '10.112.0.0/12');
       await card.getByRole('link', { name: 'Review and deploy' }).waitFor();
@@ -288,7 +288,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await expect.poll(() => page.getByRole('button', { name: 'Resume' }).count(), uiTimeout).toBe(1);
       await button(page, 'Skip this step…').first().click();
       const dialog = page.getByRole('dialog');
-      await dialog.getByText('This master has no Helm.').waitFor();
+      await dialog.getByText('Helm will not be installed on this master.').waitFor();
       await dialog.getByRole('checkbox', { name: 'On all 2 hosts where it failed' }).check();
       await captureScreen(page, 'skip', '[role=dialog]');
       expect(await findSeriousA11yViolations(page)).toEqual([]);

@@ -70,7 +70,7 @@ describe.skipIf(browser === undefined)(
       await openStep(page, dir);
       await startExercise(page, 'Full disk');
       await waitForVerdict('.bad', 'unhealthy');
-      await page.locator('.topology').getByText('not healthy', { exact: true }).waitFor();
+      await page.locator('.topology').getByText('unhealthy', { exact: true }).waitFor();
       await openPage(page, 'Nodes');
       await page.getByRole('row').filter({ hasText: 'worker-2' }).locator('.chip.bad').waitFor();
       await checkScreen('health-nodes', '.node-row');
@@ -94,7 +94,7 @@ describe.skipIf(browser === undefined)(
         .waitFor();
       const { content } = await captureDownload(page, () => button('Create the document').click());
       const [cover = '', rest = ''] = new PizZip(content).file('word/document.xml')?.asText().split('w:type="page"') ?? [];
-      expect(cover).toMatch(/: unhealthy\..*Does the cluster work\? No\./);
+      expect(cover).toMatch(/: unhealthy\..*Is the cluster working\? No\./);
       expect(rest.replace(/<[^>]*>/g, '')).toMatch(/Open points.*worker-2.*Renewal dates/);
 
       await ui.api['practice.mend']({ dir, host: 'worker-2', fault: 'disk-full' }, signal);

@@ -67,7 +67,7 @@ describe.skipIf(browser === undefined)('importing nodes (needs chromium)', () =>
         const dialog = page.getByRole('dialog');
         const text = dialog.getByLabel('The list');
         await text.fill('$ANSIBLE_VAULT;1.1;AES256\n6231\n');
-        await dialog.getByText('a file that ansible-vault has encrypted').waitFor();
+        await dialog.getByText('a file encrypted with ansible-vault').waitFor();
         expect(await dialog.locator('.dialog-actions button').last().isDisabled()).toBe(true);
         await text.fill(inventory);
         await dialog.getByText('This is a kubeasz hosts file.').waitFor();

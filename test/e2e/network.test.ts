@@ -30,7 +30,7 @@ const conflicts: readonly InvalidInput[] = [
   ['storage.root', '/', 'not the root of the file system', '不能使用根目录'],
 ];
 const subnetErrors: readonly InvalidInput[] = [
-  ['endpoint.address', '192.168.77.5', 'is not in the network of the host', '不在该主机网卡所在的网络'],
+  ['endpoint.address', '192.168.77.5', 'is not in the subnet of the host', '不在该主机网卡所在的网络'],
   ['network.podSubnet', '10.90.0.0/16', 'is in this network', '位于该网段内'],
 ];
 const validInputs: readonly (readonly [field: string, typed: string])[] = [
@@ -133,7 +133,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
         for (const [text, message] of [
           ['10.90.0.3, 10.90.0.300', 'An IPv4 address has four'],
           ['10.90.0.3, 10.90.0.11', '10.90.0.11'],
-          ['', 'LVS needs directors'],
+          ['', 'The LVS endpoint requires director hosts'],
         ] as const) {
           await field(page, 'endpoint.directors').fill(text);
           await fieldWrapper(page, 'endpoint.directors').getByText(message).waitFor();
@@ -165,7 +165,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
       try {
         await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
-        const autoRenew = page.getByLabel('The masters renew their certificates by themselves');
+        const autoRenew = page.getByLabel('Renew the masters’ certificates automatically');
         expect(await autoRenew.isChecked()).toBe(true);
         await autoRenew.uncheck();
         await page.getByText('10 years', { exact: true }).click();

@@ -278,7 +278,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByRole('dialog').getByRole('button', { name: 'Replace node' }).click();
     await waitForHeading(page, 'The replacement stopped: master-1');
     await openOverview(page);
-    await waitForState(page, 'replacement unfinished');
+    await waitForState(page, 'node replacement incomplete');
     await checkScreen(page, 'status-replacement', '.to-do');
     await expect.poll(() => page.locator('.pending-bar').count()).toBe(0);
 
@@ -287,7 +287,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByPlaceholder("Cluster's name").fill('practice');
     await click(page, 'Apply');
     await expectSuccess(page, 'Node replaced: master-1', 'Replacement, step 2 of 2: master-1', 'healthy');
-    await page.getByText('The cluster survives the loss of 1 master').waitFor();
+    await page.getByText('The cluster can tolerate the loss of 1 master').waitFor();
     await openPage(page, 'Nodes');
     await page.getByRole('row', { name: /^master-1 spare-1 Ready master 10\.90\.0\.101 v1/ }).waitFor();
   });

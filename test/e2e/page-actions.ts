@@ -210,7 +210,7 @@ export async function countClicks(page: Page, act: () => Promise<void>): Promise
 /** Switches the first master of a practice cluster off, and replaces it from the overview. Returns the clicks until it began. */
 export async function replaceLostMaster(page: Page, onScreen: ScreenVisitor): Promise<number> {
   await startExercise(page, 'Lose a master');
-  await page.getByText('No further master may fail').waitFor();
+  await page.getByText('The cluster cannot tolerate another master failure').waitFor();
   await onScreen('status-lost-master', '.to-do');
   const dialog = page.getByRole('dialog');
   const clicks = await countClicks(page, async () => {

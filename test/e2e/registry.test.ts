@@ -17,7 +17,7 @@ describe.skipIf(browser === undefined)('an external registry with simulated host
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         const panel = page.getByRole('region', { name: 'Image registry' });
         const field = (name: string) => panel.getByRole('textbox', { name, exact: true });
-        await panel.locator('label', { hasText: 'Your own' }).click();
+        await panel.locator('label', { hasText: 'Existing registry' }).click();
         await field('Address').fill('https://registry.practice');
         await panel.getByText('Leave out “https://”').waitFor();
         await field('Address').fill(practiceRegistry.address);
@@ -33,7 +33,7 @@ describe.skipIf(browser === undefined)('an external registry with simulated host
 
         await page.getByRole('link', { name: 'Checks' }).click();
         await page.getByRole('button', { name: 'Check the hosts' }).click();
-        await page.getByText('the password of the login is missing').first().waitFor();
+        await page.getByText('the registry password is missing').first().waitFor();
         await captureScreen(page, 'checks-registry', '.counts');
         const card = page.getByRole('article');
         await expect
@@ -53,7 +53,7 @@ describe.skipIf(browser === undefined)('an external registry with simulated host
         // input for one kind is kept while another is selected
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await panel.locator('label', { hasText: 'On the masters' }).click();
-        await panel.locator('label', { hasText: 'Your own' }).click();
+        await panel.locator('label', { hasText: 'Existing registry' }).click();
         expect(await field('Address').inputValue()).toBe(practiceRegistry.address);
         await field('Project').fill(practiceRegistry.project);
         await page.getByRole('link', { name: 'Checks' }).click();

@@ -215,7 +215,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
 
   test('a failed drill shows its cause and is saved as a report; its run has a line for each fault', async () => {
     await open({ page: 'cluster', dir, step: 'drill' });
-    await page.getByText(/^w1: An outage exceeded its budget: Cluster DNS/).waitFor();
+    await page.getByText(/^w1: An outage exceeded its downtime budget: Cluster DNS/).waitFor();
     await expect.poll(() => page.locator('tbody .chip').allInnerTexts()).toEqual(['passed', 'FAILED']);
     const { name, content } = await captureDownload(page, () => page.getByRole('button', { name: 'Save the report' }).click());
     expect([name, content.toString().match(/<svg/g)?.length]).toEqual(['demo-drill.en.html', 2]);
@@ -316,7 +316,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
     await expect.poll(() => networks.getByText('Cannot be changed after the deployment').count()).toBe(3);
     await page.getByText('Strict', { exact: true }).click();
-    await page.getByText('Also an audit log').waitFor();
+    await page.getByText('Adds an audit log').waitFor();
   });
 
   test('immutable fields of a deployed cluster are marked', async () => {

@@ -159,7 +159,7 @@ describe.skipIf(browser === undefined)('the status of a simulated cluster in the
         // an outdated status is not shown as good
         interceptor.mode = 'refused';
         await button(page, 'Check again').click();
-        await page.getByRole('alert').getByText('The Kubernetes name of a node is not known').waitFor();
+        await page.getByRole('alert').getByText('Cannot determine a node’s name in Kubernetes').waitFor();
         await headline(page).getByText('healthy').waitFor();
         await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
         await captureScreen(page, 'status-failed', '.problem');

@@ -11,7 +11,7 @@ const bundleHelp: LocalizedText = {
 const extraFileOption = {
   ...options.chart,
   name: 'file',
-  about: { en: 'another file; may be repeated', zh: '额外的文件；可重复指定' },
+  about: { en: 'an additional file to include; may be repeated', zh: '额外的文件；可重复指定' },
 };
 
 const define = (
@@ -31,7 +31,7 @@ const define = (
 
 export const bundleDefinitions: readonly CommandDefinition[] = [
   define('build', {
-    about: { en: 'download everything a cluster needs and write it into one file', zh: '下载全部内容并写入一个文件' },
+    about: { en: 'download everything that a cluster needs into one bundle file', zh: '下载全部内容并写入一个文件' },
     options: [
       // `for` is the site's inventory file, `from` the version to upgrade from; `alone` leaves Kubernetes out
       ...(['for', 'kubernetes', 'from', 'network', 'arch', 'registry', 'add-on', 'image', 'chart', 'alone'] as const),
@@ -57,7 +57,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
       'bundle build --for site.json --os debian12 --package conntrack -o site.barque',
     ],
     helpFooter: {
-      en: 'HTTPS_PROXY, HTTP_PROXY and NO_PROXY are used if they are set. BARQUE_MIRRORS may list rules of --mirror, separated by commas.',
+      en: 'HTTPS_PROXY, HTTP_PROXY and NO_PROXY are used if they are set. BARQUE_MIRRORS may hold comma-separated --mirror rules.',
       zh: '支持环境变量 HTTPS_PROXY、HTTP_PROXY 和 NO_PROXY。BARQUE_MIRRORS 可列出 --mirror 规则，以逗号分隔。',
     },
   }),
@@ -71,7 +71,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('verify', {
     about: {
-      en: 'check every hash and the signature; without a trusted signature, programs are decompressed and compared too',
+      en: 'verify all checksums and the signature; without a trusted signature, also decompress and verify the binaries',
       zh: '校验全部摘要，并检查签名是否可信；没有可信签名时还会解压并比对程序',
     },
     operand: bundle,
@@ -81,7 +81,10 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     helpFooter: bundleHelp,
   }),
   define('pack', {
-    about: { en: 'write a directory or a split bundle as one file, or as parts', zh: '将目录或分卷的离线包写成一个文件，或分卷' },
+    about: {
+      en: 'repack a bundle directory or a split bundle into one file, or into parts',
+      zh: '将目录或分卷的离线包写成一个文件，或分卷',
+    },
     operand: bundle,
     required: ['out'],
     options: ['out', 'split'],
@@ -91,7 +94,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('split', {
     about: {
-      en: 'write a bundle as parts (FILE.001 ...), for media with a file size limit',
+      en: 'split a bundle into parts (FILE.001 ...), for media with a file size limit',
       zh: '分卷（文件.001 ...），用于不支持大文件的介质',
     },
     operand: bundle,
@@ -103,7 +106,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('delta', {
     about: {
-      en: 'write only what an earlier bundle lacks, for a smaller transfer',
+      en: 'create a delta bundle with only what an earlier bundle lacks, for a smaller transfer',
       zh: '只写出旧离线包中没有的内容，以减少传输量',
     },
     operand: bundle,

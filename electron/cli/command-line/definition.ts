@@ -54,22 +54,22 @@ export interface CommandGroup {
 }
 
 export const groups: readonly CommandGroup[] = [
-  { word: 'spec', about: { en: 'the spec: write a new one, print an example, check a file', zh: '集群配置：新建、示例、检查' } },
+  { word: 'spec', about: { en: 'create, print or validate a cluster spec', zh: '集群配置：新建、示例、检查' } },
   { word: 'node', about: { en: 'remove, replace, cordon, drain or uncordon nodes', zh: '移除、替换、停止调度、排空或恢复节点' } },
-  { word: 'etcd', about: { en: 'maintenance of etcd', zh: 'etcd 维护' } },
+  { word: 'etcd', about: { en: 'etcd maintenance', zh: 'etcd 维护' } },
   { word: 'certs', about: { en: 'list and renew certificates; extend or rotate the CAs', zh: '列出、续期证书；延期或轮换 CA' } },
   { word: 'tokens', about: { en: 'bootstrap tokens for joining nodes', zh: '节点加入集群所用的令牌' } },
-  { word: 'workspace', about: { en: 'the workspace of a cluster', zh: '集群的工作区' } },
+  { word: 'workspace', about: { en: 'recover or sync a cluster’s workspace folder', zh: '集群的工作区' } },
   {
     word: 'vault',
-    about: { en: 'encrypt, hand over or erase the passwords and private keys', zh: '密码与私钥：加密、移交、擦除' },
+    about: { en: 'encrypt, hand over or erase the stored passwords and private keys', zh: '密码与私钥：加密、移交、擦除' },
   },
   { word: 'known-hosts', about: { en: 'manage the trusted SSH host keys', zh: '管理已信任的 SSH 主机密钥' } },
-  { word: 'images', about: { en: 'images in your own registry', zh: '自有镜像仓库中的镜像' } },
+  { word: 'images', about: { en: 'push images to your own registry', zh: '自有镜像仓库中的镜像' } },
   {
     word: 'bundle',
     about: {
-      en: 'build, check and sign bundles: one file with everything that a site without internet needs',
+      en: 'build, verify and sign bundles: one file with everything that an air-gapped site needs',
       zh: '制作、检查和签名离线包：用一个文件带入没有互联网的现场所需的全部内容',
     },
   },

@@ -10,7 +10,7 @@ import { workspaceDefinitions } from './workspace-definitions.ts';
 export const definitions: readonly CommandDefinition[] = [
   {
     commandName: 'web',
-    about: { en: 'open Barque in the browser of this machine', zh: '在本机浏览器中打开 Barque 界面' },
+    about: { en: 'open Barque’s UI in a browser on this machine', zh: '在本机浏览器中打开 Barque 界面' },
     options: ['port', 'no-browser'],
     examples: ['web', 'web --no-browser --port 8080'],
     helpFooter: {
@@ -22,7 +22,7 @@ export const definitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'practice',
-      about: { en: 'watch a whole deployment on simulated hosts; needs no server', zh: '在模拟主机上演练完整的部署；无需服务器' },
+      about: { en: 'run a full deployment on simulated hosts; no servers needed', zh: '在模拟主机上演练完整的部署；无需服务器' },
       options: ['masters', 'workers', 'speed', 'workspace'],
       examples: ['practice', 'practice --workers 5 --speed 1 -w practice.barque'],
     },
@@ -31,13 +31,13 @@ export const definitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'spec new',
-      about: { en: 'answer a few questions and get a spec; contacts no host', zh: '回答几个问题，生成集群配置；不连接任何主机' },
+      about: { en: 'create a spec interactively; contacts no host', zh: '回答几个问题，生成集群配置；不连接任何主机' },
       operand: { name: { en: 'HOSTS', zh: '节点清单' }, completes: 'file' },
       operandOptional: true,
       options: [],
       examples: ['spec new', 'spec new hosts.xlsx'],
       helpFooter: {
-        en: 'HOSTS is a file with the hosts: a table, a workbook, an inventory of Ansible or of another installer.',
+        en: 'HOSTS is a file that lists the hosts: a table, an Excel workbook, an Ansible inventory or another installer’s configuration.',
         zh: '节点清单可以是表格、Excel 工作簿、Ansible 清单或其他安装工具的配置文件。',
       },
     },
@@ -46,7 +46,7 @@ export const definitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'spec example',
-      about: { en: 'print an example spec to begin with', zh: '生成配置示例' },
+      about: { en: 'print an example spec', zh: '生成配置示例' },
       options: ['preset'],
       examples: ['spec example > cluster.yaml', 'spec example --preset three-in-one'],
     },
@@ -55,7 +55,7 @@ export const definitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'spec check',
-      about: { en: 'check a spec and list all its errors', zh: '检查配置，列出所有错误' },
+      about: { en: 'validate a spec and list all errors', zh: '检查配置，列出所有错误' },
       operand: { name: { en: 'FILE', zh: '文件' }, completes: 'file' },
       operandOptional: true,
       options: ['file'],
@@ -97,7 +97,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'plan',
       about: {
-        en: 'show every file and every command that apply would change or run; changes nothing',
+        en: 'show the files that apply would change and the commands it would run; changes nothing',
         zh: '列出 apply 将更改的每个文件、执行的每条命令；不做任何更改',
       },
       oneOf: ['file', 'workspace'],
@@ -112,7 +112,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'apply',
       about: {
-        en: 'deploy the cluster; on an existing cluster, repair it, apply what changed in the spec and verify it',
+        en: 'deploy the cluster; on an existing cluster, reconcile it with the spec and verify it',
         zh: '部署集群；对已建成的集群，则修复、应用配置中的更改并验证',
       },
       oneOf: ['file', 'workspace'],
@@ -127,7 +127,7 @@ export const definitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'resume',
-      about: { en: 'continue an interrupted or failed run', zh: '继续被中断或失败的运行' },
+      about: { en: 'resume an interrupted or failed run', zh: '继续被中断或失败的运行' },
       oneOf: ['file', 'workspace'],
       options: [...hostOptions, 'bundle', 'allow-unsigned', 'skip', 'until', 'confirm', 'skip-backup'],
       json: ['run'],
@@ -139,7 +139,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'verify',
       about: {
-        en: 'run every test on a deployed cluster, including traffic between pods',
+        en: 'run all health checks on a deployed cluster, including pod-to-pod traffic',
         zh: '执行全部验证，包括 Pod 之间的通信',
       },
       oneOf: ['file', 'workspace'],
@@ -153,7 +153,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'status',
       about: {
-        en: 'check whether the cluster works, survives the loss of a master, and recovers from a reboot',
+        en: 'check whether the cluster is working, can tolerate the loss of a master, and would recover from a reboot',
         zh: '检查集群是否工作正常、能否承受 master 故障、重启后能否恢复',
       },
       oneOf: ['file', 'workspace'],
@@ -167,7 +167,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'scan',
       about: {
-        en: 'compare the nodes with the CIS Kubernetes Benchmark; changes nothing',
+        en: 'check the nodes against the CIS Kubernetes Benchmark; changes nothing',
         zh: '将节点与 CIS Kubernetes 基准比对；不做任何更改',
       },
       oneOf: ['file', 'workspace'],
@@ -211,7 +211,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'certs list',
       about: {
-        en: 'list every certificate with its expiry date, compared with the copy in the workspace',
+        en: 'list all certificates with their expiry dates, and compare them with the copies in the workspace',
         zh: '列出所有证书及到期日，并与工作区中的副本比对',
       },
       oneOf: ['file', 'workspace'],
@@ -257,14 +257,14 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'classic',
       about: {
-        en: 'write the 2018 deployment procedure for Kubernetes 1.10: no security fixes for years, not run by Barque, tested only with Kubernetes 1.23',
+        en: 'generate the legacy (2018) manual procedure for Kubernetes 1.10, which is long out of support; Barque does not run it, and it was tested only with Kubernetes 1.23',
         zh: '生成 2018 年的 Kubernetes 1.10 部署步骤：该版本多年前已停止安全更新，Barque 不会执行，仅用 Kubernetes 1.23 测试过',
       },
       required: ['file', 'to'],
       options: ['file', toDirectory],
       examples: ['classic -f cluster.yaml --to classic', 'classic -f cluster.yaml --to /srv/classic --lang zh'],
       helpFooter: {
-        en: 'For sites that have to follow or document exactly that procedure: a guide, a script, and every file of each host, with new certificates. Contacts no host.',
+        en: 'For sites that must follow or document exactly that procedure. Writes a guide, a script and each host’s files, with new certificates. Contacts no host.',
         zh: '供必须沿用或记录该部署方式的现场使用：包含说明、脚本、各主机所需的全部文件以及新签发的证书。不连接任何主机。',
       },
     },
@@ -272,7 +272,7 @@ export const definitions: readonly CommandDefinition[] = [
   ),
   {
     commandName: 'completion',
-    about: { en: 'print a script that completes commands, options and file names in a shell', zh: '生成 shell 自动补全脚本' },
+    about: { en: 'print a shell completion script', zh: '生成 shell 自动补全脚本' },
     operand: { name: shells.join('|'), completes: shells },
     options: [],
     examples: ['completion bash > /etc/bash_completion.d/barque', 'completion powershell >> $PROFILE'],

@@ -22,7 +22,7 @@ const operation = (buildRequest: RequestBuilder) => async (): Promise<Command> =
 function parseRollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
   if (!monitorFields.services.safeParse(services).success)
     throw invalidValueError('--service', {
-      en: `NAMESPACE/NAME, ${maxMonitoredServices} at most`,
+      en: `NAMESPACE/NAME, at most ${maxMonitoredServices}`,
       zh: `命名空间/名称，最多 ${maxMonitoredServices} 个`,
     });
   return { skipDrain, losePods, services };
@@ -80,7 +80,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'node replace',
       about: {
-        en: 'replace a lost host with a new one, at the address in its node entry in the spec',
+        en: 'replace a lost host with a new one, at the address now set for that node in the spec',
         zh: '用新主机替换已永久失效的主机；新主机的地址以配置中该节点一行为准',
       },
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
@@ -118,14 +118,14 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     zh: '停止调度并驱逐节点上的 Pod，以便维护',
   }),
   defineMaintenanceCommand('uncordon', {
-    en: 'schedule pods again on nodes that Barque has cordoned',
+    en: 'mark nodes that Barque cordoned as schedulable again',
     zh: '恢复由 Barque 停止调度的节点',
   }),
   define(
     {
       commandName: 'upgrade',
       about: {
-        en: 'upgrade the cluster to the versions of a bundle, as a rolling update',
+        en: 'upgrade the cluster to the versions in a bundle, as a rolling update',
         zh: '以滚动方式将集群升级到离线包中的版本',
       },
       oneOf: ['file', 'workspace'],
@@ -172,7 +172,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'reboot',
-      about: { en: 'drain and reboot nodes, one at a time; by default all', zh: '逐个排空并重启节点；默认全部节点' },
+      about: { en: 'drain and reboot nodes one at a time (default: all nodes)', zh: '逐个排空并重启节点；默认全部节点' },
       oneOf: ['file', 'workspace'],
       options: [...connectionOptions, 'node', 'run', 'service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'],
       json: ['run', 'plan'],
@@ -187,7 +187,10 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'drill',
-      about: { en: 'inject one fault at a time, and measure the failover', zh: '故障切换测试：逐个注入故障并测量中断时间' },
+      about: {
+        en: 'run a failover drill: inject one fault at a time and measure the downtime',
+        zh: '故障切换测试：逐个注入故障并测量中断时间',
+      },
       oneOf: ['file', 'workspace'],
       options: [...connectionOptions, 'fault', 'reboot', 'unplug', 'service', 'skip-backup', 'dry-run', 'markdown'],
       json: ['run', 'plan'],
@@ -232,7 +235,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'etcd defrag',
       about: {
-        en: 'compact and defragment etcd, one member at a time, and disarm the alarm NOSPACE',
+        en: 'compact and defragment etcd, one member at a time, and disarm the NOSPACE alarm',
         zh: '压缩 etcd，逐个成员整理碎片，并解除 NOSPACE 告警',
       },
       oneOf: ['file', 'workspace'],
@@ -246,7 +249,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'shutdown',
       about: {
-        en: 'shut the cluster down gracefully, for example before a power cut',
+        en: 'shut the cluster down gracefully, for example before a planned power outage',
         zh: '按顺序停止整个集群，例如在计划停电之前',
       },
       oneOf: ['file', 'workspace'],
@@ -260,7 +263,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'start',
       about: {
-        en: 'start a cluster that was shut down and test it; power on its hosts first',
+        en: 'start a cluster that was shut down and verify it; power on its hosts first',
         zh: '启动已停机的集群并验证；请先为主机开机',
       },
       oneOf: ['file', 'workspace'],
@@ -274,7 +277,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'reset',
       about: {
-        en: 'undo everything that Barque changed on hosts',
+        en: 'revert all changes that Barque made to the hosts',
         zh: '将主机恢复到部署集群之前的状态',
       },
       oneOf: ['file', 'workspace'],
@@ -294,7 +297,7 @@ export const certsRenew: CommandDefinition = define(
   {
     commandName: 'certs renew',
     about: {
-      en: 'renew certificates, one master at a time; run it again to continue after an interruption',
+      en: 'renew certificates, one master at a time; run it again to resume after an interruption',
       zh: '逐台 master 更换证书；中断后再次执行即继续',
     },
     oneOf: ['file', 'workspace'],

@@ -28,14 +28,19 @@ const define = <K extends string>(all: Readonly<Record<K, OptionDefinition>>) =>
 
 /** Every option by its long name. Each command's definition lists the ones it accepts. */
 export const options = define({
-  file: { short: 'f', value: spec, completes: 'file', about: { en: 'the spec', zh: '集群配置文件' } },
-  bundle: { short: 'b', value: { en: 'BUNDLE', zh: '离线包' }, completes: 'file', about: { en: 'the bundle', zh: '离线包' } },
+  file: { short: 'f', value: spec, completes: 'file', about: { en: 'the cluster spec file', zh: '集群配置文件' } },
+  bundle: {
+    short: 'b',
+    value: { en: 'BUNDLE', zh: '离线包' },
+    completes: 'file',
+    about: { en: 'the bundle file or directory', zh: '离线包' },
+  },
   workspace: {
     short: 'w',
     value: dir,
     completes: 'directory',
     about: {
-      en: "the cluster's workspace (default: NAME.barque beside the spec)",
+      en: "the cluster's workspace (default: NAME.barque next to the spec)",
       zh: '集群的工作区（默认：配置旁的 名称.barque）',
     },
   },
@@ -59,31 +64,34 @@ export const options = define({
   },
   local: {
     value: { en: 'NODE', zh: '节点' },
-    about: { en: 'barque runs on this node itself, so it is not reached over SSH', zh: '本程序就运行在该节点上：不对它使用 SSH' },
+    about: {
+      en: 'the node that barque itself is running on; it is accessed directly, not over SSH',
+      zh: '本程序就运行在该节点上：不对它使用 SSH',
+    },
   },
   'allow-unsigned': {
     about: { en: 'accept a bundle without a trusted signature', zh: '接受没有可信签名的离线包' },
   },
   yes: {
     short: 'y',
-    about: { en: 'do not ask: trust new host keys, and start at once', zh: '不询问：首次连接即信任主机，立即开始' },
+    about: { en: 'skip all prompts: trust new host keys and start immediately', zh: '不询问：首次连接即信任主机，立即开始' },
   },
   json: { about: { en: 'print JSON, one object per line (docs/json.md)', zh: '以 JSON 输出，每行一个对象（docs/json.md）' } },
   lang: {
     value: 'en|zh',
     completes: ['en', 'zh'],
-    about: { en: "the language (default: the terminal's)", zh: '语言（默认跟随终端）' },
+    about: { en: 'the output language (default: the terminal’s locale)', zh: '语言（默认跟随终端）' },
   },
   help: { short: 'h', about: { en: 'show this help', zh: '显示此帮助' } },
   version: { about: { en: 'show the version of Barque', zh: '显示 Barque 的版本' } },
   port: {
     value: 'PORT',
-    about: { en: 'the port on 127.0.0.1 (default: any free one)', zh: '127.0.0.1 上的端口（默认任意空闲端口）' },
+    about: { en: 'the port on 127.0.0.1 (default: any free port)', zh: '127.0.0.1 上的端口（默认任意空闲端口）' },
   },
-  'no-browser': { about: { en: 'print the address, and open no browser', zh: '只输出地址，不打开浏览器' } },
-  preset: { value: name, completes: presets, strict: true, about: { en: 'which example', zh: '选择示例' } },
+  'no-browser': { about: { en: 'print the URL without opening a browser', zh: '只输出地址，不打开浏览器' } },
+  preset: { value: name, completes: presets, strict: true, about: { en: 'the example to print', zh: '选择示例' } },
   markdown: { about: { en: 'print the plan as a Markdown document', zh: '输出为 Markdown 文档' } },
-  shell: { about: { en: 'print the plan as a shell script to be run by hand', zh: '输出为可手动执行的 shell 脚本' } },
+  shell: { about: { en: 'print the plan as a shell script to run manually', zh: '输出为可手动执行的 shell 脚本' } },
   skip: {
     value: { en: 'STEP', zh: '步骤' },
     repeated: true,
@@ -96,11 +104,11 @@ export const options = define({
     value: file,
     completes: 'file',
     about: {
-      en: 'a file written by `barque probe`, instead of querying the hosts',
+      en: 'use a file written by `barque probe` instead of querying the hosts',
       zh: '使用 `barque probe` 写出的文件，而不连接主机',
     },
   },
-  to: { value: file, completes: 'file', about: { en: 'where to write it', zh: '写到哪里' } },
+  to: { value: file, completes: 'file', about: { en: 'the output path', zh: '写到哪里' } },
   'verify-after': {
     value: { en: 'MINUTES', zh: '分钟' },
     about: { en: 'verify again this many minutes after the deployment', zh: '部署完成后等待指定时间，再次检查并验证' },
@@ -108,24 +116,24 @@ export const options = define({
   until: {
     value: { en: 'HH:MM', zh: '时:分' },
     about: {
-      en: 'after this local time, stop before the next step that cannot be undone',
+      en: 'after this local time, stop before the next irreversible step',
       zh: '过了此本地时间后，在下一个不可撤销的步骤之前停止',
     },
   },
   'timeout-factor': {
     value: { en: 'N', zh: '倍数' },
     about: {
-      en: "for slow hosts: multiply all time limits, also kubeadm's, by 1 to 20",
+      en: 'for slow hosts: multiply all timeouts, including kubeadm’s, by this factor (1 to 20)',
       zh: '用于较慢的主机：将所有超时时间（包括 kubeadm 的）乘以 1 到 20 倍',
     },
   },
   within: {
     value: { en: 'DAYS', zh: '天数' },
-    about: { en: 'mark certificates that expire within this many days (30)', zh: '标出在此天数内到期的证书（默认 30）' },
+    about: { en: 'mark certificates that expire within this many days (default: 30)', zh: '标出在此天数内到期的证书（默认 30）' },
   },
   notify: {
     about: {
-      en: 'report expiring certificates to the webhook (secret notify.webhook)',
+      en: 'report expiring certificates to the webhook (its URL is the secret notify.webhook)',
       zh: '有证书即将到期时通知 Webhook（凭据 notify.webhook）',
     },
   },
@@ -138,11 +146,14 @@ export const options = define({
   },
   customer: { value: name, about: { en: 'the customer name; saved for future documents', zh: '客户名称；此后的文档都会写明' } },
   project: { value: name, about: { en: 'the project name; saved for future documents', zh: '项目名称；此后的文档都会写明' } },
-  masters: { value: 'N', about: { en: 'the number of masters, 1 to 7 (3)', zh: 'master 的数量，1 到 7（默认 3）' } },
-  workers: { value: 'N', about: { en: 'the number of workers, 0 to 90 (2)', zh: 'worker 的数量，0 到 90（默认 2）' } },
+  masters: { value: 'N', about: { en: 'the number of masters, 1 to 7 (default: 3)', zh: 'master 的数量，1 到 7（默认 3）' } },
+  workers: { value: 'N', about: { en: 'the number of workers, 0 to 90 (default: 2)', zh: 'worker 的数量，0 到 90（默认 2）' } },
   speed: {
     value: 'N',
-    about: { en: 'how many times faster than real hosts, 1 to 1000 (10)', zh: '相对真实主机的倍速，1 到 1000（默认 10）' },
+    about: {
+      en: 'simulation speed relative to real hosts, 1 to 1000 (default: 10)',
+      zh: '相对真实主机的倍速，1 到 1000（默认 10）',
+    },
   },
   node: {
     value: { en: 'NODE', zh: '节点' },
@@ -164,40 +175,40 @@ export const options = define({
     },
   },
   'hide-addresses': {
-    about: { en: 'replace every address by a number', zh: '将地址替换为编号' },
+    about: { en: 'replace every IP address with a number', zh: '将地址替换为编号' },
   },
   user: { value: name, about: { en: "the user's name", zh: '用户名' } },
   group: {
     value: { en: 'GROUP', zh: '组' },
     repeated: true,
-    about: { en: 'a group of the user; may be repeated', zh: '所属的组；可重复指定' },
+    about: { en: 'a group that the user belongs to; may be repeated', zh: '所属的组；可重复指定' },
   },
-  days: { value: 'N', about: { en: 'how many days it is valid (90)', zh: '有效天数（默认 90）' } },
+  days: { value: 'N', about: { en: 'the validity in days (default: 90)', zh: '有效天数（默认 90）' } },
   ttl: {
     value: '24h',
-    about: { en: 'how long the token is valid: 90m, 24h, 7d (24h)', zh: '令牌有效期：90m、24h、7d（默认 24h）' },
+    about: { en: 'the token’s lifetime, such as 90m, 24h or 7d (default: 24h)', zh: '令牌有效期：90m、24h、7d（默认 24h）' },
   },
   confirm: {
     value: name,
-    about: { en: "the cluster's name, instead of typing it when asked", zh: '集群名称，代替询问时输入' },
+    about: { en: 'the cluster’s name, to confirm without a prompt', zh: '集群名称，代替询问时输入' },
   },
   vault: {
     value: file,
     completes: 'file',
     about: {
-      en: 'a copy of the lost vault.json, for the keys that no master has',
+      en: 'a copy of the lost vault.json, to recover keys that are not stored on the masters',
       zh: '原 vault.json 的副本，用于取回 master 上没有的私钥',
     },
   },
   fetch: {
     about: {
-      en: 'the newest scheduled backup of the masters, instead of a new one',
+      en: 'download the latest scheduled backup from the masters instead of taking a new one',
       zh: '取回 master 上最新的定时备份，不新建备份',
     },
   },
   gone: {
     about: {
-      en: 'the hosts are permanently lost, and are not contacted',
+      en: 'treat the hosts as permanently lost, and do not contact them',
       zh: '主机已永久关机：不再访问它们',
     },
   },
@@ -208,7 +219,7 @@ export const options = define({
   batch: {
     value: 'N',
     about: {
-      en: 'workers to process in parallel, after one canary node (10%)',
+      en: 'workers to process in parallel, after one canary node (default: 10%)',
       zh: '第一台 worker 之后，每批同时处理的数量（默认十分之一）',
     },
   },
@@ -216,7 +227,7 @@ export const options = define({
     value: { en: 'NAMESPACE/NAME', zh: '命名空间/名称' },
     repeated: true,
     about: {
-      en: 'measure the availability of this Service meanwhile; may be repeated',
+      en: 'monitor this Service’s availability during the run; may be repeated',
       zh: '在此期间监测该 Service 的可用性；可重复指定',
     },
   },
@@ -224,13 +235,13 @@ export const options = define({
     value: { en: 'NAME', zh: '名称' },
     repeated: true,
     about: {
-      en: `only this fault; may be repeated: ${timedFaults.join(', ')}`,
+      en: `inject only this fault; may be repeated: ${timedFaults.join(', ')}`,
       zh: `只注入该故障，可重复指定：${timedFaults.join('、')}`,
     },
   },
   reboot: {
     value: { en: 'NODE', zh: '节点' },
-    about: { en: 'at the end, reboot this node without a drain', zh: '最后重启该节点，不先排空' },
+    about: { en: 'at the end, reboot this node without draining it', zh: '最后重启该节点，不先排空' },
   },
   unplug: {
     value: { en: 'NODE', zh: '节点' },
@@ -239,13 +250,13 @@ export const options = define({
   base: {
     value: { en: 'BUNDLE', zh: '离线包' },
     completes: 'file',
-    about: { en: 'the base bundle, already at the site', zh: '现场已有的旧离线包' },
+    about: { en: 'the base bundle that the site already has', zh: '现场已有的旧离线包' },
   },
   prefix: {
     value: { en: 'OLD=NEW', zh: '原网段=新网段' },
     repeated: true,
     about: {
-      en: 'an old and a new network; every address in it keeps its host part; may be repeated',
+      en: 'map an old subnet to a new one, keeping the host part of each address; may be repeated',
       zh: '原网段和新网段，其中各地址的主机位不变；可重复指定',
     },
   },
@@ -255,23 +266,23 @@ export const options = define({
   },
   'skip-unreachable': {
     about: {
-      en: 'continue without unreachable workers; a later move finishes them',
+      en: 'continue without unreachable workers; run move again later to update them',
       zh: '跳过无法连接的 worker，之后可再次执行以完成',
     },
   },
   'discard-edits': {
-    about: { en: 'overwrite files on the nodes that were edited by hand', zh: '覆盖节点上被手工修改过的文件' },
+    about: { en: 'overwrite files on the nodes that were edited manually', zh: '覆盖节点上被手工修改过的文件' },
   },
   metrics: {
     value: { en: 'FILE|-', zh: '文件|-' },
     completes: 'file',
     about: {
-      en: "write Prometheus metrics to a file, for node_exporter's textfile collector; with -, print only them",
+      en: "write Prometheus metrics to a file, for node_exporter's textfile collector; with -, print only the metrics",
       zh: '将 Prometheus 指标写入文件，供 node_exporter 的 textfile collector 读取；为 - 时只输出指标',
     },
   },
   'allow-unmanaged': {
-    about: { en: 'continue although nodes have joined without Barque', zh: '存在未经 Barque 加入的节点时仍然继续' },
+    about: { en: 'continue even if some nodes were joined without Barque', zh: '存在未经 Barque 加入的节点时仍然继续' },
   },
   stage: {
     about: {
@@ -280,25 +291,25 @@ export const options = define({
     },
   },
   unstage: {
-    about: { en: 'remove what --stage has sent; needs no bundle', zh: '移除 --stage 发送的内容；无需离线包' },
+    about: { en: 'remove the files sent by --stage; needs no bundle', zh: '移除 --stage 发送的内容；无需离线包' },
   },
   'skip-drain': {
-    about: { en: 'do not evict the pods of the nodes', zh: '不排空节点，Pod 留在原处' },
+    about: { en: 'do not drain the nodes', zh: '不排空节点，Pod 留在原处' },
   },
   run: {
     value: { en: 'COMMAND', zh: '命令' },
     about: {
-      en: 'a shell command to run as root before each reboot, such as an OS update; it is logged, so it must hold no secret',
+      en: 'a shell command to run as root before each reboot, such as an OS update; it is logged, so it must not contain secrets',
       zh: '每次重启前以 root 执行的 shell 命令，例如系统更新；命令会写入日志，不得包含机密',
     },
   },
   'skip-backup': {
-    about: { en: 'begin without a fresh backup of etcd', zh: '不先备份 etcd，直接开始' },
+    about: { en: 'start without taking an etcd backup first', zh: '不先备份 etcd，直接开始' },
   },
   'power-off': {
     about: { en: 'also power off the hosts, a minute after completion', zh: '同时关闭主机电源：停机完成一分钟后关机' },
   },
-  all: { about: { en: 'all hosts: this deletes the cluster', zh: '全部主机：整个集群将不复存在' } },
+  all: { about: { en: 'reset all hosts; this deletes the cluster', zh: '全部主机：整个集群将不复存在' } },
   // bundle
   out: { short: 'o', value: file, completes: 'file', about: { en: 'the file to write', zh: '要写入的文件' } },
   key: { value: file, completes: 'file', about: { en: 'sign with this key', zh: '用此密钥签名' } },
@@ -309,48 +320,48 @@ export const options = define({
       zh: '每卷大小：以字节计，或带 K、M、G（FAT32 用 4000M）',
     },
   },
-  split: { value: size, about: { en: 'write parts of this size', zh: '按此大小分卷' } },
+  split: { value: size, about: { en: 'split the bundle into parts of this size', zh: '按此大小分卷' } },
   for: {
     value: { en: 'INVENTORY', zh: '主机清单' },
     completes: 'file',
     about: {
-      en: 'a file written by `barque probe` at the site: takes version, architectures and systems from it',
+      en: 'a file written by `barque probe` on site, which sets the version, architectures and operating systems',
       zh: '现场由 `barque probe` 写出的文件，从中取得版本、架构和系统',
     },
   },
   kubernetes: {
     value: { en: 'VERSION', zh: '版本' },
     about: {
-      en: `the version (${defaultVersion}); 1.36 means the newest known 1.36`,
+      en: `the Kubernetes version (default: ${defaultVersion}); 1.36 means the latest known 1.36 patch`,
       zh: `版本（默认 ${defaultVersion}）；写 1.36 则取已知的最新 1.36`,
     },
   },
   from: {
     value: { en: 'VERSION', zh: '版本' },
     about: {
-      en: 'for an upgrade from this version: include the versions in between',
+      en: 'build for an upgrade from this version, including the intermediate versions',
       zh: '用于从此版本升级：包含中间版本',
     },
   },
   network: {
     value: name,
-    about: { en: 'the pod network whose images are included (flannel)', zh: 'Pod 网络的镜像（默认 flannel）' },
+    about: { en: 'the CNI whose images to include (default: flannel)', zh: 'Pod 网络的镜像（默认 flannel）' },
   },
   arch: {
     value: 'amd64[,arm64]',
     completes: ['amd64', 'arm64', 'amd64,arm64'],
-    about: { en: "the servers' architectures (amd64)", zh: '服务器的架构（默认 amd64）' },
+    about: { en: "the servers' architectures (default: amd64)", zh: '服务器的架构（默认 amd64）' },
   },
-  programs: { about: { en: 'decompress and compare programs even if the signature is trusted', zh: '始终解压并比对程序' } },
+  programs: { about: { en: 'decompress and verify the binaries even if the signature is trusted', zh: '始终解压并比对程序' } },
   registry: {
     about: {
-      en: 'include CNCF Distribution, for a spec with `registry.kind: cluster`: a registry on the masters',
+      en: 'include CNCF Distribution, to run a registry on the masters (`registry.kind: cluster`)',
       zh: '包含 CNCF Distribution，用于 `registry.kind: cluster` 的配置：在 master 上运行镜像仓库',
     },
   },
   alone: {
     about: {
-      en: 'only your own images, charts and files, without Kubernetes: for `barque images push`',
+      en: 'include only your own images, charts and files, without Kubernetes, for `barque images push`',
       zh: '只包含自有的镜像、chart 和文件，不含 Kubernetes：用于 `barque images push`',
     },
   },
@@ -365,28 +376,28 @@ export const options = define({
   image: {
     value: { en: 'REFERENCE', zh: '镜像' },
     repeated: true,
-    about: { en: 'another image; may be repeated', zh: '额外的镜像；可重复指定' },
+    about: { en: 'an additional image to include; may be repeated', zh: '额外的镜像；可重复指定' },
   },
   chart: {
     value: file,
     completes: 'file',
     repeated: true,
     about: {
-      en: 'a Helm chart (.tgz), with its images if Helm is on this machine; may be repeated',
+      en: 'a Helm chart (.tgz) to include, with its images if Helm is installed on this machine; may be repeated',
       zh: 'Helm chart（.tgz），本机装有 Helm 时包含其镜像；可重复指定',
     },
   },
   os: {
     value: { en: 'SYSTEM[,SYSTEM]', zh: '系统[,系统]' },
     about: {
-      en: 'include packages for these systems, such as debian12,rocky9; needs --package',
+      en: 'include packages for these operating systems, such as debian12,rocky9; needs --package',
       zh: '包含这些系统的软件包，例如 debian12,rocky9；需同时指定 --package',
     },
   },
   package: {
     value: { en: 'NAME[,NAME]', zh: '名称[,名称]' },
     about: {
-      en: 'these packages and their dependencies; SYSTEM/NAME for one system only (rocky9/conntrack-tools)',
+      en: 'OS packages to include, with their dependencies; use SYSTEM/NAME for one OS only (rocky9/conntrack-tools)',
       zh: '这些软件包及其依赖；系统/名称 只用于一个系统（rocky9/conntrack-tools）',
     },
   },
@@ -394,7 +405,7 @@ export const options = define({
     value: { en: 'SYSTEM=ADDRESS', zh: '系统=地址' },
     repeated: true,
     about: {
-      en: 'where packages of a system come from: "deb URL SUITE COMPONENT...", "rpm URL", or the ISO file of an installation DVD',
+      en: 'the package source for an OS: "deb URL SUITE COMPONENT...", "rpm URL", or the ISO file of an installation DVD',
       zh: '系统软件包的来源："deb 网址 发行版 组件..."、"rpm 网址"，或安装 DVD 的 ISO 文件',
     },
   },
@@ -409,7 +420,7 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: "the SHA-256 of a program's download, or a checksum file; needed over plain HTTP if the catalogue has none",
+      en: 'the SHA-256 of a downloaded binary, or a checksum file; required for plain HTTP downloads that Barque has no pinned checksum for',
       zh: '程序下载文件的 SHA-256，或校验清单；使用明文 HTTP 且版本目录中没有其摘要时需要',
     },
   },
@@ -426,7 +437,7 @@ export const options = define({
     value: { en: 'FROM=TO', zh: '原址=镜像站' },
     repeated: true,
     about: {
-      en: 'download from a mirror: registry.k8s.io=mirror.example.com/k8s; http:// before it for plain HTTP; "china" for the public mirrors in mainland China',
+      en: 'download from a mirror, such as registry.k8s.io=mirror.example.com/k8s; prefix the mirror with http:// for plain HTTP; "china" selects the public mirrors in mainland China',
       zh: '从镜像站下载：registry.k8s.io=mirror.example.com/k8s；加 http:// 则使用不加密的 HTTP；填 china 则使用国内公共镜像站',
     },
   },
@@ -446,6 +457,6 @@ export const options = define({
       zh: '下载内容的保存位置（默认为用户缓存目录）；不会重复下载',
     },
   },
-  parallel: { value: 'N', about: { en: 'how many downloads run at once (6)', zh: '同时下载数（默认 6）' } },
+  parallel: { value: 'N', about: { en: 'the number of parallel downloads (default: 6)', zh: '同时下载数（默认 6）' } },
 });
 export type OptionName = keyof typeof options;

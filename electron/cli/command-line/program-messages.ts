@@ -8,14 +8,13 @@ export const programMessages = {
     version,
     about:
       'barque installs a highly available Kubernetes cluster on Linux servers without internet, over SSH, from one bundle file.',
-    exitCodes:
-      'Exit code: 0 success, 1 failed or not healthy, 2 refused before anything was changed, 64 wrong usage, 130 cancelled.',
+    exitCodes: 'Exit codes: 0 success, 1 failed or unhealthy, 2 refused before any change, 64 usage error, 130 cancelled.',
     usage: 'Usage',
     options: '[options]',
     command: 'COMMAND',
     examples: 'Examples:',
     helpOption: 'show this help',
-    helpCommand: 'show the help of a command',
+    helpCommand: 'show help for a command',
     titles: {} as Readonly<Record<string, string>>,
     more: (words: string) => `More: barque ${words === '' ? '' : `${words} `}--help`,
     commandMissing: (word: string) => (word === '' ? 'a command is missing' : `a command is missing after ${word}`),

@@ -19,7 +19,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'join-command',
       about: {
-        en: 'print the `kubeadm join` command for adding a worker by hand, with a new token',
+        en: 'print the `kubeadm join` command for adding a worker manually, with a new token',
         zh: '生成新令牌，打印手动加入 worker 的 `kubeadm join` 命令',
       },
       oneOf: ['file', 'workspace'],
@@ -43,7 +43,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'tokens delete',
-      about: { en: 'delete a bootstrap token: no node can join with it any more', zh: '删除引导令牌，不能再用于加入集群' },
+      about: { en: 'delete a bootstrap token, so that no more nodes can join with it', zh: '删除引导令牌，不能再用于加入集群' },
       operand: { name: 'ID' },
       oneOf: ['file', 'workspace'],
       options: [...hosts],
@@ -56,7 +56,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'export',
       about: {
-        en: 'write kubeconfig, certificates, configuration and reports into one zip; private keys only with --keys',
+        en: 'export the kubeconfig, certificates, configuration and reports as a zip file; private keys only with --keys',
         zh: '将 kubeconfig、证书、配置和报告导出为一个 zip；指定 --keys 才包含私钥',
       },
       oneOf: ['file', 'workspace'],
@@ -70,7 +70,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'workspace recover',
       about: {
-        en: 'make a new workspace for a cluster whose workspace was lost; changes no host',
+        en: 'rebuild a lost workspace from the running cluster; changes no host',
         zh: '工作区丢失后，从已有集群重建工作区；不更改任何主机',
       },
       required: ['file'],
@@ -80,7 +80,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
         'workspace recover -f cluster.yaml -w new.barque --vault vault.json',
       ],
       helpFooter: {
-        en: 'One master in the spec is enough: masters store the full spec, unless an older Barque deployed them.',
+        en: 'One master in the spec is enough: masters store the full spec, unless they were deployed by an older version of Barque.',
         zh: '配置中只写一台 master 即可：master 上存有完整配置；早期版本部署的集群除外。',
       },
     },
@@ -103,7 +103,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'support',
       about: {
-        en: 'write a support bundle: runs, state, facts and logs, without secrets',
+        en: 'create a support bundle with run history, cluster state, host facts and logs, without secrets',
         zh: '生成支持包：运行记录、状态、主机信息和日志，不含凭据',
       },
       oneOf: ['file', 'workspace'],
@@ -151,7 +151,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'vault hand-over',
       about: {
-        en: 'copy the workspace for the customer, its vault encrypted with their passphrase',
+        en: 'copy the workspace for handover to the customer, encrypting its vault with their passphrase',
         zh: '为客户制作工作区副本，用客户的口令加密',
       },
       oneOf: ['file', 'workspace'],
@@ -219,7 +219,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'known-hosts remove',
       about: {
-        en: 'remove the key of a host; the next connection asks about its new one',
+        en: 'remove a trusted host key; the next connection prompts for the new one',
         zh: '删除一台主机的密钥；下次连接时重新确认',
       },
       operand: { name: { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' } },

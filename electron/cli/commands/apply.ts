@@ -10,7 +10,7 @@ import { promptClusterName, runInTerminal } from './run.ts';
 import { parseVerifyDelay, verifyLater } from './verify-later.ts';
 
 const specChangedNote = {
-  en: 'The spec has changed since the run was started. The run continues with the earlier spec; to deploy the present one: barque apply',
+  en: 'The spec has changed since this run started. The run resumes with the earlier spec; to deploy the current one, run: barque apply',
   zh: '当前配置与该次运行所用的配置不同；将按当时的配置继续。如需部署当前配置：barque apply',
 };
 

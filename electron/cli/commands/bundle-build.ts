@@ -23,7 +23,7 @@ const messages = {
     fetch: 'downloading',
     write: 'writing',
     built: (parts: number, fetched: string, present: string) =>
-      `${parts} parts; ${fetched} MB downloaded, ${present} MB were in the cache.`,
+      `${parts} components; ${fetched} MB downloaded, ${present} MB from the cache.`,
     kinds: { manifest: 'Manifest', chart: 'Chart', file: 'File' },
     images: (count: number) => (count === 1 ? ', 1 image' : `, ${count} images`),
   },

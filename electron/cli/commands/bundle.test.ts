@@ -63,8 +63,8 @@ it('bundle verification reports which checks it did not run', async () => {
   await barque('keygen', keys);
   await barque('sign', file, '--key', `${keys}.key`);
   await barque('trust', `${keys}.pub`);
-  expect((await barque('verify', file)).text).toContain('Programs were not decompressed');
-  expect((await barque('verify', file, '--programs')).text).toContain('every decompressed program matches the manifest');
+  expect((await barque('verify', file)).text).toContain('Binaries were not decompressed');
+  expect((await barque('verify', file, '--programs')).text).toContain('every decompressed binary matches the manifest');
   expect(JSON.parse((await barque('verify', file, '--json')).text.trim().split('\n').at(-1) ?? '')).toMatchObject({
     type: 'verified',
     blobs: 4,

@@ -20,14 +20,14 @@ export interface BundleInvocation {
 const messages = {
   en: {
     keys: (files: readonly string[]) =>
-      `${files.join(', ')}: keep the private key (the first file) secret, it signs bundles; give the public key to those who verify the bundles.`,
+      `${files.join(', ')}: keep the private key (the first file) secret, because it signs bundles; give the public key to those who verify the bundles.`,
     trusted: (keys: number, file: string) => `${keys} keys added to ${file}`,
     signed: (key: string) => `signed by ${key}`,
     unsigned: 'not signed',
-    intact: (blobs: number, megabytes: string) => `All ${blobs} blobs are correct (${megabytes} MB).`,
-    binariesVerified: 'Every image is complete, and every decompressed program matches the manifest.',
+    intact: (blobs: number, megabytes: string) => `All ${blobs} blobs are intact (${megabytes} MB).`,
+    binariesVerified: 'Every image is complete, and every decompressed binary matches the manifest.',
     binariesSkipped:
-      'Every image is complete. Programs were not decompressed, because a trusted key signed the bundle (--programs checks them anyway).',
+      'Every image is complete. Binaries were not decompressed, because a trusted key signed the bundle (--programs checks them anyway).',
     hashing: 'verifying',
     writing: 'writing',
   },

@@ -33,28 +33,28 @@ interface Messages {
 
 const messages: Readonly<Record<Language, Messages>> = {
   en: {
-    columnHeaders: ['until', 'left', 'node', 'certificate', 'signed by', 'workspace'],
+    columnHeaders: ['expires', 'remaining', 'node', 'certificate', 'signed by', 'workspace'],
     days: (days) => `${days} d`,
     inWorkspace: '(workspace)',
     signer: {
       kubernetes: 'kubernetes-ca',
       etcd: 'etcd-ca',
       'front-proxy': 'front-proxy-ca',
-      itself: 'itself',
+      itself: 'self-signed',
       unknown: 'UNKNOWN',
     },
     match: {
-      same: 'the same',
+      same: 'identical',
       other: 'DIFFERENT',
       rotated: 'renewed on the node',
-      'not-kept': 'made on the node',
+      'not-kept': 'generated on the node',
       missing: 'MISSING',
       unreadable: 'NOT A CERTIFICATE',
     },
     validitySuffix: { 'as-specified': '', shorter: ', SHORTER THAN SPECIFIED', longer: ', LONGER THAN SPECIFIED' },
     allValid: (count) => `${count} certificates, no problems`,
     attention: (count, days) =>
-      `${count} need attention (!): they differ, are not valid for as long as the spec says, or expire within ${days} days. To renew: barque certs renew`,
+      `${count} need attention (!): they differ from the workspace’s copy, have a different validity than the spec, or expire within ${days} days. To renew: barque certs renew`,
   },
   zh: {
     columnHeaders: ['到期', '剩余', '节点', '证书', '签发者', '与此处比对'],

@@ -12,7 +12,7 @@ const messages = {
   en: {
     written: (path: string, size: number) => `${path} (${size} bytes)`,
     notHealthy: (result: string) => `${result} The report says so on its first page; barque status has the details.`,
-    keys: 'It contains private keys: anybody who has them can become administrator of the cluster.',
+    keys: 'It contains private keys: anyone who has them can gain administrator access to the cluster.',
     unencrypted: 'It is not encrypted. To encrypt it, use --new-passphrase FILE.',
     noKeys: 'It contains no private keys (--keys adds them).',
   },

@@ -13,7 +13,7 @@ const messages = {
   en: {
     pushing: 'pushing',
     pushed: (images: number, registry: string, sent: string, present: string) =>
-      `${images} images are in ${registry}; ${sent} MB sent, ${present} MB were there already.`,
+      `${images} images are in ${registry}; ${sent} MB sent, ${present} MB were already present.`,
   },
   zh: {
     pushing: '正在推送',

@@ -12,10 +12,10 @@ const messages = {
     imported: (added: number, known: number, skipped: number) =>
       `${added} host keys added, ${known} already known, ${skipped} other lines ignored`,
     conflict: (host: string) =>
-      `${host}: another key is known and was kept. If the new one is right, first run: barque known-hosts remove ${host}`,
+      `${host}: a different key is already trusted and was kept. If the new one is correct, first run: barque known-hosts remove ${host}`,
     exported: (added: number, to: string) => `${to}: ${added} host keys added`,
-    removed: (host: string) => `${host}: removed; the next connection asks about its key`,
-    unknown: (host: string) => `${host}: no key is known`,
+    removed: (host: string) => `${host}: removed; the next connection prompts for its key`,
+    unknown: (host: string) => `${host}: no trusted key`,
   },
   zh: {
     hashed: '（已散列）',

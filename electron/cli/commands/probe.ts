@@ -9,7 +9,7 @@ import { jsonLine } from '../json-lines.ts';
 const messages = {
   en: {
     written: (path: string, hosts: number) =>
-      `${path}: describes ${hosts} hosts. On a machine with internet, run: barque bundle build --for ${path} -o site.barque`,
+      `${path}: describes ${hosts} hosts. On a machine with internet access, run: barque bundle build --for ${path} -o site.barque`,
     complete: 'The bundle has everything that these hosts need.',
     remedy: 'This command builds a complete bundle:',
   },

@@ -67,7 +67,7 @@ test('each operation prints its plan summary and its result', async () => {
     /new certificates on 1 nodes[^]*are renewed and in use/,
   );
   expect((await barque('backup')).printed).toMatch(
-    /master-1: take a snapshot of etcd[^]*Lost: Nothing\.\nKept: .*\nDuration: [^]*Done\.\n$/,
+    /master-1: take an etcd snapshot[^]*Lost: Nothing\.\nKept: .*\nDuration: [^]*Done\.\n$/,
   );
   expect(await barque('reset', '--all')).toMatchObject({
     code: exit.refused,

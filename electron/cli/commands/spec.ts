@@ -13,7 +13,7 @@ import type { Command } from './command.ts';
 export const specNew: Command = async ({ arguments: { operand: hostListFile }, console, signal }) => {
   if (!console.interactive)
     throw new UsageError({
-      en: 'spec new asks questions and needs a terminal; `barque spec example` prints a spec to begin with',
+      en: 'spec new is interactive and needs a terminal; `barque spec example` prints an example spec',
       zh: 'spec new 需要在终端中回答问题；`barque spec example` 可输出配置示例',
     });
   const { promptForSpec } = await import('../new-spec.ts');

@@ -17,7 +17,7 @@ const messages = {
     none: 'no tokens',
     never: 'never expires',
     until: (when: string) => `until ${when}`,
-    deleted: (id: string) => `token ${id} deleted: no node can join with it any more`,
+    deleted: (id: string) => `token ${id} deleted: no more nodes can join with it`,
   },
   zh: {
     none: '没有令牌',
@@ -56,7 +56,7 @@ export const tokensDelete: Command = async ({ arguments: args, console, signal }
   // never echo the value: it may be a whole token, whose second part is secret
   if (!isTokenId(id))
     throw invalidValueError('ID', {
-      en: 'the first six characters of the token, as `barque tokens list` shows them',
+      en: 'a token ID (its first six characters), as shown by `barque tokens list`',
       zh: '令牌的前六个字符，见 `barque tokens list`',
     });
   await deleteToken(await openSession(args, console, false, signal), id, signal);

@@ -14,16 +14,16 @@ const messages = {
     handedOver: (at: string, by: string, to: string) => `handed over by ${by} at ${at} to ${to}`,
     erased: (at: string, by: string, count: number) => `erased by ${by} at ${at}: ${count} secrets`,
     newPassphrasePrompt: 'new passphrase',
-    copyPassphrasePrompt: 'passphrase of the copy',
+    copyPassphrasePrompt: 'passphrase for the copy',
     currentPassphrasePrompt: 'current passphrase',
-    protected: 'The vault is encrypted. Without the passphrase nobody can open it: keep it in a safe place.',
+    protected: 'The vault is now encrypted. It cannot be opened without the passphrase, so keep that in a safe place.',
     alreadyEncrypted: 'The vault is already encrypted. To change its passphrase: barque vault passphrase',
     backupsSkipped: (names: string) => `These backups cannot be opened and were not copied: ${names}`,
     copied: (to: string, count: number) =>
-      `${to}: ${count} keys and the certificates, copied and compared. To erase them here: barque vault forget`,
+      `${to}: ${count} keys and the certificates were copied and verified. To erase the local keys: barque vault forget`,
     confirm: (name: string) =>
       `This permanently erases the keys of ${name} on this machine. Type the cluster's name to continue: `,
-    secretsErased: (count: number) => `${count} secrets erased. The certificates and a record of the erasure stay.`,
+    secretsErased: (count: number) => `${count} secrets erased. The certificates and a record of the erasure are kept.`,
   },
   zh: {
     states: { plain: '未加密', locked: '已加密，已锁定', unlocked: '已加密，已解锁' },

@@ -4,7 +4,7 @@ import type { Console } from '../console.ts';
 import { exit, type Exit } from '../exit.ts';
 
 const waitMessages = {
-  en: (minutes: number) => `Verifying again in ${minutes} min. Ctrl+C ends the wait; the cluster stays as it is.`,
+  en: (minutes: number) => `Verifying again in ${minutes} min. Ctrl+C stops waiting and does not affect the cluster.`,
   zh: (minutes: number) => `${minutes} 分钟后再次验证。按 Ctrl+C 可结束等待，集群不受影响。`,
 };
 

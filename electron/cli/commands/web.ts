@@ -12,8 +12,8 @@ import { version } from '../version.ts';
 const options = z.object({ port: z.string().default('0'), 'no-browser': z.boolean().default(false) });
 
 const messages: Readonly<Record<Language, (address: string) => string>> = {
-  en: (address) => `Barque is at ${address}
-The address is for you alone: whoever has it works as you. Ctrl+C ends Barque and interrupts its runs.
+  en: (address) => `Barque is running at ${address}
+Keep this URL private: anyone who has it can act as you. Ctrl+C stops Barque and interrupts its runs.
 `,
   zh: (address) => `Barque 的地址： ${address}
 此地址仅供您本人使用：任何人拿到它都能以您的身份操作。按 Ctrl+C 结束 Barque，正在进行的运行会中断。
@@ -28,7 +28,7 @@ export async function web({ values }: RawArguments, console: Console, signal: Ab
   const uiFiles = programFolder('face', import.meta.url);
   const launched = await launchWeb({ uiFiles, port, version }).catch((error: unknown) => {
     throw isPortUnavailable(error)
-      ? invalidValueError(args.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
+      ? invalidValueError(args.port, { en: 'a free port that this user is allowed to bind', zh: '未被占用且有权使用的端口' })
       : error;
   });
   console.print(messages[console.language](launched.address));

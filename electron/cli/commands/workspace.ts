@@ -8,11 +8,11 @@ import { formatSyncResult } from '../../../shared/cluster/sync-result.ts';
 
 const messages = {
   en: {
-    connecting: 'Connecting to the hosts and reading what they know of the cluster …',
+    connecting: 'Connecting to the hosts and reading the cluster’s state …',
     done: (name: string, nodes: number, dir: string) =>
       `${dir} is now the workspace of the cluster ${name}, with ${nodes} nodes. No host was changed. Next: barque status -w ${dir}`,
     specAt: (path: string) =>
-      `The cluster's present spec is ${path}. Make these changes in your own spec file too, or its next apply undoes them.`,
+      `The cluster’s current spec is ${path}. Make the same changes in your own spec file, or your next apply will revert them.`,
   },
   zh: {
     connecting: '正在连接主机并读取集群信息……',

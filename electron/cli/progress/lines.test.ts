@@ -42,7 +42,7 @@ describe('line-based progress', () => {
         stepStarted(1000, 'nodes-ready/m1'),
         { at: 1500, type: 'step-waiting', step: 'nodes-ready/m1', what: 'w1' },
       ]),
-    ).toEqual(['   0.5 s  m1           test: every node is Ready, waiting: w1\n']);
+    ).toEqual(['   0.5 s  m1           verify: every node is Ready, waiting: w1\n']);
   });
 
   test('omits unchanged steps, step starts, output and transfers', () => {

@@ -23,7 +23,7 @@ export const operationDialogs = {
 /** On the overview, while the cluster should be running and no run is in progress. */
 export const overviewPanels: readonly ComponentType[] = [VerifyPanel];
 
-/** On the page “Certificates”, while the workspace has the CAs' keys. */
+/** On the “Certificates” page, while the workspace has the CAs' keys. */
 export const certificatePanels: readonly ComponentType[] = [
   lazyScreen(async () => (await import('../ca-change/ca-panel.tsx')).CaPanel),
 ];

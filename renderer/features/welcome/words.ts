@@ -20,7 +20,7 @@ export const startMessages = dictionary({
       ],
       [
         'If the folder is lost',
-        'Begin a new cluster on the first page, and enter one master on the page “Nodes”. “Recover the workspace…” then makes it anew from what the masters know.',
+        'Begin a new cluster on the first page, and enter one master on the “Nodes” page. “Recover the workspace…” then makes it anew from what the masters know.',
       ],
     ],
     openDo: 'Open',

@@ -9,7 +9,7 @@ export interface NamedCluster {
 /** The labels that mark a cluster as simulated: a sentence (`note`), and a short `suffix` for its name. */
 export const practiceLabels: Readonly<Record<Language, { readonly note: string; readonly suffix: string }>> = {
   en: {
-    note: 'Practice mode: these nodes exist only in the program. Nothing is installed on a server.',
+    note: 'Practice mode: these nodes are simulated. Nothing is installed on any server.',
     suffix: 'practice mode',
   },
   zh: { note: '演练模式：节点由本程序模拟，不会在任何服务器上安装。', suffix: '演练模式' },

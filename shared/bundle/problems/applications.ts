@@ -7,10 +7,10 @@ const valuesFile = (chart: string): string => `${chart.replace(/\.(tgz|tar\.gz)$
 const addImages = {
   en: [
     {
-      cli: 'Build again with --image NAME:TAG for each one that is needed',
-      ui: 'Add each one that is needed under “Additional images”',
+      cli: 'Rebuild the bundle with --image NAME:TAG for each image that you need',
+      ui: 'Add each image that you need under “Additional images”',
     },
-    'If the manifest or chart does not have exactly that name, also list it in the `images` of the application in the spec',
+    'If the manifest or chart does not contain exactly that name, also list it in the application’s `images` in the spec',
   ],
   zh: [
     { cli: '用 --image 名称:标签 指定需要的镜像，重新制作', ui: '把需要的镜像填入“更多镜像”，重新制作' },
@@ -41,7 +41,7 @@ export const bundleApplicationProblems = {
   'build.manifest-too-large': kind<{ path: string; size: number; most: number }>({
     retry: false,
     en: ({ path, size, most: maxSize }) => ({
-      what: 'A manifest, or all manifests together, are too large',
+      what: 'A manifest, or the total of all manifests, exceeds the size limit',
       found: `${path}: ${mebibytes(size)}`,
       expected: `at most ${mebibytes(maxSize)}`,
       remedies: [
@@ -59,12 +59,12 @@ export const bundleApplicationProblems = {
   'build.chart-invalid': kind<{ path: string; where: string; reason: string }>({
     retry: false,
     en: ({ path, where: errorLocation, reason }) => ({
-      what: 'A chart cannot be rendered, so its images are not known',
+      what: 'A Helm chart cannot be rendered, so its images cannot be determined',
       found: `${path} (${errorLocation}): ${describeReason(reason, 'en')}`,
       expected: 'a chart that Helm renders to Kubernetes objects',
       remedies: [
-        `If it needs values, put them into ${valuesFile(path)}. That file is not bundled, and a placeholder will do for a password`,
-        'Otherwise correct the chart, or use a newer Helm',
+        `If it needs values, put them in ${valuesFile(path)}. That file is not bundled, and passwords can be placeholders`,
+        'Otherwise fix the chart, or use a newer version of Helm',
       ],
     }),
     zh: ({ path, where: errorLocation, reason }) => ({
@@ -82,7 +82,7 @@ export const bundleApplicationProblems = {
     en: (p) => ({
       what: 'Two different manifests or charts have the same name',
       found: p.name,
-      expected: 'one of each name, because the spec refers to them by name',
+      expected: 'unique names, because the spec refers to manifests and charts by name',
       remedies: ['Rename one of the files', 'Include only one version of each chart'],
     }),
     zh: (p) => ({
@@ -96,9 +96,9 @@ export const bundleApplicationProblems = {
   'build.image-candidates': kind<{ source: string; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Images that an application may start are not in the bundle',
-      found: `${p.source} names ${list(p.images)}`,
-      expected: 'every image that the application starts at the site',
+      what: 'Images that an application may use are missing from the bundle',
+      found: `${p.source} mentions ${list(p.images)}`,
+      expected: 'every image that the application needs at runtime',
       remedies: ["Compare them with the vendor's list of images", ...addImages.en],
     }),
     zh: (p) => ({
@@ -111,9 +111,9 @@ export const bundleApplicationProblems = {
   'build.operator-images': kind<{ source: string; kinds: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'An operator may start images that its manifest or chart does not name',
+      what: 'An operator may use images that are not listed in its manifest or chart',
       found: `${p.source} has ${list(p.kinds)} with an image field, but no image is set`,
-      expected: 'every image that the application starts at the site',
+      expected: 'every image that the application needs at runtime',
       remedies: ["Look up the default images in the vendor's documentation", ...addImages.en],
     }),
     zh: (p) => ({
@@ -126,13 +126,13 @@ export const bundleApplicationProblems = {
   'build.helm-missing': kind<{ chart: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The images of a chart are not in the bundle, because this machine has no Helm',
+      what: 'A chart’s images were not added to the bundle, because Helm is not installed on this machine',
       found: `the chart ${p.chart} was not rendered`,
       expected: 'helm in the PATH',
       remedies: [
-        'Install Helm and build again',
-        { cli: 'Or name its images with --image', ui: 'Or add its images under “Additional images”' },
-        'Images that you add yourself also belong in the `images` of the chart in the spec',
+        'Install Helm and rebuild the bundle',
+        { cli: 'Or list its images with --image', ui: 'Or add its images under “Additional images”' },
+        'Also list manually added images in the chart’s `images` in the spec',
       ],
     }),
     zh: (p) => ({
@@ -149,12 +149,12 @@ export const bundleApplicationProblems = {
   'build.chart-digests': kind<{ chart: string; images: readonly string[]; values: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A chart names images by digest, which nodes cannot find without a registry',
+      what: 'A chart references images by digest, which nodes cannot resolve without a registry',
       found: `${p.chart}: ${list(p.images)}`,
       expected: 'images with a tag and no digest',
       remedies: [
-        `Clear the digests in the values of the chart in the spec${p.values.length > 0 ? `: ${list(p.values)}` : ''}`,
-        'Put the same values beside the chart, as NAME.values.yaml for NAME.tgz, and build again to check them',
+        `Clear the digests in the chart’s values in the spec${p.values.length > 0 ? `: ${list(p.values)}` : ''}`,
+        'To verify this, put the same values next to the chart (NAME.values.yaml for NAME.tgz) and rebuild the bundle',
       ],
     }),
     zh: (p) => ({
@@ -171,10 +171,10 @@ export const bundleApplicationProblems = {
   'build.chart-pulls': kind<{ chart: string; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods of a chart always pull their images, which fails without a registry',
+      what: 'A chart’s pods use imagePullPolicy: Always, which fails without a registry',
       found: `${p.chart}: ${list(p.images)}`,
       expected: 'imagePullPolicy: IfNotPresent',
-      remedies: ['Set the pull policy to IfNotPresent in the values of the chart in the spec'],
+      remedies: ['Set the pull policy to IfNotPresent in the chart’s values in the spec'],
     }),
     zh: (p) => ({
       what: 'Chart 的 Pod 总是拉取镜像，没有镜像仓库时会失败',
@@ -187,10 +187,10 @@ export const bundleApplicationProblems = {
   'build.resource-pulls': kind<{ source: string; objects: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods that an operator creates always pull their images, which fails without a registry',
+      what: 'Pods created by an operator use imagePullPolicy: Always, which fails without a registry',
       found: `${p.source}: ${list(p.objects)}`,
       expected: 'imagePullPolicy: IfNotPresent',
-      remedies: ['Set the pull policy to IfNotPresent in the manifest, or in the values of the chart in the spec'],
+      remedies: ['Set the pull policy to IfNotPresent in the manifest, or in the chart’s values in the spec'],
     }),
     zh: (p) => ({
       what: 'Operator 创建的 Pod 总是拉取镜像，没有镜像仓库时会失败',
@@ -202,10 +202,10 @@ export const bundleApplicationProblems = {
   'build.chart-namespace': kind<{ chart: string; namespace: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A chart cannot be installed in the namespace default',
-      found: `${p.chart} was rendered in ${p.namespace} to find its images`,
-      expected: 'another namespace for it at the site',
-      remedies: [`Give the chart \`namespace: ${p.namespace}\` in the spec`],
+      what: 'A chart cannot be installed in the default namespace',
+      found: `${p.chart} was rendered in the namespace ${p.namespace} to find its images`,
+      expected: 'a namespace other than default when the chart is installed',
+      remedies: [`Set \`namespace: ${p.namespace}\` for the chart in the spec`],
     }),
     zh: (p) => ({
       what: 'Chart 无法安装到 default 命名空间',
@@ -217,10 +217,10 @@ export const bundleApplicationProblems = {
   'build.manifest-digests': kind<{ file: string; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A manifest passes an operator images by digest, which nodes cannot find without a registry',
+      what: 'A manifest passes images to an operator by digest, which nodes cannot resolve without a registry',
       found: `${p.file}: ${list(p.images)}`,
       expected: 'images with a tag and no digest',
-      remedies: ['Write these images with a tag and without @sha256:…, and build again'],
+      remedies: ['Reference these images by tag, without @sha256:…, and rebuild the bundle'],
     }),
     zh: (p) => ({
       what: '清单按摘要向 Operator 指定镜像，没有镜像仓库时节点找不到它们',
@@ -232,10 +232,10 @@ export const bundleApplicationProblems = {
   'build.manifest-encoding': kind<{ file: string; encoding: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A manifest is not valid UTF-8, so characters outside ASCII may be wrong',
+      what: 'A manifest is not valid UTF-8, so non-ASCII characters may be garbled',
       found: `${p.file} was read as ${p.encoding}`,
       expected: 'UTF-8',
-      remedies: ['Save the file as UTF-8 and build again'],
+      remedies: ['Save the file as UTF-8 and rebuild the bundle'],
     }),
     zh: (p) => ({
       what: '清单不是有效的 UTF-8，非 ASCII 字符可能有误',
@@ -248,11 +248,13 @@ export const bundleApplicationProblems = {
   'build.plain-file': kind<{ file: string; why: string }>({
     retry: false,
     en: ({ why: mismatch, file }) => ({
-      what: 'A file is bundled as a plain file: it cannot be an application, and no images were bundled for it',
+      what: 'A file was not recognised as a manifest: it is bundled as is, without images, and cannot be deployed as an application',
       found:
         mismatch === 'name' ? `${file} looks like a manifest, but has another extension` : `${file} has no Kubernetes objects`,
       expected: 'for a manifest: objects with apiVersion, kind and metadata, in a .yaml, .yml or .json file',
-      remedies: [`If it is meant as a manifest, ${mismatch === 'name' ? 'rename it' : 'check its content'} and build again`],
+      remedies: [
+        `If it is meant as a manifest, ${mismatch === 'name' ? 'rename it' : 'check its content'} and rebuild the bundle`,
+      ],
     }),
     zh: ({ why: mismatch, file }) => ({
       what: '文件仅作为普通文件放入离线包：不能用作应用，也未为它添加镜像',

@@ -19,9 +19,9 @@ export const bundleBuildProblems = {
   'build.unknown-version': kind<{ version: string; known: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The catalogue does not have this Kubernetes version',
+      what: 'This Kubernetes version is not in Barque’s version catalogue',
       found: p.version,
-      expected: `up to one of ${p.known.join(', ')}`,
+      expected: `a version no newer than one of ${p.known.join(', ')}`,
       remedies: ['Choose a listed version', { cli: 'Refresh the catalogue: npm run catalog' }],
     }),
     zh: (p) => ({
@@ -34,13 +34,13 @@ export const bundleBuildProblems = {
   'build.mirror-invalid': kind<{ rule: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A mirror rule cannot be read',
+      what: 'Invalid mirror rule',
       found: p.rule,
       expected: 'HOST[/PATH]=[http://]HOST[:PORT][/PATH]',
       remedies: ['Write it as registry.k8s.io=mirror.example.com/k8s'],
     }),
     zh: (p) => ({
-      what: '镜像规则无法识别',
+      what: '镜像站规则无法识别',
       found: p.rule,
       expected: '主机[/路径]=[http://]主机[:端口][/路径]',
       remedies: ['写成 registry.k8s.io=mirror.example.com/k8s 的形式'],
@@ -74,8 +74,8 @@ export const bundleBuildProblems = {
       remedies: [
         'Use the mirror over HTTPS',
         {
-          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and pass the sum or file with --program-sha256`,
-          ui: `Or get ${p.checksum ?? 'its published checksum'} on a machine that reaches it, and enter the sum or the file under “Checksums of programs”`,
+          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and pass the checksum or the file with --program-sha256`,
+          ui: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and enter the checksum or the file under “Binary checksums”`,
         },
       ],
     }),
@@ -96,14 +96,14 @@ export const bundleBuildProblems = {
   'build.unpinned': kind<{ programs: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: "Some programs were checked only against their server's own checksum",
+      what: 'Some binaries were verified only against a checksum from the same server',
       found: p.programs.join(', '),
-      expected: "a digest in Barque's catalogue",
+      expected: 'a digest pinned in Barque’s version catalogue',
       remedies: [
         'No action is needed if you trust these servers',
         {
-          cli: 'Otherwise give the upstream checksums with --program-sha256: a program that matches is no longer listed',
-          ui: 'Otherwise enter the upstream checksums under “Checksums of programs”: a program that matches is no longer listed',
+          cli: 'Otherwise pass the upstream checksums with --program-sha256: binaries that match are no longer reported',
+          ui: 'Otherwise enter the upstream checksums under “Binary checksums”: binaries that match are no longer reported',
         },
       ],
     }),
@@ -126,7 +126,7 @@ export const bundleBuildProblems = {
       what: 'Invalid image name',
       found: p.image,
       expected: '[HOST/]REPOSITORY:TAG',
-      remedies: ['Add a tag: an image with only a digest has no name on the nodes'],
+      remedies: ['Add a tag: nodes cannot reference an image that has only a digest'],
     }),
     zh: (p) => ({
       what: '这不是镜像名称',
@@ -138,9 +138,9 @@ export const bundleBuildProblems = {
   'build.file-unreadable': kind<{ path: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A file for the bundle cannot be read',
+      what: 'A file to be bundled cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a file that this user may read',
+      expected: 'a file that is readable by the current user',
       remedies: [
         p.reason.includes('SHA-256') ? 'Use a file of complete SHA-256 sums, as sha256sum prints them' : 'Check the path',
       ],
@@ -159,7 +159,7 @@ export const bundleBuildProblems = {
       found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: 'a stable connection',
       remedies: [
-        'Start again: the download continues where it stopped',
+        'Try again: the download resumes where it stopped',
         { cli: 'Set HTTPS_PROXY if you use a proxy', ui: 'If you use a proxy, enter it under “Downloads”' },
         { cli: 'In mainland China: --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' },
         mirrorRemedy.en,
@@ -186,12 +186,12 @@ export const bundleBuildProblems = {
       remedies:
         p.status === 404
           ? ['Check the name and the version', mirrorRemedy.en]
-          : ['Check that this account may download it', mirrorRemedy.en],
+          : ['Check that this account has permission to download it', mirrorRemedy.en],
     }),
     zh: (p) => ({
       what: '下载被拒绝',
       found: `${p.url} 返回 ${p.status}`,
-      expected: '返回内容',
+      expected: '返回所请求的文件',
       remedies: p.status === 404 ? ['检查名称和版本', mirrorRemedy.zh] : ['确认该账号有权下载', mirrorRemedy.zh],
     }),
   }),
@@ -200,14 +200,14 @@ export const bundleBuildProblems = {
     en: (p) => ({
       what: 'Debian has replaced a package of the Keepalived image, and the download from its snapshot archive failed',
       found: `${p.url} returned ${p.status}; ${p.snapshot}: ${describeReason(p.reason, 'en')}`,
-      expected: 'the pinned version of the package at one of these addresses',
+      expected: 'the pinned version of the package at one of these URLs',
       remedies: [
         'Try again later: snapshot.debian.org limits downloads, and finished downloads stay in the cache',
         {
           cli: 'Allow snapshot.debian.org in the proxy or firewall, or add a rule: --mirror snapshot.debian.org=MIRROR/PATH',
           ui: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
         },
-        'Or use a newer Barque, which pins newer packages',
+        'Or use a newer version of Barque, which pins newer packages',
       ],
     }),
     zh: (p) => ({
@@ -231,7 +231,7 @@ export const bundleBuildProblems = {
       what: 'A bundle is already being built',
       found: `${p.path} is being built`,
       expected: 'one bundle at a time',
-      remedies: ['Wait until it is finished, or stop it'],
+      remedies: ['Wait for it to finish, or stop it'],
     }),
     zh: (p) => ({
       what: '已有一个离线包正在制作',
@@ -243,13 +243,13 @@ export const bundleBuildProblems = {
   'build.no-repository': kind<{ system: string }>({
     retry: false,
     en: (p) => ({
-      what: 'No package repository is known for this system',
-      found: `${p.system}: the catalogue has no repository for it`,
+      what: 'No package repository is known for this operating system',
+      found: `${p.system}: Barque has no default repository for it`,
       expected: `a repository for ${p.system}`,
       remedies: ['Add one: deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)'],
     }),
     zh: (p) => ({
-      what: '不知道该系统的软件包在哪里',
+      what: '该系统没有已知的软件仓库',
       found: `${p.system}：版本目录中没有它的软件仓库`,
       expected: `${p.system} 的软件仓库`,
       remedies: ['指定一个：deb 网址 发行版 组件...，rpm 网址，或 ISO 映像的路径（文件.iso）'],
@@ -259,10 +259,10 @@ export const bundleBuildProblems = {
   'build.repository-unclear': kind<{ text: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The address of a package repository is invalid',
+      what: 'Invalid package repository address',
       found: p.text,
       expected: 'deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)',
-      remedies: ['Write it in this form, such as: deb https://deb.example.com/debian bookworm main'],
+      remedies: ['Use this format, for example: deb https://deb.example.com/debian bookworm main'],
     }),
     zh: (p) => ({
       what: '无法识别软件仓库的地址',
@@ -277,8 +277,8 @@ export const bundleBuildProblems = {
     en: (p) => ({
       what: 'The bundle could not be built',
       found: p.reason,
-      expected: 'a bundle',
-      remedies: ['Try again: finished downloads stay in the cache', 'Otherwise this is a defect of Barque: report it'],
+      expected: 'the build to succeed',
+      remedies: ['Try again: finished downloads stay in the cache', 'Otherwise this is a bug in Barque: please report it'],
     }),
     zh: (p) => ({
       what: '无法制作离线包',
@@ -291,13 +291,16 @@ export const bundleBuildProblems = {
   'build.login': kind<{ host: string; known: string }>({
     retry: false,
     en: ({ known: hasLogin, host }) => ({
-      what: 'A login is needed',
-      found: hasLogin === 'yes' ? `${host} rejects the configured login` : `${host} requires a login, and none is configured`,
-      expected: `a login for ${host}`,
+      what: 'Authentication is required',
+      found:
+        hasLogin === 'yes'
+          ? `${host} rejected the configured credentials`
+          : `${host} requires credentials, and none are configured`,
+      expected: `valid credentials for ${host}`,
       remedies: [
         {
-          cli: `Put it into a file of mode 0600, {"${host}": {"user": "…", "password": "…"}}, and give it with --credentials FILE`,
-          ui: `Enter it under “Logins” for ${host}`,
+          cli: `Put them in a file with mode 0600, {"${host}": {"user": "…", "password": "…"}}, and pass it with --credentials FILE`,
+          ui: `Enter them under “Logins” for ${host}`,
         },
       ],
     }),
@@ -316,10 +319,10 @@ export const bundleBuildProblems = {
   'build.corrupt': kind<{ url: string; expected: string }>({
     retry: true,
     en: (p) => ({
-      what: 'A download has the wrong content',
-      found: `${p.url} has a wrong digest`,
+      what: 'A downloaded file failed checksum verification',
+      found: `digest mismatch for ${p.url}`,
       expected: p.expected,
-      remedies: ['Start again', 'If it happens again, the file on the server or a proxy in between has changed it'],
+      remedies: ['Try again', 'If it happens again, the file was changed on the server or by a proxy'],
     }),
     zh: (p) => ({
       what: '下载内容与预期不符',
@@ -331,10 +334,10 @@ export const bundleBuildProblems = {
   'build.malformed': kind<{ url: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A download has the wrong format',
+      what: 'A downloaded file has an unexpected format',
       found: `${p.url}: ${describeReason(p.reason, 'en')}`,
-      expected: 'the format that the catalogue or the protocol defines',
-      remedies: ['Check what this address returns', mirrorRemedy.en],
+      expected: 'a file in the format that this URL should serve',
+      remedies: ['Check what this URL returns', mirrorRemedy.en],
     }),
     zh: (p) => ({
       what: '下载内容的格式不符合要求',
@@ -347,10 +350,10 @@ export const bundleBuildProblems = {
   'build.no-platform': kind<{ image: string; arch: string; held: readonly string[] }>({
     retry: false,
     en: ({ image, held: platforms, arch }) => ({
-      what: 'An image does not exist for this architecture',
+      what: 'An image is not available for this architecture',
       found: `${image}: ${platforms.join(', ') || 'no platforms'}`,
       expected: `linux/${arch}`,
-      remedies: ['Choose another tag', 'Leave out the architecture or the image'],
+      remedies: ['Choose another tag', 'Or remove the architecture or the image from the build'],
     }),
     zh: ({ image, held: platforms, arch }) => ({
       what: '镜像没有该架构的版本',

@@ -13,7 +13,7 @@ export type NotABundleReason = 'nothing-there' | 'lacks' | 'foreign';
 const notABundleReasons = {
   'nothing-there': { en: 'does not exist', zh: '不存在' },
   lacks: { en: 'it lacks', zh: '其中没有' },
-  foreign: { en: 'Barque did not write it', zh: '不是 Barque 生成的文件' },
+  foreign: { en: 'it was not created by Barque', zh: '不是 Barque 生成的文件' },
 } as const satisfies Record<NotABundleReason, Record<'en' | 'zh', string>>;
 const describeNotABundle = (
   { path, reason, document }: { path: string; reason: NotABundleReason; document: string },
@@ -27,7 +27,7 @@ export const bundleProblems = {
   'bundle.not-a-bundle': kind<{ path: string; reason: NotABundleReason; document: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This is not a bundle',
+      what: 'This is not a Barque bundle',
       found: describeNotABundle(p, 'en'),
       expected: 'a .barque file, its first part (.001), or a directory with oci-layout, index.json, barque.json and blobs/sha256',
       remedies: [
@@ -46,15 +46,15 @@ export const bundleProblems = {
   'bundle.missing': kind<{ path: string; folder: string; lies: readonly string[]; others: number }>({
     retry: true,
     en: ({ path, folder, lies: entries, others: omittedCount }) => ({
-      what: 'This path does not exist',
-      found: `no ${path}; in ${folder} ${entries.length === 0 ? 'there is nothing' : `there is ${list(entries)}${omittedCount > 0 ? ` and ${omittedCount} more` : ''}`}`,
+      what: 'Bundle not found',
+      found: `${path} does not exist; ${folder} ${entries.length === 0 ? 'is empty' : `contains ${list(entries)}${omittedCount > 0 ? ` and ${omittedCount} more` : ''}`}`,
       expected: 'a .barque file, its first part (.001), or a folder',
       remedies: [
         {
           cli: 'Choose it again, or correct the path (on the command line: --bundle)',
           ui: 'Choose it again, or correct the path',
         },
-        'If it is on a removable medium, check that it is connected and mounted',
+        'If it is on removable media, check that the device is connected and mounted',
       ],
     }),
     zh: ({ path, folder, lies: entries, others: omittedCount }) => ({
@@ -70,10 +70,10 @@ export const bundleProblems = {
   'bundle.manifest-invalid': kind<{ path: string; issues: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A document of the bundle has the wrong format',
+      what: 'The bundle’s metadata has an invalid format',
       found: `${p.path}: ${p.issues.join('; ')}`,
-      expected: 'a document in the form barque-bundle/v1',
-      remedies: ['Use a bundle made for this version of Barque', copyAgain.en],
+      expected: 'metadata in the barque-bundle/v1 format',
+      remedies: ['Use a bundle built for this version of Barque', copyAgain.en],
     }),
     zh: (p) => ({
       what: '离线包中的清单文件内容不符合要求',
@@ -86,9 +86,9 @@ export const bundleProblems = {
     retry: false,
     en: (p) => ({
       what: 'The bundle file has the wrong size',
-      found: `${p.path} has ${p.found} bytes`,
+      found: `${p.path} is ${p.found} bytes`,
       expected: `${p.expected} bytes`,
-      remedies: ['If it is split, put all parts (.001, .002, …) into one folder', copyAgain.en],
+      remedies: ['If the bundle is split, put all parts (.001, .002, …) in one folder', copyAgain.en],
     }),
     zh: (p) => ({
       what: '离线包文件不完整或过长',
@@ -101,9 +101,9 @@ export const bundleProblems = {
   'bundle.not-canonical': kind<{ path: string; at: number }>({
     retry: false,
     en: ({ path, at: offset }) => ({
-      what: 'The bundle file is not in the form that Barque writes',
+      what: 'The bundle file does not have the layout that Barque writes',
       found: `${path}: unexpected content at byte ${offset}`,
-      expected: 'the documents, then every blob of the manifest in the order of digests, and nothing else',
+      expected: 'the metadata, then every blob listed in the manifest, sorted by digest, and nothing else',
       remedies: ['Do not use this bundle unless you know who changed it', copyAgain.en],
     }),
     zh: ({ path, at: offset }) => ({
@@ -116,9 +116,9 @@ export const bundleProblems = {
   'bundle.unsafe': kind<{ path: string; found: 'link' | 'directory' | 'file' | 'other' }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle contains something other than plain files and directories',
+      what: 'The bundle contains something other than regular files and directories',
       found: `${p.path} is ${{ link: 'a symbolic link', directory: 'a directory', file: 'a file', other: 'a device or pipe' }[p.found]}`,
-      expected: 'plain files in plain directories, no links',
+      expected: 'only regular files and directories, no links',
       remedies: ['Do not use this bundle unless you know who changed it', copyAgain.en],
     }),
     zh: (p) => ({
@@ -131,10 +131,10 @@ export const bundleProblems = {
   'bundle.unreadable': kind<{ path: string; reason: string }>({
     retry: true,
     en: (p) => ({
-      what: 'A file of the bundle cannot be read',
+      what: 'A file in the bundle cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a bundle that this user may read, on an intact medium',
-      remedies: ['Check the permissions, and that the medium is still connected', copyAgain.en],
+      expected: 'a bundle that is readable by the current user, on a working storage device',
+      remedies: ['Check the permissions, and that the storage device is still connected', copyAgain.en],
     }),
     zh: (p) => ({
       what: '无法读取离线包中的文件',
@@ -148,12 +148,12 @@ export const bundleProblems = {
     en: (p) => ({
       what: 'The bundle cannot be written',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a directory that this user may write to, with enough space',
+      expected: 'a writable directory with enough free space',
       remedies: [
-        { cli: 'Free some space, or choose another place with -o', ui: 'Free some space, or choose another file' },
+        { cli: 'Free up space, or choose another path with -o', ui: 'Free up space, or choose another path' },
         {
-          cli: 'On a FAT32 medium, split it: barque bundle split --size 4000M',
-          ui: 'For a FAT32 medium, choose parts of 4000 MiB',
+          cli: 'For a FAT32 drive, split the bundle: barque bundle split --size 4000M',
+          ui: 'For a FAT32 drive, split the bundle into parts of 4000 MiB',
         },
       ],
     }),
@@ -170,7 +170,7 @@ export const bundleProblems = {
   'bundle.blob-missing': kind<{ path: string; digest: string; part: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle lacks a file that its manifest lists',
+      what: 'A file listed in the bundle’s manifest is missing',
       found: `${p.path} does not exist`,
       expected: `${p.digest}, which belongs to ${p.part}`,
       remedies: [copyAgain.en],
@@ -187,12 +187,12 @@ export const bundleProblems = {
     en: (p) => ({
       what: 'The plan needs a file that is not in this bundle',
       found: `${p.path} does not list ${p.digest}`,
-      expected: 'the bundle that the plan was made with',
+      expected: 'the bundle that the plan was created with',
       remedies: [
-        'Make a new plan with this bundle',
+        'Create a new plan with this bundle',
         {
-          cli: 'Use the bundle that the plan was made with (--bundle)',
-          ui: 'Choose the bundle that the plan was made with',
+          cli: 'Use the bundle that the plan was created with (--bundle)',
+          ui: 'Choose the bundle that the plan was created with',
         },
       ],
     }),
@@ -206,10 +206,10 @@ export const bundleProblems = {
   'bundle.blob-size': kind<{ path: string; part: string; expected: number; found: number }>({
     retry: false,
     en: (p) => ({
-      what: 'A file of the bundle has the wrong size',
-      found: `${p.path} (${p.part}) has ${p.found} bytes`,
+      what: 'A file in the bundle has the wrong size',
+      found: `${p.path} (${p.part}) is ${p.found} bytes`,
       expected: `${p.expected} bytes`,
-      remedies: ['Check that the copy was not interrupted and that the medium was not full', copyAgain.en],
+      remedies: ['Check that the copy was not interrupted and that the destination was not full', copyAgain.en],
     }),
     zh: (p) => ({
       what: '离线包中的文件大小不符',
@@ -221,10 +221,10 @@ export const bundleProblems = {
   'bundle.blob-corrupt': kind<{ path: string; part: string; expected: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A file of the bundle has changed since the bundle was made',
+      what: 'A file in the bundle has changed since the bundle was built',
       found: `${p.path} (${p.part}) has the digest ${p.found}`,
       expected: p.expected,
-      remedies: [copyAgain.en, 'If it happens again, use another medium'],
+      remedies: [copyAgain.en, 'If it happens again, use another storage device'],
     }),
     zh: (p) => ({
       what: '离线包中的文件在制作之后被改动',
@@ -252,7 +252,7 @@ export const bundleProblems = {
   'bundle.image-wrong': kind<{ path: string; image: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'An image of the bundle does not match the manifest',
+      what: 'An image in the bundle does not match the manifest',
       found: `${p.image} in ${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'an image manifest whose configuration and layers are all listed, with their sizes',
       remedies: ['Do not use this bundle: its manifest is wrong', 'Rebuild the bundle'],
@@ -271,7 +271,7 @@ export const bundleProblems = {
       what: 'The bundle’s Kubernetes version differs from the spec’s',
       found: `the bundle has ${bundled}`,
       expected: wanted,
-      remedies: [`Set kubernetes.version to ${bundled} in the spec`, `Use a bundle made for ${wanted}`],
+      remedies: [`Set kubernetes.version to ${bundled} in the spec`, `Use a bundle built for ${wanted}`],
     }),
     zh: ({ held: bundled, wanted }) => ({
       what: '离线包不含配置中指定的 Kubernetes 版本',
@@ -284,8 +284,11 @@ export const bundleProblems = {
   'bundle.part-missing': kind<{ part: string; arch: string; held: readonly string[] }>({
     retry: false,
     en: ({ held: bundled, part, arch }) => ({
-      what: 'The bundle lacks a part that the spec needs',
-      found: bundled.length > 0 ? `bundled parts of this kind: ${bundled.join(', ')}` : 'the bundle has no such parts',
+      what: 'The bundle lacks a component that the spec requires',
+      found:
+        bundled.length > 0
+          ? `components of this kind in the bundle: ${bundled.join(', ')}`
+          : 'the bundle has no components of this kind',
       expected: `${part} for ${arch}`,
       remedies: [`Rebuild the bundle with ${part} for ${arch}`],
     }),
@@ -305,7 +308,7 @@ export const bundleProblems = {
       expected: file,
       remedies: [
         'For a CNI or an add-on, rebuild the bundle with it',
-        `For a manifest of your own, add the file ${file} when building the bundle`,
+        `For a custom manifest, add the file ${file} when building the bundle`,
       ],
     }),
     zh: ({ held: bundled, file }) => ({
@@ -328,7 +331,7 @@ export const bundleProblems = {
       ],
     }),
     zh: ({ file, lacks: missingField }) => ({
-      what: 'Pod 网络清单的格式与预期不同',
+      what: '离线包中的清单结构与预期不同',
       found: `${file} 中没有有效的 ${missingField}`,
       expected: '可以适配此集群的清单',
       remedies: ['用当前版本的 Barque 重新制作离线包，它会选用正确的清单', '或选择“使用自备清单”的 Pod 网络，清单将原样应用'],

@@ -14,10 +14,10 @@ export const repositoryProblems = {
       },
       remedies: [
         {
-          cli: "Give the repository's public keys: --repository-keys SYSTEM=FILE",
-          ui: "Choose the file with the repository's public keys in the settings of its operating system",
+          cli: "Pass the repository's public keys: --repository-keys SYSTEM=FILE",
+          ui: "Choose the file with the repository's public keys under that operating system’s settings",
         },
-        'Check that the mirror is complete and up to date, and the date of this machine',
+        'Check that the mirror is complete and up to date, and that this machine’s date is correct',
         {
           cli: 'Or take the packages from the installation DVD: --repository SYSTEM=FILE.iso --iso-sha256 SUM',
           ui: 'Or enter the ISO image of the installation DVD as the repository, with its checksum',
@@ -46,7 +46,7 @@ export const repositoryProblems = {
     en: (p) => ({
       what: 'An ISO image cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a complete ISO 9660 image, as the distribution publishes it',
+      expected: 'a complete ISO 9660 image, as published by the distribution',
       remedies: ['Compare its SHA-256 with the published one', 'Download or copy it again'],
     }),
     zh: (p) => ({
@@ -61,12 +61,12 @@ export const repositoryProblems = {
     retry: false,
     en: ({ path, lacks: missingMetadata }) => ({
       what: 'The content of an ISO image cannot be verified',
-      found: `${path} has no ${missingMetadata}, and its SHA-256 is not given`,
-      expected: "signed metadata on the image, or the image's SHA-256 as the distribution publishes it",
+      found: `${path} has no ${missingMetadata}, and no SHA-256 was provided for it`,
+      expected: "signed metadata on the image, or the image's SHA-256 as published by the distribution",
       remedies: [
         {
-          cli: 'Give the checksum, or the published list: --iso-sha256 SUM, --iso-sha256 SHA256SUMS',
-          ui: 'Enter the checksum, or choose the published checksum file, in the settings of its operating system',
+          cli: 'Pass the checksum, or the published checksum file: --iso-sha256 SUM, --iso-sha256 SHA256SUMS',
+          ui: 'Enter the checksum, or choose the published checksum file, under that operating system’s settings',
         },
       ],
     }),
@@ -88,8 +88,9 @@ export const repositoryProblems = {
     en: ({ path, found, given: checksumCount }) => ({
       what: 'An ISO image has the wrong checksum',
       found: `${path} has the digest ${found}`,
-      expected: checksumCount === 1 ? 'the SHA-256 that was given' : `one of the ${checksumCount} SHA-256 sums that were given`,
-      remedies: ['Check that the checksum or the list is for this image', 'Download or copy the image again'],
+      expected:
+        checksumCount === 1 ? 'the SHA-256 that you provided' : `one of the ${checksumCount} SHA-256 checksums that you provided`,
+      remedies: ['Check that the checksum or checksum file is for this image', 'Download or copy the image again'],
     }),
     zh: ({ path, found, given: checksumCount }) => ({
       what: 'ISO 映像与预期不符',
@@ -103,7 +104,7 @@ export const repositoryProblems = {
     en: (p) => ({
       what: 'An ISO image has no package repository',
       found: `${p.path} has neither dists/SUITE/Release nor repodata/repomd.xml`,
-      expected: "a distribution's installation medium with packages on it",
+      expected: 'a distribution’s installation image that includes packages',
       remedies: ['Use the DVD image, not the network installer'],
     }),
     zh: (p) => ({
@@ -122,8 +123,8 @@ export const repositoryProblems = {
       expected: 'a complete image',
       remedies: [
         {
-          cli: 'Add the other images of the set: --repository SYSTEM=FILE.iso',
-          ui: 'Add the other images of the set to the repositories of that operating system',
+          cli: 'Add the distribution’s other ISO images: --repository SYSTEM=FILE.iso',
+          ui: 'Add the distribution’s other ISO images to that operating system’s repositories',
         },
         'Download or copy the image again',
       ],
@@ -141,11 +142,11 @@ export const repositoryProblems = {
   'build.packages-missing': kind<{ os: string; missing: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The repositories lack packages',
+      what: 'Some packages were not found in the repositories',
       found: `not found for ${p.os}: ${p.missing.join(', ')}`,
-      expected: 'every named package and its dependencies',
+      expected: 'every requested package and its dependencies',
       remedies: [
-        'Check the names',
+        'Check the package names',
         { cli: 'Add the repository that has them: --repository SYSTEM=…', ui: 'Add the repository that has them' },
       ],
     }),

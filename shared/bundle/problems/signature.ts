@@ -26,12 +26,12 @@ export const bundleSignatureProblems = {
       expected: 'a bundle signed with a key that you trust',
       remedies: [
         {
-          cli: `Sign it where it was made: barque bundle sign ${p.path} --key FILE.key`,
+          cli: `Sign it on the machine that built it: barque bundle sign ${p.path} --key FILE.key`,
           ui: 'Rebuild it with a signing key',
         },
         {
-          cli: 'If you know where it comes from, use it with --allow-unsigned',
-          ui: 'If you know where it comes from, enter your name and accept this finding',
+          cli: 'If you trust its source, pass --allow-unsigned',
+          ui: 'If you trust its source, enter your name and accept this finding',
         },
       ],
     }),
@@ -51,15 +51,15 @@ export const bundleSignatureProblems = {
     en: (p) => ({
       what: 'The bundle is not signed with a key that you trust',
       found: `${p.path} is signed by ${p.keys.join(', ')}`,
-      expected: `a signature by a key that you trust (you trust ${p.trusted === 0 ? 'none yet' : p.trusted})`,
+      expected: `a signature by a key that you trust (trusted keys: ${p.trusted === 0 ? 'none yet' : p.trusted})`,
       remedies: [
         {
-          cli: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
-          ui: 'Get the public key from the person who made the bundle, compare it with the one above, and trust it on the page “Bundle”',
+          cli: 'Get the public key from the person who built the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
+          ui: 'Get the public key from the person who built the bundle, compare it with the one above, and trust it on the “Bundle” page',
         },
         {
-          cli: 'If you know where the bundle comes from, use it with --allow-unsigned',
-          ui: 'If you know where the bundle comes from, enter your name and accept this finding',
+          cli: 'If you trust the bundle’s source, pass --allow-unsigned',
+          ui: 'If you trust the bundle’s source, enter your name and accept this finding',
         },
       ],
     }),

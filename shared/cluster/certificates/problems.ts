@@ -6,11 +6,11 @@ export const certificateProblems = {
   'certificates.renewal-unfinished': kind<{ begun: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A renewal of certificates is not finished',
-      found: `one that was started at ${p.begun}`,
+      what: 'A certificate renewal is incomplete',
+      found: `a renewal that was started at ${p.begun}`,
       expected:
-        'no unfinished renewal: it replaces certificates one master at a time, and an apply would replace them on all at once',
-      remedies: [{ cli: 'Finish it: barque certs renew', ui: 'Resume the renewal on the page “Certificates”' }],
+        'no renewal in progress: a renewal replaces certificates one master at a time, whereas an apply would replace them on all masters at once',
+      remedies: [{ cli: 'Finish it: barque certs renew', ui: 'Resume the renewal on the “Certificates” page' }],
     }),
     zh: (p) => ({
       what: '证书续期尚未完成',
@@ -22,10 +22,10 @@ export const certificateProblems = {
   'certificates.unknown-node': kind<{ nodes: readonly string[]; known: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'There is no such node in this cluster',
+      what: 'Node not found in this cluster',
       found: p.nodes.join(', '),
       expected: `one of ${p.known.join(', ')}`,
-      remedies: ['Use the names in the spec'],
+      remedies: ['Use the node names from the spec'],
     }),
     zh: (p) => ({
       what: '此集群中没有该节点',

@@ -14,16 +14,16 @@ export const clusterProblems = {
   'cluster.silent': kind<Evidence>({
     retry: true,
     en: (p) => ({
-      what: 'The cluster was deployed successfully, but is unresponsive now',
+      what: 'The cluster was deployed successfully, but is not responding',
       found: formatEvidence(p, '; '),
       expected: 'a responsive API server, and etcd quorum',
       remedies: [
         {
           cli: 'If it was shut down, start it: barque start',
-          ui: 'If it was shut down, start it on the page “Overview”',
+          ui: 'If it was shut down, start it on the “Overview” page',
         },
-        'Start any powered-off masters, check barque-etcd, containerd and the kubelet there, and try again',
-        'Barque does not deploy now, because the cluster may only be slow and a second kubeadm init could destroy its data',
+        'Start any powered-off masters, check barque-etcd, containerd and the kubelet on them, and try again',
+        'Barque will not redeploy: the cluster may only be slow, and a second kubeadm init could destroy its data',
         'If etcd quorum is permanently lost, restore etcd from a snapshot',
       ],
     }),
@@ -43,13 +43,13 @@ export const clusterProblems = {
   'cluster.locked-out': kind<Evidence>({
     retry: false,
     en: (p) => ({
-      what: 'The cluster is running but refuses the credentials on its masters',
+      what: 'The cluster is running, but rejects the credentials on its masters',
       found: formatEvidence(p, '; '),
-      expected: 'certificates that are valid now',
+      expected: 'certificates that are currently valid',
       remedies: [
         {
           cli: 'If they have expired, renew the certificates first (barque certs renew)',
-          ui: 'If they have expired, renew the certificates first, on the page “Certificates”',
+          ui: 'If they have expired, renew the certificates first, on the “Certificates” page',
         },
         "Check that the hosts' clocks are correct",
       ],
@@ -72,7 +72,7 @@ export const clusterProblems = {
       found: formatEvidence(p, '; '),
       expected: 'one cluster, with the same etcd members and data on all masters',
       remedies: [
-        'Change nothing, and save a snapshot of etcd from each master',
+        'Make no changes, and save an etcd snapshot from each master',
         'Determine which master has the correct data; Barque cannot decide this',
       ],
     }),
@@ -88,7 +88,7 @@ export const clusterProblems = {
     en: (p) => ({
       what: 'Some hosts belong to another cluster',
       found: formatEvidence(p, '; '),
-      expected: 'hosts without a cluster, or of this cluster',
+      expected: 'hosts that belong to this cluster or to none',
       remedies: ['Open the workspace of the other cluster', 'Or use other hosts'],
     }),
     zh: (p) => ({
@@ -101,13 +101,13 @@ export const clusterProblems = {
   'cluster.no-record': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The hosts run this workspace’s cluster, but the workspace has no record of it',
+      what: 'The cluster is running on the hosts, but its state file is missing from the workspace',
       found: 'no cluster-record.json',
-      expected: 'the record of how the cluster was deployed, to compare the spec with it',
+      expected: 'the state file, which records how the cluster was deployed and is compared with the spec',
       remedies: [
-        { cli: 'Fetch it from the masters: barque workspace sync', ui: 'Sync the workspace, to fetch it from the masters' },
+        { cli: 'Fetch it from the masters: barque workspace sync', ui: 'Sync the workspace to fetch it from the masters' },
         'Or restore cluster-record.json from a backup of the workspace',
-        'Nothing is deployed, because without the comparison running services could be restarted',
+        'Nothing is deployed: without this file, Barque could restart running services unnecessarily',
       ],
     }),
     zh: () => ({
@@ -126,13 +126,13 @@ export const clusterProblems = {
     retry: false,
     en: () => ({
       what: 'A node has lost its data',
-      found: 'no etcd data, no kubelet and no certificates: its disk was replaced, or the system was reinstalled',
-      expected: 'the node’s data intact',
+      found: 'no etcd data, no kubelet and no certificates: its disk was replaced, or the OS was reinstalled',
+      expected: 'the node’s data to be intact',
       remedies: [
         'If a disk is not mounted, mount it and check again',
         {
-          cli: 'Otherwise replace the node: barque node replace. An apply does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
-          ui: 'Otherwise replace the node on the page “Nodes”. A deployment does not do this, because a member that returns without its data can cause acknowledged writes to be lost',
+          cli: 'Otherwise replace the node: barque node replace. An apply does not rejoin it, because an etcd member that returns empty can lose acknowledged writes',
+          ui: 'Otherwise replace the node on the “Nodes” page. A deployment does not rejoin it, because an etcd member that returns empty can lose acknowledged writes',
         },
       ],
     }),
@@ -154,11 +154,11 @@ export const clusterProblems = {
     retry: false,
     en: ({ others: joinedNodes }) => ({
       what: 'The first master has lost its data, and other masters have already joined',
-      found: `an empty host; the cluster is on ${list(joinedNodes)}`,
-      expected: 'the first master with its data',
+      found: `the host is empty; the cluster is running on ${list(joinedNodes)}`,
+      expected: 'the first master’s data to be intact',
       remedies: [
         'If a disk is not mounted, mount it and check again',
-        'Otherwise start again: reset the hosts, and deploy with a new workspace',
+        'Otherwise start over: reset the hosts, and deploy with a new workspace',
       ],
     }),
     zh: ({ others: joinedNodes }) => ({
@@ -173,11 +173,11 @@ export const clusterProblems = {
     retry: true,
     en: ({ settings, away: unavailableNodes }) => ({
       what: 'Cannot change settings while nodes are unavailable',
-      found: `${formatUnavailableNodes(unavailableNodes, 'en')}; to be changed: ${list(settings)}`,
+      found: `${formatUnavailableNodes(unavailableNodes, 'en')}; pending changes: ${list(settings)}`,
       expected: 'all nodes reachable and Ready',
       remedies: [
         'Recover the unavailable nodes and apply again',
-        'Workers can join meanwhile: apply without the changed settings',
+        'To add workers in the meantime, revert the changed settings and apply',
       ],
     }),
     zh: ({ settings, away: unavailableNodes }) => ({
@@ -205,10 +205,10 @@ export const clusterProblems = {
   'cluster.changed-meanwhile': kind<{ was: string; is: string }>({
     retry: true,
     en: ({ was: stateAtPlan, is: currentState }) => ({
-      what: 'The state of the cluster has changed since the check, so nothing was done',
-      found: `${clusterStateLabels.en[currentState] ?? currentState}; when the plan was made: ${clusterStateLabels.en[stateAtPlan] ?? stateAtPlan}`,
-      expected: 'the same state as during the check',
-      remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again to recheck and confirm'],
+      what: 'The cluster’s state changed after the plan was created, so nothing was done',
+      found: `${clusterStateLabels.en[currentState] ?? currentState}; when the plan was created: ${clusterStateLabels.en[stateAtPlan] ?? stateAtPlan}`,
+      expected: 'the same state as when the plan was created',
+      remedies: ['Check whether someone else is changing the cluster', 'Run the command again to recheck and confirm'],
     }),
     zh: ({ was: stateAtPlan, is: currentState }) => ({
       what: '集群在查看之后发生了变化，未执行任何操作',
@@ -221,10 +221,10 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'Renewing certificates requires a fully deployed cluster',
-      found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
-      expected: 'a deployed cluster, and a quorum of masters that respond or reject only expired certificates',
+      found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
+      expected: 'a deployed cluster in which a quorum of masters responds, or fails only because of expired certificates',
       remedies: [
-        { cli: 'Check its status: barque status', ui: 'Open the page “Overview”' },
+        { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
         'Finish the deployment first, or recover the unavailable masters',
       ],
     }),
@@ -240,11 +240,11 @@ export const clusterProblems = {
     retry: true,
     en: () => ({
       what: 'Cannot renew certificates while a master is unresponsive',
-      found: 'the cluster works, but the API server or etcd of a master does not',
-      expected: 'all masters available: each restarts briefly, and the others must serve meanwhile',
+      found: 'the cluster is available, but the API server or etcd on one master is not responding',
+      expected: 'all masters available: each one restarts briefly while the others keep serving',
       remedies: [
         'If the master has just started, try again in a minute',
-        { cli: 'See which master it is: barque status', ui: 'See which master it is on the page “Overview”' },
+        { cli: 'To see which master: barque status', ui: 'See the “Overview” page for which master it is' },
       ],
     }),
     zh: () => ({
@@ -261,11 +261,11 @@ export const clusterProblems = {
   'cluster.not-now': kind<{ operation: string; state: string; en?: string; zh?: string }>({
     retry: true,
     en: (p) => ({
-      what: `The state of the cluster does not allow this: ${p.en ?? legacyOperationLabels.en[p.operation] ?? p.operation}`,
-      found: `its state: ${clusterStateLabels.en[p.state] ?? p.state}`,
+      what: `This operation is not allowed in the cluster’s current state: ${p.en ?? legacyOperationLabels.en[p.operation] ?? p.operation}`,
+      found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected: 'a deployed cluster with enough running nodes',
       remedies: [
-        { cli: 'Check its status: barque status', ui: 'Open the page “Overview”' },
+        { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
         'Finish the deployment, or recover the unavailable nodes',
       ],
     }),
@@ -279,10 +279,10 @@ export const clusterProblems = {
   'cluster.identity-unknown': kind<{ address: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The Kubernetes name of a node is not known',
+      what: 'Cannot determine a node’s name in Kubernetes',
       found: `no Node object with the address ${p.address}, and no node certificate in the workspace`,
-      expected: 'an available API, to identify the node by its address',
-      remedies: ['Recover an API server and try again', 'Or set `hostname` of the node to its name in Kubernetes'],
+      expected: 'an available API server, to look up the node by its address',
+      remedies: ['Recover an API server and try again', 'Or set the node’s `hostname` to its Kubernetes node name'],
     }),
     zh: (p) => ({
       what: '无法确定节点的 Kubernetes 名称，也不能采信主机自报的名称',

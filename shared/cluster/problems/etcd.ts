@@ -7,16 +7,16 @@ import { kind, list } from '../../problems/define.ts';
 /** The desired state of an etcd member; `listed` is any state but `absent`. */
 type MemberState = 'unstarted' | 'listed' | 'voter' | 'absent';
 const changeLabels: Readonly<Record<Language, Readonly<Record<MemberState, string>>>> = {
-  en: { unstarted: 'added', listed: 'added', voter: 'promoted to a voter', absent: 'removed' },
+  en: { unstarted: 'added', listed: 'added', voter: 'promoted to a voting member', absent: 'removed' },
   zh: { unstarted: '加入', listed: '加入', voter: '转为投票成员', absent: '移除' },
 };
 
 const defragment: Readonly<Record<Language, FrontEndMessage>> = {
-  en: { cli: 'Defragment etcd: barque etcd defrag', ui: 'Defragment etcd on the page “Overview”' },
+  en: { cli: 'Defragment etcd: barque etcd defrag', ui: 'Defragment etcd on the “Overview” page' },
   zh: { cli: '整理 etcd 碎片：barque etcd defrag', ui: '在“概览”页面整理 etcd 碎片' },
 };
 const freeSpace: Readonly<Record<Language, string>> = {
-  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete objects (often events, or the objects of an operator)',
+  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete objects (often Events, or an operator’s custom resources)',
   zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
 };
 
@@ -26,7 +26,7 @@ export const etcdProblems = {
     retry: false,
     en: () => ({
       what: 'etcd is full and refuses writes; its data is intact',
-      found: 'the alarm NOSPACE: a database has reached its quota',
+      found: 'a NOSPACE alarm: a database has reached its quota',
       expected: 'no alarm',
       remedies: [defragment.en, freeSpace.en],
     }),
@@ -40,8 +40,8 @@ export const etcdProblems = {
   'etcd.corrupt': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The data of an etcd member differs from that of the others',
-      found: 'the alarm CORRUPT: etcd refuses reads and writes',
+      what: 'An etcd member’s data is inconsistent with the other members',
+      found: 'a CORRUPT alarm: etcd rejects reads and writes',
       expected: 'no alarm',
       remedies: [
         'Find the member with `etcdctl alarm list`, and check the disk and memory of its host',
@@ -76,9 +76,9 @@ export const etcdProblems = {
   'etcd.still-full': kind<{ size: number; quota: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The data of etcd still fills its quota, so it cannot accept writes',
+      what: 'etcd’s data still fills its quota, so it cannot accept writes',
       found: formatBinarySize(p.size),
-      expected: `less than the quota of ${formatBinarySize(p.quota)}, with room for a write`,
+      expected: `less than the quota of ${formatBinarySize(p.quota)}, with room for new writes`,
       remedies: ['Raise `etcd: { quota: … }` and apply', 'Or delete objects, which etcd still allows, and defragment again'],
     }),
     zh: (p) => ({
@@ -108,7 +108,7 @@ export const etcdProblems = {
     retry: true,
     en: () => ({
       what: 'etcd cannot be defragmented while a member is unavailable',
-      found: 'the member of this master is unreachable, has no quorum, or is still joining',
+      found: 'the etcd member on this master is unreachable, has no quorum, or is still joining',
       expected: 'all members healthy, because each is blocked while it is defragmented',
       remedies: [
         'Bring the master back, or replace it',
@@ -126,10 +126,10 @@ export const etcdProblems = {
   'etcd.no-room': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
-      what: 'The disk of etcd has too little space for a defragmentation',
+      what: 'Not enough disk space to defragment etcd',
       found: `${formatSize(p.free)} free for ${p.path}`,
       expected: `${formatSize(p.needed)}, for a copy of the data in use`,
-      remedies: ['Free space on that file system'],
+      remedies: ['Free up space on that file system'],
     }),
     zh: (p) => ({
       what: 'etcd 所在磁盘空间不足，无法整理碎片',
@@ -141,10 +141,10 @@ export const etcdProblems = {
   'etcd.defrag-blocks': kind<{ members: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The API may not answer while etcd is defragmented; pods keep running',
+      what: 'The API may be unavailable while etcd is defragmented; pods keep running',
       found: p.members === 1 ? 'one master' : `${p.members} masters`,
-      expected: 'three masters or more, so that the others serve meanwhile',
-      remedies: ['Choose a time at which API downtime is acceptable'],
+      expected: 'at least three masters, so that the others keep serving',
+      remedies: ['Choose a time when API downtime is acceptable'],
     }),
     zh: (p) => ({
       what: '整理 etcd 碎片期间 API 可能无应答；Pod 继续运行',
@@ -159,7 +159,7 @@ export const etcdProblems = {
     en: ({ amiss: unmetConditions, ...p }) => ({
       what: `The etcd member ${p.member} could not be ${changeLabels.en[p.wanted]}`,
       found: `after ${p.seconds} s: ${list(unmetConditions.map((one) => describeUnmetCondition(one, 'en')))}`,
-      expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
+      expected: 'all voting members responding and no other member joining, so that quorum is not at risk',
       remedies: [
         'Repair the member named above (`journalctl -u barque-etcd`, or the etcd pod’s log, on its host)',
         'Then resume the run',

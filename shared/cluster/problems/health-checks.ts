@@ -6,7 +6,7 @@ import { raiseTimeoutsRemedy } from '../../problems/slow-hosts.ts';
 const vxlanRemedies = {
   en: (port: number): string[] => [
     `A firewall or the hypervisor may drop VXLAN on UDP ${port}; VMware NSX does so on 8472. Allow it, or choose another port, such as 4790: \`network.plugin.port\``,
-    'Checksum offload may corrupt VXLAN packets, above all with vmxnet3 NICs. Try this on each node, with the name of its VXLAN device: `ethtool -K flannel.1 tx-checksum-ip-generic off`',
+    'Checksum offload may corrupt VXLAN packets, especially with vmxnet3 NICs. Try this on each node, with the name of its VXLAN device: `ethtool -K flannel.1 tx-checksum-ip-generic off`',
     'With Flannel and all nodes in one subnet, host-gw needs no VXLAN: `network.plugin.backend`',
   ],
   zh: (port: number): string[] => [
@@ -23,15 +23,15 @@ export const healthCheckProblems = {
     retry: true,
     en: ({ proof: check, amiss: unmetConditions, ...p }) => ({
       what: `Verification failed: ${check}`,
-      found: `after ${p.seconds} s still failing: ${list(unmetConditions.map((one) => describeUnmetCondition(one, 'en')))}`,
-      expected: 'no problems',
+      found: `still failing after ${p.seconds} s: ${list(unmetConditions.map((one) => describeUnmetCondition(one, 'en')))}`,
+      expected: 'the check to pass',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
         {
           cli: 'Check the hosts named above (barque status)',
-          ui: 'Check the hosts named above on the page “Nodes”',
+          ui: 'Check the hosts named above on the “Nodes” page',
         },
-        { cli: 'Then run barque verify again; the deployment itself is kept', ui: 'Then try again; finished steps are kept' },
+        { cli: 'Then run barque verify again; nothing was rolled back', ui: 'Then retry; completed steps are not repeated' },
         raiseTimeoutsRemedy.en,
       ],
     }),

@@ -6,7 +6,7 @@ import { list } from '../../problems/define.ts';
 const unavailabilityLabels = {
   en: {
     unreached: 'unreachable',
-    emptied: 'has no trace of the cluster',
+    emptied: 'has none of the cluster’s files',
     'no-node': 'has no Node object with its address',
     'not-ready': 'not Ready',
     'api-silent': 'API server unresponsive',
@@ -26,19 +26,19 @@ const unavailabilityLabels = {
 export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   en: {
     absent: 'no cluster yet',
-    begun: 'started, not finished',
-    founded: 'started, not finished',
+    begun: 'deployment incomplete',
+    founded: 'deployment incomplete',
     standing: 'healthy',
     unhealthy: 'unhealthy',
     'etcd-full': 'etcd is full (NOSPACE)',
     'shut-down': 'shut down',
     'upgrade-paused': 'upgrade paused',
-    'replacement-unfinished': 'replacement unfinished',
+    'replacement-unfinished': 'node replacement incomplete',
     deleted: 'deleted',
     degraded: 'degraded',
-    'locked-out': 'running, but refuses the credentials on the masters',
+    'locked-out': 'running, but rejects the credentials on the masters',
     silent: 'unavailable',
-    split: 'the masters disagree about which cluster it is',
+    split: 'the masters belong to different clusters',
     foreign: 'hosts belong to another cluster',
   },
   zh: {
@@ -52,7 +52,7 @@ export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<st
     'upgrade-paused': '升级已暂停',
     'replacement-unfinished': '替换未完成',
     deleted: '已卸载',
-    degraded: '已降级',
+    degraded: '部分异常',
     'locked-out': '仍在运行，但拒绝 master 上的凭据',
     silent: '不可用',
     split: '各 master 不属于同一个集群',
@@ -99,11 +99,9 @@ export const formatUnavailableNodes = (nodesAndReasons: readonly string[], langu
 /** Formats how many more masters may fail. */
 export const formatFailureTolerance = (masters: number, language: 'en' | 'zh'): string =>
   masters === 0
-    ? { en: 'No further master may fail: the cluster could stop working.', zh: '不能再有 master 故障，否则集群可能停止工作。' }[
-        language
-      ]
+    ? { en: 'The cluster cannot tolerate another master failure.', zh: '不能再有 master 故障，否则集群可能停止工作。' }[language]
     : {
-        en: `The cluster survives the loss of ${masters} master${masters === 1 ? '' : 's'}.`,
+        en: `The cluster can tolerate the loss of ${masters} master${masters === 1 ? '' : 's'}.`,
         zh: `集群可承受 ${masters} 台 master 故障。`,
       }[language];
 
@@ -117,7 +115,7 @@ const componentLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, stri
     dns: 'DNS',
   },
   zh: {
-    quorum: 'etcd 多数',
+    quorum: 'etcd 法定人数',
     endpoint: 'API 地址',
     'api-server': 'API server',
     scheduler: '调度器',

@@ -7,14 +7,14 @@ export const membershipProblems = {
   'cluster.row-removed': kind<{ node: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A node that is part of the cluster is missing from the spec',
+      what: 'A cluster node is missing from the spec',
       found: `no node named ${p.node}`,
-      expected: 'every node of the cluster in the spec, in any order',
+      expected: 'every cluster node listed in the spec',
       remedies: [
-        `Add ${p.node} to the spec again`,
+        `Add ${p.node} back to the spec`,
         {
           cli: `To remove the node from the cluster: barque node remove ${p.node}. This drains it and cleans the host`,
-          ui: `To remove ${p.node} from the cluster, open the page “Nodes”. This drains it and cleans the host`,
+          ui: `To remove ${p.node} from the cluster, open the “Nodes” page. This drains it and cleans the host`,
         },
         'If you have only renamed the node in the spec, restore its old name',
       ],
@@ -36,15 +36,15 @@ export const membershipProblems = {
   'cluster.added-elsewhere': kind<{ nodes: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The cluster has masters that this workspace does not know',
-      found: `members of etcd: ${list(p.nodes)}`,
+      what: 'The cluster has masters that this workspace has no record of',
+      found: `etcd members: ${list(p.nodes)}`,
       expected: 'the masters that were deployed from this workspace',
       remedies: [
         {
-          cli: 'If another copy of this workspace has added them: barque workspace sync',
-          ui: 'If another copy of this workspace has added them, sync the workspace',
+          cli: 'If they were added from another copy of this workspace, run: barque workspace sync',
+          ui: 'If they were added from another copy of this workspace, sync the workspace',
         },
-        'If they were added by hand, remove them from etcd and from Kubernetes, and add them with Barque',
+        'If they were added manually, remove them from etcd and from Kubernetes, and add them with Barque',
       ],
     }),
     zh: (p) => ({
@@ -66,11 +66,11 @@ export const membershipProblems = {
     en: (p) => ({
       what: 'The host was removed from this cluster while powered off',
       found: list(p.paths),
-      expected: 'a host that was cleaned',
+      expected: 'a host that has been reset',
       remedies: [
         {
           cli: 'Clean it, then apply again: barque reset --node NAME -f SPEC',
-          ui: 'Clean the host (“Clean …” on the page “Review changes”), then deploy again',
+          ui: 'Clean the host (“Clean …” on the “Review changes” page), then deploy again',
         },
       ],
     }),
@@ -89,7 +89,7 @@ export const membershipProblems = {
   'cluster.master-added': kind<{ node: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A master cannot be added to an unfinished cluster',
+      what: 'Masters cannot be added until the initial deployment is complete',
       found: `${p.node} is a new master`,
       expected: 'the same masters as at the start, until the deployment is finished',
       remedies: [`Remove ${p.node} from the spec, finish the deployment, then add it again and apply`],
@@ -106,9 +106,12 @@ export const membershipProblems = {
     retry: true,
     en: (p) => ({
       what: 'Masters cannot join while nodes are unavailable',
-      found: `${formatUnavailableNodes(p.away, 'en')}; to join: ${list(p.nodes)}`,
+      found: `${formatUnavailableNodes(p.away, 'en')}; waiting to join: ${list(p.nodes)}`,
       expected: 'all nodes reachable and Ready, because adding an etcd member may raise the quorum size',
-      remedies: ['Recover the unavailable nodes and apply again', 'Workers can join meanwhile: apply without the new masters'],
+      remedies: [
+        'Recover the unavailable nodes and apply again',
+        'To add workers in the meantime, remove the new masters from the spec and apply',
+      ],
     }),
     zh: (p) => ({
       what: '有节点缺失或未就绪时，不能加入 master',
@@ -122,16 +125,16 @@ export const membershipProblems = {
     {
       retry: false,
       en: (p) => ({
-        what: 'The workspace is stale: another copy of it has changed the cluster',
+        what: 'The workspace is out of date: the cluster was changed from another copy of it',
         found: [
-          p.generation > 0 ? `generation ${p.generation} on the masters, by ${p.by}` : 'a change by an earlier release of Barque',
+          p.generation > 0
+            ? `generation ${p.generation} on the masters, written by ${p.by}`
+            : 'a change by an earlier release of Barque',
           ...(p.nodes.length > 0 ? [`nodes not in this workspace: ${list(p.nodes)}`] : []),
           ...(p.settings.length > 0 ? [`changed settings: ${list(p.settings)}`] : []),
         ].join('; '),
-        expected: `the record of this workspace, generation ${p.own}; nothing was changed`,
-        remedies: [
-          { cli: 'Bring it up to date, then try again: barque workspace sync', ui: 'Sync the workspace, then try again' },
-        ],
+        expected: `generation ${p.own}, as recorded in this workspace; nothing was changed`,
+        remedies: [{ cli: 'Sync it, then try again: barque workspace sync', ui: 'Sync the workspace, then try again' }],
       }),
       zh: (p) => ({
         what: '工作区已过期：另一份副本更改了集群',
@@ -150,7 +153,7 @@ export const membershipProblems = {
     en: (p) => ({
       what: 'etcd has a quorum, but too few masters are reachable to change the cluster safely',
       found: `no SSH connection: ${list(p.nodes)}`,
-      expected: 'a majority of the masters, so that a change by another operator cannot be missed',
+      expected: 'SSH access to a majority of the masters, so that changes by other administrators are detected',
       remedies: ['Restore SSH access to these masters, and try again'],
     }),
     zh: (p) => ({
@@ -163,12 +166,12 @@ export const membershipProblems = {
   'cluster.record-unreadable': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The record of the cluster on this master cannot be read',
+      what: 'Barque’s cluster state file on this master cannot be read',
       found: '/var/lib/barque/cluster-record.json is damaged, or was written by a newer Barque',
-      expected: 'a record that shows whether this workspace is up to date',
+      expected: 'a readable state file, to check that this workspace is up to date',
       remedies: [
-        'If another operator uses a newer Barque, use that version too',
-        'Otherwise make sure that this is the workspace that was used last, and delete the file on the master',
+        'If another administrator uses a newer version of Barque, use that version too',
+        'Otherwise, make sure that this is the most recently used workspace, and delete the file on the master',
       ],
     }),
     zh: () => ({

@@ -82,12 +82,12 @@ export const deviationReasons: Readonly<Record<string, LocalizedText>> = {
     en: 'Manually joined nodes have self-signed certificates. Strict hardening verifies them.',
     zh: '手工加入的节点使用自签名证书。严格加固会校验证书。',
   },
-  '1.2.16': { en: 'Strict hardening has an audit log.', zh: '严格加固包含审计日志。' },
+  '1.2.16': { en: 'Strict hardening enables audit logging.', zh: '严格加固包含审计日志。' },
   '1.2.27': { en: 'Strict hardening encrypts Secrets in etcd.', zh: '严格加固会加密 etcd 中的 Secret。' },
-  '1.1.9': { en: 'The pod network writes this file. It holds no secret.', zh: '该文件由 Pod 网络写入，不含机密。' },
+  '1.1.9': { en: 'The CNI writes this file. It contains no secrets.', zh: '该文件由 Pod 网络写入，不含机密。' },
   '4.1.1': {
-    en: 'systemd warns about unit files that are not world-readable. This one holds no secret.',
+    en: 'systemd warns about unit files that are not world-readable. This one contains no secrets.',
     zh: '若单元文件并非人人可读，systemd 会发出警告。文件中没有机密。',
   },
-  '4.1.9': { en: 'kubeadm writes this file. It holds no secret.', zh: '该文件由 kubeadm 写入，不含机密。' },
+  '4.1.9': { en: 'kubeadm writes this file. It contains no secrets.', zh: '该文件由 kubeadm 写入，不含机密。' },
 };

@@ -46,7 +46,7 @@ export const application = <const Id extends string, Schema extends z.ZodObject>
 /** The setting `pull` of a manifest or a chart. */
 export const pullSetting = setting(z.boolean().optional(), {
   about: {
-    en: 'the nodes pull its images from a registry instead of the bundle',
+    en: 'pull the application’s images from a registry instead of importing them from the bundle',
     zh: '节点从镜像仓库拉取其镜像，而不是从离线包获得',
   },
 });
@@ -54,7 +54,7 @@ export const pullSetting = setting(z.boolean().optional(), {
 /** The setting `verifyKubelets` of an add-on that reads metrics from the kubelets. */
 export const verifyKubeletsSetting = setting(z.boolean().default(true), {
   about: {
-    en: '`false` if kubelets have self-signed certificates, as on nodes that joined by hand',
+    en: '`false` if kubelets have self-signed certificates, as on nodes that were joined manually',
     zh: 'kubelet 使用自签证书时（例如手工加入的节点）设为 `false`',
   },
 });

@@ -92,7 +92,7 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
 /** The setting `port` of every endpoint. */
 export const portSetting = setting(port.default(6443), {
   about: {
-    en: 'the endpoint port. The API servers listen on it too, but on 6443 with `external`',
+    en: 'the API endpoint’s port. The API servers listen on the same port, except with `external`, where they use 6443',
     zh: 'API 地址的端口。API server 使用相同的端口，但 `external` 时固定为 6443',
   },
 });
@@ -110,7 +110,7 @@ export const routerIdSetting = setting(
 export const routerIdField: FieldLabels = {
   label: { en: 'Virtual router ID', zh: '虚拟路由器 ID' },
   hint: {
-    en: 'The VRID, 1 to 255, which identifies the VRRP peers of the VIP. Change it if another Keepalived or a router in this subnet uses the same ID.',
+    en: 'The VRID (1 to 255) of the VIP’s VRRP group. Change it if another Keepalived or a router in this subnet uses the same ID.',
     zh: '即 VRID（1 到 255），持有虚拟 IP 的主机以此相互识别。同一网段中其他 Keepalived 或路由器已使用该值时，请更改。',
   },
   advanced: true,

@@ -4,9 +4,9 @@ import { finding, repairRemedy } from './define.ts';
 
 const stateRemedies = {
   en: {
-    'shut-down': { cli: 'Switch the hosts on, and run `barque start`', ui: 'Switch the hosts on, and start the cluster' },
-    'locked-out': { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the page “Certificates”' },
-    split: 'Change nothing until it is certain which masters have the right data',
+    'shut-down': { cli: 'Power on the hosts, and run `barque start`', ui: 'Power on the hosts, and start the cluster' },
+    'locked-out': { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the “Certificates” page' },
+    split: 'Make no changes until you know which masters have the correct data',
     foreign: 'Open the workspace of the cluster that these hosts belong to',
     'upgrade-paused': { cli: 'Continue the upgrade: `barque resume`', ui: 'Resume the upgrade' },
   },
@@ -22,7 +22,7 @@ const stateRemedies = {
 const damageLabels = {
   en: {
     missing: 'Its data directory has no member data.',
-    damaged: 'Its log says that it cannot read its data.',
+    damaged: 'Its log shows that it cannot read its data.',
     removed: 'It was removed from the member list.',
     diverged: 'It runs as a separate cluster from the other members.',
     learner: 'It is a learner that was never promoted.',
@@ -46,7 +46,7 @@ export const clusterHealthProblems = {
     (p) => [
       'The cluster is not in its normal state',
       clusterStateLabels.en[p.state] ?? p.state,
-      p.state === 'upgrade-paused' ? 'Its components run different versions.' : 'It does not serve as one cluster.',
+      p.state === 'upgrade-paused' ? 'Its components run different versions.' : 'It is not operating as a single cluster.',
       stateRemedies.en[p.state],
     ],
     (p) => [
@@ -58,10 +58,10 @@ export const clusterHealthProblems = {
   ),
   'health.api-down': finding(
     () => [
-      'No API server answers',
+      'No API server is responding',
       'Each reachable master was queried directly.',
-      'Running pods continue, but nothing is scheduled, restarted elsewhere or changed.',
-      'Resolve the findings of the masters',
+      'Running pods keep running, but nothing can be scheduled, rescheduled or changed.',
+      'Fix the problems reported for the masters',
     ],
     () => [
       '没有 API server 应答',
@@ -72,10 +72,10 @@ export const clusterHealthProblems = {
   ),
   'health.endpoint-down': finding<{ address: string }>(
     (p) => [
-      'The API does not answer at its endpoint',
-      `${p.address} does not answer, although an API server does at its own address.`,
+      'The API endpoint is not responding',
+      `${p.address} is not responding, although at least one API server responds at its own address.`,
       'Workers and clients cannot reach the API.',
-      'Resolve the findings about the VIP or the load balancer',
+      'Fix the problems reported for the VIP or the load balancer',
     ],
     (p) => [
       'API 地址无应答',
@@ -89,7 +89,7 @@ export const clusterHealthProblems = {
       'Several hosts hold the VIP (split brain)',
       `${list(p.holders)} have ${p.address}.`,
       'Connections to the API break whenever clients learn the other host’s MAC address.',
-      'Let VRRP (IP protocol 112) through between these hosts',
+      'Allow VRRP (IP protocol 112) between these hosts',
     ],
     (p) => [
       '多台主机同时持有虚拟 IP（脑裂）',
@@ -100,10 +100,10 @@ export const clusterHealthProblems = {
   ),
   'health.component-down': finding<{ component: string }>(
     (p) => [
-      `${p.component} does not work on this host`,
+      `${p.component} is down on this host`,
       'Its container is not running, or is not ready.',
-      'The cluster has one replica fewer.',
-      'Resolve the other findings of this host. If there are none, read the pod’s log in /var/log/pods',
+      'The cluster has one less replica of this component.',
+      'Fix the other problems reported for this host. If there are none, check the pod’s log in /var/log/pods',
     ],
     (p) => [
       `此主机上的 ${p.component} 未正常工作`,
@@ -115,9 +115,9 @@ export const clusterHealthProblems = {
   'health.etcd-member-down': finding(
     () => [
       'The etcd member is unhealthy',
-      'It does not answer, or has no leader.',
+      'It is not responding, or has no leader.',
       'It does not count towards quorum, and the API server on this master is down.',
-      'Resolve the other findings of the masters. If there are none, check ports 2379 and 2380 between them',
+      'Fix the other problems reported for the masters. If there are none, check ports 2379 and 2380 between them',
     ],
     () => [
       'etcd 成员未提供服务',
@@ -131,7 +131,7 @@ export const clusterHealthProblems = {
     (p) => [
       'The etcd member is damaged or cannot vote',
       damageLabels.en[p.how],
-      'It cannot be relied on for the quorum, and a restart does not help.',
+      'It does not reliably count towards quorum, and restarting it does not help.',
       ...(p.quorum === 'kept'
         ? [repairRemedy.en]
         : [
@@ -167,7 +167,7 @@ export const clusterHealthProblems = {
     (p) => [
       'An add-on was deleted',
       `The cluster has no ${p.object}.`,
-      'DNS, Services or the pod network fail without it.',
+      'Without it, DNS, Services or the pod network fail.',
       repairRemedy.en,
     ],
     (p) => ['集群插件已被删除', `集群中没有 ${p.object}。`, '缺少它，DNS、Service 或 Pod 网络将无法工作。', repairRemedy.zh],
@@ -184,9 +184,9 @@ export const clusterHealthProblems = {
   'health.dns-down': finding(
     () => [
       'No CoreDNS pod is Ready',
-      'No replica runs on a Ready node.',
+      'No replica is running on a Ready node.',
       'Pods cannot resolve any name.',
-      'Look at its pods: `kubectl -n kube-system describe pods -l k8s-app=kube-dns`',
+      'Inspect the pods: `kubectl -n kube-system describe pods -l k8s-app=kube-dns`',
     ],
     () => [
       '没有就绪的 CoreDNS Pod',
@@ -197,10 +197,10 @@ export const clusterHealthProblems = {
   ),
   'health.dns-unanswered': finding<{ address: string }>(
     (p) => [
-      'A DNS query from this node got no answer',
+      'A DNS query from this node got no response',
       `The cluster’s DNS Service, ${p.address}, did not resolve kubernetes.default in two attempts.`,
       'Pods on this node may be unable to reach Services or other nodes.',
-      'Resolve the findings about CoreDNS, kube-proxy and the pod network. If there are none, check the Corefile and the firewalls between the nodes',
+      'Fix the problems reported for CoreDNS, kube-proxy and the pod network. If there are none, check the Corefile and the firewalls between the nodes',
     ],
     (p) => [
       '此节点发出的 DNS 查询没有应答',
@@ -228,7 +228,7 @@ export const clusterHealthProblems = {
       'A system pod is not Ready',
       `${p.namespace}/${p.pod}${p.reason === '' ? '' : `: ${p.reason}`}`,
       'DNS, Services or the pod network may fail on this node.',
-      p.reason.includes('Image') ? repairRemedy.en : `Look at it: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+      p.reason.includes('Image') ? repairRemedy.en : `Inspect the pod: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
     ],
     (p) => [
       '系统 Pod 未就绪',
@@ -241,7 +241,7 @@ export const clusterHealthProblems = {
     (p) => [
       'A system DaemonSet has no pod on this node',
       `${p.namespace}/${p.daemonSet}`,
-      'Services or the pod network are no longer updated here, and fail after a reboot.',
+      'Service rules or the pod network are no longer updated on this node, and will fail after a reboot.',
       `Check its node selector and events: \`kubectl -n ${p.namespace} describe daemonset ${p.daemonSet}\``,
     ],
     (p) => [
@@ -256,8 +256,8 @@ export const clusterHealthProblems = {
     ({ lacks: missing }) => [
       'The cluster would not survive the loss of this master',
       `Without it there is no ${formatMissingComponents(missing, 'en')}.`,
-      'A power cut or a reboot of this host is an outage.',
-      'Resolve the other findings before any maintenance on it',
+      'A power failure or reboot of this host would cause an outage.',
+      'Fix the other reported problems before doing maintenance on this master',
     ],
     ({ lacks: missing }) => [
       '集群无法承受此 master 故障',
@@ -270,7 +270,7 @@ export const clusterHealthProblems = {
     (p) => [
       'The control plane is not highly available',
       `It has ${p.masters} master${p.masters === 1 ? '' : 's'}.`,
-      'Any master failure stops the API.',
+      'If any master fails, the API becomes unavailable.',
       'Add masters until there are three',
     ],
     (p) => [
@@ -283,9 +283,9 @@ export const clusterHealthProblems = {
   // The backends of an external load balancer cannot be checked.
   'health.balancer-unseen': finding<{ address: string }>(
     (p) => [
-      'Barque cannot check the external load balancer’s pool',
+      'Barque cannot check the external load balancer’s backend pool',
       p.address,
-      'The redundancy result assumes that the pool has every master, with health checks.',
+      'The fault tolerance shown assumes that every master is in the pool, with health checks.',
       { cli: 'Test it with `barque drill`', ui: 'Test it with a failover drill' },
     ],
     (p) => [
@@ -298,8 +298,8 @@ export const clusterHealthProblems = {
   'health.backups-off': finding(
     () => [
       'Scheduled backups are off',
-      'The spec has no `backup`.',
-      'If etcd’s data is lost, so is everything since the last manual backup.',
+      '`backup` is not set in the spec.',
+      'If etcd’s data is lost, all changes since the last manual backup are lost too.',
       'Turn on `backup` in the spec, and apply it',
     ],
     () => [
@@ -313,8 +313,8 @@ export const clusterHealthProblems = {
     () => [
       'A scheduled backup is overdue',
       'The newest snapshot is older than the schedule allows.',
-      'A restore would lose more than planned.',
-      'Read `journalctl -u barque-backup` on the masters',
+      'A restore would lose more data than the schedule intends.',
+      'Check `journalctl -u barque-backup` on the masters',
     ],
     () => [
       '定时备份已逾期',
@@ -326,12 +326,12 @@ export const clusterHealthProblems = {
   // `obstacles`: what prevents automatic renewal in this cluster.
   'health.renewal-off': finding<{ obstacles: readonly string[] }>(
     (p) => [
-      'Automatic renewal of certificates is off',
+      'Automatic certificate renewal is off',
       '`certificates.autoRenew` is not set.',
-      'The control plane stops when its certificates expire, unless somebody renews them.',
+      'The control plane stops when its certificates expire, unless they are renewed manually.',
       p.obstacles.length === 0
         ? 'Turn on `certificates.autoRenew` in the spec, and apply it'
-        : 'This cluster’s version, hardening or validity prevents it. Renew the certificates with Barque before they expire',
+        : 'This cluster’s Kubernetes version, hardening level or certificate validity does not support automatic renewal. Renew the certificates with Barque before they expire',
     ],
     (p) => [
       '未开启证书自动续期',

@@ -21,14 +21,14 @@ export const finding = <P extends ProblemParams = Record<string, never>>(
 // Remedies that several findings share, worded for the command line and for the UI.
 
 export const repairRemedy = {
-  en: { cli: 'Run `barque repair`', ui: 'Choose “Repair” on the page “Overview”' },
+  en: { cli: 'Run `barque repair`', ui: 'Click “Repair” on the “Overview” page' },
   zh: { cli: '执行 `barque repair`', ui: '在“概览”页面选择“修复”' },
 } as const;
 
 export const discardEditsRemedy = {
   en: {
     cli: 'To undo the edit, run `barque repair --discard-edits`',
-    ui: 'To undo the edit, choose “Repair” on the page “Overview”, and discard the manual edits',
+    ui: 'To undo the edit, click “Repair” on the “Overview” page, and discard the manual edits',
   },
   zh: {
     cli: '如需撤销该修改，执行 `barque repair --discard-edits`',
@@ -39,14 +39,14 @@ export const discardEditsRemedy = {
 export const moveRemedy = {
   en: {
     cli: 'If the hosts have new addresses, run `barque move`',
-    ui: 'If the hosts have new addresses, choose “Change addresses…” on the page “Overview”',
+    ui: 'If the hosts have new addresses, click “Change addresses…” on the “Overview” page',
   },
   zh: { cli: '如果主机已更换 IP，执行 `barque move`', ui: '如果主机已更换 IP，在“概览”页面选择“更换 IP…”' },
 } as const;
 export const replaceNodeRemedy = {
   en: {
     cli: 'If the host is permanently lost, run `barque node replace`',
-    ui: 'If the host is permanently lost, replace it on the page “Nodes”',
+    ui: 'If the host is permanently lost, replace it on the “Nodes” page',
   },
   zh: { cli: '如果主机已永久失效，执行 `barque node replace`', ui: '如果主机已永久失效，在“节点”页面替换它' },
 } as const;

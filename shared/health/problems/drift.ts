@@ -27,9 +27,9 @@ export const driftProblems = {
   ),
   'drift.file-edited': finding<{ path: string }>(
     (p) => [
-      'A file was edited by hand',
+      'A file was edited manually',
       p.path,
-      'The edit stays. An operation that would overwrite it stops before its first change.',
+      'The edit is kept. An operation that would overwrite it stops before making any change.',
       'To keep it through upgrades, move the setting into the spec',
       discardEditsRemedy.en,
     ],
@@ -45,7 +45,7 @@ export const driftProblems = {
     (p) => [
       `A second manifest defines the static pod ${p.pod}`,
       p.path,
-      'The kubelet reads every file there whose name does not begin with a dot. It may run the copy, also after an upgrade.',
+      'The kubelet reads every file in that directory whose name does not begin with a dot. It may run the copy instead, even after an upgrade.',
       'Move the file out of /etc/kubernetes/manifests',
       discardEditsRemedy.en,
     ],
@@ -86,12 +86,12 @@ export const driftProblems = {
   ),
   'drift.no-baseline': finding<{ hosts: readonly string[] }>(
     (p) => [
-      'Nodes have no baseline of their files',
+      'No file baseline has been recorded for some nodes',
       list(p.hosts),
-      'Barque detects missing and empty files there, but not manual edits.',
+      'On these nodes, Barque detects missing and empty files, but not manual edits.',
       {
-        cli: 'Run `barque repair` once: it records the present files',
-        ui: 'Choose “Repair” once: it records the present files',
+        cli: 'Run `barque repair` once: it records the current files as the baseline',
+        ui: 'Click “Repair” once: it records the current files as the baseline',
       },
     ],
     (p) => [
@@ -105,13 +105,13 @@ export const driftProblems = {
     retry: false,
     en: (p) => ({
       what: 'A manual edit would be lost',
-      found: `${p.path} was edited by hand, and this operation writes it again`,
-      expected: 'the file as Barque left it',
+      found: `${p.path} was edited manually, and this operation would overwrite it`,
+      expected: 'the file unchanged since Barque wrote it',
       remedies: [
-        'Move the setting into the spec (`merge`), so that the new file has it',
+        'Move the setting into the spec (`merge`), so that the new file includes it',
         {
           cli: 'Then discard the edit: add `--discard-edits`, or run `barque repair --discard-edits` first',
-          ui: 'Then discard the edit: choose “Repair” on the page “Overview”, and discard the manual edits',
+          ui: 'Then discard the edit: click “Repair” on the “Overview” page, and discard the manual edits',
         },
       ],
     }),
@@ -133,17 +133,17 @@ export const driftProblems = {
     () => [
       'The cluster needs a repair first',
       'Files are missing, or services are stopped.',
-      'The changes in the spec cannot be applied until the cluster works.',
+      'The changes in the spec cannot be applied until the cluster is healthy.',
       repairRemedy.en,
     ],
     () => ['需要先修复集群', '有文件缺失，或有服务已停止。', '集群恢复正常之前，无法应用配置中的更改。', repairRemedy.zh],
   ),
   'repair.skips-host': finding<{ reasons: readonly string[] }>(
     (p) => [
-      'This host is not repaired yet',
-      `It has the findings ${list(p.reasons)}.`,
+      'The repair skips this host for now',
+      `These problems were reported for it: ${list(p.reasons)}.`,
       'In this state, the kubelet would fail to restart.',
-      'Resolve these findings, then repair again',
+      'Fix these problems, then run the repair again',
     ],
     (p) => [
       '暂不修复此主机',
@@ -154,10 +154,10 @@ export const driftProblems = {
   ),
   'repair.risks-quorum': finding<{ what: readonly string[] }>(
     ({ what: skippedItems }) => [
-      'A repair is postponed, because another master is unavailable',
+      'Part of the repair is postponed, because another master is unavailable',
       list(skippedItems),
-      'It would interrupt an etcd member or an API server that the cluster cannot spare.',
-      'Bring the other masters back, then repair again',
+      'It would interrupt an etcd member or an API server that the cluster currently depends on.',
+      'Bring the other masters back, then run the repair again',
     ],
     ({ what: skippedItems }) => [
       '其他 master 不可用，部分修复已推迟',
@@ -168,12 +168,12 @@ export const driftProblems = {
   ),
   'repair.needs-bundle': finding<{ what: readonly string[]; version: string }>(
     ({ what: skippedItems, version }) => [
-      'A part of the repair needs the bundle',
+      'Part of the repair requires the bundle',
       list(skippedItems),
       'These items are skipped without it.',
       {
-        cli: `Repair again with the bundle of Kubernetes ${version}: \`barque repair -b BUNDLE\``,
-        ui: `Choose the bundle of Kubernetes ${version} in the settings, then repair again`,
+        cli: `Run the repair again with the bundle for Kubernetes ${version}: \`barque repair -b BUNDLE\``,
+        ui: `Select the bundle for Kubernetes ${version} in the settings, then run the repair again`,
       },
     ],
     ({ what: skippedItems, version }) => [
@@ -188,9 +188,9 @@ export const driftProblems = {
   ),
   'repair.restore-unfinished': finding(
     () => [
-      'A restore is not finished',
-      'It has stopped the control plane of this master.',
-      'A repair would start members with different data.',
+      'A restore is incomplete',
+      'It has stopped the control plane on this master.',
+      'A repair would start etcd members with inconsistent data.',
       { cli: 'Continue the restore: `barque resume`', ui: 'Resume the restore' },
     ],
     () => [
@@ -202,7 +202,7 @@ export const driftProblems = {
   ),
   'repair.keeps-etcd-data': finding<{ path: string }>(
     (p) => [
-      'This etcd member is rebuilt from the others',
+      'This etcd member will be rebuilt from the other members',
       `Its remaining data is moved to ${p.path}.`,
       'The member is removed, then rejoins as a learner. The other members maintain quorum.',
       'Delete the old data when the cluster is healthy',
@@ -219,8 +219,8 @@ export const driftProblems = {
     en: (p) => ({
       what: 'The cluster is not healthy',
       found: p.count === 1 ? '1 finding' : `${p.count} findings`,
-      expected: 'a cluster that works, survives the loss of a master, and whose hosts come back from a reboot',
-      remedies: ['Each finding names its remedy'],
+      expected: 'a working cluster that tolerates the loss of a master, and whose hosts recover after a reboot',
+      remedies: ['See the suggested fix under each finding'],
     }),
     zh: (p) => ({
       what: '集群不健康',

@@ -15,7 +15,7 @@ export const hostHealthProblems = {
           ]
         : [
             'The host is unreachable',
-            'It does not answer over SSH, and its node is not known to be Ready.',
+            'It does not respond over SSH, and its node is not known to be Ready.',
             'If it is down, so are its pods and any control plane components on it.',
             'Check its power and network',
             moveRemedy.en,
@@ -42,10 +42,10 @@ export const hostHealthProblems = {
     (p) => [
       p.reason === 'login' ? 'Barque cannot log in to the host as root' : 'The SSH host key is not the trusted one',
       'The host is reachable, and may be healthy.',
-      'Barque can neither check nor operate it.',
+      'Barque cannot check or manage it.',
       p.reason === 'login'
-        ? 'Correct the login: the password, the key or sudo'
-        : 'Compare the fingerprint on the host’s console, and trust the new key only if it is right',
+        ? 'Correct the SSH credentials: the password, the key or the sudo settings'
+        : 'Compare the fingerprint on the host’s console, and trust the new key only if it matches',
     ],
     (p) => [
       p.reason === 'login' ? 'Barque 无法以 root 权限登录主机' : 'SSH 主机密钥与已信任的不一致',
@@ -57,21 +57,21 @@ export const hostHealthProblems = {
   // `what`: the host, component or path that could not be checked.
   'health.not-observed': finding<{ what: string }>(
     (p) => [
-      'A part of the health check got no usable answer',
+      'Part of the health check returned no usable result',
       p.what,
       'Its state is unknown.',
-      'Check again. If it persists, look at the load and the disks of the host',
+      'Check again. If it persists, check the host’s load and disks',
     ],
     (p) => ['部分健康检查未得到可用的应答', p.what, '其状态未知。', '请再次检查；如果持续出现，请查看主机的负载和磁盘'],
   ),
   // The host's disk was wiped.
   'health.host-emptied': finding(
     () => [
-      'The host has no trace of the cluster',
-      'Its disk was replaced, or its system was reinstalled.',
+      'None of the cluster’s files are on the host',
+      'Its disk was replaced, or its OS was reinstalled.',
       'It is no longer a working node.',
       'If a disk is just unmounted, mount it',
-      { cli: 'Otherwise run `barque node replace`', ui: 'Otherwise replace it on the page “Nodes”' },
+      { cli: 'Otherwise run `barque node replace`', ui: 'Otherwise replace it on the “Nodes” page' },
     ],
     () => [
       '主机上没有集群的任何痕迹',
@@ -84,8 +84,8 @@ export const hostHealthProblems = {
   'health.not-joined': finding(
     () => [
       'The host has not joined the cluster',
-      'It is in the spec, and its join has not completed.',
-      'The cluster has fewer nodes than the spec says.',
+      'It is in the spec, but has not finished joining.',
+      'The cluster has fewer nodes than the spec lists.',
       'Apply the spec again',
     ],
     () => ['主机尚未加入集群', '它在集群配置中，但加入过程尚未完成。', '集群的节点数少于配置。', '请重新应用配置'],
@@ -94,7 +94,7 @@ export const hostHealthProblems = {
   'health.host-renamed': finding<{ found: string; expected: string; where: 'now' | 'boot' }>(
     (p) => [
       p.where === 'now' ? 'The host was renamed' : 'The host will have another name after a reboot',
-      `${p.where === 'now' ? 'Its name is' : '/etc/hostname says'} ${p.found}; its node is ${p.expected}.`,
+      `${p.where === 'now' ? 'Its host name is' : '/etc/hostname says'} ${p.found}; its node name is ${p.expected}.`,
       'When the kubelet next starts, it has no credentials for that name, and the node becomes NotReady.',
       `Restore its name: \`hostnamectl set-hostname ${p.expected}\``,
       discardEditsRemedy.en,
@@ -125,8 +125,8 @@ export const hostHealthProblems = {
   ),
   'health.host-moved': finding<{ node: string; recorded: string; address: string }>(
     (p) => [
-      `The node ${p.node} has moved to another address`,
-      `${p.address} has the host key of ${p.node}, which was at ${p.recorded}.`,
+      `The node ${p.node} has a new IP address`,
+      `${p.address} has the SSH host key of ${p.node}, which was at ${p.recorded}.`,
       'Its kubelet, its certificates and its etcd member still use the old address.',
       moveRemedy.en,
     ],
@@ -139,10 +139,10 @@ export const hostHealthProblems = {
   ),
   'health.move-unfinished': finding(
     () => [
-      'The move to new addresses is not finished on this node',
-      'The move was interrupted, or has skipped this node.',
+      'The IP address change is incomplete on this node',
+      'The address change was interrupted, or skipped this node.',
       'The node may still have files with the old addresses.',
-      { cli: 'Run `barque move` again', ui: 'Choose “Change addresses…” on the page “Overview” again' },
+      { cli: 'Run `barque move` again', ui: 'Click “Change addresses…” on the “Overview” page again' },
     ],
     () => [
       '此节点尚未完成 IP 更换',
@@ -153,7 +153,7 @@ export const hostHealthProblems = {
   ),
   'health.address-dynamic': finding<{ address: string }>(
     (p) => [
-      'The node address is a DHCP lease',
+      'The node’s IP address is assigned by DHCP',
       p.address,
       'If the address changes on a reboot, the node stays NotReady.',
       'Make the address static, or reserve it on the DHCP server',
@@ -173,8 +173,8 @@ export const hostHealthProblems = {
     (p) => [
       'A disk is nearly full',
       `${p.path} has ${formatSize(p.free)} of ${formatSize(p.size)} free (${Math.floor((100 * p.free) / p.size)} %).`,
-      'By default the kubelet evicts pods below 10 % free, or 15 % on the disk of the images. etcd stops on a full disk.',
-      `Free space or grow the disk. \`du -xh --max-depth=2 ${p.path}\` shows what uses it`,
+      'By default the kubelet evicts pods below 10 % free, or 15 % on the image file system. etcd stops on a full disk.',
+      `Free space or expand the disk. \`du -xh --max-depth=2 ${p.path}\` shows what uses it`,
     ],
     (p) => [
       '磁盘空间不足',
@@ -201,7 +201,7 @@ export const hostHealthProblems = {
     (p) => [
       'A disk for the cluster’s data is not mounted',
       `/etc/fstab has ${p.path}.`,
-      'The services that have their data there do not start.',
+      'The services that store their data on it do not start.',
       `Mount it: \`mount ${p.path}\``,
     ],
     (p) => [
@@ -214,7 +214,7 @@ export const hostHealthProblems = {
   'health.mount-transient': finding<{ path: string }>(
     (p) => [
       'A disk with the cluster’s data is not mounted at boot',
-      `Neither /etc/fstab nor a mount unit has ${p.path}.`,
+      `Neither /etc/fstab nor a systemd mount unit lists ${p.path}.`,
       'After a reboot the node starts without its data.',
       'Add it to /etc/fstab',
     ],
@@ -227,7 +227,7 @@ export const hostHealthProblems = {
   ),
   'health.clock': finding<{ seconds: number }>(
     (p) => [
-      'The clock is wrong',
+      'The host’s clock is out of sync',
       `It is ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} the other hosts.`,
       'New certificates and tokens may be refused, and log timestamps are wrong.',
       'Check its time synchronization: `timedatectl`',
@@ -241,7 +241,7 @@ export const hostHealthProblems = {
   ),
   'health.swap': finding<{ sources: readonly string[] }>(
     (p) => [
-      'Swap is on, or will be after a reboot',
+      'Swap is enabled, or will be after a reboot',
       list(p.sources),
       'The kubelet does not start while swap is on.',
       'Run `swapoff -a`, and remove the swap line or mask the swap unit',
@@ -257,7 +257,7 @@ export const hostHealthProblems = {
   ),
   'health.kernel-off': finding<{ names: readonly string[] }>(
     (p) => [
-      'Kernel modules or parameters that pods need are off',
+      'Kernel modules or parameters required for pod networking are disabled',
       list(p.names),
       'Pods on this node cannot reach other nodes or Services.',
       repairRemedy.en,
@@ -274,7 +274,7 @@ export const hostHealthProblems = {
       'Kernel modules cannot be loaded',
       list(p.names),
       'Containers or the pod network do not work without them.',
-      'Install the modules of the running kernel, and remove rules against them from /etc/modprobe.d',
+      'Install the modules of the running kernel, and remove rules that block them from /etc/modprobe.d',
     ],
     (p) => [
       '内核模块无法加载',
@@ -316,9 +316,9 @@ export const hostHealthProblems = {
   'health.unit-failing': finding<{ unit: string }>(
     (p) => [
       `${p.unit} keeps failing`,
-      'systemd restarts it, and it exits again.',
+      'The unit keeps exiting and being restarted by systemd.',
       'This service is unavailable on this host.',
-      `Read its log: \`journalctl -u ${p.unit}\``,
+      `Check its log: \`journalctl -u ${p.unit}\``,
     ],
     (p) => [
       `${p.unit} 反复失败`,
@@ -341,7 +341,7 @@ export const hostHealthProblems = {
       p.count === 1 ? 'A certificate expires soon' : `${p.count} certificates expire soon`,
       `${p.path} is valid until ${p.until}.`,
       'After that, new connections that use it are refused.',
-      { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the page “Certificates”' },
+      { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the “Certificates” page' },
     ],
     (p) => [
       `${p.count} 张证书即将过期`,
@@ -352,10 +352,10 @@ export const hostHealthProblems = {
   ),
   'health.authority-expiring': finding<{ path: string; until: string }>(
     (p) => [
-      'A CA certificate is at the end of its validity',
+      'A CA certificate has expired or expires soon',
       `${p.path} is valid until ${p.until}.`,
       'After that, every certificate that it signed is refused.',
-      { cli: 'Run `barque certs extend-ca`', ui: 'Extend the CAs on the page “Certificates”' },
+      { cli: 'Run `barque certs extend-ca`', ui: 'Extend the CAs on the “Certificates” page' },
     ],
     (p) => [
       'CA 证书有效期将尽',
@@ -366,10 +366,13 @@ export const hostHealthProblems = {
   ),
   'health.authority-rotating': finding(
     () => [
-      'A CA rotation is not finished',
+      'A CA rotation is incomplete',
       'The masters trust two Kubernetes CAs.',
-      'Credentials of the old CA still work, and the cluster cannot be upgraded or get new nodes.',
-      { cli: 'Continue it; `barque certs list` shows the next phase', ui: 'Continue it on the page “Certificates”' },
+      'Credentials signed by the old CA still work, and the cluster cannot be upgraded, nor can nodes be added.',
+      {
+        cli: 'Continue the rotation; `barque certs list` shows the next phase',
+        ui: 'Continue the rotation on the “Certificates” page',
+      },
     ],
     () => [
       'CA 轮换尚未完成',
@@ -381,9 +384,9 @@ export const hostHealthProblems = {
   'health.node-not-ready': finding<{ node: string; reason: string }>(
     (p) => [
       `The node ${p.node} is NotReady`,
-      p.reason === '' ? 'Kubernetes gives no reason.' : p.reason,
-      'It gets no new pods, and its pods are evicted after five minutes.',
-      'Resolve the other findings of this host. If there are none, read `journalctl -u kubelet` there',
+      p.reason === '' ? 'Kubernetes reports no reason.' : p.reason,
+      'No new pods are scheduled on it, and its pods are evicted after five minutes.',
+      'Fix the other problems reported for this host. If there are none, check `journalctl -u kubelet` on it',
     ],
     (p) => [
       `节点 ${p.node} 处于 NotReady`,
@@ -399,7 +402,7 @@ export const hostHealthProblems = {
       'No pod is scheduled on it.',
       {
         cli: 'Remove the node with `barque node remove`, then add it again',
-        ui: 'Remove the node on the page “Nodes”, then add it again',
+        ui: 'Remove the node on the “Nodes” page, then add it again',
       },
     ],
     (p) => [
@@ -411,7 +414,7 @@ export const hostHealthProblems = {
   ),
   'health.node-address': finding<{ reported: string; expected: string }>(
     (p) => [
-      'The node reports another address',
+      'The node reports an unexpected IP address',
       `Its InternalIP is ${p.reported}; it joined with ${p.expected}.`,
       'The pod network and `kubectl logs` may use the wrong NIC.',
       `Set \`--node-ip=${p.expected}\` again: look in /var/lib/kubelet/kubeadm-flags.env and KUBELET_EXTRA_ARGS`,
@@ -427,8 +430,8 @@ export const hostHealthProblems = {
     (p) => [
       'The node reports a problem',
       list(p.conditions),
-      'It gets no new pods, and the kubelet may evict running ones.',
-      'Free the resource that the condition names. The condition ends five minutes later',
+      'No new pods are scheduled on it, and the kubelet may evict running ones.',
+      'Free up the resource named in the node condition. The condition clears five minutes later',
     ],
     (p) => [
       '节点上报了异常状况',
@@ -441,7 +444,7 @@ export const hostHealthProblems = {
     (p) => [
       'The node is cordoned',
       `${p.node} is unschedulable.`,
-      'It gets no new pods.',
+      'No new pods are scheduled on it.',
       `When its maintenance is over, uncordon it: \`kubectl uncordon ${p.node}\``,
     ],
     (p) => [
@@ -453,10 +456,10 @@ export const hostHealthProblems = {
   ),
   'health.renewal-failed': finding(
     () => [
-      'The automatic renewal of certificates has failed',
+      'Automatic certificate renewal failed',
       'The node has the condition CertificateRenewalFailed.',
       'Its certificates expire unless a later attempt succeeds.',
-      'Read `journalctl -u barque-renewal` on the host',
+      'Check `journalctl -u barque-renewal` on the host',
     ],
     () => [
       '证书自动续期失败',

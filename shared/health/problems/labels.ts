@@ -5,9 +5,9 @@ import { explain, type Problem } from '../../problems/problem.ts';
 /** Labels for the three health questions and their answers. */
 export const healthLabels = {
   en: {
-    works: 'Does the cluster work?',
-    redundancy: 'Would it survive the loss of each master?',
-    reboot: 'Would each host come back from a reboot?',
+    works: 'Is the cluster working?',
+    redundancy: 'Can it tolerate the loss of any master?',
+    reboot: 'Would every host recover after a reboot?',
     answers: { yes: 'yes', no: 'no', unknown: 'unknown' },
     severities: { critical: 'critical', warning: 'warning', unknown: 'unknown', advice: 'advice' },
     verdicts: { healthy: 'healthy', 'at-risk': 'at risk', failing: 'unhealthy', unknown: 'unknown' },

@@ -56,7 +56,7 @@ export const backUp: Planner<BackUpRequest> = {
 function describeAge(name: string, now: number): LocalizedText {
   const hours = (Math.max(0, now - parseBackupTime(name)) / 3_600_000).toFixed(1);
   return {
-    en: `The newest scheduled backup, ${name}, was made ${hours} h ago.`,
+    en: `The newest scheduled backup, ${name}, was taken ${hours} h ago.`,
     zh: `最新的定时备份 ${name} 生成于 ${hours} 小时前。`,
   };
 }

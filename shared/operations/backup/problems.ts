@@ -6,14 +6,14 @@ export const backupProblems = {
   'backup.no-member': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'No etcd member answers, so no backup is possible',
-      found: 'no master has a running member',
+      what: 'Cannot take a backup: no etcd member is responding',
+      found: 'no master has a running etcd member',
       expected: 'one etcd member that responds locally on its master; quorum is not needed',
       remedies: [
-        'Start the masters that are off, and barque-etcd on them',
+        'Power on the masters that are off, and start barque-etcd on them',
         {
-          cli: 'Only if the data of etcd is lost, restore from an earlier backup: barque restore',
-          ui: 'Only if the data of etcd is lost, restore from an earlier backup',
+          cli: 'Restore an earlier backup only if etcd’s data is lost: barque restore',
+          ui: 'Restore an earlier backup only if etcd’s data is lost',
         },
       ],
     }),
@@ -37,7 +37,7 @@ export const backupProblems = {
       found: 'no snapshot in /var/lib/barque/backups on any reachable master',
       expected: 'one snapshot',
       remedies: [
-        { cli: 'Make a backup now: barque backup', ui: 'Make a backup now' },
+        { cli: 'Take a backup now: barque backup', ui: 'Take a backup now' },
         'Enable scheduled backups: set `backup.interval` and apply',
       ],
     }),
@@ -51,11 +51,11 @@ export const backupProblems = {
   'backup.scheduled-old': kind<{ name: string; hours: number; interval: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The newest scheduled backup is old',
-      found: `${p.name}, made ${p.hours < 48 ? `${p.hours} hours` : `${Math.floor(p.hours / 24)} days`} ago`,
+      what: 'The latest scheduled backup is overdue',
+      found: `${p.name}, taken ${p.hours < 48 ? `${p.hours} hours` : `${Math.floor(p.hours / 24)} days`} ago`,
       expected: `one every ${p.interval} h`,
       remedies: [
-        { cli: 'Make a backup now: barque backup', ui: 'Make a backup now' },
+        { cli: 'Take a backup now: barque backup', ui: 'Take a backup now' },
         'Check `backup.interval`, and `journalctl -u barque-backup` on the masters',
       ],
     }),
@@ -72,9 +72,9 @@ export const backupProblems = {
   'backup.scheduled-unknown': kind<{ hosts: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Some masters did not list their scheduled backups, and may have the newest',
-      found: `no answer from ${list(p.hosts)}`,
-      expected: 'a response from every master, because the masters take turns making scheduled backups',
+      what: 'Cannot list the scheduled backups on some masters, which may have the latest one',
+      found: `no response from ${list(p.hosts)}`,
+      expected: 'a response from every master, because the masters take turns taking scheduled backups',
       remedies: ['Recover these masters, and try again'],
     }),
     zh: (p) => ({
@@ -88,10 +88,10 @@ export const backupProblems = {
   'backup.no-room': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
-      what: 'The host has too little disk space',
+      what: 'Not enough disk space on the host',
       found: `${formatSize(p.free)} free for ${p.path}`,
       expected: `${formatSize(p.needed)}; nothing was started`,
-      remedies: ['Free space on that file system'],
+      remedies: ['Free up space on that file system'],
     }),
     zh: (p) => ({
       what: '主机磁盘空间不足',
@@ -104,10 +104,10 @@ export const backupProblems = {
   'backup.no-room-here': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
-      what: 'This machine has too little space for the backup',
+      what: 'Not enough disk space on this machine for the backup',
       found: `${formatSize(p.free)} free for ${p.path}`,
       expected: formatSize(p.needed),
-      remedies: ['Free space here', 'Move backups that are not needed any more out of `backups` in the workspace'],
+      remedies: ['Free up space on this machine', 'Move old backups out of the workspace’s `backups` folder'],
     }),
     zh: (p) => ({
       what: '本机磁盘空间不足，无法保存备份',
@@ -119,9 +119,9 @@ export const backupProblems = {
   'backup.damaged': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The snapshot is damaged',
-      found: `${p.path} does not match its own hash, or changed during the transfer`,
-      expected: 'a snapshot with the right hash, on the host and here',
+      what: 'The snapshot is corrupt',
+      found: `${p.path} does not match its embedded hash, or changed during the transfer`,
+      expected: 'a snapshot whose hash is valid on both the host and this machine',
       remedies: ["Back up again; if it happens again, check the host's disk and memory"],
     }),
     zh: (p) => ({
@@ -134,8 +134,8 @@ export const backupProblems = {
   'backup.required': kind<{ latest: string }>({
     retry: true,
     en: (p) => ({
-      what: 'This cannot be undone, and no fresh backup can be made first',
-      found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
+      what: 'This operation is irreversible, and a backup cannot be taken first',
+      found: p.latest === '' ? 'the workspace has no backups' : `the latest backup in the workspace is ${p.latest}`,
       expected: 'a current etcd backup; nothing was changed',
       remedies: [
         'Fix the backup failure, and try again',
@@ -155,10 +155,10 @@ export const backupProblems = {
   'backup.skipped': kind<{ latest: string }>({
     retry: false,
     en: (p) => ({
-      what: 'No backup is made first, as requested',
-      found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
+      what: 'The backup before this operation is skipped, as requested',
+      found: p.latest === '' ? 'the workspace has no backups' : `the latest backup in the workspace is ${p.latest}`,
       expected: 'a backup of the current data',
-      remedies: ['Continue only if newer data is not needed'],
+      remedies: ['Continue only if you can afford to lose changes made since the last backup'],
     }),
     zh: (p) => ({
       what: '按要求不先做备份',
@@ -172,9 +172,9 @@ export const backupProblems = {
     en: (p) => ({
       what: 'The backup was saved, but its test restore has not succeeded',
       found: `${p.name} has valid checksums, but no test etcd has been started from it`,
-      expected: 'a backup that is known to restore',
+      expected: 'a backup that has passed a test restore',
       remedies: [
-        'Free disk space and memory on the master, and back up again',
+        'Free up disk space and memory on the master, and back up again',
         {
           cli: 'To continue an operation without a tested backup: barque resume --skip-backup',
           ui: 'To continue an operation without a tested backup, skip the test',
@@ -197,7 +197,7 @@ export const backupProblems = {
   'backup.unreadable': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The backup could not be read back from the disk of this machine',
+      what: 'The backup could not be read back from this machine’s disk',
       found: `${p.path} differed from the written data, and was deleted`,
       expected: 'a file that can be decrypted and has a valid checksum',
       remedies: ['Check the disk that holds the workspace, and back up again'],

@@ -215,15 +215,20 @@ function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], w
   const stoppedHosts = [...new Set(hosts('reboot', 'unplug'))].join(', ');
   return [
     {
-      en: `Each fault lasts ${seconds} s. A timer on its host heals it, even if Barque is killed or this computer is lost.`,
+      en: `Each fault lasts ${seconds} s. A timer on the host reverts it, even if Barque is killed or this computer disconnects.`,
       zh: `每个故障持续 ${seconds} 秒，由所在主机上的定时器自动恢复，即使 Barque 被终止或本机失联也是如此。`,
     },
     {
-      en: `Budgets: ${budget.apiSeconds} s for the API, ${budget.workloadSeconds} s for DNS, Services and the pod network.`,
+      en: `Downtime budgets: ${budget.apiSeconds} s for the API, ${budget.workloadSeconds} s for DNS, Services and the pod network.`,
       zh: `中断上限：API ${budget.apiSeconds} 秒；DNS、Service 和 Pod 网络 ${budget.workloadSeconds} 秒。`,
     },
     ...(hosts('master-network', 'backend-network').length > 0
-      ? [{ en: 'Pods on an isolated master are unreachable meanwhile.', zh: '被隔离的 master 上的 Pod 在此期间无法访问。' }]
+      ? [
+          {
+            en: 'Pods on an isolated master are unreachable for the duration of the fault.',
+            zh: '被隔离的 master 上的 Pod 在此期间无法访问。',
+          },
+        ]
       : []),
     ...(worker && hosts('worker-network').length > 0
       ? [

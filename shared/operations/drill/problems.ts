@@ -11,10 +11,10 @@ export const drillProblems = {
   'drill.practice': kind<None>({
     retry: false,
     en: () => ({
-      what: 'A practice cluster has no failover drill',
+      what: 'The failover drill is not available on a practice cluster',
       found: 'simulated hosts, which have no traffic to measure',
       expected: 'a cluster on real hosts',
-      remedies: ['To see how Barque handles a lost master, use the exercise of that name'],
+      remedies: ['To see how Barque handles a lost master, run the corresponding practice exercise'],
     }),
     zh: () => ({
       what: '演练集群无法进行故障切换测试',
@@ -28,7 +28,7 @@ export const drillProblems = {
     en: (p) => ({
       what: 'The chosen faults do not apply to this cluster',
       found: list(p.faults) || 'no fault',
-      expected: `some of ${list(p.possible)}`,
+      expected: `one or more of ${list(p.possible)}`,
       remedies: ['Use a listed fault'],
     }),
     zh: (p) => ({
@@ -41,13 +41,13 @@ export const drillProblems = {
   'drill.too-few-masters': kind<{ masters: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Not highly available: etcd loses its quorum with any master',
+      what: 'Not highly available: etcd loses quorum if any master fails',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
       expected: 'three or more; no fault was injected',
       remedies: ['Add masters'],
     }),
     zh: (p) => ({
-      what: '不具备高可用：任一 master 故障都会使 etcd 失去多数',
+      what: '不具备高可用：任一 master 故障都会使 etcd 失去法定人数',
       found: `${p.masters} 台 master`,
       expected: '至少三台；未注入任何故障',
       remedies: ['请添加 master'],
@@ -74,7 +74,7 @@ export const drillProblems = {
       what: 'The cluster may not survive another fault',
       found: 'a node, an API server or an etcd member that is unreachable or unhealthy',
       expected: 'a healthy cluster; no fault was injected',
-      remedies: ['Fix the problems in the cluster status'],
+      remedies: ['Fix the problems shown in the cluster status'],
     }),
     zh: () => ({
       what: '集群可能无法再承受故障',
@@ -105,8 +105,8 @@ export const drillProblems = {
     retry: true,
     en: (p) => ({
       what: `Not highly available: ${p.client} depends on one master`,
-      found: `the address of ${p.master} as the server in its kubeconfig`,
-      expected: "the cluster's endpoint; no fault was injected",
+      found: `its kubeconfig points to the address of ${p.master}`,
+      expected: 'the cluster’s API endpoint; no fault was injected',
       remedies: [
         `Correct the server in ${p.client === 'kubelet' ? '/etc/kubernetes/kubelet.conf' : 'the ConfigMap kube-proxy'}, and restart ${p.client}`,
       ],
@@ -123,10 +123,10 @@ export const drillProblems = {
   'drill.fault-active': kind<None>({
     retry: true,
     en: () => ({
-      what: 'A fault of an earlier drill has not healed yet',
+      what: 'A fault from an earlier drill has not been reverted yet',
       found: '/run/barque/fault',
       expected: 'one fault at a time',
-      remedies: ['Wait for its timer, or heal it now, as root on the host: sh /run/barque/fault/heal'],
+      remedies: ['Wait for it to be reverted automatically, or run as root on the host: sh /run/barque/fault/heal'],
     }),
     zh: () => ({
       what: '上一次测试的故障尚未恢复',
@@ -138,10 +138,10 @@ export const drillProblems = {
   'drill.cannot-isolate': kind<None>({
     retry: false,
     en: () => ({
-      what: "The host's network cannot be cut safely",
+      what: 'The host cannot be safely isolated from the network',
       found: 'existing IPsec policies, or no ip xfrm',
-      expected: 'an empty list from: ip xfrm policy list',
-      remedies: ['Choose the other faults, and reboot or unplug a host instead'],
+      expected: 'no output from `ip xfrm policy list`',
+      remedies: ['Deselect the network faults, and use the reboot or unplug fault instead'],
     }),
     zh: () => ({
       what: '无法安全地隔离该主机的网络',
@@ -153,10 +153,10 @@ export const drillProblems = {
   'drill.no-test-image': kind<None>({
     retry: false,
     en: () => ({
-      what: 'The test Service and pod-to-pod traffic are not measured',
+      what: 'The test Service and pod-to-pod traffic will not be measured',
       found: 'no busybox image on the host',
-      expected: 'the image that came with the bundle',
-      remedies: ['Import it again from the bundle, or name Services of your own to measure'],
+      expected: 'the busybox image from the bundle',
+      remedies: ['Import it again from the bundle, or specify your own Services to monitor'],
     }),
     zh: () => ({
       what: '不测量测试 Service 和 Pod 间通信',
@@ -168,9 +168,9 @@ export const drillProblems = {
   'drill.probe-failed': kind<{ probe: string }>({
     retry: true,
     en: (p) => ({
-      what: `A probe does not work: ${probeName(p.probe, 'en')}`,
-      found: 'requests that fail without any fault, or cannot be sent',
-      expected: 'a working probe, which the drill needs to measure',
+      what: `A probe is failing: ${probeName(p.probe, 'en')}`,
+      found: 'requests fail even before a fault is injected, or cannot be sent',
+      expected: 'a working probe, to measure downtime',
       remedies: ["The probes go through SSH: set AllowTcpForwarding yes in the node's sshd_config", 'Verify the cluster'],
     }),
     zh: (p) => ({
@@ -184,7 +184,7 @@ export const drillProblems = {
     retry: true,
     en: (p) => ({
       what: `The fault was not injected: ${faultName(p.fault, 'en')}`,
-      found: 'no such process, a command that failed, or a host that stayed up',
+      found: 'the process was not found, the command failed, or the host stayed up',
       expected: 'a fault that takes effect',
       remedies: ["Check the cluster's status, and start the drill again"],
     }),
@@ -198,9 +198,9 @@ export const drillProblems = {
   'drill.split-brain': kind<{ fault: string; holders: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Not highly available: several hosts took the VIP',
+      what: 'Not highly available: several hosts hold the VIP (split brain)',
       found: `${faultName(p.fault, 'en')}: the VIP on ${list(p.holders)}`,
-      expected: 'exactly one holder',
+      expected: 'exactly one host holding the VIP',
       remedies: [
         'Allow VRRP (IP protocol 112) between these hosts in both directions. Each keeps the VIP until VRRP gets through',
       ],
@@ -216,9 +216,9 @@ export const drillProblems = {
     retry: false,
     en: (p) => ({
       what: 'Not highly available: no master took over the VIP',
-      found: `${faultName(p.fault, 'en')}: no holder`,
-      expected: 'exactly one holder',
-      remedies: ["Read Keepalived's log on the other masters"],
+      found: `${faultName(p.fault, 'en')}: no host held the VIP`,
+      expected: 'exactly one host holding the VIP',
+      remedies: ["Check Keepalived's log on the other masters"],
     }),
     zh: (p) => ({
       what: '不具备高可用：没有 master 接管虚拟 IP',
@@ -230,10 +230,10 @@ export const drillProblems = {
   'drill.no-health-check': kind<{ fault: string; failed: number; sent: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Not highly available: the load balancer keeps using a failed master',
-      found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed, until the fault healed`,
+      what: 'Not highly available: the load balancer keeps sending traffic to a failed master',
+      found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed, until the fault was reverted`,
       expected: 'no new connection to a master that is not ready',
-      remedies: ['Give the load balancer a health check: GET /readyz over HTTPS, every second'],
+      remedies: ['Configure a health check on the load balancer: GET /readyz over HTTPS, every second'],
     }),
     zh: (p) => ({
       what: '不具备高可用：负载均衡仍在使用故障的 master',
@@ -245,7 +245,7 @@ export const drillProblems = {
   'drill.keeps-failing': kind<{ fault: string; failed: number; sent: number }>({
     retry: true,
     en: (p) => ({
-      what: 'API requests still failed after the downtime budget expired',
+      what: 'API requests were still failing after the downtime budget was exceeded',
       found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed or took more than 2 s`,
       expected: 'enough capacity to lose one master',
       remedies: ["Check the remaining masters' CPU load and etcd's disk latency"],
@@ -260,11 +260,11 @@ export const drillProblems = {
   'drill.stale-connections': kind<OverBudget>({
     retry: false,
     en: (p) => ({
-      what: 'Connections to a failed master stay open, and kubelets wait on them',
-      found: `${faultName(p.fault, 'en')}: ${p.seconds} s without an answer on a reused connection`,
+      what: 'Connections to a failed master stay open, and kubelets hang on them',
+      found: `${faultName(p.fault, 'en')}: ${p.seconds} s without a response on a reused connection`,
       expected: `${p.budget} s at most`,
       remedies: [
-        'Have the load balancer close the connections of a backend that is down (HAProxy: on-marked-down shutdown-sessions)',
+        'Configure the load balancer to close the connections of a backend that is down (HAProxy: on-marked-down shutdown-sessions)',
       ],
     }),
     zh: (p) => ({
@@ -277,12 +277,12 @@ export const drillProblems = {
   'drill.over-budget': kind<OverBudget>({
     retry: true,
     en: (p) => ({
-      what: `An outage exceeded its budget: ${probeName(p.probe, 'en')}`,
+      what: `An outage exceeded its downtime budget: ${probeName(p.probe, 'en')}`,
       found: `${faultName(p.fault, 'en')}: ${p.seconds} s without a successful request`,
       expected: `${p.budget} s at most`,
       remedies: [
-        'A Service needs replicas on several nodes. For the API, check whether the switches accept gratuitous ARP, and the load of the masters',
-        'If this outage is acceptable, raise the budget under drill in the spec',
+        'A Service needs replicas on several nodes. For the API, check whether the switches accept gratuitous ARP, and check the masters’ load',
+        'If this outage is acceptable, raise the budget under `drill` in the spec',
       ],
     }),
     zh: (p) => ({

@@ -15,7 +15,7 @@ export const faultStep = (fault: FaultName): StepKind => ({
   typicalMs: 24_000,
 });
 
-export const healFault: StepKind = { title: 'heal-fault', label: { en: 'heal the fault', zh: '恢复故障' } };
+export const healFault: StepKind = { title: 'heal-fault', label: { en: 'revert the fault', zh: '恢复故障' } };
 
 export const deleteTestPods: StepKind = {
   title: 'delete-drill-pods',

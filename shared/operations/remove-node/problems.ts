@@ -8,7 +8,7 @@ export const removeNodeProblems = {
       what: 'This node is not in the cluster',
       found: p.node,
       expected: `one of ${list(p.nodes)}`,
-      remedies: ['Use its name in the spec'],
+      remedies: ['Use the node’s name from the spec'],
     }),
     zh: (p) => ({
       what: '集群中没有这个节点',
@@ -38,13 +38,13 @@ export const removeNodeProblems = {
     retry: true,
     en: () => ({
       what: 'The host is unreachable, so it cannot be cleaned',
-      found: 'no connection',
+      found: 'no SSH connection',
       expected: 'a reachable host',
       remedies: [
         'Start the host again, then remove the node',
         {
-          cli: 'If it is lost permanently: barque node remove --gone removes the node without contacting its host',
-          ui: 'If it is lost permanently, remove the node while the page “Nodes” shows it as Unreachable',
+          cli: 'If it is permanently lost, `barque node remove --gone` removes the node without contacting the host',
+          ui: 'If it is permanently lost, remove the node while the “Nodes” page shows it as Unreachable',
         },
       ],
     }),
@@ -65,13 +65,13 @@ export const removeNodeProblems = {
   'leave.answers': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The host is not lost: it is reachable and has cluster files',
+      what: 'The host is not lost: it is reachable and still has the cluster’s files',
       found: 'a reachable host with cluster files',
       expected: 'a permanently lost or newly installed host',
       remedies: [
         {
           cli: 'To remove the node: barque node remove without --gone. This drains the node and cleans its host',
-          ui: 'To remove the node, check the status again first: the node is then drained, and its host cleaned',
+          ui: 'To remove the node, refresh the status first: the node is then drained and its host cleaned',
         },
         'To replace it: power off the old machine, or remove the node first',
       ],
@@ -94,7 +94,7 @@ export const removeNodeProblems = {
     en: () => ({
       what: 'The node is still Ready in Kubernetes, so its host is not gone',
       found: 'Ready',
-      expected: 'not Ready, a minute after the host was powered off',
+      expected: 'NotReady, about a minute after the host is powered off',
       remedies: ['Power off the old host, wait a minute, and try again'],
     }),
     zh: () => ({
@@ -114,8 +114,8 @@ export const removeNodeProblems = {
       remedies: [
         'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
         {
-          cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with its node entry in the spec',
-          ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add its row again: the page “Review changes” then offers to clean it',
+          cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with a spec that still lists the node',
+          ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add the node to the list again: the “Review changes” page then offers to clean it',
         },
       ],
     }),
@@ -143,7 +143,7 @@ export const removeNodeProblems = {
         'Fix the problems above, or choose another host, and replace the node again',
         {
           cli: 'Or remove the lost node now (barque node remove --gone), finish any upgrade, and add the host with barque apply',
-          ui: 'Or remove the lost node now, finish any upgrade, and add the host then',
+          ui: 'Or remove the lost node now, finish any upgrade, and then add the host',
         },
       ],
     }),
@@ -169,10 +169,10 @@ export const removeNodeProblems = {
       expected: 'at least one, and always a quorum of etcd members',
       remedies: [
         'Remove one master at a time, with all others healthy',
-        'Recover the missing masters, or add one first',
+        'Recover the missing masters, or add a master first',
         {
           cli: 'To delete the whole cluster: barque reset --all',
-          ui: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
+          ui: 'To delete the whole cluster, use “Delete this cluster” on the “Overview” page',
         },
       ],
     }),
@@ -193,7 +193,7 @@ export const removeNodeProblems = {
     en: (p) => ({
       what: 'Your load balancer may still send requests to this master',
       found: `${p.balancer} routes to ${p.address}`,
-      expected: 'only remaining masters',
+      expected: 'only the remaining masters in the backend pool',
       remedies: [`Remove ${p.address} from the load balancer before you start`],
     }),
     zh: (p) => ({
@@ -223,11 +223,11 @@ export const removeNodeProblems = {
     en: (p) => ({
       what: 'Cannot determine the impact of draining the node',
       found: `the API server did not list ${list(p.kinds)}`,
-      expected: 'its pods, their disruption budgets and its volumes; nothing was changed',
+      expected: 'a list of its pods, their PodDisruptionBudgets and its volumes; nothing was changed',
       remedies: [
         {
           cli: 'Check the API servers with barque status, and try again',
-          ui: 'Check the API servers on the page “Overview”, and try again',
+          ui: 'Check the API servers on the “Overview” page, and try again',
         },
       ],
     }),

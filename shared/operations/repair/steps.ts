@@ -19,12 +19,12 @@ export const returnRepaired: StepKind = {
 
 export const retireMember: StepKind = {
   title: 'repair-etcd-stop',
-  label: { en: 'stop the damaged etcd member, and keep its data', zh: '停止损坏的 etcd 成员并保留其数据' },
+  label: { en: 'stop the damaged etcd member and keep its data', zh: '停止损坏的 etcd 成员并保留其数据' },
 };
 
 export const replaceMember: StepKind = {
   title: 'repair-etcd-add',
-  label: { en: 'add the etcd member again, as a learner', zh: '以 learner 身份重新添加 etcd 成员' },
+  label: { en: 're-add the etcd member as a learner', zh: '以 learner 身份重新添加 etcd 成员' },
 };
 
 export const startMember: StepKind = {
@@ -49,5 +49,5 @@ export const repairAddOns: StepKind = {
 
 export const clearRepair: StepKind = {
   title: 'repair-clear',
-  label: { en: "remove the repair's work files", zh: '清理修复的工作文件' },
+  label: { en: 'remove temporary repair files', zh: '清理修复的工作文件' },
 };

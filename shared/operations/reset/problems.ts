@@ -7,15 +7,15 @@ export const resetProblems = {
     en: () => ({
       what: 'The host is part of a cluster',
       found: 'a node of the cluster',
-      expected: 'a host that the cluster does not need',
+      expected: 'a host that is no longer a cluster member',
       remedies: [
         {
           cli: 'Remove the node: barque node remove. This drains it and cleans the host',
-          ui: 'Remove the node on the page “Nodes”. This drains it and cleans the host',
+          ui: 'Remove the node on the “Nodes” page. This drains it and cleans the host',
         },
         {
           cli: 'To delete the whole cluster: barque reset --all',
-          ui: 'To delete the whole cluster, use “Delete this cluster” on the page “Overview”',
+          ui: 'To delete the whole cluster, use “Delete this cluster” on the “Overview” page',
         },
       ],
     }),
@@ -33,15 +33,15 @@ export const resetProblems = {
   'reset.not-named': kind<{ typed: string; name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'All data of the cluster would be deleted, and its name was not confirmed',
-      found: p.typed === '' ? 'no name' : p.typed,
+      what: 'Deleting the cluster and all its data requires confirming its name',
+      found: p.typed === '' ? 'no name entered' : p.typed,
       expected: p.name,
       remedies: [
         {
           cli: 'Type the cluster’s name exactly, or add --confirm NAME to the command',
           ui: 'Type the cluster’s name exactly',
         },
-        'Make a backup first: deleted data cannot be recovered',
+        'Take a backup first: deleted data cannot be recovered',
       ],
     }),
     zh: (p) => ({
@@ -58,9 +58,9 @@ export const resetProblems = {
     retry: true,
     en: () => ({
       what: 'The host is unreachable and will not be changed',
-      found: 'no connection',
+      found: 'no SSH connection',
       expected: 'a reachable host',
-      remedies: ['Start it again, then reset it', 'Or reinstall its system before you use it again'],
+      remedies: ['Make it reachable, then reset it', 'Or reinstall its OS before you use it again'],
     }),
     zh: () => ({
       what: '主机无应答，保持原样',
@@ -73,9 +73,9 @@ export const resetProblems = {
   'reset.not-ours': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The host belongs to another cluster, and is not cleaned',
-      found: `no marker of this cluster, and files of another one: ${list(p.paths)}`,
-      expected: 'a host that this workspace has deployed to',
+      what: 'The host belongs to another cluster, and will not be cleaned',
+      found: `the host lacks this cluster’s ID and has another cluster’s files: ${list(p.paths)}`,
+      expected: 'a host that was deployed from this workspace',
       remedies: ['Check the address of this node in the spec'],
     }),
     zh: (p) => ({
@@ -88,9 +88,10 @@ export const resetProblems = {
   'clean.deletes': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'These paths will be deleted, with everything below them',
+      what: 'These paths and their contents will be deleted',
       found: list(p.paths, ' '),
-      expected: 'only files of Barque or Kubernetes. Units and CNI plugins are removed too, and replaced files are restored',
+      expected:
+        'only files created by Barque or Kubernetes. Their systemd units and CNI plugins are removed too, and replaced files are restored',
       remedies: ['Move your own files out of these paths'],
     }),
     zh: (p) => ({
@@ -105,8 +106,8 @@ export const resetProblems = {
     en: (p) => ({
       what: 'The scheduled backups stay on the host',
       found: `they are moved to ${p.path}`,
-      expected: 'snapshots of etcd, which are not encrypted and hold the Secrets of the cluster',
-      remedies: ['Copy them to a safe place or delete them, before the host is used for something else'],
+      expected: 'etcd snapshots, which are unencrypted and contain the cluster’s Secrets',
+      remedies: ['Copy them to a safe place or delete them before the host is reused'],
     }),
     zh: (p) => ({
       what: '定时备份会保留在主机上',

@@ -5,10 +5,10 @@ export const restoreProblems = {
   'restore.unknown-backup': kind<{ name: string; known: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'This backup does not exist in the workspace',
-      found: p.known.length === 0 ? 'no backup at all' : `these: ${list(p.known)}`,
-      expected: `a finished backup named ${p.name}`,
-      remedies: ['Choose an existing backup', 'Put the folder of the backup back into `backups` in the workspace'],
+      what: 'Backup not found in the workspace',
+      found: p.known.length === 0 ? 'no backups' : `available backups: ${list(p.known)}`,
+      expected: `a completed backup named ${p.name}`,
+      remedies: ['Choose an existing backup', 'Move the backup’s folder back into the workspace’s `backups` folder'],
     }),
     zh: (p) => ({
       what: '工作区中没有这个备份',
@@ -21,8 +21,8 @@ export const restoreProblems = {
   'restore.not-named': kind<{ typed: string; name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Everything written to the cluster since the backup would be lost, and its name was not confirmed',
-      found: p.typed === '' ? 'no name' : p.typed,
+      what: 'A restore discards all changes since the backup, and requires confirming the cluster’s name',
+      found: p.typed === '' ? 'no name entered' : p.typed,
       expected: p.name,
       remedies: [
         {
@@ -56,10 +56,10 @@ export const restoreProblems = {
   'restore.other-settings': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The data of this backup does not fit the cluster, which was re-created with other settings',
-      found: `different since the backup: ${list(p.paths)}`,
+      what: 'This backup is incompatible with the cluster, which was recreated with different settings',
+      found: `changed since the backup: ${list(p.paths)}`,
       expected: 'the settings that the cluster had at the time of the backup',
-      remedies: ['Reset the hosts, deploy the cluster with the former settings, and restore then', 'Choose a later backup'],
+      remedies: ['Reset the hosts, deploy the cluster with the previous settings, then restore', 'Choose a later backup'],
     }),
     zh: (p) => ({
       what: '集群重建时更改了设置，与该备份的数据不匹配',
@@ -71,10 +71,10 @@ export const restoreProblems = {
   'restore.newer-version': kind<{ part: string; backup: string; runs: string }>({
     retry: false,
     en: ({ part: component, backup: backupVersion, runs: runningVersion }) => ({
-      what: `The backup has the data of a newer minor version of ${component} than the cluster runs`,
+      what: `The backup is from a newer minor version of ${component} than the cluster runs`,
       found: `${backupVersion} in the backup`,
-      expected: `the minor version of ${runningVersion}`,
-      remedies: ['Choose an earlier backup', 'Or upgrade the cluster first, and restore then'],
+      expected: `the same minor version as ${runningVersion}`,
+      remedies: ['Choose an earlier backup', 'Or upgrade the cluster first, then restore'],
     }),
     zh: ({ part: component, backup: backupVersion, runs: runningVersion }) => ({
       what: `备份中的数据来自比集群更新的 ${component} 次版本`,
@@ -86,13 +86,13 @@ export const restoreProblems = {
   'restore.older-version': kind<{ name: string; backup: string; runs: string }>({
     retry: false,
     en: ({ name, backup: backupVersion, runs: runningVersion }) => ({
-      what: 'The backup is from before an upgrade to another minor version, and a restore does not downgrade the cluster',
+      what: 'The backup predates a minor version upgrade, and a restore does not downgrade the cluster',
       found: `Kubernetes ${backupVersion} in the backup`,
-      expected: `the minor version of ${runningVersion}`,
+      expected: `the same minor version as ${runningVersion}`,
       remedies: [
         'Choose a backup from after the upgrade',
         {
-          cli: `To roll back, add the bundle of ${backupVersion} too: barque restore ${name} -b BUNDLE`,
+          cli: `To roll back, also pass the bundle for ${backupVersion}: barque restore ${name} -b BUNDLE`,
           ui: `To roll back to ${backupVersion}: delete the cluster, deploy it with the bundle of that version, then restore this backup`,
         },
       ],
@@ -113,10 +113,13 @@ export const restoreProblems = {
   'restore.other-bundle': kind<{ backup: string; bundle: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle and the backup differ in minor version',
+      what: 'The bundle and the backup have different Kubernetes minor versions',
       found: `${p.bundle} in the bundle`,
-      expected: `the minor version of ${p.backup}; nothing was changed`,
-      remedies: ['Use the bundle that the cluster had at the time of the backup', 'Or choose the first backup of the upgrade'],
+      expected: `the same minor version as ${p.backup}; nothing was changed`,
+      remedies: [
+        'Use the bundle that the cluster had at the time of the backup',
+        'Or choose the backup taken at the start of the upgrade',
+      ],
     }),
     zh: (p) => ({
       what: '离线包与备份的次版本不同',
@@ -130,10 +133,10 @@ export const restoreProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: `Rollback to ${p.version} takes three runs: a reset of all hosts, a deployment, and the restore of ${p.name}`,
+      what: `Rolling back to ${p.version} has three stages: reset all hosts, redeploy, and restore ${p.name}`,
       found:
-        'All pods are down until the end. Kubernetes changes since the backup are lost, and so are images that are not in the bundle',
-      expected: 'The hosts are reachable; bundle and backup are intact',
+        'All pods are down until it completes. Kubernetes changes since the backup are lost, and so are images that are not in the bundle',
+      expected: 'The hosts are reachable, and the bundle and the backup are intact',
       remedies: [
         'After an interruption, run the same command again',
         'Afterwards set kubernetes.version in your own copy of the spec',
@@ -151,7 +154,7 @@ export const restoreProblems = {
     isNotice: true,
     en: ({ backup: backupVersion, runs: runningVersion }) => ({
       what: 'A restore reverts data, not an upgrade',
-      found: `The backup is of Kubernetes ${backupVersion}, and the control plane stays at ${runningVersion}`,
+      found: `The backup is from Kubernetes ${backupVersion}, and the control plane stays at ${runningVersion}`,
       expected: 'kube-proxy, CoreDNS and the add-ons return to the versions in the backup',
       remedies: [
         'Afterwards run the upgrade again with its bundle: it skips finished steps',
@@ -174,12 +177,12 @@ export const restoreProblems = {
   'restore.encrypted': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The cluster could not read the Secrets in this backup',
-      found: 'they are encrypted, and not every API server is known to use the key now',
+      what: 'The cluster would be unable to decrypt the Secrets in this backup',
+      found: 'they are encrypted, and Barque cannot confirm that every API server currently uses the key',
       expected: 'strict hardening, as at the time of the backup',
       remedies: [
-        'Apply the strict `hardening` first, and restore then',
-        'If the cluster does not work any more: reset the hosts, deploy it with strict hardening, and restore then',
+        'Apply the strict `hardening` first, then restore',
+        'If the cluster no longer works: reset the hosts, deploy it with strict hardening, then restore',
       ],
     }),
     zh: () => ({
@@ -194,10 +197,10 @@ export const restoreProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'The backup is from before the cluster was re-created',
-      found: 'the current cluster has other data',
-      expected: 'the former cluster is restored on the current hosts, and all current cluster data is lost',
-      remedies: ['Continue if the former cluster is lost'],
+      what: 'The backup was taken before the cluster was recreated',
+      found: 'the current cluster has different data',
+      expected: 'the previous cluster is restored onto the current hosts, and all current cluster data is lost',
+      remedies: ['Continue only if the previous cluster is lost'],
     }),
     zh: () => ({
       what: '该备份早于集群重建',
@@ -209,10 +212,10 @@ export const restoreProblems = {
   'restore.member-missing': kind<{ addresses: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A master of the interrupted restore is missing',
-      found: `unreachable, or without its certificates: ${list(p.addresses)}`,
-      expected: 'the same masters as at the beginning, because the restored members of etcd expect each other',
-      remedies: ['Start it again, and resume', 'Or begin a new restore with the available masters'],
+      what: 'A master that took part in the interrupted restore is unavailable',
+      found: `unreachable, or missing its certificates: ${list(p.addresses)}`,
+      expected: 'the same masters as when the restore began, because the restored etcd members depend on each other',
+      remedies: ['Bring the master back, and resume', 'Or start a new restore with the available masters'],
     }),
     zh: (p) => ({
       what: '缺少开始恢复时参与的 master',
@@ -225,12 +228,12 @@ export const restoreProblems = {
     retry: false,
     en: () => ({
       what: 'There is no master to restore the data to',
-      found: 'every master is missing, or has no trace of the cluster',
-      expected: 'one master with its certificates and its kubelet, with or without the data of etcd',
+      found: 'every master is unreachable, or has none of the cluster’s files',
+      expected: 'one master with its certificates and its kubelet, with or without etcd data',
       remedies: [
         'Start one of the masters again',
         'If a disk is not mounted, mount it',
-        'If all masters are lost: reset the remaining hosts, deploy the cluster again from this workspace, and restore the backup then',
+        'If all masters are lost: reset the remaining hosts, deploy the cluster again from this workspace, then restore the backup',
       ],
     }),
     zh: () => ({
@@ -247,10 +250,10 @@ export const restoreProblems = {
   'restore.no-etcdutl': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The master is missing the binary that restores etcd',
-      found: `no ${p.path}: the cluster was made by an earlier Barque`,
+      what: 'The master lacks etcdutl, which is needed to restore etcd',
+      found: `${p.path} does not exist: the cluster was created by an earlier version of Barque`,
       expected: 'etcdutl of the running etcd version; nothing was started',
-      remedies: [`Copy it there: it is in etcd's release archive beside etcdctl, and in the image of etcd`],
+      remedies: ['Copy etcdutl to that path, from etcd’s release archive or the etcd image'],
     }),
     zh: (p) => ({
       what: 'master 上缺少恢复 etcd 的程序',
@@ -262,9 +265,9 @@ export const restoreProblems = {
   'restore.no-key': kind<{ name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The backup cannot be opened',
-      found: `the vault has no key that opens ${p.name}, or the file was changed`,
-      expected: 'the vault that the workspace had when the backup was made, and the file as it was written',
+      what: 'The backup cannot be decrypted',
+      found: `the vault has no key that decrypts ${p.name}, or the file was changed`,
+      expected: 'the vault from the time of the backup, and an unmodified backup file',
       remedies: ['Restore `vault.json` from a copy of the workspace', 'Choose another backup'],
     }),
     zh: (p) => ({
@@ -290,10 +293,10 @@ export const restoreProblems = {
       },
       found:
         'Objects created or changed since then are lost, pods started since then are stopped, and deleted objects come back. Data in volumes is not changed' +
-        (joinedNodes.length === 0 ? '' : `; joined since, and registered again: ${list(joinedNodes)}`) +
-        (removedNodes.length === 0 ? '' : `; removed since, and not brought back: ${list(removedNodes)}`),
-      expected: 'The API is unavailable until all etcd members agree; containers on the nodes keep running',
-      remedies: [`The current data is kept on each master, to be removed by hand: ${list(previousDataPaths)}`],
+        (joinedNodes.length === 0 ? '' : `; nodes that joined after the backup and will re-register: ${list(joinedNodes)}`) +
+        (removedNodes.length === 0 ? '' : `; nodes that were removed after the backup and stay removed: ${list(removedNodes)}`),
+      expected: 'The API is unavailable until all etcd members are restored; containers on the nodes keep running',
+      remedies: [`The current etcd data is kept on each master until you delete it: ${list(previousDataPaths)}`],
     }),
     zh: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
       what: { cli: `Kubernetes 中的全部内容将回到 ${backupTime} 的状态`, ui: 'Kubernetes 中的全部内容将回到备份时的状态' },
@@ -310,13 +313,13 @@ export const restoreProblems = {
     retry: true,
     isNotice: true,
     en: () => ({
-      what: 'This master is skipped',
+      what: 'This master is excluded from the restore',
       found: 'the host is unreachable, or has no cluster files',
       expected: 'the other masters start without it; its old etcd member cannot rejoin',
       remedies: [
-        'If possible, bring it back first, and start again',
-        'Otherwise keep it off the network until it was replaced or removed: with other skipped masters it could continue as the former cluster',
-        'After the restore, replace the skipped masters',
+        'If possible, bring it back first, and start the restore again',
+        'Otherwise keep it off the network until it is replaced or removed: together with other excluded masters it could keep running the old cluster',
+        'After the restore, replace the excluded masters',
       ],
     }),
     zh: () => ({
@@ -334,9 +337,9 @@ export const restoreProblems = {
     retry: true,
     en: () => ({
       what: 'A master excluded from the restore may still be running',
-      found: 'it is Ready, or its etcd member answers or could not be queried',
-      expected: 'every master restored or powered off: otherwise a second cluster runs with other data (split brain)',
-      remedies: ['Restore SSH access to it, and begin a new restore', 'Or switch it off, wait a minute, and try again'],
+      found: 'it is Ready, or its etcd member responds or could not be queried',
+      expected: 'every master restored or powered off: otherwise a second cluster runs with different data (split brain)',
+      remedies: ['Restore SSH access to it, and start a new restore', 'Or power it off, wait a minute, and try again'],
     }),
     zh: () => ({
       what: '有一台无法参与恢复的 master 可能仍在运行',
@@ -348,12 +351,12 @@ export const restoreProblems = {
   'restore.other-key': kind<{ needed: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The Secrets in this backup are encrypted with another key than the masters have',
+      what: 'The Secrets in this backup are encrypted with a different key than the masters use',
       found: `the fingerprint ${p.found} on the masters`,
       expected: `the fingerprint ${p.needed}`,
       remedies: [
         'Choose a later backup',
-        'Or reset the hosts, deploy with strict hardening from a workspace whose vault is from the time of the backup, and restore then',
+        'Or reset the hosts, deploy with strict hardening from a workspace whose vault is from the time of the backup, then restore',
       ],
     }),
     zh: (p) => ({

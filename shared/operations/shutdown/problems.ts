@@ -5,14 +5,14 @@ export const shutdownProblems = {
   'shut-down.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'This host is unreachable, so nothing is stopped on it',
-      found: 'no connection',
-      expected: 'a reachable host, unless off',
+      what: 'This host is unreachable, so it will not be shut down',
+      found: 'no SSH connection',
+      expected: 'a host that is reachable or already off',
       remedies: [
-        'If it is off, there is nothing to do',
+        'If it is already off, no action is needed',
         {
-          cli: 'If it is on, connect it and run barque shutdown again, or stop it by hand: see shutdown.en.md in the workspace',
-          ui: 'If it is on, connect it and shut down again, or stop it by hand: see shutdown.en.md among the exported files',
+          cli: 'If it is running, make it reachable and run barque shutdown again, or stop it manually: see shutdown.en.md in the workspace',
+          ui: 'If it is running, make it reachable and shut down again, or stop it manually: see shutdown.en.md among the exported files',
         },
       ],
     }),

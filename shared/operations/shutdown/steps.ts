@@ -6,7 +6,7 @@ export const stopWorkloads: StepKind = {
   title: 'stop-workloads',
   label: { en: 'stop the workloads', zh: '停止业务 Pod' },
   skipWarning: {
-    en: 'Pods that still run are killed when the host powers off, maybe before they have saved their data.',
+    en: 'Pods that are still running are killed when the host powers off, possibly before they have saved their data.',
     zh: '仍在运行的 Pod 会随主机关机一起终止，可能来不及保存数据。',
   },
 };
@@ -15,14 +15,14 @@ export const stopSystemPods: StepKind = {
   title: 'stop-system-pods',
   label: { en: 'stop the control plane and the system pods', zh: '停止控制平面和系统 Pod' },
   skipWarning: {
-    en: 'System pods keep running until the host is switched off.',
+    en: 'System pods keep running until the host is powered off.',
     zh: 'Kubernetes 自身的 Pod 会继续运行，直到主机关机。',
   },
 };
 
 export const checkEtcdConsistency: StepKind = {
   title: 'etcd-level',
-  label: { en: 'test: all etcd members have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  label: { en: 'verify: all etcd members have the same data', zh: '验证：所有 etcd 成员数据一致' },
   skipWarning: notVerified('all etcd members have the same data', '所有 etcd 成员数据一致'),
 };
 
@@ -33,5 +33,5 @@ export const stopEtcd: StepKind = {
 
 export const powerOff: StepKind = {
   title: 'power-off',
-  label: { en: 'switch the host off in a minute', zh: '一分钟后关闭主机' },
+  label: { en: 'schedule power-off in one minute', zh: '一分钟后关闭主机' },
 };

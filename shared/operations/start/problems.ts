@@ -5,14 +5,14 @@ export const startProblems = {
   'start.unreached': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'This host is unreachable, so nothing is started on it',
-      found: 'no connection',
+      what: 'This host is unreachable, so its services cannot be started',
+      found: 'no SSH connection',
       expected: 'a running host',
       remedies: [
-        'Switch it on: its services start automatically',
+        'Power it on: its services start automatically',
         {
-          cli: 'Then run barque start again, which tests the whole cluster',
-          ui: 'Then start the cluster again, which tests all of it',
+          cli: 'Then run barque start again to verify the whole cluster',
+          ui: 'Then start the cluster again to verify all nodes',
         },
       ],
     }),

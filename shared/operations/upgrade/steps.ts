@@ -4,9 +4,9 @@ const kind = (title: string, en: string, zh: string, typicalMs: number): StepKin
 
 export const stage = kind('stage-upgrade', 'import the new images', '导入新镜像', 30_000);
 export const upgradeControlPlane = kind('upgrade-control-plane', 'upgrade the control plane', '升级控制平面', 23_000);
-export const rollBack = kind('roll-back-control-plane', 'roll the control plane back', '回滚控制平面', 30_000);
+export const rollBack = kind('roll-back-control-plane', 'roll back the control plane', '回滚控制平面', 30_000);
 export const upgradeEtcd = kind('upgrade-etcd', 'upgrade the etcd member', '升级 etcd 成员', 16_000);
-export const rollBackEtcd = kind('roll-back-etcd', 'roll the etcd member back', '回滚 etcd 成员', 16_000);
+export const rollBackEtcd = kind('roll-back-etcd', 'roll back the etcd member', '回滚 etcd 成员', 16_000);
 export const startApiServer = kind('start-api-server', 'start the API server', '启动 API server', 8_000);
 export const restoreApiServer = kind('restore-api-server', 'start the API server again', '重新启动 API server', 300);
 export const upgradeNode = kind(
@@ -16,7 +16,7 @@ export const upgradeNode = kind(
   10_000,
 );
 export const upgradeAddOns = kind('upgrade-system-pods', 'upgrade kube-proxy and CoreDNS', '升级 kube-proxy 和 CoreDNS', 3_000);
-export const rollBackDns = kind('roll-back-coredns', 'roll CoreDNS back', '回滚 CoreDNS', 3_000);
-export const finish = kind('finish-upgrade', 'delete the files of the upgrade', '清理升级文件', 300);
+export const rollBackDns = kind('roll-back-coredns', 'roll back CoreDNS', '回滚 CoreDNS', 3_000);
+export const finish = kind('finish-upgrade', 'delete temporary upgrade files', '清理升级文件', 300);
 export const stageFiles = kind('stage-files', 'stage the new images and binaries', '预分发新的镜像和程序', 35_000);
 export const unstageFiles = kind('unstage-files', 'remove the staged images and binaries', '移除预分发的镜像和程序', 500);

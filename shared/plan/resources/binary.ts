@@ -21,9 +21,9 @@ export interface BinaryResource {
 
 export const binary: ResourceKind<BinaryResource> = {
   subject: ({ path }) => path,
-  label: { en: 'program', zh: '程序' },
+  label: { en: 'binary', zh: '程序' },
   format: ({ path, installed }) => `binary ${path} ${installed}`,
-  action: { en: 'installs programs', zh: '安装程序' },
-  undoHint: { en: 'Remove the programs.', zh: '删除程序。' },
+  action: { en: 'installs binaries', zh: '安装程序' },
+  undoHint: { en: 'Remove the binaries.', zh: '删除程序。' },
   shell: ({ path, blob }) => `install_program ${commandLine([path, blobFile(blob.digest), blob.compression])}`,
 };

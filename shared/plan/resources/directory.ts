@@ -13,6 +13,6 @@ export const directory: ResourceKind<DirectoryResource> = {
   label: { en: 'directory', zh: '目录' },
   format: ({ path, mode }) => `directory ${path} ${mode.toString(8)}`,
   action: { en: 'creates directories', zh: '创建目录' },
-  undoHint: { en: 'Remove the directories that are new and empty.', zh: '删除新建且为空的目录。' },
+  undoHint: { en: 'Remove the newly created directories if they are empty.', zh: '删除新建且为空的目录。' },
   shell: ({ path, mode }) => `mkdir -p ${quoted(path)}\nchmod ${mode.toString(8)} ${quoted(path)}`,
 };

@@ -54,7 +54,7 @@ export const drained: ResourceKind<DrainedResource> = {
   subject: ({ node }) => node,
   label: { en: 'drain of', zh: '排空节点' },
   format: ({ node }) => `node ${node} drained`,
-  action: { en: 'moves pods to other nodes', zh: '将 Pod 迁移到其他节点' },
+  action: { en: 'evicts pods from the node', zh: '将 Pod 迁移到其他节点' },
   undoHint: { en: 'kubectl uncordon makes the node schedulable again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
   chineseTerms: { pods: 'Pod', 'new pods': '新的 Pod', refused: '拒绝', accepted: '接受' },
   shell: (resource) =>

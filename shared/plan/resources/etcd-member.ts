@@ -26,7 +26,7 @@ export const etcdMember: ResourceKind<EtcdMemberResource> = {
   format: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
   action: { en: 'changes etcd membership', zh: '更改 etcd 成员' },
   undoHint: {
-    en: 'etcdctl member remove, on another master, for a member that was added; a removed member has to join again.',
+    en: 'For an added member, run etcdctl member remove on another master; a removed member must rejoin.',
     zh: '对新加入的成员，在另一台 master 上执行 etcdctl member remove；已移除的成员需重新加入。',
   },
   chineseTerms: {

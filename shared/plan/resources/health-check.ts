@@ -237,7 +237,7 @@ export const healthCheck: ResourceKind<HealthCheckResource> = {
   subject: (resource) => releasedCheckName(resource.check),
   label: { en: 'check', zh: '验证' },
   // the step's title says what is verified
-  action: { en: () => 'verifies that it works', zh: () => '验证可用' },
+  action: { en: () => 'runs a health check', zh: () => '验证可用' },
   isTest: true,
   chineseTerms: { check: '验证', 'not run yet': '本次运行尚未验证', passed: '通过' },
   shell: (resource) => manualCommand(resource.check),

@@ -51,7 +51,7 @@ export const labels: ResourceKind<LabelsResource> = {
       ...taints.map((taint) => `${taint.key}=${taint.value}:${taint.effect}`),
       ...[...unwanted.labels, ...unwanted.taints.map(taintName)].map((name) => `${name}-`),
     ].join(' '),
-  action: { en: 'sets labels and taints of nodes', zh: '设置节点的标签与污点' },
+  action: { en: 'sets node labels and taints', zh: '设置节点的标签与污点' },
   undoHint: {
     en: 'Restore old values with kubectl label and kubectl taint.',
     zh: '用 kubectl label 和 kubectl taint 恢复原有的标签与污点。',

@@ -18,7 +18,7 @@ export const packages: ResourceKind<PackagesResource> = {
   label: { en: 'packages', zh: '软件包' },
   format: ({ names }) => `packages ${names.join(' ')}`,
   action: {
-    en: 'installs missing OS packages, from files and without a repository',
+    en: 'installs missing OS packages from local files, without a repository',
     zh: '从文件安装尚未安装的操作系统软件包，不使用软件仓库',
   },
   undoHint: {

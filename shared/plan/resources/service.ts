@@ -31,7 +31,7 @@ export const service: ResourceKind<ServiceResource> = {
   label: { en: 'service', zh: '服务' },
   format: ({ unit, started }) => `service ${unit} ${started ? 'enabled and running' : 'enabled'}`,
   action: { en: 'enables and starts services', zh: '启用并启动服务' },
-  undoHint: { en: 'systemctl disable --now, then remove the unit.', zh: '执行 systemctl disable --now，然后删除单元文件。' },
+  undoHint: { en: 'Run systemctl disable --now, then remove the unit.', zh: '执行 systemctl disable --now，然后删除单元文件。' },
   isService: true,
   chineseTerms: { serves: '提供服务', enabled: '开机启动', disabled: '不开机启动' },
   shell: ({ unit, started }) =>

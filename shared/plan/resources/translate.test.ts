@@ -5,7 +5,7 @@ import { translateProperty, translateDifference, translateResourceName } from '.
 
 test.each([
   ['file /etc/hosts', 'file /etc/hosts', '文件 /etc/hosts'],
-  ['binary /opt/barque/bin/helm', 'program /opt/barque/bin/helm', '程序 /opt/barque/bin/helm'],
+  ['binary /opt/barque/bin/helm', 'binary /opt/barque/bin/helm', '程序 /opt/barque/bin/helm'],
   ['images (10)', 'images (10)', '镜像（10 个）'],
   [
     'static pods kube-apiserver, kube-scheduler',
@@ -27,7 +27,7 @@ test('translates known file types, and shows other properties as "name: value"',
 });
 
 test.each([
-  ['type: missing -> file', 'nothing is there → a file', '不存在 → 文件'],
+  ['type: missing -> file', 'nothing → a file', '不存在 → 文件'],
   ['mode: 0644 -> 0600', 'mode: 0644 → 0600', '权限：0644 → 0600'],
   ['block: missing -> 5 lines', 'block: missing → 5 lines', '内容：无 → 5 行'],
   ['block: 6 lines, 1 differ -> 6 lines', 'block: 6 lines, 1 differ → 6 lines', '内容：6 行，其中 1 行不同 → 6 行'],

@@ -6,7 +6,7 @@ import { releasedKindName } from './released-names.ts';
 
 /** The labels of file types. */
 const fileTypes = {
-  missing: { en: 'nothing is there', zh: '不存在' },
+  missing: { en: 'nothing', zh: '不存在' },
   file: { en: 'a file', zh: '文件' },
   directory: { en: 'a directory', zh: '目录' },
   link: { en: 'a link', zh: '符号链接' },

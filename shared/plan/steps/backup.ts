@@ -29,7 +29,7 @@ export const startEtcd: StepKind = {
 
 export const etcdConsistent: StepKind = {
   title: 'etcd-agrees',
-  label: { en: 'test: all etcd members have the same data', zh: '验证：所有 etcd 成员数据一致' },
+  label: { en: 'verify: all etcd members have the same data', zh: '验证：所有 etcd 成员数据一致' },
 };
 
 export const startControlPlane: StepKind = {
@@ -44,12 +44,12 @@ export const restartKubelet: StepKind = {
 
 export const restoreNodeLabels: StepKind = {
   title: 'register-again',
-  label: { en: 'set the labels and taints of a node that joined since the backup', zh: '设置备份之后加入的节点的标签与污点' },
+  label: { en: 'set labels and taints on a node that joined after the backup', zh: '设置备份之后加入的节点的标签与污点' },
 };
 
 export const removeFormerNodes: StepKind = {
   title: 'remove-former-nodes',
-  label: { en: 'remove nodes that the cluster no longer has', zh: '移除集群中已不存在的节点' },
+  label: { en: 'delete Node objects that are no longer part of the cluster', zh: '移除集群中已不存在的节点' },
 };
 
 export const clearSnapshot: StepKind = {
@@ -59,28 +59,28 @@ export const clearSnapshot: StepKind = {
 
 export const scheduledBackup: StepKind = {
   title: 'scheduled-backup',
-  label: { en: 'scheduled backups of etcd', zh: 'etcd 定时备份' },
+  label: { en: 'scheduled etcd backups', zh: 'etcd 定时备份' },
   typicalMs: 500,
   skipWarning: {
-    en: 'This master takes no scheduled backups. The cluster does not need them; barque backup takes one at any time.',
+    en: 'This master will not take scheduled backups. The cluster does not need them; barque backup takes one at any time.',
     zh: '此 master 不会自动备份。集群本身不需要；可随时用 barque backup 备份。',
   },
 };
 
 const noBackupWarning: StepKind['skipWarning'] = {
-  en: 'There is no backup of the cluster as it was before. Irreversible changes cannot be rolled back.',
+  en: 'There will be no backup from before this operation, so irreversible changes cannot be rolled back.',
   zh: '没有操作之前的集群备份，不可撤销的更改将无法恢复。',
 };
 
 export const takeSnapshot: StepKind = {
   title: 'take-snapshot',
-  label: { en: 'take a snapshot of etcd', zh: '生成 etcd 快照' },
+  label: { en: 'take an etcd snapshot', zh: '生成 etcd 快照' },
   skipWarning: noBackupWarning,
 };
 
 export const verifySnapshot: StepKind = {
   title: 'prove-snapshot',
-  label: { en: 'test: the snapshot can be restored', zh: '验证：etcd 能从快照启动' },
+  label: { en: 'verify: the snapshot can be restored', zh: '验证：etcd 能从快照启动' },
   skipWarning: notVerified('the cluster can be restored from the snapshot', '可用该快照恢复集群'),
 };
 

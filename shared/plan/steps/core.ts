@@ -23,7 +23,7 @@ export const trust: StepKind = {
   label: { en: 'SSH between nodes', zh: '节点间 SSH 互信' },
   typicalMs: 300,
   skipWarning: {
-    en: 'SSH as root between this node and the others does not work with Barque’s keys. The cluster does not need it.',
+    en: 'Root SSH between this node and the others will not be set up with Barque’s keys. The cluster does not need it.',
     zh: '此节点与其他节点的 root 之间无法用 Barque 的密钥通过 SSH 互相登录。集群本身不需要。',
   },
 };
@@ -44,14 +44,14 @@ export const applications: StepKind = {
   title: 'applications',
   label: { en: 'applications', zh: '应用' },
   skipWarning: {
-    en: 'The manifests and charts that the spec lists are not in the cluster, or not all of them run.',
+    en: 'The manifests and charts in the spec may not be installed, or not all running.',
     zh: '配置中列出的清单和 Chart 未部署到集群，或未全部正常运行。',
   },
 };
 
 export const roles: StepKind = {
   title: 'roles',
-  label: { en: 'roles of the administrators', zh: '管理员角色' },
+  label: { en: 'RBAC roles for administrators', zh: '管理员角色' },
 };
 
 export const images: StepKind = {
@@ -96,7 +96,7 @@ export const etcdPromoteLearner: StepKind = {
 
 export const etcdQuorum: StepKind = {
   title: 'etcd-quorum',
-  label: { en: 'etcd has a quorum', zh: 'etcd 多数成员可用' },
+  label: { en: 'etcd has quorum', zh: 'etcd 多数成员可用' },
   typicalMs: 500,
 };
 

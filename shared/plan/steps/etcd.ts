@@ -27,5 +27,5 @@ export const clearProgress: StepKind = {
 
 export const disarm: StepKind = {
   title: 'disarm-etcd',
-  label: { en: 'check the size of etcd, and disarm the NOSPACE alarm', zh: '检查 etcd 的大小，解除 NOSPACE 告警' },
+  label: { en: 'check etcd’s database size, and disarm the NOSPACE alarm', zh: '检查 etcd 的大小，解除 NOSPACE 告警' },
 };

@@ -34,7 +34,10 @@ export const awaitWorkloads: StepKind = {
 export const awaitSharedWorkloads: StepKind = {
   ...awaitWorkloads,
   title: 'await-shared-workloads',
-  label: { en: 'wait for the evicted workloads that the next nodes also run', zh: '等待后续节点上也有副本的工作负载恢复可用' },
+  label: {
+    en: 'wait for evicted workloads that also have replicas on the next nodes',
+    zh: '等待后续节点上也有副本的工作负载恢复可用',
+  },
 };
 
 export const releaseVip: StepKind = {
@@ -58,7 +61,7 @@ export const restoreHost: StepKind = {
   label: { en: 'restore the host’s original files and settings', zh: '恢复主机原有的文件与设置' },
   typicalMs: 3_600,
   skipWarning: {
-    en: 'Files, kernel settings and swap that Barque has changed on the host stay as they are, and the saved originals are discarded.',
+    en: 'Barque’s changes to the host’s files, kernel settings and swap are not reverted, and the saved originals are discarded.',
     zh: 'Barque 在主机上更改过的文件、内核参数和 swap 保持现状，原来的内容不再保留。',
   },
 };
@@ -87,7 +90,7 @@ export const moveNode: StepKind = {
 };
 export const updateSystemAddresses: StepKind = {
   title: 'update-system-addresses',
-  label: { en: 'update the addresses in the system objects', zh: '更新系统对象中的 IP' },
+  label: { en: 'update the addresses in system ConfigMaps and pods', zh: '更新系统对象中的 IP' },
 };
 export const awaitSystemPods: StepKind = {
   title: 'await-system-pods',

@@ -26,7 +26,7 @@ export const publishCa: StepKind = {
 
 export const renewalTimer: StepKind = {
   title: 'renewal-timer',
-  label: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },
+  label: { en: 'timer for automatic certificate renewal', zh: '自动续期 master 证书的定时器' },
   typicalMs: 500,
   skipWarning: {
     en: 'This master does not renew its certificates automatically. Renew them before they expire.',

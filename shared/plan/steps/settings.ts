@@ -3,7 +3,7 @@ import type { StepKind } from '../step-kind.ts';
 
 export const storeSettings: StepKind = {
   title: 'store-settings',
-  label: { en: 'store the cluster’s new settings for kubeadm', zh: '为 kubeadm 保存集群的新设置' },
+  label: { en: 'update kubeadm’s stored cluster configuration', zh: '为 kubeadm 保存集群的新设置' },
 };
 
 export const changeControlPlane: StepKind = {
@@ -33,7 +33,7 @@ export const changeLabels: StepKind = {
 
 export const switchEncryption: StepKind = {
   title: 'switch-encryption',
-  label: { en: 'switch the encryption of Secrets', zh: '切换 Secret 加密' },
+  label: { en: 'update the encryption configuration for Secrets', zh: '切换 Secret 加密' },
 };
 
 export const encryptionSwitched: StepKind = { ...returnMasterToService, title: 'encryption-switched' };

@@ -2,13 +2,13 @@ import type { Language } from '../../model/language.ts';
 
 const en = {
   title: 'Connections between nodes',
-  lead: 'Before anything is changed, the nodes test each other: every port and protocol of the cluster, MTU-sized packets, and host names.',
-  corner: 'From ↓ to →',
+  lead: 'Before anything is changed, the nodes test each other: every port and protocol that the cluster uses, MTU-sized packets, and host names.',
+  corner: 'Source ↓ / destination →',
   clock: 'Clock offset',
   results: { passed: 'all reachable', failed: 'unreachable', untried: 'partly tested', none: 'not applicable' },
-  truncationNote: (shown: number, all: number) => `columns: the ${shown} of ${all} nodes with the worst results`,
+  truncationNote: (shown: number, all: number) => `columns show the ${shown} of ${all} nodes with the most failures`,
   details: 'Failed or untested',
-  headers: ['Source', 'Destination', 'What', 'Result'],
+  headers: ['Source', 'Destination', 'Connection', 'Result'],
   name: 'host name',
   resolvesTo: (address: string) => `resolves to ${address}`,
   notTried: (reason: string) => `untested: ${reason}`,

@@ -36,7 +36,7 @@ const buildInput = ({ spec, first, nodes }: Site): MergeInput => ({
  */
 export const merge: Check = {
   id: 'merge',
-  name: { en: 'Settings below merge', zh: 'merge 中的设置' },
+  name: { en: 'Configuration overrides (merge)', zh: 'merge 中的设置' },
   appliesTo: ({ spec }) =>
     [spec.merge.containerd, ...Object.values(spec.merge.kubeadm)].some((map) => Object.keys(map).length > 0),
   run: (site) => {

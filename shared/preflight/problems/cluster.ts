@@ -6,9 +6,9 @@ export const clusterChangeProblems = {
   'check.quorum': kind<{ members: number; survives: number }>({
     retry: false,
     en: (p) => ({
-      what: 'This master count is poor for etcd quorum',
-      found: `${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} may be lost`,
-      expected: '3 (survives the loss of 1) or 5 (survives the loss of 2)',
+      what: 'This number of masters gives etcd poor fault tolerance',
+      found: `${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} can fail`,
+      expected: '3 (tolerates 1 failure) or 5 (tolerates 2 failures)',
       remedies: ['Use three masters'],
     }),
     zh: (p) => ({
@@ -21,9 +21,9 @@ export const clusterChangeProblems = {
   'check.second-master': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'With a second master, etcd needs both members for a short time',
+      what: 'While etcd has only two members, it needs both for quorum',
       found: 'until the third member is promoted, writes block if either member is unavailable; no data is at risk',
-      expected: 'a window in which writes may block for up to 3 s',
+      expected: 'a maintenance window: writes may block for up to 3 s',
       remedies: ['Add two masters at once: with three members the cluster survives the loss of one'],
     }),
     zh: () => ({
@@ -38,12 +38,12 @@ export const clusterChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The new masters must be added to your load balancer',
-      found: `to be added behind ${p.balancer}: ${list(p.masters)}`,
-      expected: 'every master behind the endpoint; until then the new ones get no requests through it',
+      found: `to be added to the backend pool of ${p.balancer}: ${list(p.masters)}`,
+      expected: 'every master in the backend pool; until then, the new masters receive no requests through it',
       remedies: ['Add them after they have joined'],
     }),
     zh: (p) => ({
-      what: '您的负载均衡器还不知道新的 master',
+      what: '需要将新的 master 加入您的负载均衡器',
       found: `需要加入 ${p.balancer} 的后端：${list(p.masters, '、')}`,
       expected: '所有 master 都在负载均衡后端中；在此之前，新 master 不会通过 API 地址提供服务',
       remedies: ['在它们加入集群后，将其添加到负载均衡器'],
@@ -68,10 +68,10 @@ export const clusterChangeProblems = {
   'check.pods-apart': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'Pods on different nodes cannot reach each other for some seconds',
+      what: 'Pods on different nodes cannot reach each other for a few seconds',
       found: 'all nodes change the CNI backend at the same time, since nodes with different backends cannot reach each other',
       expected: 'a maintenance window',
-      remedies: ['Afterwards restart pods that send large packets: they keep the MTU of the old backend until then'],
+      remedies: ['Afterwards restart pods that send large packets: until restarted, they keep the old backend’s MTU'],
     }),
     zh: () => ({
       what: '不同节点上的 Pod 会有几秒钟无法互相访问',
@@ -84,7 +84,7 @@ export const clusterChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'Pods on different nodes cannot reach each other until all nodes have the new VXLAN port',
-      found: 'Flannel changes all nodes at once, in some seconds; Calico and Canal change one node after the other',
+      found: 'Flannel switches all nodes at once, within seconds; Calico and Canal switch one node at a time',
       expected: 'a maintenance window',
       remedies: [`First allow UDP ${p.port} between all nodes in firewalls and security groups that Barque does not manage`],
     }),
@@ -100,12 +100,12 @@ export const clusterChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The new validity applies only to newly issued certificates',
-      found: `${p.days} days; existing certificates stay as they are`,
-      expected: 'a renewal, if the existing certificates should have it too',
+      found: `${p.days} days; existing certificates are unchanged`,
+      expected: 'a certificate renewal, to apply it to the existing certificates',
       remedies: [
         {
-          cli: '`barque certs renew` replaces them, one master after the other',
-          ui: 'Renew the certificates on the page “Certificates”: that replaces them, one master after the other',
+          cli: '`barque certs renew` replaces them, one master at a time',
+          ui: 'Renew the certificates on the “Certificates” page, which replaces them one master at a time',
         },
       ],
     }),
@@ -120,9 +120,10 @@ export const clusterChangeProblems = {
   'check.settings-undone': kind<{ settings: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Settings of this node were changed after the deployment',
+      what: 'Kernel settings on this node were changed after the deployment',
       found: list(p.settings),
-      expected: "forwarding and bridge filtering on, for the pods' traffic; swap off, for the kubelet's next start",
+      expected:
+        'IP forwarding and bridge netfilter enabled, which pod traffic needs; swap disabled, or the kubelet cannot restart',
       remedies: [
         'Find the cause, such as configuration management or a hardening script, and exempt this host',
         'Remove lines that turn them off from /etc/sysctl.conf: tuned and `sysctl -p` apply it last',
@@ -146,7 +147,7 @@ export const clusterChangeProblems = {
     en: (p) => ({
       what: 'Binaries on this node were removed after the deployment',
       found: `missing: ${list(p.paths)}`,
-      expected: 'all present: running services cannot restart without them',
+      expected: 'all binaries present: running services cannot restart without them',
       remedies: [
         'If a security agent quarantined them, restore and allowlist them',
         'Or copy them from another node of the same architecture',

@@ -4,8 +4,8 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Why a connection was not tried. */
 export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = {
-  firewall: { en: 'the destination’s own firewall is only opened by the deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
-  listens: { en: 'a process on that port does not answer test packets', zh: '对方已有程序监听，不会应答测试包' },
+  firewall: { en: 'the destination’s host firewall is not opened until deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
+  listens: { en: 'the process listening on that port does not respond to probes', zh: '对方已有程序监听，不会应答测试包' },
   program: {
     en: 'the source host cannot run a required tool: bash, ping, or Perl or Python (for VRRP and IPIP)',
     zh: '源主机无法运行 bash、ping，或测试 VRRP、IPIP 所需的 Perl 或 Python',
@@ -26,7 +26,7 @@ export const connectionProblems = {
       remedies: [
         {
           cli: 'Ask the network administrator to allow it: `barque ports` lists all connections that the cluster needs',
-          ui: 'Ask the network administrator to allow it: the page “Cluster settings” lists all connections that the cluster needs',
+          ui: 'Ask the network administrator to allow it: the “Cluster settings” page lists all connections that the cluster needs',
         },
       ],
     }),
@@ -47,7 +47,7 @@ export const connectionProblems = {
     en: (p) => ({
       what: `Some connections between nodes are untested: ${notTriedReasons[p.why].en}`,
       found: `${list(p.flows)}: ${list(p.between)}`,
-      expected: 'a network that allows them; a blocked one fails only during the deployment',
+      expected: 'a network that allows these connections; if one is blocked, the deployment fails later',
       remedies: [
         'If there is a firewall or a security group between the nodes, ask its administrator to confirm these connections',
       ],
@@ -63,11 +63,11 @@ export const connectionProblems = {
   'check.name-elsewhere': kind<{ between: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'On some nodes the host name of another node resolves to a wrong address',
+      what: 'On some nodes, another node’s host name resolves to the wrong address',
       found: list(p.between),
-      expected: 'an address of that node, or none: the deployment adds the names at the end of /etc/hosts',
+      expected: 'that node’s address, or no entry: Barque appends the node names to /etc/hosts',
       remedies: [
-        'On the node before the arrow, correct the line in /etc/hosts; or the DNS record, if /etc/nsswitch.conf has DNS first',
+        'On the source node (left of the arrow), correct the entry in /etc/hosts, or the DNS record if /etc/nsswitch.conf lists DNS first',
       ],
     }),
     zh: (p) => ({
@@ -81,9 +81,9 @@ export const connectionProblems = {
   'check.large-packets': kind<{ bytes: number; between: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Large packets get lost between some nodes, while small ones arrive',
+      what: 'Large packets are dropped between some nodes, while small ones get through',
       found: `${p.bytes} bytes: ${list(p.between)}`,
-      expected: "packets as large as the NICs' MTU; otherwise connections stall as soon as they send large packets",
+      expected: 'packets up to the NICs’ MTU get through; otherwise connections stall when they send large packets',
       remedies: ['Set an MTU on the nodes that the whole path supports, or correct the MTU of the switches'],
     }),
     zh: (p) => ({

@@ -6,10 +6,10 @@ export const diskProblems = {
   'check.space': kind<{ path: string; freeGb: number; expectedGb: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Too little disk space',
+      what: 'Not enough disk space',
       found: `${p.freeGb} GB free for ${p.path}`,
       expected: `${p.expectedGb} GB or more: the kubelet evicts pods when less than 15 % is free`,
-      remedies: ['Free some space', 'Or store the data on a larger file system (`storage.root`)'],
+      remedies: ['Free up space', 'Or store the data on a larger file system (`storage.root`)'],
     }),
     zh: (p) => ({
       what: '磁盘空间不足',
@@ -23,7 +23,7 @@ export const diskProblems = {
     en: (p) => ({
       what: 'The disk would be full before etcd reaches its quota',
       found: `${formatSize(p.free)} free for ${p.path}`,
-      expected: `more than the quota of ${formatBinarySize(p.quota)}; a defragmentation needs up to the same amount in addition`,
+      expected: `more than the quota of ${formatBinarySize(p.quota)}; defragmentation can need as much again`,
       remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
     }),
     zh: (p) => ({
@@ -53,7 +53,7 @@ export const diskProblems = {
     en: (p) => ({
       what: 'Images would be on a network file system',
       found: `${p.path} is on ${p.type}`,
-      expected: 'a local disk: the overlay file system of containers does not work on a network share',
+      expected: 'a local disk: overlayfs does not work on a network share',
       remedies: ['Store the data on a local disk (`storage.root`)'],
     }),
     zh: (p) => ({
@@ -66,13 +66,13 @@ export const diskProblems = {
   'check.mount-option': kind<{ path: string; mount: string; option: 'noexec' | 'ro' }>({
     retry: true,
     en: (p) => ({
-      what: p.option === 'noexec' ? 'Programs cannot run from this file system' : 'This file system is read-only',
+      what: p.option === 'noexec' ? 'This file system does not allow executing binaries' : 'This file system is read-only',
       found: `${p.path} is on ${p.mount}, which is mounted with ${p.option}`,
       expected: `a mount without ${p.option}`,
       remedies: [
         `Remount ${p.mount} without ${p.option}, and remove the option from /etc/fstab`,
         `Or mount another file system at ${p.path}`,
-        ...(p.option === 'ro' ? ['If nobody mounted it read-only, look for disk errors in `dmesg`'] : []),
+        ...(p.option === 'ro' ? ['If it was not mounted read-only on purpose, check `dmesg` for disk errors'] : []),
       ],
     }),
     zh: (p) => ({
@@ -114,7 +114,7 @@ export const diskProblems = {
       what: 'The disk is too slow for etcd',
       found: `a synced write for ${path} took ${latencyMs} ms on average`,
       expected: `${maxLatencyMs} ms or less: on slower disks etcd loses its leader under load`,
-      remedies: ["Store etcd's data on an SSD (`storage.etcd`)", 'If the disk was only busy, check again'],
+      remedies: ["Store etcd's data on an SSD (`storage.etcd`)", 'If the disk was only temporarily busy, run the check again'],
     }),
     zh: ({ path, ms: latencyMs, mostMs: maxLatencyMs }) => ({
       what: '磁盘速度达不到 etcd 的要求',
@@ -128,8 +128,8 @@ export const diskProblems = {
     en: (p) => ({
       what: 'The audit log may fill the disk',
       found: `${p.free} GB free on ${p.path}`,
-      expected: `${p.needed} GB for the audit log of an API server`,
-      remedies: ['Free some space, or mount a disk on /var/log/kubernetes', 'Or choose the standard `hardening`'],
+      expected: `${p.needed} GB for the API server’s audit log`,
+      remedies: ['Free some space, or mount a disk on /var/log/kubernetes', 'Or set `hardening` to standard'],
     }),
     zh: (p) => ({
       what: '审计日志可能占满磁盘',

@@ -6,7 +6,7 @@ export const identityProblems = {
     retry: false,
     en: (p) => ({
       what: 'Two hosts have the same host name',
-      found: `${list(p.nodes)} are all called ${p.hostname}`,
+      found: `${list(p.nodes)} are all named ${p.hostname}`,
       expected: 'a different host name for every node, because Kubernetes identifies nodes by it',
       remedies: [
         'Set another host name for the node (`hostname`); Barque will change it on the host',
@@ -23,7 +23,7 @@ export const identityProblems = {
   'check.hostname-invalid': kind<{ hostname: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host name cannot be a Kubernetes node name',
+      what: 'The host name is not a valid Kubernetes node name',
       found: p.hostname === '' ? 'no host name' : p.hostname,
       expected: 'lower-case letters, digits, `-` and `.`, at most 63 characters, not localhost',
       remedies: ['Set another host name for the node (`hostname`); Barque will change it on the host'],
@@ -39,12 +39,12 @@ export const identityProblems = {
   'check.hostname-taken': kind<{ hostname: string; by: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host name is already used for something else',
+      what: 'The host name is already in use for something else',
       found: `${p.hostname} is taken by: ${p.by}`,
       expected: 'an unused name; otherwise all nodes would send traffic for that name to this host',
       remedies: [
         'Set another host name for the node (`hostname`); Barque will change it on the host',
-        'If you did not give the host this name, find out who did before you continue',
+        'If you did not set this host name, find out who did before you continue',
       ],
     }),
     zh: (p) => ({
@@ -62,7 +62,7 @@ export const identityProblems = {
       expected: `${p.expected}, its Kubernetes node name`,
       remedies: [
         `Restore it: hostnamectl set-hostname ${p.expected}`,
-        'To Kubernetes, a node with another name is another node: it would have to be removed and join again',
+        'Kubernetes treats a renamed host as a different node: it would have to be removed and rejoined',
       ],
     }),
     zh: (p) => ({
@@ -80,7 +80,7 @@ export const identityProblems = {
       expected: p.expected,
       remedies: [
         'If another machine has this address now, correct the address',
-        'If only the machine-id was regenerated, accept the finding',
+        'If only the machine-id was regenerated, accept this finding',
       ],
     }),
     zh: (p) => ({
@@ -97,8 +97,8 @@ export const identityProblems = {
       found: `${list(p.nodes)} have ${p.machineId}`,
       expected: 'a different machine-id on every host',
       remedies: [
-        'Let the deployment regenerate them (`clones`)',
-        'Or on all but one: rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup, then restart the host',
+        'Let Barque regenerate the IDs during deployment (`clones`)',
+        'Or run on all hosts but one: rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup, then restart the host',
       ],
     }),
     zh: (p) => ({
@@ -116,7 +116,7 @@ export const identityProblems = {
     en: (p) => ({
       what: 'The host belongs to another cluster deployed by Barque',
       found: `cluster ${p.found}`,
-      expected: `a host without a cluster, or one of this cluster (${p.expected})`,
+      expected: `a host that belongs to no cluster, or to this one (${p.expected})`,
       remedies: ['Open the workspace of that cluster', 'Or use another host'],
     }),
     zh: (p) => ({
@@ -129,11 +129,11 @@ export const identityProblems = {
   'check.leftovers': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The host has a Kubernetes or etcd that Barque did not install',
+      what: 'The host has a Kubernetes or etcd installation that Barque did not create',
       found: list(p.paths),
-      expected: 'a host without a cluster',
+      expected: 'a host that belongs to no cluster',
       remedies: [
-        'Check the address of this node: it may point to a host in use',
+        'Check this node’s address: it may point to a host that is already in use',
         'Otherwise use another host, or have its owner remove that installation. Barque never cleans a host that it did not deploy to',
       ],
     }),
@@ -152,7 +152,7 @@ export const identityProblems = {
     en: (p) => ({
       what: 'The kubelet would delete the files in this directory',
       found: `${p.path} is not empty`,
-      expected: 'an empty directory: the kubelet removes every entry there that belongs to none of its pods',
+      expected: 'an empty directory: the kubelet deletes anything there that does not belong to one of its pods',
       remedies: ['Choose a dedicated directory in `storage`'],
     }),
     zh: (p) => ({
@@ -166,11 +166,11 @@ export const identityProblems = {
   'check.kubelet-arguments': kind<{ found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The kubelet has extra arguments, possibly from an earlier cluster',
+      what: 'The kubelet has extra arguments, possibly from a previous cluster',
       found: `KUBELET_EXTRA_ARGS=${p.found}`,
-      expected: 'only arguments that this kubelet version supports: it does not start with any other',
+      expected: 'only arguments that this kubelet version supports: an unknown flag prevents it from starting',
       remedies: [
-        'Delete the file if nobody needs it any more: /etc/sysconfig/kubelet, or /etc/default/kubelet on Debian and Ubuntu',
+        'Delete the file if it is no longer needed: /etc/sysconfig/kubelet, or /etc/default/kubelet on Debian and Ubuntu',
       ],
     }),
     zh: (p) => ({
@@ -185,12 +185,12 @@ export const identityProblems = {
     retry: false,
     en: (p) => ({
       what: 'Practice bundles and practice hosts cannot be mixed with real ones',
-      found: p.bundle === 'practice' ? 'a practice bundle on a real host' : 'a bundle with real binaries on a practice host',
-      expected: 'a practice bundle only on practice hosts, and no other bundle there',
+      found: p.bundle === 'practice' ? 'a practice bundle on a real host' : 'a real bundle on a simulated host',
+      expected: 'practice bundles only on simulated hosts, and real bundles only on real hosts',
       remedies:
         p.bundle === 'practice'
           ? ['Choose a bundle with real binaries: a practice bundle has none']
-          : ['Choose the bundle made by practice mode'],
+          : ['Choose the bundle created by practice mode'],
     }),
     zh: (p) => ({
       what: '演练离线包与真实主机不能混用',

@@ -8,7 +8,9 @@ type InvalidOverride = { path: string; applied?: 'yes' };
 
 const alreadyDeployedNote = {
   en: ({ applied }: InvalidOverride) =>
-    applied ? ['This cluster was deployed with it, so it is not refused. Leave it if the setting cannot be changed later'] : [],
+    applied
+      ? ['The cluster was already deployed with this value, so this is only a warning. Keep it if the setting is immutable']
+      : [],
   zh: ({ applied }: InvalidOverride) =>
     applied ? ['该集群部署时已使用此设置，因此不会被拒绝；如果该设置之后不可更改，请保持不变'] : [],
 };
@@ -22,12 +24,12 @@ const optionKindLabels = {
 
 const types = {
   en: {
-    string: 'a string; put a number between quotes',
+    string: 'a string; quote numeric values',
     boolean: 'true or false, without quotes',
-    integer: 'a whole number, without quotes',
+    integer: 'an integer, without quotes',
     number: 'a number, without quotes',
     duration: 'a duration with its unit, such as 30s, 5m or 24h',
-    arguments: 'flags without leading dashes, as a map such as { v: "2" } or as a list of name and value',
+    arguments: 'flags without leading dashes, as a map such as { v: "2" } or as a list of name/value pairs',
     'proxy-mode': 'iptables, ipvs or nftables',
     list: 'a list',
     map: 'a map',
@@ -56,11 +58,11 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'An override conflicts with a Barque-managed setting',
       found: p.path,
-      expected: 'Barque’s own value: the bundle, the certificates and later operations depend on it',
+      expected: 'the value that Barque sets: the bundle, the certificates and later operations depend on it',
       remedies: [
         p.settings.length > 0
           ? `Remove \`${p.path}\`, and use ${list(quoted(p.settings), ' and ')} instead`
-          : `Remove \`${p.path}\`: the value is fixed`,
+          : `Remove \`${p.path}\`: this value cannot be overridden`,
         ...alreadyDeployedNote.en(p),
       ],
     }),
@@ -82,7 +84,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'The kubelet and containerd have different cgroup drivers',
       found: p.path,
-      expected: 'the same driver for both; Barque chooses it for each node’s system',
+      expected: 'the same driver for both; Barque chooses it for each node’s OS',
       remedies: [`Remove \`${p.path}\``, `Or set \`${p.other}\` to match`, ...alreadyDeployedNote.en(p)],
     }),
     zh: (p) => ({
@@ -97,10 +99,10 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what:
         p.kind === 'locked-gate'
-          ? `Kubernetes ${p.version} and later lock the feature gate ${p.name} to the other value`
+          ? `Kubernetes ${p.version} and later lock the feature gate ${p.name} to the opposite value`
           : `Kubernetes ${p.version} and later have no ${optionKindLabels.en[p.kind]} ${p.name}`,
       found: `${p.name} in ${p.path}`,
-      expected: 'only options of this version: the component does not start otherwise',
+      expected: 'only options that this version supports: otherwise the component fails to start',
       remedies: [
         `Remove ${p.name} from \`${p.path}\`${p.instead && `, and use \`${p.instead}\` instead`}`,
         ...alreadyDeployedNote.en(p),
@@ -120,9 +122,9 @@ export const mergeSettingProblems = {
   'check.merge-foreign-gate': kind<InvalidOverride & { name: string }>({
     retry: false,
     en: (p) => ({
-      what: `${p.name} is not a feature gate of kubeadm`,
+      what: `${p.name} is not a kubeadm feature gate`,
       found: `${p.name} in ${p.path}`,
-      expected: 'only kubeadm’s own gates there',
+      expected: 'only kubeadm’s own feature gates in this field',
       remedies: [
         'Move it to `merge.kubeadm.kubelet.featureGates`, or to `feature-gates` in the `extraArgs` of a component',
         ...alreadyDeployedNote.en(p),
@@ -144,7 +146,7 @@ export const mergeSettingProblems = {
       what: 'A configuration override has the wrong value type',
       found: p.path,
       expected: types.en[p.type],
-      remedies: [`Correct \`${p.path}\`: the component cannot read it`, ...alreadyDeployedNote.en(p)],
+      remedies: [`Correct \`${p.path}\`: the component cannot parse it`, ...alreadyDeployedNote.en(p)],
     }),
     zh: (p) => ({
       what: '站点设置的取值类型错误',
@@ -158,7 +160,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: `Unknown ${optionKindLabels.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
       found: `${p.name} in ${p.path}`,
-      expected: 'a name that this component version supports: it does not start otherwise',
+      expected: 'a name that this component version supports: otherwise it fails to start',
       remedies: [
         ...(p.instead ? [`Did you mean \`${p.instead}\`?`] : []),
         'Look it up in the component’s reference. If this version has it, no action is needed',
@@ -179,7 +181,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: `Unknown field in Kubernetes ${p.version}`,
       found: p.path,
-      expected: 'a field of that configuration: kubeadm ignores any other',
+      expected: 'a valid field of that configuration: kubeadm ignores unknown fields',
       remedies: [
         p.instead
           ? `Did you mean \`${p.instead}\`?`
@@ -199,7 +201,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'Overrides are nested under the wrong configuration key',
       found: `a ${p.kind} in ${p.path}`,
-      expected: 'each configuration below its own key: kubeadm ignores the fields of another',
+      expected: 'each configuration kind under its own key: kubeadm ignores fields of another kind',
       remedies: [`Move them to \`${p.instead}\``],
     }),
     zh: (p) => ({
@@ -214,7 +216,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'containerd does not read this key',
       found: p.path,
-      expected: 'keys of configuration version 3; guides for containerd 1 have those of version 2',
+      expected: 'keys of containerd’s configuration version 3; guides for containerd 1.x use version 2',
       remedies: [
         p.instead
           ? `Move it to \`${p.instead}\``
@@ -254,7 +256,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'The kubelets’ serving certificates need approval, or `kubectl logs` and `exec` fail',
       found: p.path,
-      expected: 'an approval of each node’s CertificateSigningRequest, at once and before each expiry, usually every year',
+      expected: 'approval of each node’s CertificateSigningRequest, now and before each expiry (usually yearly)',
       remedies: [
         `Remove \`${p.path}\`: Barque issues these certificates`,
         'Or run an approver, or use `kubectl certificate approve`',
@@ -270,9 +272,9 @@ export const mergeSettingProblems = {
   'check.merge-max-pods': kind<{ path: string; pods: number; prefix: number; addresses: number }>({
     retry: false,
     en: (p) => ({
-      what: 'A node’s pod limit exceeds its pod IP addresses',
+      what: 'maxPods exceeds the number of pod IPs available on a node',
       found: `${p.path} is ${p.pods}, and a node’s /${p.prefix} has addresses for ${p.addresses} pods`,
-      expected: 'an address for each pod: the others are scheduled, and never start',
+      expected: 'an IP address for every pod: excess pods are scheduled but never start',
       remedies: [
         `Lower it to ${p.addresses} or less`,
         'Or, before the deployment, give nodes larger pod CIDRs: `node-cidr-mask-size` in `merge.kubeadm.cluster.controllerManager.extraArgs`',
@@ -291,7 +293,7 @@ export const mergeSettingProblems = {
   'check.merge-not-mounted': kind<{ path: string; volumes: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A flag names a file that the component’s pod does not mount',
+      what: 'A flag refers to a file that is not mounted in the component’s pod',
       found: p.path,
       expected: 'a volume with the file. Otherwise the component fails to start (input file) or loses the file (output file)',
       remedies: [`Mount its directory in \`${p.volumes}\`, and put the file on every master`],

@@ -11,11 +11,11 @@ export const networkProblems = {
   'check.node-address': kind<{ address: string; card: string; cards: readonly string[] }>({
     retry: false,
     en: ({ address, card: specifiedNic, cards: hostNics }) => ({
-      what: 'No NIC of the host has the node address',
+      what: 'The node’s IP address is not assigned to any NIC on the host',
       found: list(hostNics) || 'no NIC with an address',
       expected: specifiedNic === '' ? address : `${address} on ${specifiedNic}`,
       remedies: [
-        'Give the address that the cluster is to use on this host (`nodeAddress`); behind NAT it differs from the SSH address',
+        'Set the IP address that the cluster should use for this host (`nodeAddress`); behind NAT it differs from the SSH address',
       ],
     }),
     zh: ({ address, card: specifiedNic, cards: hostNics }) => ({
@@ -30,7 +30,7 @@ export const networkProblems = {
     en: (p) => ({
       what: "The nodes' NICs have different MTUs",
       found: p.sizes.join('; '),
-      expected: 'the same on all; otherwise large packets may get lost between nodes, while small ones arrive',
+      expected: 'the same MTU on all nodes; otherwise large packets may be dropped between nodes',
       remedies: ['Set the same MTU on all nodes, one that the switches between them support'],
     }),
     zh: (p) => ({
@@ -43,10 +43,10 @@ export const networkProblems = {
   'check.network-overlap': kind<{ which: string; network: string; card: string; address: string }>({
     retry: false,
     en: ({ which: subnetKey, network, card: nic, address }) => ({
-      what: `The network of ${subnetLabel(subnetKey)} overlaps a network of the host`,
+      what: `The CIDR for ${subnetLabel(subnetKey)} overlaps a host network`,
       found: `${network} and ${nic} ${address}`,
       expected: 'networks that do not overlap',
-      remedies: [`Choose another network (\`network.${subnetKey}\`); it cannot be changed after the deployment`],
+      remedies: [`Choose another CIDR (\`network.${subnetKey}\`); it cannot be changed after the deployment`],
     }),
     zh: ({ which: subnetKey, network, card: nic, address }) => ({
       what: `${subnetLabelZh(subnetKey)} 网段与主机所在网段重叠`,
@@ -58,12 +58,13 @@ export const networkProblems = {
   'check.service-route': kind<{ network: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Processes on this host will not reach the cluster’s Services',
+      what: 'Processes on this host will be unable to reach the cluster’s Services',
       found: `no route to ${p.network}, and no default route`,
-      expected: 'any route: the rules of kube-proxy only apply to routable packets. Pods without hostNetwork are not affected',
+      expected:
+        'any matching route: kube-proxy’s rules apply only to routable packets. Pods without hostNetwork are not affected',
       remedies: [
-        'Add a default route, to any address in the network of the host: nothing has to answer there',
-        `Or a route to the service network alone: \`ip route add ${p.network} dev NIC\`, and the same in the network settings of the host`,
+        'Add a default route via any address in the host’s subnet: the gateway does not have to exist',
+        `Or add a route for the Service CIDR only: \`ip route add ${p.network} dev NIC\`, and make it persistent in the host’s network configuration`,
       ],
     }),
     zh: (p) => ({
@@ -79,8 +80,8 @@ export const networkProblems = {
   'check.vip-taken': kind<{ address: string; mac: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The VIP of the endpoint is in use',
-      found: `${p.address} answers (MAC ${p.mac})`,
+      what: 'The API endpoint’s VIP is already in use',
+      found: `${p.address} responds (MAC ${p.mac})`,
       expected: 'an unused address',
       remedies: [
         'Choose another address for the endpoint (`endpoint.address`)',
@@ -97,9 +98,9 @@ export const networkProblems = {
   'check.vip-on-node': kind<{ address: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The VIP of the endpoint is already on this host',
+      what: 'The API endpoint’s VIP is already assigned to this host',
       found: `${p.address} on a NIC of the host`,
-      expected: 'an address that no host has',
+      expected: 'an address that is not assigned to any host',
       remedies: ['Choose another address for the endpoint (`endpoint.address`)', 'Or remove the address from the host'],
     }),
     zh: (p) => ({
@@ -114,11 +115,11 @@ export const networkProblems = {
     en: (p) => ({
       what: 'The VIP is a reserved address',
       found: {
-        network: `${p.address} is the address of the network ${p.network} itself`,
+        network: `${p.address} is the network address of ${p.network}`,
         broadcast: `${p.address} is the broadcast IP of ${p.network}`,
         gateway: `${p.address} is the default gateway of the host`,
       }[p.why],
-      expected: `a free address of ${p.network}`,
+      expected: `a free address in ${p.network}`,
       remedies: ['Choose another address for the endpoint (`endpoint.address`)'],
     }),
     zh: (p) => ({
@@ -135,12 +136,12 @@ export const networkProblems = {
   'check.vip-outside': kind<{ address: string; network: string; card: string }>({
     retry: false,
     en: ({ address, card: nic, network: subnet }) => ({
-      what: "The VIP is not in the network of the host's NIC",
+      what: 'The VIP is not in the subnet of the host’s NIC',
       found: `${address}, and ${nic} is in ${subnet}`,
-      expected: 'an address in that network: Keepalived moves it between hosts of one network',
+      expected: 'an address in that subnet: Keepalived can only move the VIP within one subnet',
       remedies: [
-        'Choose an address of that network for the endpoint (`endpoint.address`)',
-        'Or give the hosts that hold the VIP addresses in its subnet (`nodeAddress`)',
+        'Choose an address in that subnet for the endpoint (`endpoint.address`)',
+        'Or use node addresses in the VIP’s subnet (`nodeAddress`) on the hosts that hold the VIP',
       ],
     }),
     zh: ({ address, card: nic, network: subnet }) => ({
@@ -157,9 +158,9 @@ export const networkProblems = {
     retry: false,
     en: (p) => ({
       what: 'A port that the cluster needs is in use',
-      found: `a process listens on ${p.port}/${p.protocol}`,
-      expected: `free for ${p.component}`,
-      remedies: [`Find the process (\`ss -lnp 'sport = :${p.port}'\`) and stop or move it; Barque does not do that`],
+      found: `a process is listening on ${p.port}/${p.protocol}`,
+      expected: `the port to be free for ${p.component}`,
+      remedies: [`Find the process (\`ss -lnp 'sport = :${p.port}'\`) and stop or move it; Barque will not stop it for you`],
     }),
     zh: (p) => ({
       what: '集群需要的端口已被占用',
@@ -171,15 +172,15 @@ export const networkProblems = {
   'check.firewall': kind<{ services: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A firewall runs on the host, and the spec leaves it unmanaged',
+      what: 'A firewall is active on the host, and the spec tells Barque not to manage it',
       found: list(p.services),
-      expected: 'a firewall that lets the traffic of the cluster through; otherwise the deployment fails',
+      expected: 'a firewall that allows cluster traffic; otherwise the deployment fails',
       remedies: [
         {
           cli: 'Open the ports that `barque ports` lists',
-          ui: 'Open the ports that the page “Cluster settings” lists',
+          ui: 'Open the ports listed on the “Cluster settings” page',
         },
-        'Or let Barque open it, for these connections only: `firewall: manage`',
+        'Or let Barque open exactly these ports: `firewall: manage`',
       ],
     }),
     zh: (p) => ({
@@ -198,13 +199,10 @@ export const networkProblems = {
   'check.firewall-ipvs': kind<{ services: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods could not reach Services: the firewall drops kube-proxy’s traffic in IPVS mode',
+      what: 'Pods would be unable to reach Services: the firewall drops kube-proxy’s traffic in IPVS mode',
       found: `${list(p.services)}, and \`merge.kubeadm.kubeProxy.mode\` is \`ipvs\``,
-      expected: 'the default mode, in which services work behind every firewall; or firewalld',
-      remedies: [
-        'Remove `merge.kubeadm.kubeProxy.mode`',
-        'Or accept this if the firewall lets pods reach the addresses of services',
-      ],
+      expected: 'kube-proxy’s default mode, which works with any firewall, or firewalld as the firewall',
+      remedies: ['Remove `merge.kubeadm.kubeProxy.mode`', 'Or accept this finding if the firewall lets pods reach Service IPs'],
     }),
     zh: (p) => ({
       what: 'Pod 将无法访问任何 Service：防火墙会丢弃 IPVS 模式所需的流量',
@@ -218,7 +216,7 @@ export const networkProblems = {
     en: ({ used: activeBackend, other: inactiveBackend, drops: dropRuleCount }) => ({
       what: 'Packets are dropped by rules that iptables does not show',
       found: `iptables uses ${activeBackend}; DROP rules or policies in ${inactiveBackend}: ${dropRuleCount}`,
-      expected: 'rules in one back end: the kernel applies both, so a DROP in either takes effect',
+      expected: 'rules in one backend: the kernel applies both, so a DROP in either takes effect',
       remedies: [`Read them with \`iptables-${inactiveBackend}-save\`, then move or remove them`],
     }),
     zh: ({ used: activeBackend, other: inactiveBackend, drops: dropRuleCount }) => ({
@@ -231,10 +229,10 @@ export const networkProblems = {
   'check.iptables-old': kind<{ version: string }>({
     retry: true,
     en: (p) => ({
-      what: 'This iptables has bugs in its nft back end',
+      what: 'This iptables version has known bugs in its nft backend',
       found: `iptables ${p.version} (nf_tables)`,
       expected: '1.8.3 or newer: older versions do not detect existing rules, so Kubernetes keeps adding duplicates',
-      remedies: ['Update the package iptables'],
+      remedies: ['Update the iptables package'],
     }),
     zh: (p) => ({
       what: '此版本 iptables 的 nft 后端存在缺陷',
@@ -247,13 +245,13 @@ export const networkProblems = {
   'check.proxy': kind<{ systemd: readonly string[]; login: readonly string[]; noProxy: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host has a proxy, which the cluster will not use',
+      what: 'The host has an HTTP proxy configured, which the cluster will not use',
       found: [
         ...(p.systemd.length > 0 ? [`in systemd's environment: ${list(p.systemd)}`] : []),
-        ...(p.login.length > 0 ? [`in the login's environment: ${list(p.login)}`] : []),
+        ...(p.login.length > 0 ? [`in the login shell’s environment: ${list(p.login)}`] : []),
       ].join('; '),
       expected:
-        'direct connections between the nodes: the kubelet, containerd, etcd and the commands of Barque run without these variables',
+        'direct connections between the nodes: the kubelet, containerd, etcd and Barque’s commands run without these variables',
       remedies: [
         'Continue: the deployment needs no proxy',
         ...(p.login.length > 0 ? [`To use kubectl in a shell on this host, set no_proxy=${p.noProxy}`] : []),
@@ -277,9 +275,9 @@ export const networkProblems = {
   'check.proxy-inherited': kind<{ systemd: readonly string[]; noProxy: string }>({
     retry: true,
     en: (p) => ({
-      what: "The services of this node inherit systemd's proxy",
+      what: 'This node’s services inherit systemd’s proxy settings',
       found: list(p.systemd),
-      expected: 'the kubelet, containerd and etcd reach the cluster directly',
+      expected: 'direct connections from the kubelet, containerd and etcd to the cluster',
       remedies: [
         'Remove the proxy from DefaultEnvironment= in /etc/systemd/system.conf and system.conf.d, and with `systemctl unset-environment`',
         `Or make sure that NO_PROXY there covers all nodes and ${p.noProxy}`,

@@ -5,9 +5,9 @@ export const podNetworkProblems = {
   'check.cni-configuration': kind<{ files: readonly string[]; own: string }>({
     retry: true,
     en: ({ own: clusterCniConfigFile, ...p }) => ({
-      what: 'Another pod network is configured on the host',
+      what: 'Another CNI is configured on the host',
       found: `/etc/cni/net.d: ${list(p.files)}`,
-      expected: `no file there whose name comes before ${clusterCniConfigFile}, because containerd uses the first one`,
+      expected: `no file that sorts before ${clusterCniConfigFile}, because containerd uses the first CNI configuration`,
       remedies: ['If nothing on the host needs it any more, move it to another directory, then check again'],
     }),
     zh: (p) => ({
@@ -20,9 +20,9 @@ export const podNetworkProblems = {
   'check.old-cards': kind<{ cards: readonly string[] }>({
     retry: true,
     en: ({ cards: staleInterfaces }) => ({
-      what: 'The host has NICs of an earlier pod network',
+      what: 'The host has network interfaces left over from a previous CNI',
       found: list(staleInterfaces),
-      expected: 'none: with their old addresses, new pods get no network',
+      expected: 'no leftover interfaces: their old addresses break networking for new pods',
       remedies: ['If nothing on the host uses them any more, delete them, then check again'],
     }),
     zh: (p) => ({
@@ -35,13 +35,10 @@ export const podNetworkProblems = {
   'check.manifest-pod-subnet': kind<{ file: string; at: string; found: string; podSubnet: string }>({
     retry: false,
     en: ({ at: locationInManifest, ...p }) => ({
-      what: 'The pod CIDR in the CNI manifest differs from that of the cluster',
+      what: 'The pod CIDR in the CNI manifest differs from the cluster’s',
       found: `${p.found} in ${p.file} (${locationInManifest})`,
       expected: p.podSubnet,
-      remedies: [
-        `Set \`network.podSubnet\` to ${p.found}`,
-        `Or write ${p.podSubnet} into the manifest, and build the bundle again`,
-      ],
+      remedies: [`Set \`network.podSubnet\` to ${p.found}`, `Or set ${p.podSubnet} in the manifest, and rebuild the bundle`],
     }),
     zh: (p) => ({
       what: 'Pod 网络清单中的 Pod 网段与集群的不一致',
@@ -53,7 +50,7 @@ export const podNetworkProblems = {
   'check.network-namespace': kind<{ file: string; found: readonly string[]; named: string }>({
     retry: false,
     en: ({ named: specNamespace, ...p }) => ({
-      what: 'The CNI pods are in another namespace',
+      what: 'The CNI pods are in an unexpected namespace',
       found: `${p.file}: ${list(p.found)}`,
       expected: `only ${list([...new Set(['kube-system', specNamespace])])}, because the health checks look for CNI pods only there`,
       remedies: ['Set `network.plugin.namespace` to the namespace in the manifest'],
@@ -69,9 +66,9 @@ export const podNetworkProblems = {
   'check.pods-beyond-networks': kind<{ networks: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods could not communicate across subnets',
+      what: 'Pods would be unable to communicate across subnets',
       found: `nodes in ${list(p.networks)}, and a pod network that uses direct routing`,
-      expected: 'all nodes in one network, since routers between networks have no routes to pod IPs',
+      expected: 'all nodes in one subnet, because routers between subnets have no routes to pod IPs',
       remedies: ['Use VXLAN instead (`network.plugin.backend`)'],
     }),
     zh: (p) => ({
@@ -85,8 +82,9 @@ export const podNetworkProblems = {
     retry: false,
     en: () => ({
       what: 'firewalld will reject traffic from other hosts to local pods',
-      found: 'firewalld runs, and the pod network uses routes instead of VXLAN',
-      expected: 'VXLAN: without it, API servers do not reach webhooks and metrics on other hosts, though pods reach each other',
+      found: 'firewalld is running, and the pod network uses routes instead of VXLAN',
+      expected:
+        'VXLAN: without it, API servers cannot reach webhooks and metrics on other hosts, although pod-to-pod traffic works',
       remedies: [
         'Use VXLAN between all nodes',
         'Or let Barque add the firewall rules: set `firewall` to `manage`',
@@ -112,10 +110,10 @@ export const podNetworkProblems = {
       expected: 'another port, or no NSX',
       remedies: [
         p.network === 'manifest'
-          ? 'Set another VXLAN port in the manifest, such as 4790, and name it in `network.plugin.ports`'
+          ? 'Set another VXLAN port in the manifest, such as 4790, and list it in `network.plugin.ports`'
           : 'Set `network.plugin.port` to another port, such as 4790',
         ...(p.network === 'flannel' ? ['Or, if all nodes are in one subnet, set `network.plugin.backend` to host-gw'] : []),
-        'Without NSX, there is nothing to do',
+        'If the site does not use NSX, no action is needed',
       ],
     }),
     zh: (p) => ({
@@ -137,7 +135,7 @@ export const podNetworkProblems = {
       what: 'Checksum offload cannot be turned off for VXLAN, so pods on this host may not reach other nodes',
       found: 'a vmxnet3 NIC, systemd older than 245, and no ethtool',
       expected: 'ethtool, or systemd 245 or newer',
-      remedies: ['Install ethtool before the deployment, by hand or by listing it in `packages`'],
+      remedies: ['Install ethtool before the deployment, manually or by listing it in `packages`'],
     }),
     zh: () => ({
       what: '无法关闭 VXLAN 的校验和卸载，此主机上的 Pod 可能无法访问其他节点',
@@ -151,7 +149,7 @@ export const podNetworkProblems = {
     en: (p) => ({
       what: 'nm-cloud-setup may make pod traffic bypass the pod network',
       found: `enabled: ${list(p.units)}`,
-      expected: 'disabled: its routing rules come before the routes to pods',
+      expected: 'nm-cloud-setup disabled: its routing rules take precedence over pod routes',
       remedies: ['Disable it and restart the host, unless the host gets additional addresses from it'],
     }),
     zh: (p) => ({

@@ -4,12 +4,12 @@ const registryOutcomes = {
   en: {
     unreachable: 'the address is unreachable',
     untrusted: 'its certificate is not trusted',
-    login: 'it refused the login',
+    login: 'it rejected the credentials',
     project: 'the project does not exist',
-    denied: 'this account may not push to the project',
+    denied: 'this account is not allowed to push to the project',
     corrupt: 'the pulled image differs from the pushed one',
     'not-asked': 'the host does not allow SSH port forwarding, so it was not tested',
-    'no-secret': 'the password of the login is missing, so it was not tested',
+    'no-secret': 'the registry password is missing, so it was not tested',
   },
   zh: {
     unreachable: '无法连接',
@@ -25,16 +25,16 @@ const registryOutcomes = {
 const registryRemedies = {
   en: {
     unreachable: ['Check its address and port (`registry.address`), and that no firewall blocks the connection'],
-    untrusted: ['Give the certificate of its CA (`registry.ca`), or choose plain HTTP if it has no TLS (`registry.plainHttp`)'],
+    untrusted: ['Provide its CA certificate (`registry.ca`), or choose plain HTTP if it has no TLS (`registry.plainHttp`)'],
     login: [
       'Check the account (`registry.login`) and its password (`registry.login.secret`)',
-      'If another host issues its tokens, name that host (`registry.tokenHost`)',
+      'If another host issues its tokens, set that host (`registry.tokenHost`)',
     ],
     project: ['Create the project in the registry, or choose another one (`registry.project`)'],
-    denied: ['Allow the account to push, or accept this finding if the images are there already'],
-    corrupt: ['Look at the disk and the logs of the registry'],
+    denied: ['Allow the account to push, or accept this finding if the images are already in the registry'],
+    corrupt: ['Check the registry’s storage and logs'],
     'not-asked': ['Set `AllowTcpForwarding local` in sshd_config so that it can be tested, or test it yourself'],
-    'no-secret': ['Give the password of the login (`registry.login.secret`)'],
+    'no-secret': ['Provide the registry password (`registry.login.secret`)'],
   },
   zh: {
     unreachable: ['检查地址和端口（`registry.address`），并确认中间没有防火墙阻挡'],
@@ -58,7 +58,7 @@ export const registryProblems = {
     en: (p) => ({
       what: `The image registry ${p.registry} cannot be used`,
       found: registryOutcomes.en[p.outcome],
-      expected: `a test image can be pushed to the project ${p.project} and pulled again`,
+      expected: `that a test image can be pushed to the project ${p.project} and pulled back`,
       remedies: registryRemedies.en[p.outcome],
     }),
     zh: (p) => ({

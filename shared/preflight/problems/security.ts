@@ -17,7 +17,7 @@ const expectedValidity: Record<ValidityFault, { en: string; zh: string }> = {
     zh: '最多 3650 天：Kubernetes 不能吊销证书，因此证书应当到期失效',
   },
   'leaf-short': {
-    en: 'at least 30 days: more frequent renewals need automation',
+    en: 'at least 30 days: shorter lifetimes need automated renewal',
     zh: '至少 30 天：没有自动化手段时，很难更频繁地为证书续期',
   },
   outlives: {
@@ -32,7 +32,7 @@ export const securityProblems = {
     retry: true,
     en: (p) => ({
       what: 'fapolicyd would block the cluster’s binaries',
-      found: `it is running, and there is no ${p.rules}`,
+      found: `fapolicyd is running, and ${p.rules} does not exist`,
       expected: `rules that allow ${list(p.directories)}`,
       remedies: ["Ask the host's security administrator to add these rules, then check again"],
     }),
@@ -50,10 +50,10 @@ export const securityProblems = {
       found: list(p.agents),
       expected: `exceptions for ${list(p.directories)}`,
       remedies: [
-        "Ask the agent's administrator for these exceptions",
+        'Ask the agent’s administrator to add these exceptions',
         {
-          cli: 'For a list with processes and digests: barque allowlist',
-          ui: 'The page “Cluster settings” saves a list with processes and digests',
+          cli: 'To list the processes and their digests: barque allowlist',
+          ui: 'Export the list of processes and digests on the “Cluster settings” page',
         },
         'Verify the cluster again half an hour after the deployment',
       ],
@@ -72,9 +72,9 @@ export const securityProblems = {
   'check.password-expires': kind<{ user: string; days: number; leastDays: number }>({
     retry: true,
     en: ({ user, days: daysLeft, leastDays: minDays }) => ({
-      what: `The password or account of ${user} expires`,
+      what: `The password or account of ${user} has expired or expires soon`,
       found: daysLeft === 0 ? 'it has expired' : `days left: ${daysLeft}`,
-      expected: `${minDays} days or more: after it has expired, logins may be refused even with a key`,
+      expected: `${minDays} days or more: after expiry, logins may be refused even with a key`,
       remedies: ['Change the password or have the account extended; if Barque uses the password, enter the new one'],
     }),
     zh: ({ user, days: daysLeft, leastDays: minDays }) => ({
@@ -90,10 +90,10 @@ export const securityProblems = {
     en: ({ namespaces }) => ({
       what: 'With strict hardening, privileged pods could not be recreated',
       found: namespaces.length === 0 ? 'the cluster could not be queried for such pods' : `such pods in ${namespaces.join(', ')}`,
-      expected: 'pods that meet the baseline level, or namespaces with their own level',
+      expected: 'pods that meet the baseline Pod Security Standard, or namespaces with their own enforce label',
       remedies: [
-        'Give the label pod-security.kubernetes.io/enforce=privileged to namespaces whose pods need it',
-        'Or keep the standard `hardening`',
+        'Add the label pod-security.kubernetes.io/enforce=privileged to namespaces whose pods need it',
+        'Or leave `hardening` set to standard',
       ],
     }),
     zh: ({ namespaces }) => ({
@@ -106,7 +106,7 @@ export const securityProblems = {
   'pki.validity': kind<{ path: string; days: number; fault: ValidityFault }>({
     retry: false,
     en: (p) => ({
-      what: 'The validity of certificates is unusually long or short',
+      what: 'The certificate validity period is unusually long or short',
       found: `${p.path}: ${p.days} days`,
       expected: expectedValidity[p.fault].en,
       remedies: [`Correct ${p.path}, or continue if this is intended`],

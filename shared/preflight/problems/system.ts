@@ -21,7 +21,7 @@ export const systemProblems = {
     en: (p) => ({
       what: 'The host does not run systemd',
       found: p.os,
-      expected: 'a Linux system that was started by systemd',
+      expected: 'a Linux system booted with systemd',
       remedies: ['Use a host whose distribution has systemd'],
     }),
     zh: (p) => ({
@@ -34,10 +34,10 @@ export const systemProblems = {
   'check.arch': kind<{ found: string; expected: string }>({
     retry: false,
     en: (p) => ({
-      what: 'There are no binaries for the CPU architecture of this host',
+      what: 'The bundle has no binaries for this host’s CPU architecture',
       found: p.found,
       expected: p.expected,
-      remedies: ['Use a bundle with the architectures of all hosts; it can have amd64, arm64 or both'],
+      remedies: ['Use a bundle that covers every host’s architecture; a bundle can include amd64, arm64 or both'],
     }),
     zh: (p) => ({
       what: '没有适用于此主机处理器架构的程序',
@@ -49,10 +49,10 @@ export const systemProblems = {
   'check.registry-arch': kind<{ arches: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The registry on the masters serves only one architecture',
+      what: 'The built-in registry on the masters supports only one architecture',
       found: `hosts with ${list(p.arches)}`,
       expected: 'one architecture, or another registry',
-      remedies: ['Use a registry of your own, or none (`registry`): nodes get their images without one'],
+      remedies: ['Use your own registry, or none (`registry`): without one, Barque imports the images on each node'],
     }),
     zh: (p) => ({
       what: 'master 上的镜像仓库只支持一种架构',
@@ -64,10 +64,10 @@ export const systemProblems = {
   'check.cpus': kind<{ found: number; expected: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Too few processors for a master',
+      what: 'Not enough CPUs for a master',
       found: `${p.found}`,
       expected: `${p.expected} or more (kubeadm requires it)`,
-      remedies: ['Add processors to the machine'],
+      remedies: ['Add CPUs to the machine'],
     }),
     zh: (p) => ({
       what: 'master 的处理器不足',
@@ -79,7 +79,7 @@ export const systemProblems = {
   'check.memory': kind<{ foundMb: number; expectedMb: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Too little memory for a master',
+      what: 'Not enough memory for a master',
       found: `${p.foundMb} MiB`,
       expected: `${p.expectedMb} MiB or more (kubeadm requires it)`,
       remedies: ['Add memory to the machine'],
@@ -99,7 +99,7 @@ export const systemProblems = {
       expected: 'permissive, or a policy that allows containerd and the kubelet to run from /opt/barque',
       remedies: [
         'If the site allows it, set it to permissive (`selinux`)',
-        "Or continue: files get the labels of the host's policy, but this setup is untested",
+        "Or continue: files are labelled according to the host's policy, but this setup is untested",
       ],
     }),
     zh: (p) => ({
@@ -137,7 +137,7 @@ export const systemProblems = {
     en: (p) => ({
       what: 'The host lacks cgroup controllers that the kubelet needs',
       found: `cgroup ${p.cgroup} without ${list(p.missing)}`,
-      expected: 'these controllers are enabled',
+      expected: 'these controllers to be enabled',
       remedies: [
         `Remove cgroup_disable= from the kernel command line (see /proc/cmdline)${p.missing.includes('memory') ? ', add cgroup_enable=memory' : ''} and reboot`,
         "Or install the distribution's standard kernel, if this one was built without them",
@@ -176,8 +176,8 @@ export const systemProblems = {
     retry: false,
     en: (p) => ({
       what: kubeadmRejectsKernel(p)
-        ? `The kernel is too old for Kubernetes ${p.kubernetes}: kubeadm refuses it`
-        : `Kubernetes ${p.kubernetes} is not tested on a kernel this old`,
+        ? `The kernel is too old for Kubernetes ${p.kubernetes}: kubeadm rejects it`
+        : `Kubernetes ${p.kubernetes} is untested on a kernel this old`,
       found: `kernel ${p.found === '' ? 'unknown' : p.found}`,
       expected: `kernel ${p.needs} or later`,
       remedies: [
@@ -220,11 +220,11 @@ export const systemProblems = {
     en: (p) => ({
       what: 'The kernel lacks modules that the cluster needs',
       found: `Linux ${p.kernel} without ${list(p.missing)}`,
-      expected: 'these modules, built in or as files below /lib/modules',
+      expected: 'these modules, built in or as files under /lib/modules',
       remedies: [
-        `Install the package with more modules for this kernel: ${p.packages.join(' or ')}`,
-        ...(p.choice === undefined ? [] : [`Or add ${p.choice} to \`packages\`, and build the bundle with it`]),
-        'If only vxlan is missing and all nodes are in one network: choose routes instead of VXLAN for the pod network',
+        `Install the extra modules package for this kernel: ${p.packages.join(' or ')}`,
+        ...(p.choice === undefined ? [] : [`Or add ${p.choice} to \`packages\`, and rebuild the bundle with it`]),
+        'If only vxlan is missing and all nodes are in one subnet, use direct routing instead of VXLAN for the pod network',
       ],
     }),
     zh: (p) => ({
@@ -242,9 +242,9 @@ export const systemProblems = {
     retry: false,
     en: (p) => ({
       what: 'Some images do not run with this kernel’s memory page size',
-      found: `pages of ${p.kib} KiB`,
-      expected: '4 KiB: programs with a jemalloc built for it exit with "Unsupported system page size"',
-      remedies: ['Try the images of your applications on this host', 'Or boot a kernel with pages of 4 KiB'],
+      found: `a page size of ${p.kib} KiB`,
+      expected: '4 KiB: binaries with jemalloc built for 4 KiB pages exit with "Unsupported system page size"',
+      remedies: ['Test your applications’ images on this host', 'Or boot a kernel with 4 KiB pages'],
     }),
     zh: (p) => ({
       what: '部分镜像无法在此内核的内存页大小下运行',
@@ -256,9 +256,9 @@ export const systemProblems = {
   'check.application-program': kind<{ program: string; packages: readonly string[]; application: string }>({
     retry: false,
     en: (p) => ({
-      what: `The host lacks a program that the add-on ${p.application} requires: ${p.program}`,
+      what: `The host lacks a tool that the add-on ${p.application} requires: ${p.program}`,
       found: `no ${p.program} in the PATH`,
-      expected: `${p.program} is installed; without it, pods that use the add-on do not start on this host`,
+      expected: `${p.program} installed; without it, pods that use the add-on cannot start on this host`,
       remedies: [
         `Install it from the distribution; the package is called ${list(p.packages)}`,
         'Or let Barque install it: list the package in `packages`, and use a bundle that has it',
@@ -277,9 +277,9 @@ export const systemProblems = {
   'check.program': kind<{ program: string; packages: readonly string[]; kubernetes: string }>({
     retry: false,
     en: (p) => ({
-      what: `The host lacks a program that kubeadm requires: ${p.program}`,
+      what: `The host lacks a tool that kubeadm requires: ${p.program}`,
       found: `no ${p.program} in the PATH`,
-      expected: `${p.program} is installed; kubeadm ${p.kubernetes} refuses the host without it`,
+      expected: `${p.program} installed; kubeadm ${p.kubernetes} fails its preflight checks without it`,
       remedies: [
         `Install it from the distribution; the package is called ${list(p.packages)}`,
         'Or let Barque install it: list the package in `packages`, and use a bundle that has it',
@@ -298,7 +298,7 @@ export const systemProblems = {
   'check.network-version': kind<Range & { network: string }>({
     retry: false,
     en: (p) => ({
-      what: `The pod network ${p.network} does not run on this version of Kubernetes`,
+      what: `The CNI ${p.network} does not run on this version of Kubernetes`,
       found: p.found,
       expected: formatRange(p),
       remedies: ['Use a supported Kubernetes version', 'Or choose Flannel, which runs on all versions'],
@@ -328,10 +328,10 @@ export const systemProblems = {
   'check.network-kernel': kind<{ found: string; needs: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The pod network does not run on this kernel',
+      what: 'The CNI does not run on this kernel',
       found: p.found,
       expected: `${p.needs} or newer`,
-      remedies: ['Choose Flannel, which runs on it', 'Or update the operating system'],
+      remedies: ['Choose Flannel, which supports this kernel', 'Or update the operating system'],
     }),
     zh: (p) => ({
       what: '该 Pod 网络无法在此内核上运行',
@@ -346,7 +346,7 @@ export const systemProblems = {
       what: `The add-on ${p.application} does not run on this kernel`,
       found: p.found,
       expected: `${p.needs} or newer`,
-      remedies: ['Update the operating system, or leave the add-on out'],
+      remedies: ['Update the operating system, or omit the add-on'],
     }),
     zh: (p) => ({
       what: `附加组件 ${p.application} 无法在此内核上运行`,
@@ -359,12 +359,12 @@ export const systemProblems = {
   'check.component-cpu': kind<{ group: 'network' | 'add-on'; component: string; found: number; needs: number }>({
     retry: false,
     en: (p) => ({
-      what: `The images of ${p.component} do not run on this processor`,
+      what: `The images of ${p.component} do not run on this CPU`,
       found: `x86-64-v${p.found}`,
       expected: `x86-64-v${p.needs} or higher`,
       remedies: [
         'On a virtual machine, pass the CPU model of the hypervisor through (KVM: host-passthrough, Proxmox: host, VMware: a newer EVC mode), then power the machine off and on',
-        p.group === 'network' ? 'Or choose Flannel, which runs on every x86-64 processor' : 'Or leave the add-on out',
+        p.group === 'network' ? 'Or choose Flannel, which runs on every x86-64 CPU' : 'Or omit the add-on',
       ],
     }),
     zh: (p) => ({
@@ -380,9 +380,9 @@ export const systemProblems = {
   'check.operator-clock': kind<{ seconds: number; limit: number; hosts: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The clock of this computer disagrees with the hosts',
+      what: 'This computer’s clock differs from the hosts’ clocks',
       found: `the hosts (${p.hosts}) are ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} this computer`,
-      expected: `a difference below ${p.limit} s, since certificates issued here must be valid there`,
+      expected: `a difference below ${p.limit} s, so that certificates issued on this computer are valid on the hosts`,
       remedies: ["Set this computer's clock and time zone, then try again"],
     }),
     zh: (p) => ({
@@ -395,9 +395,9 @@ export const systemProblems = {
   'check.clock': kind<{ seconds: number; limit: number }>({
     retry: false,
     en: (p) => ({
-      what: "The host's clock differs from the other hosts",
+      what: 'This host’s clock differs from the other hosts’ clocks',
       found: `${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead' : 'behind'}`,
-      expected: `below 1 s for etcd; from ${p.limit} s on, certificates fail`,
+      expected: `a skew below 1 s for etcd; at ${p.limit} s or more, certificate validation fails`,
       remedies: ['Synchronise the clocks with NTP servers or with the first master (`time.source`)', "Or set the host's clock"],
     }),
     zh: (p) => ({
@@ -410,12 +410,12 @@ export const systemProblems = {
   'check.time-program': kind<{ program: string; source: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host lacks the program that `time.source` needs',
+      what: 'The host lacks the time service that `time.source` requires',
       found: `no ${p.program}`,
-      expected: `it is installed, for time.source: ${p.source}`,
+      expected: `a time service installed, as required by time.source: ${p.source}`,
       remedies: [
         'Install it from the distribution (chrony or systemd-timesyncd; the first master needs chrony to serve the time)',
-        'Or disable time synchronisation by Barque (`time.source`)',
+        'Or turn off Barque’s time synchronisation (`time.source`)',
       ],
     }),
     zh: (p) => ({

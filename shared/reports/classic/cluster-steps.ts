@@ -38,7 +38,7 @@ export function buildClusterSteps({
     {
       title: { en: 'kubeadm init', zh: 'kubeadm init' },
       text: {
-        en: 'On all masters, which have the same CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 after it.',
+        en: 'Run this on all masters; they share one CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 after it.',
         zh: '在所有 master 上执行，它们使用同一个 CA。输出末尾是 worker 加入集群的命令（含令牌）。失败时可用 `kubeadm reset` 撤销；它也会删除证书，之后需重做第 1 步和第 9 步。',
       },
       work: [
@@ -75,9 +75,9 @@ export function buildClusterSteps({
       },
     },
     {
-      title: { en: 'If pods do not reach each other', zh: 'Pod 之间不通时' },
+      title: { en: 'If pods cannot reach each other', zh: 'Pod 之间不通时' },
       text: {
-        en: 'Only in that case: iptables rules may conflict. This flushes all rules, including custom ones, and restarts Docker and the kubelet, which recreate their own rules.',
+        en: 'Do this only in that case, since iptables rules may conflict. This flushes all rules, including custom ones, and restarts Docker and the kubelet, which recreate their own rules.',
         zh: '仅在此时执行：可能是 iptables 规则冲突。以下命令会清空全部规则（包括现场自行添加的），并重启 Docker 和 kubelet 以重新生成所需规则。',
       },
       work: [
@@ -113,7 +113,7 @@ export function buildClusterSteps({
     {
       title: { en: 'Helm', zh: 'Helm' },
       text: {
-        en: 'Helm 2 on all masters, and Tiller once. Tiller has cluster-admin privileges.',
+        en: 'Install Helm 2 on all masters, and Tiller once. Tiller has cluster-admin privileges.',
         zh: '在所有 master 上安装 Helm 2，Tiller 只安装一次。Tiller 拥有整个集群的权限。',
       },
       work: [
@@ -139,9 +139,9 @@ export function buildClusterSteps({
       expected: { en: `v${versions.helm} for client and server.`, zh: `客户端和服务端均为 v${versions.helm}。` },
     },
     {
-      title: { en: 'Virtual address (Keepalived)', zh: '虚拟地址（Keepalived）' },
+      title: { en: 'Virtual IP (Keepalived)', zh: '虚拟地址（Keepalived）' },
       text: {
-        en: `One of the masters whose API server answers holds ${vip.address}. kube-proxy and the kubelets of the workers then use this address.`,
+        en: `A master with a healthy API server holds ${vip.address}. kube-proxy and the workers’ kubelets then use this address.`,
         zh: `${vip.address} 由一台 API server 应答正常的 master 持有。随后让 kube-proxy 和各 worker 的 kubelet 改用该地址。`,
       },
       work: [

@@ -58,7 +58,10 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     },
     {
       title: { en: 'SELinux', zh: 'SELinux' },
-      text: { en: 'Disable it: this kubelet does not fully support it.', zh: '关闭 SELinux：该版本的 kubelet 尚未完全支持。' },
+      text: {
+        en: 'Disable SELinux: this kubelet version does not fully support it.',
+        zh: '关闭 SELinux：该版本的 kubelet 尚未完全支持。',
+      },
       work: [
         {
           on: nodes,
@@ -91,7 +94,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         },
       ],
       check: { on: nodes, lines: ['sysctl net.bridge.bridge-nf-call-iptables net.bridge.bridge-nf-call-ip6tables'] },
-      expected: { en: 'Both are 1.', zh: '两项均为 1。' },
+      expected: { en: 'Both values are 1.', zh: '两项均为 1。' },
     },
     {
       title: { en: 'Firewall', zh: '防火墙' },
@@ -116,12 +119,15 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         },
       ],
       check: { on: nodes, lines: ['firewall-cmd --list-all || true'] },
-      expected: { en: 'These ports, or that firewalld is not running.', zh: '列出上述端口，或提示 firewalld 未运行。' },
+      expected: {
+        en: 'These ports are listed, or firewalld is reported as not running.',
+        zh: '列出上述端口，或提示 firewalld 未运行。',
+      },
     },
     {
       title: { en: 'Docker, kubeadm, kubelet and kubectl', zh: 'Docker、kubeadm、kubelet 和 kubectl' },
       text: {
-        en: `Fill \`packages/\` on a machine with internet. It needs the RPM packages docker-ce ${docker}, kubelet, kubeadm and kubectl ${kubernetes}, kubernetes-cni ${cni}, keepalived and haproxy, with all their dependencies; ${archives.join(' and ')}; kube-flannel.yml of Flannel v${flannel}; and the images: \`docker save -o packages/images.tar ${images}\``,
+        en: `Fill \`packages/\` on a machine with internet access. It needs the RPM packages docker-ce ${docker}, kubelet, kubeadm and kubectl ${kubernetes}, kubernetes-cni ${cni}, keepalived and haproxy, with all their dependencies; ${archives.join(' and ')}; kube-flannel.yml of Flannel v${flannel}; and the images: \`docker save -o packages/images.tar ${images}\``,
         zh: `在有外网的机器上准备 \`packages/\`，其中需要：RPM 软件包 docker-ce ${docker}，kubelet、kubeadm、kubectl ${kubernetes}，kubernetes-cni ${cni}，keepalived 和 haproxy，以及它们的全部依赖；${archives.join('、')}；Flannel v${flannel} 的 kube-flannel.yml；以及镜像：\`docker save -o packages/images.tar ${images}\``,
       },
       work: [
@@ -150,7 +156,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'cgroup driver', zh: 'cgroup 驱动' },
       text: {
-        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set systemd. The package `docker` of CentOS sets it too, and does not start if /etc/docker/daemon.json does the same: delete that file there.',
+        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set systemd. CentOS’s `docker` package also sets it, and fails to start if /etc/docker/daemon.json sets it too: with that package, delete the file.',
         zh: 'Docker 与 kubelet 必须一致，第 1 步的文件已设为 systemd。CentOS 自带的 `docker` 软件包也会设置该项，与 /etc/docker/daemon.json 重复时无法启动：使用该软件包时请删除此文件。',
       },
       work: [],
@@ -163,7 +169,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'Certificates', zh: '证书' },
       text: {
-        en: `Barque issued the certificates instead of cfssl, and step 1 copied them. They are valid for ${certificates.validity.leaves} days, and those that kubeadm issues for one year.`,
+        en: `Barque generated the certificates (replacing cfssl), and step 1 copied them. They are valid for ${certificates.validity.leaves} days, and those that kubeadm issues for one year.`,
         zh: `已由 Barque 生成（代替 cfssl），并在第 1 步复制到主机。有效期为 ${certificates.validity.leaves} 天；kubeadm 生成的证书有效期为一年。`,
       },
       work: [{ on: masters, lines: [`chmod 700 ${directory}`] }],
@@ -175,7 +181,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     },
     {
       title: { en: 'SSH between the nodes', zh: '节点间 SSH 互信' },
-      text: { en: 'root on each node may log in to all others.', zh: '各节点的 root 可免密登录其他节点。' },
+      text: { en: 'Lets root on each node log in to all other nodes.', zh: '各节点的 root 可免密登录其他节点。' },
       work: [
         { on: nodes, lines: ["[ -f /root/.ssh/id_rsa ] || ssh-keygen -q -t rsa -N '' -f /root/.ssh/id_rsa"] },
         {
@@ -198,7 +204,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'etcd', zh: 'etcd' },
       text: {
-        en: `etcd ${etcd} on all masters. It responds once a quorum of members is running.`,
+        en: `Run etcd ${etcd} on all masters. It responds once a quorum of members is running.`,
         zh: `在所有 master 上运行 etcd ${etcd}。多数成员启动后才会应答。`,
       },
       work: [

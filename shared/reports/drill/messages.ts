@@ -4,15 +4,15 @@ const en = {
   title: 'Failover drill',
   outcome: { success: 'passed', failed: 'FAILED', other: 'not completed' },
   summary: (when: string, outcome: string, passed: number, all: number) =>
-    `Drill of ${when}: ${outcome}. ${passed} of ${all} faults that were measured passed.`,
+    `Drill on ${when}: ${outcome}. ${passed} of ${all} measured faults passed.`,
   method:
-    'One fault at a time was injected into the running cluster. A node without the fault sent writes every 100 ms and the other requests every 250 ms, with a timeout of 2 s. An outage is a time in which no request succeeded; those under 0.2 s are not counted. A fault passes if each outage is within its budget, API requests stop failing within it, one master at most has the VIP, and the health checks pass again.',
+    'Faults were injected into the running cluster one at a time. An unaffected node sent writes every 100 ms and all other requests every 250 ms, with a timeout of 2 s. An outage is a period in which no request succeeded; outages under 0.2 s are not counted. A fault passes if every outage is within its downtime budget, API requests stop failing within that budget, at most one master holds the VIP, and the health checks pass again.',
   columns: {
     fault: 'Fault',
     host: 'Host',
     api: 'API outage',
     workload: 'Workload outage',
-    recovery: 'Healthy after',
+    recovery: 'Time to recover',
     result: 'Result',
   },
   findings: 'Findings',

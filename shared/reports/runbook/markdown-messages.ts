@@ -21,20 +21,20 @@ export interface RunbookMessages {
 
 export const runbookMessages: Readonly<Record<Language, RunbookMessages>> = {
   en: {
-    title: (cluster) => `What will be changed for the cluster ${cluster}`,
+    title: (cluster) => `Planned changes for the cluster ${cluster}`,
     joinList: (items) => items.join(', '),
     labelled: (label, text) => `${label}: ${text}`,
     parenthesize: (text) => ` (${text})`,
     summary: (steps, hosts, irreversible) =>
-      `${steps} steps on ${hosts} hosts change something. ${irreversible} of them cannot be undone; they are marked.`,
-    nothing: 'Nothing is to be changed: everything is up to date.',
+      `${steps} steps on ${hosts} hosts make changes. ${irreversible} of them cannot be undone; these are marked.`,
+    nothing: 'No changes: everything is up to date.',
     changes: 'What changes',
     services: 'systemd units that are started, restarted or stopped',
     noServices: 'None.',
-    undo: 'How it is undone',
+    undo: 'Rollback',
     irreversibleSteps:
-      'Steps that cannot be undone one by one: {steps}. Removing the cluster from this host removes everything that is kept in it.',
-    details: 'Every difference',
+      'Steps that cannot be undone individually: {steps}. Removing the cluster from this host deletes all cluster data on it.',
+    details: 'Full diff',
     step: 'Step',
     risk: { 'read-only': 'changes nothing', reversible: 'can be undone', irreversible: 'cannot be undone' },
   },

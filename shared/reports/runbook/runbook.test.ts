@@ -49,7 +49,7 @@ test('a shell comment never spans several lines', () => {
 test('reports a plan with only health checks left as having no changes', () => {
   const done = planned.map((step) => (step.changes.every(({ kind }) => kind === 'proof') ? step : { ...step, satisfied: true }));
   expect(changesByHost(done, 'en')).toEqual([]);
-  expect(runbookMarkdown({ name: 'demo' }, done, 'en')).toContain('Nothing is to be changed');
+  expect(runbookMarkdown({ name: 'demo' }, done, 'en')).toContain('No changes');
 });
 
 test.each([

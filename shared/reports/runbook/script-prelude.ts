@@ -8,19 +8,19 @@ import { proxyVariables } from '../../model/text/unit.ts';
 const messages = {
   en: {
     usage: (cluster: string) => [
-      `Installs the Kubernetes cluster ${cluster} by hand, host by host, as Barque would.`,
-      'On each host, as root: sh THIS-FILE NAME, with the name that the plan gives the host.',
-      'BLOBS names the directory of the bundle that is copied to the host (blobs/sha256).',
-      'VALUES names a directory, mode 700, with what is secret or made for this cluster: one file for each name below.',
-      'They are in `values` of an export with private keys (`barque export --keys`), those for joining for a day. This script holds none of them.',
+      `Installs the Kubernetes cluster ${cluster} manually, one host at a time, with the same steps as Barque.`,
+      'Run as root on each host: sh THIS-FILE NAME, where NAME is the host’s name in the plan.',
+      'BLOBS is the bundle’s blobs/sha256 directory, copied to the host.',
+      'VALUES is a directory (mode 700) with the secrets and generated values of this cluster: one file for each name below.',
+      'Get them from `values` in an export with private keys (`barque export --keys`); the join credentials are valid for one day. This script contains none of them.',
     ],
-    login: `Only ${registryAuthorization} is not there: write USER:PASSWORD of your registry into it, in base64.`,
-    values: 'Names of the files in VALUES:',
+    login: `The export lacks ${registryAuthorization}: create it with your registry’s USER:PASSWORD in base64.`,
+    values: 'Files required in VALUES:',
     root: 'Run this as root.',
     missing: 'is missing in $VALUES',
-    host: 'Name the host as the plan does:',
-    wait: 'Wait until these are done on the other hosts, then press Enter:',
-    done: 'done already',
+    host: 'Pass the name that this host has in the plan:',
+    wait: 'Wait until these steps are done on the other hosts, then press Enter:',
+    done: 'already done',
   },
   zh: {
     usage: (cluster: string) => [

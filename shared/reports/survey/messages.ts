@@ -42,7 +42,7 @@ const gigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 /** The texts of the report of a survey (a read-only probe of the hosts before a bundle is built). The UI shares some of them. */
 export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
   en: {
-    title: (site) => `Survey of ${site}`,
+    title: (site) => `Site survey: ${site}`,
     summary: 'Summary',
     item: 'Item',
     value: 'Value',
@@ -52,15 +52,27 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     hostsChecked: (checked, total) => `${checked} of ${total} were checked`,
     kubernetes: 'Newest Kubernetes that all hosts support',
     noVersion: 'no known version',
-    whyNot: (minor) => `Why not ${minor}`,
+    whyNot: (minor) => `Why ${minor} is not supported`,
     describeBlocker: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'
-        ? `${host} has kernel ${found}, it needs ${needs} or newer`
-        : `${host} has cgroup ${found}, it needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
-    hostChangesLabel: 'Changed on the hosts',
-    noHostChanges: 'nothing',
+        ? `${host} has kernel ${found}, but needs ${needs} or newer`
+        : `${host} has cgroup ${found}, but needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
+    hostChangesLabel: 'Changes made to the hosts',
+    noHostChanges: 'none',
     columns: [
-      ...['Name', 'Address', 'Role', 'Host name', 'System', 'Architecture', 'Kernel', 'cgroup', 'CPUs', 'Memory (GB)', 'Disks'],
+      ...[
+        'Name',
+        'Address',
+        'Role',
+        'Host name',
+        'Operating system',
+        'Architecture',
+        'Kernel',
+        'cgroup',
+        'CPUs',
+        'Memory (GB)',
+        'Disks',
+      ],
       ...['NICs', 'Clock offset (s)', 'SELinux', 'Other software'],
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
@@ -70,7 +82,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
         case 'firewall':
           return `firewall: ${conflict.name}`;
         case 'runtime':
-          return `${conflict.name} runs`;
+          return `${conflict.name} is running`;
         case 'selinux':
           return `SELinux ${conflict.mode}`;
         case 'swap':
@@ -78,7 +90,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
         case 'cluster':
           return 'node of another cluster';
         case 'leftovers':
-          return `remains of another cluster: ${conflict.paths.join(', ')}`;
+          return `leftovers from another cluster: ${conflict.paths.join(', ')}`;
       }
     },
     notChecked: 'not checked',
@@ -87,7 +99,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     severities: { blocker: 'blocker', warning: 'warning' },
     host: 'Host',
     allHosts: 'all hosts',
-    what: 'What',
+    what: 'Problem',
     found: 'Found',
     expected: 'Expected',
     remedies: 'What to do',

@@ -36,7 +36,7 @@ test('with LVS, the API is reached through the director that has the VIP, and ea
   });
   const text = svgText(drawTopology(topologyFromStatus(status, '10.0.0.5:6443'), 'en'));
   expect(text).toContain('<title>LVS · 10.0.0.3 · healthy · VIP</title>');
-  expect(text).toContain('<title>LVS · 10.0.0.4 · not healthy</title>');
+  expect(text).toContain('<title>LVS · 10.0.0.4 · unhealthy</title>');
   expect(text).toContain('3 masters and 1 worker');
   // from the VIP to that director, and on to each master
   expect(text.match(/wire held/g)).toHaveLength(4);

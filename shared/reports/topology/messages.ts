@@ -23,7 +23,7 @@ export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
     pods: 'Pods',
     services: 'Services',
     others: (n) => `and ${n} more`,
-    states: { good: 'healthy', busy: 'in progress', bad: 'not healthy', unknown: 'not reached', planned: '' },
+    states: { good: 'healthy', busy: 'in progress', bad: 'unhealthy', unknown: 'unreachable', planned: '' },
     etcdLeader: 'etcd leader',
     vipHolder: 'VIP',
   },

@@ -14,7 +14,7 @@ export const importProblems = {
   'import.too-large': kind<{ size: number; limit: number; what: 'text' | 'file' | 'nodes' | 'columns' }>({
     retry: false,
     en: (p) => ({
-      what: 'The list is too large',
+      what: 'The node list is too large',
       found: { text: `${p.size} characters`, file: `${p.size} bytes`, nodes: `${p.size} nodes`, columns: `${p.size} columns` }[
         p.what
       ],
@@ -31,7 +31,7 @@ export const importProblems = {
   'import.unreadable': kind<{ at: string; reason: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The list cannot be read',
+      what: 'The node list cannot be read',
       found: p.at === '' ? describeReason(p.reason, 'en') : `${at(p.at)}: ${describeReason(p.reason, 'en')}`,
       expected: 'a table, a workbook (.xlsx), an Ansible inventory, or the configuration of another installer',
       remedies: ['Check the file, or paste the nodes as a table: name, address, role'],
@@ -61,7 +61,7 @@ export const importProblems = {
   'import.value': kind<{ at: string; found: string; format: Format }>({
     retry: false,
     en: (p) => ({
-      what: 'A value in the list is not valid',
+      what: 'Invalid value in the node list',
       found: `${at(p.at)}: ${p.found}`,
       expected: formatsEn[p.format],
       remedies: [`Correct ${at(p.at)}`],
@@ -76,10 +76,10 @@ export const importProblems = {
   'import.role': kind<{ at: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Unknown role in the list',
+      what: 'Unknown role in the node list',
       found: `${at(p.at)}: ${p.found}`,
       expected: 'master, worker, or both (master,worker)',
-      remedies: ['Correct it; the node is taken as a worker until then'],
+      remedies: ['Correct it; until then the node is treated as a worker'],
     }),
     zh: (p) => ({
       what: '列表中有无法识别的角色',
@@ -115,7 +115,7 @@ export const importProblems = {
   'import.not-understood': kind<{ at: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A part of the list was not understood and was left out',
+      what: 'Part of the node list could not be parsed and was ignored',
       found: `${at(p.at)} (not shown: it may be a secret)`,
       expected: 'a header that names the columns: name, address, port, role, user, password',
       remedies: ['Add a header row, or type missing values into the table'],
@@ -130,7 +130,7 @@ export const importProblems = {
   'import.column-unknown': kind<{ at: string; found: string }>({
     retry: false,
     en: (p) => ({
-      what: 'An unknown column of the list was left out',
+      what: 'An unknown column in the node list was ignored',
       found: `${at(p.at)}: ${p.found}`,
       expected: 'columns such as name, address, port, role, user, password, labels',
       remedies: ['If the column is needed, rename it'],
@@ -148,7 +148,7 @@ export const importProblems = {
       what: 'The private key is in a separate file',
       found: `${at(p.at)}: ${p.path}`,
       expected: "the key in this cluster's vault",
-      remedies: [`Enter the content of ${p.path} as the key of the login`],
+      remedies: [`Paste the contents of ${p.path} as the SSH private key`],
     }),
     zh: (p) => ({
       what: '私钥在单独的文件中',
@@ -160,10 +160,10 @@ export const importProblems = {
   'import.encrypted': kind<{ at: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A value that Ansible decrypts or computes was left out',
+      what: 'A value that is encrypted or templated by Ansible was ignored',
       found: at(p.at),
       expected: 'a plain value',
-      remedies: ['Type it in: passwords go straight into the vault'],
+      remedies: ['Enter it manually: passwords are stored directly in the vault'],
     }),
     zh: (p) => ({
       what: '有一个值由 Ansible 加密或计算得出，已忽略',
@@ -190,9 +190,9 @@ export const importProblems = {
   'import.no-address': kind<{ nodes: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Nodes have no address',
+      what: 'Some nodes have no address',
       found: list(p.nodes),
-      expected: 'an IPv4 address for each, because names are not resolved',
+      expected: 'an IPv4 address for each node; host names are not resolved',
       remedies: ['Type the addresses into the table'],
     }),
     zh: (p) => ({
@@ -205,7 +205,7 @@ export const importProblems = {
   'import.encoding': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'Some characters of the list are lost',
+      what: 'Some characters in the node list are garbled',
       found: 'the text was read with the wrong encoding',
       expected: 'UTF-8, UTF-16 or GB18030',
       remedies: ['Open the file itself instead of pasting it, or save it as CSV UTF-8'],

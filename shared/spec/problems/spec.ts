@@ -18,7 +18,7 @@ export const specProblems = {
     en: (p) => ({
       what: 'The spec cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a file that can be read',
+      expected: 'a readable file',
       remedies: ['Check the path', { cli: 'Create one: barque spec new' }],
     }),
     zh: (p) => ({
@@ -63,7 +63,7 @@ export const specProblems = {
     en: (p) => ({
       what: 'The spec is not valid YAML',
       found: `line ${p.line}, column ${p.column}: ${describeReason(p.reason, 'en')}`,
-      expected: 'one YAML document, without anchors and aliases',
+      expected: 'one YAML document, without anchors or aliases',
       remedies: ['Check the indentation, colons and quotes at that line and the one before it'],
     }),
     zh: (p) => ({
@@ -76,12 +76,12 @@ export const specProblems = {
   'spec.character': kind<{ line: number; kind: ArtifactKind; character: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The spec has characters that come from pasting or from an input method',
+      what: 'The spec contains unexpected characters, probably from pasting or an input method',
       found: `line ${p.line}: ${describePasteArtifacts(p.character)[p.kind].en}`,
       expected: 'YAML only, with ASCII spaces, quotes and punctuation',
       remedies: [
         p.kind === 'fence'
-          ? 'Remove the fence and the text around it'
+          ? 'Remove the code fence and any text outside it'
           : 'Type the line again with the input method off, and save the file as UTF-8',
       ],
     }),
@@ -95,7 +95,7 @@ export const specProblems = {
   'spec.unknown-key': kind<{ path: string; key: string; nearest: string; allowed: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The spec has a key that does not exist',
+      what: 'Unknown field in the spec',
       found: `${inPath(p.path)}: ${p.key}`,
       expected: `one of ${p.allowed.join(', ')}`,
       remedies: [p.nearest === '' ? 'Remove it, or correct its indentation' : `Did you mean ${p.nearest}?`],
@@ -110,8 +110,8 @@ export const specProblems = {
   'spec.missing': kind<{ path: string; format: Format; allowed: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A required value is missing in the spec',
-      found: `no ${p.path}`,
+      what: 'A required field is missing from the spec',
+      found: `${p.path} is not set`,
       expected: p.allowed.length > 0 ? `one of ${p.allowed.join(', ')}` : formatsEn[p.format],
       remedies: [{ cli: `Add ${p.path}; \`barque spec example\` prints an example`, ui: `Fill in \`${p.path}\`` }],
     }),
@@ -125,7 +125,7 @@ export const specProblems = {
   'spec.value': kind<{ path: string; found: string; format: Format }>({
     retry: false,
     en: (p) => ({
-      what: 'A value in the spec is not valid',
+      what: 'Invalid value in the spec',
       found: `${inPath(p.path)}: ${p.found}`,
       expected: formatsEn[p.format],
       remedies: [`Correct ${inPath(p.path)}`],
@@ -140,7 +140,7 @@ export const specProblems = {
   'spec.choice': kind<{ path: string; found: string; allowed: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A value in the spec is not one of the allowed values',
+      what: 'Unsupported value in the spec',
       found: `${p.path}: ${p.found}`,
       expected: p.allowed.length === 1 ? p.allowed.join() : `one of ${p.allowed.join(', ')}`,
       remedies: [`Correct ${p.path}`],
@@ -157,12 +157,12 @@ export const specProblems = {
     en: (p) => ({
       what: 'The spec seems to contain a secret',
       found: `${p.path} (its value is not shown)`,
-      expected: 'only names of secrets, because a spec is not protected',
+      expected: 'only references to secrets by name, because the spec is not encrypted',
       remedies: [
-        `Remove ${p.path} from the file, and change the secret if others have seen the file`,
+        `Remove ${p.path} from the file, and rotate the secret if others have seen the file`,
         {
-          cli: 'Name a secret instead, such as `auth: { kind: password, secret: ssh }`, and give its value when asked or by `--secrets`',
-          ui: 'Type the password into its own field: it goes into the vault',
+          cli: 'Reference a secret by name instead, such as `auth: { kind: password, secret: ssh }`, and provide its value at the prompt or with `--secrets`',
+          ui: 'Enter the password in the password field, so that it is stored in the vault',
         },
       ],
     }),
@@ -182,9 +182,9 @@ export const specProblems = {
   'spec.duplicate': kind<{ paths: readonly string[]; value: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Two nodes of the spec have the same value where it must be unique',
+      what: 'Two nodes in the spec share a value that must be unique',
       found: `${p.paths.join(' and ')}: ${p.value}`,
-      expected: 'a different name, host name, SSH address with port, and node IP for every node',
+      expected: 'a unique name, host name, SSH address and port, and node IP for every node',
       remedies: ['Correct one of them, or remove the node that is listed twice'],
     }),
     zh: (p) => ({
@@ -199,7 +199,7 @@ export const specProblems = {
     en: (p) => ({
       what: 'The spec has no master',
       found: `${p.nodes} nodes, none with the role master`,
-      expected: 'at least one node with `roles: [master]`; three for a cluster that survives the loss of one',
+      expected: 'at least one node with `roles: [master]`; three to tolerate the loss of one',
       remedies: ['Add `master` to the roles of three nodes'],
     }),
     zh: (p) => ({
@@ -212,10 +212,10 @@ export const specProblems = {
   'spec.endpoint-is-node': kind<{ address: string; path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The endpoint has the address of a node',
+      what: 'The API endpoint uses a node’s address',
       found: `endpoint.address and ${p.path}: ${p.address}`,
       expected: 'a separate address that survives the loss of any node',
-      remedies: ["Give the endpoint a free address of the masters' network"],
+      remedies: ['Use a free IP in the masters’ subnet for the endpoint'],
     }),
     zh: (p) => ({
       what: 'API 地址与节点地址相同',
@@ -227,9 +227,9 @@ export const specProblems = {
   'spec.networks-overlap': kind<{ pods: string; services: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The networks of pods and services overlap',
+      what: 'The pod CIDR and the Service CIDR overlap',
       found: `${p.pods} and ${p.services}`,
-      expected: "two networks that overlap neither each other nor your site's networks",
+      expected: 'two CIDRs that overlap neither each other nor your site’s networks',
       remedies: ['Change network.podSubnet or network.serviceSubnet; 10.244.0.0/16 and 10.96.0.0/12 are the defaults'],
     }),
     zh: (p) => ({
@@ -242,9 +242,9 @@ export const specProblems = {
   'spec.address-in-network': kind<{ path: string; address: string; network: string; cidr: string }>({
     retry: false,
     en: (p) => ({
-      what: 'An address is in a network that the cluster uses internally',
+      what: 'An address is inside the pod or Service CIDR',
       found: `${p.path}: ${p.address} in ${p.network} ${p.cidr}`,
-      expected: `an address outside of ${p.cidr}: inside, it could not be reached from the cluster`,
+      expected: `an address outside ${p.cidr}; otherwise it is unreachable from within the cluster`,
       remedies: [`Choose another ${p.network}`],
     }),
     zh: (p) => ({
@@ -257,9 +257,9 @@ export const specProblems = {
   'spec.pool-taken': kind<{ path: string; range: string; other: string; value: string }>({
     retry: false,
     en: ({ path, range: poolRange, other: conflictingPath, value: conflictingValue }) => ({
-      what: 'The Service address pool has a used address',
+      what: 'The LoadBalancer address pool contains an address that is in use',
       found: `${path}: ${poolRange}; ${conflictingPath}: ${conflictingValue}`,
-      expected: "free addresses in the nodes' network: a service with the address of a node or of the API makes that unreachable",
+      expected: 'free addresses in the nodes’ subnet: a Service that gets a node’s or the API’s address makes it unreachable',
       remedies: [`Choose other addresses in ${path}`],
     }),
     zh: ({ path, range: poolRange, other: conflictingPath, value: conflictingValue }) => ({
@@ -272,12 +272,12 @@ export const specProblems = {
   'spec.network-size': kind<{ path: string; cidr: string; largest: number; smallest: number; why: 'nodes' | 'services' }>({
     retry: false,
     en: ({ path, cidr, why: sizedFor, largest: minPrefixLength, smallest: maxPrefixLength }) => ({
-      what: 'A network of the cluster is too small or too large',
+      what: 'The pod or Service CIDR is too small or too large',
       found: `${path}: ${cidr}`,
       expected:
         sizedFor === 'nodes'
           ? `/${minPrefixLength} to /${maxPrefixLength}: every node takes a /24 of it`
-          : `/${minPrefixLength} to /${maxPrefixLength}: the API server accepts no larger one, and the DNS service has the tenth address`,
+          : `/${minPrefixLength} to /${maxPrefixLength}: the API server accepts no larger range, and the DNS Service uses the tenth address`,
       remedies: [`Correct the prefix length of ${path}`],
     }),
     zh: ({ path, cidr, why: sizedFor, largest: minPrefixLength, smallest: maxPrefixLength }) => ({
@@ -293,9 +293,9 @@ export const specProblems = {
   'spec.api-port-in-node-ports': kind<{ port: number; range: string }>({
     retry: false,
     en: (p) => ({
-      what: "The API server's port is in the range of NodePorts",
+      what: 'The API server’s port is inside the NodePort range',
       found: `port ${p.port}, network.nodePorts ${p.range}`,
-      expected: 'a port outside of this range',
+      expected: 'a port outside this range',
       remedies: ['Change endpoint.port (6443 is the default) or network.nodePorts'],
     }),
     zh: (p) => ({
@@ -308,9 +308,9 @@ export const specProblems = {
   'spec.label-reserved': kind<{ path: string; label: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A kubelet may not set this node label',
+      what: 'The kubelet is not allowed to set this node label',
       found: `${p.path}: ${p.label}`,
-      expected: 'labels outside of kubernetes.io and k8s.io, or of node.kubernetes.io and kubelet.kubernetes.io',
+      expected: 'labels outside the kubernetes.io and k8s.io namespaces, or under node.kubernetes.io or kubelet.kubernetes.io',
       remedies: ['Remove it from the spec and set it afterwards: kubectl label node NODE LABEL=VALUE'],
     }),
     zh: (p) => ({
@@ -323,7 +323,7 @@ export const specProblems = {
   'spec.logs-version': kind<{ path: string; version: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This version of Kubernetes cannot store logs in another directory',
+      what: 'This Kubernetes version does not support a custom pod log directory',
       found: `logs at ${p.path} with ${p.version}`,
       expected: 'Kubernetes 1.30 or later, or logs at /var/log/pods',
       remedies: ['Set storage.logs to /var/log/pods'],
@@ -353,14 +353,14 @@ export const specProblems = {
   'spec.auto-renewal': kind<{ path: string; why: 'version' | 'strict' | 'short' }>({
     retry: false,
     en: (p) => ({
-      what: 'The masters cannot renew their certificates by themselves',
+      what: 'The masters cannot renew their certificates automatically',
       found: {
         version: 'Kubernetes is older than 1.31',
-        strict: 'strict hardening needs certificates of the kubelets that masters cannot renew',
+        strict: 'strict hardening relies on kubelet certificates that the masters cannot renew',
         short: 'the certificates are valid for less than 30 days',
       }[p.why],
-      expected: 'Kubernetes 1.31 or later, no strict hardening, and certificates for 30 days or more',
-      remedies: ['Switch off `certificates.autoRenew`, and renew in time or choose a longer validity'],
+      expected: 'Kubernetes 1.31 or later, no strict hardening, and a certificate validity of at least 30 days',
+      remedies: ['Turn off `certificates.autoRenew`, and either renew manually before expiry or choose a longer validity'],
     }),
     zh: (p) => ({
       what: 'master 无法自动续期证书',
@@ -376,8 +376,8 @@ export const specProblems = {
   'spec.stacked-etcd-path': kind<{ node: string; path: string; others: string }>({
     retry: false,
     en: ({ node, path: nodeEtcdDir, others: clusterEtcdDir }) => ({
-      what: 'With stacked etcd, all masters must use the same path',
-      found: `${node} has ${nodeEtcdDir}, the cluster ${clusterEtcdDir}`,
+      what: 'With stacked etcd, all masters must use the same data directory',
+      found: `${node} uses ${nodeEtcdDir}, but the cluster-wide setting is ${clusterEtcdDir}`,
       expected: 'the same path on every master, because kubeadm has one setting for the whole cluster',
       remedies: ['Set storage.etcd for the whole cluster', 'Or use `etcd: { topology: external }`'],
     }),

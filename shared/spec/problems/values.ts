@@ -18,9 +18,9 @@ export const specValueProblems = {
   'spec.address-reserved': kind<{ path: string; address: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This address cannot belong to a host',
+      what: 'This address cannot be assigned to a host',
       found: `${p.path}: ${p.address}`,
-      expected: 'an address of a network: none of 0.0.0.0/8, 127.0.0.0/8, and 224.0.0.0 and above',
+      expected: 'a unicast address: not in 0.0.0.0/8 or 127.0.0.0/8, and below 224.0.0.0',
       remedies: [`Correct ${p.path}`],
     }),
     zh: (p) => ({
@@ -35,7 +35,7 @@ export const specValueProblems = {
     en: (p) => ({
       what: 'Two components need the same port',
       found: `${p.path}: ${p.port}, which ${p.component} listens on`,
-      expected: 'a port that no other component of the cluster listens on',
+      expected: 'a port that no other component of the cluster uses',
       remedies: [`Choose another ${p.path}`],
     }),
     zh: (p) => ({
@@ -51,7 +51,7 @@ export const specValueProblems = {
     en: (p) => ({
       what: 'This directory cannot be used for data',
       found: `${p.path}: ${p.directory}, which ${unusableDirectoryReasons[p.why].en}`,
-      expected: 'a separate, permanent directory, such as /data/etcd',
+      expected: 'a separate, persistent directory, such as /data/etcd',
       remedies: [`Choose another ${p.path}`],
     }),
     zh: (p) => ({
@@ -64,9 +64,9 @@ export const specValueProblems = {
   'spec.empty': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A key of the spec has no value',
-      found: `${p.path}: (nothing)`,
-      expected: 'a value, or no such key, so that the defaults apply',
+      what: 'A field in the spec has no value',
+      found: `${p.path}: (empty)`,
+      expected: 'a value, or the field omitted so that the default applies',
       remedies: [`Remove the line \`${p.path}:\`, or give it a value`],
     }),
     zh: (p) => ({
@@ -80,13 +80,13 @@ export const specValueProblems = {
   'spec.other-tool': kind<{ kind: FileKind }>({
     retry: false,
     en: ({ kind }) => ({
-      what: 'This file is not a spec of Barque',
+      what: 'This file is not a Barque cluster spec',
       found: fileKinds[kind].name.en,
-      expected: { cli: 'a spec: `barque spec example` prints one to begin with', ui: 'a spec of Barque' },
+      expected: { cli: 'a Barque spec: `barque spec example` prints an example', ui: 'a Barque spec' },
       remedies: [
         fileKinds[kind].remedy === undefined
-          ? { cli: 'Build a spec from it: barque spec new FILE', ui: 'Under “Nodes”, choose “Import”' }
-          : 'Give the spec of the cluster',
+          ? { cli: 'Generate a spec from it: barque spec new FILE', ui: 'On the “Nodes” page, click “Import”' }
+          : 'Use the cluster’s spec file',
       ],
     }),
     zh: ({ kind }) => ({
@@ -134,9 +134,9 @@ export const specValueProblems = {
   'spec.merge-differs': kind<{ path: string; settings: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'A site setting contradicts the spec',
+      what: 'A configuration override conflicts with another field of the spec',
       found: `${p.path} conflicts with ${list(p.settings)}`,
-      expected: 'each value set in one place: other parts of the cluster follow the spec’s own setting',
+      expected: 'each value set in only one place: other components follow the spec’s own field, not the override',
       remedies: [`Remove ${p.path}, and change ${list(p.settings.map((one) => `\`${one}\``))} instead`],
     }),
     zh: (p) => ({

@@ -146,7 +146,7 @@ async function pinWrongHostKey(knownHosts: string, { nodes }: Cluster): Promise<
   const entries = parseKnownHostLines(await readKnownHostLines(knownHosts));
   const hostId = (name: string) => `[${nodes.find((node) => node.name === name)?.addresses[0] ?? ''}]:22`;
   const [m1] = findHostEntries(entries, hostId('m1'));
-  assert.ok(m1 && findHostEntries(entries, hostId('m3')).length > 0, 'not pinned at first contact');
+  assert.ok(m1 && findHostEntries(entries, hostId('m3')).length > 0, 'not trusted on first connection');
   await forgetHostKey(knownHosts, hostId('m3'));
   await (await openHostKeys(knownHosts)).pin(hostId('m3'), m1.type, m1.key);
 }

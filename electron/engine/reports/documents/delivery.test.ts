@@ -105,7 +105,7 @@ describe.each(['en', 'zh'] as const)('the customer acceptance document (%s)', (l
     ])
       expect(text).toContain(expected);
     expect(text).toContain(language === 'en' ? 'Accepted by' : '接收方');
-    expect(text).toContain(language === 'en' ? 'test: every node is Ready' : '验证：所有节点 Ready');
+    expect(text).toContain(language === 'en' ? 'verify: every node is Ready' : '验证：所有节点 Ready');
     expect(text).toContain('cert-1.crt, 2027-01-02');
     expect(text.indexOf('cert-1.crt')).toBeLessThan(text.indexOf('cert-0.crt'));
   });
@@ -136,7 +136,7 @@ test('the acceptance document has a date, a topology diagram, page numbers, hard
     'ops\nLi Lei\nCHG-17',
     '2026-02-01',
     'Found\n1/1 Ready',
-    'accepted: open point',
+    'accepted: open issue',
     'c'.repeat(64),
     'd'.repeat(64),
   ])
@@ -161,7 +161,7 @@ test('the acceptance document marks a skipped test as not tested, with who skipp
   const runs = [run.reduce(reduce, initialRunState)];
   const testRecords = listRunTests(runs[0], runs).map((result) => ({ ...result, digest: '' }));
   const text = extractText(deliveryDocument({ ...report, runs, testRecords }, 'en'));
-  for (const expected of ['skipped: not tested', 'ops@laptop', 'It was not verified that every node is Ready.'])
+  for (const expected of ['skipped: not tested', 'ops@laptop', 'Not verified: every node is Ready.'])
     expect(text).toContain(expected);
 });
 

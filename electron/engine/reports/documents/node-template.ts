@@ -17,7 +17,7 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
   address: {
     en: {
       title: 'Address',
-      description: 'The IPv4 address that SSH reaches; a range such as 10.0.0.11-13 stands for several nodes',
+      description: 'The IPv4 address for SSH; a range such as 10.0.0.11-13 stands for several nodes',
       example: '10.0.0.11',
     },
     zh: { title: '地址', description: 'SSH 可达的 IPv4 地址；10.0.0.11-13 这样的范围代表多个节点', example: '10.0.0.11' },
@@ -29,7 +29,7 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
   roles: {
     en: {
       title: 'Role',
-      description: 'master, worker, or both: master,worker. Three masters survive the loss of one',
+      description: 'master, worker, or both: master,worker. Three masters tolerate the loss of one',
       example: 'master',
     },
     zh: { title: '角色', description: 'master、worker，或两者：master,worker。三台 master 可容忍一台故障', example: 'master' },

@@ -30,7 +30,7 @@ Secrets were replaced by ********: everything in the vault, and whatever looks l
 So were all values of charts and of merge. Comments were removed, and a file that could not be parsed was left out.
 ${
   hideAddresses
-    ? 'Addresses were replaced by numbers: the same address always has the same number.\n'
+    ? 'Addresses were replaced with numbers: the same address always has the same number.\n'
     : 'Addresses and host names are in it.\n'
 }Read it before you give it away.
 

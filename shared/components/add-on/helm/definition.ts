@@ -10,7 +10,7 @@ const install: StepKind = {
   label: { en: 'Helm', zh: 'Helm' },
   typicalMs: 3_500,
   skipWarning: {
-    en: 'This master has no Helm. The cluster does not need it, and it can be installed later.',
+    en: 'Helm will not be installed on this master. The cluster does not need it, and it can be installed later.',
     zh: '此 master 上没有 Helm。集群本身不需要，可以之后再安装。',
   },
 };

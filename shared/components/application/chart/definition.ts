@@ -23,9 +23,11 @@ export const chart = application({
     release: setting(releaseName.optional(), {
       about: { en: 'the release name, if it differs from the chart name', zh: 'release 名称，默认与 chart 相同' },
     }),
-    namespace: setting(namespaceName.default('default'), { about: { en: 'its namespace', zh: '命名空间' } }),
+    namespace: setting(namespaceName.default('default'), {
+      about: { en: 'the namespace to install the release in', zh: '命名空间' },
+    }),
     values: setting(z.record(z.string(), json, withFormat('map')).default({}), {
-      about: { en: 'its values', zh: 'values 的内容' },
+      about: { en: 'the chart’s values', zh: 'values 的内容' },
     }),
     images: setting(z.array(z.string(), withFormat('list')).default([]), {
       about: {

@@ -25,11 +25,14 @@ export const localPath = application({
       about: { en: 'whether it is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
     }),
   }),
-  name: { en: 'Volumes on the nodes (Local Path Provisioner)', zh: '节点本地存储卷（Local Path Provisioner）' },
+  name: { en: 'Local persistent volumes (Local Path Provisioner)', zh: '节点本地存储卷（Local Path Provisioner）' },
   fields: {
     path: {
       label: { en: 'Directory for volumes', zh: '存储卷目录' },
-      hint: { en: 'On every node. A volume is lost with its node.', zh: '位于每个节点上。节点损坏时，其上的存储卷也会丢失。' },
+      hint: {
+        en: 'Created on every node. If a node is lost, so are its volumes.',
+        zh: '位于每个节点上。节点损坏时，其上的存储卷也会丢失。',
+      },
     },
   },
   images: [],

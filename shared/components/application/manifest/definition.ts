@@ -10,7 +10,7 @@ export const manifest = application({
   id: 'manifest',
   schema: z.strictObject({
     kind: z.literal('manifest'),
-    file: setting(partName, { about: { en: 'the manifest in the bundle', zh: '离线包中的清单' } }),
+    file: setting(partName, { about: { en: 'the manifest’s file name in the bundle', zh: '离线包中的清单' } }),
     /** Has no default: a default would make the spec differ from the last applied spec of existing clusters. */
     images: setting(z.array(z.string(), withFormat('list')).optional(), {
       about: {

@@ -13,7 +13,7 @@ import { applyObjects, fromManifest } from '../from-manifest.ts';
 const file = 'metallb-native.yaml';
 const speakers: Clients = {
   who: ['nodes'],
-  why: { en: 'MetalLB: which node answers for an address', zh: 'MetalLB：决定由哪个节点响应某个地址' },
+  why: { en: 'MetalLB: elects the node that announces each address', zh: 'MetalLB：决定由哪个节点响应某个地址' },
 };
 
 /** Addresses for services of the type LoadBalancer. One node at a time answers ARP for each, so no router has to know them. */
@@ -23,12 +23,12 @@ export const metallb = application({
     kind: z.literal('metallb'),
     addresses: setting(z.array(addressRange, withFormat('filledList')).min(1, withFormat('filledList')), {
       about: {
-        en: "free addresses in the nodes' network for LoadBalancer services, as ranges or networks",
+        en: 'free IPs in the nodes’ subnet for LoadBalancer Services, as ranges or CIDRs',
         zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段',
       },
     }),
   }),
-  name: { en: 'Addresses for LoadBalancer services (MetalLB)', zh: 'LoadBalancer 服务的地址（MetalLB）' },
+  name: { en: 'LoadBalancer Services (MetalLB)', zh: 'LoadBalancer 服务的地址（MetalLB）' },
   fields: {
     addresses: {
       label: { en: 'Address pool', zh: '可分配的地址' },

@@ -27,20 +27,20 @@ export const nfs = application({
   id: 'nfs',
   schema: z.strictObject({
     kind: z.literal('nfs'),
-    export: setting(nfsExport, { about: { en: 'the directory on your NFS server', zh: 'NFS 服务器上的共享目录' } }),
+    export: setting(nfsExport, { about: { en: 'the export on your NFS server', zh: 'NFS 服务器上的共享目录' } }),
     default: setting(z.boolean().default(false), {
       about: { en: 'whether it is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
     }),
   }),
   name: {
-    en: 'Volumes on your NFS server (experimental: never run with an NFS server)',
+    en: 'NFS persistent volumes (experimental: not tested with an NFS server)',
     zh: 'NFS 服务器上的存储卷（实验性：未连接 NFS 服务器测试）',
   },
   fields: {
     export: {
       label: { en: 'Exported directory', zh: 'NFS 共享目录' },
       hint: {
-        en: 'Such as 10.0.0.9:/data/k8s. root on every node must be able to write there.',
+        en: 'For example 10.0.0.9:/data/k8s. It must be writable by root on every node.',
         zh: '例如 10.0.0.9:/data/k8s。各节点的 root 必须能够写入。',
       },
     },

@@ -12,7 +12,7 @@ export const external = endpoint({
     port: portSetting,
   }),
   name: { en: 'External load balancer', zh: '已有负载均衡' },
-  addressHint: { en: 'The address or name of the load balancer', zh: '负载均衡的 IP 或域名' },
+  addressHint: { en: 'The load balancer’s IP address or DNS name', zh: '负载均衡的 IP 或域名' },
   fields: {},
   leftovers: [],
   images: [],

@@ -25,13 +25,13 @@ const schema = z.strictObject({
   kind: z.literal('keepalived'),
   address: setting(address, {
     about: {
-      en: "a free address of the masters' network, which moves to another master when one is lost",
+      en: 'a free IP in the masters’ subnet; it fails over to another master',
       zh: 'master 所在网段中的空闲地址；某台 master 故障时转移到其他 master',
     },
   }),
   name: setting(dnsName.optional(), {
     about: {
-      en: "a name for this address, in every node's `/etc/hosts` and in the certificate",
+      en: 'a DNS name for the VIP, added to every node’s `/etc/hosts` and to the API server certificate',
       zh: '该地址的域名，写入各节点的 `/etc/hosts` 和证书',
     },
   }),
@@ -72,14 +72,14 @@ export const keepalived = endpoint({
   isDefault: true,
   name: { en: 'A VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
   addressHint: {
-    en: "A free address of the masters' network; it moves to another master when one is lost",
+    en: 'A free IP in the masters’ subnet; it fails over to another master',
     zh: 'master 所在网段中的空闲 IP；某台 master 故障时漂移到其他 master',
   },
   fields: {
     name: {
       label: { en: 'Domain name', zh: '域名' },
       hint: {
-        en: "In every node's /etc/hosts and in the certificate; may be left empty",
+        en: 'Optional. Added to every node’s /etc/hosts and to the API server certificate',
         zh: '写入各节点的 /etc/hosts 和证书；可留空',
       },
     },
@@ -87,13 +87,13 @@ export const keepalived = endpoint({
     balancer: {
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {
-        en: 'Without one, only the VIP holder serves requests. Can be changed later. With one, the API sees that master’s address instead of the client’s.',
+        en: 'Without one, only the master that holds the VIP serves API requests. With one, the API server sees that master’s IP instead of the client’s. Can be changed later.',
         zh: '不启用时，由持有虚拟 IP 的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
       },
       choices: {
         none: { en: 'None', zh: '无' },
-        haproxy: { en: 'HAProxy: all masters serve', zh: 'HAProxy：所有 master 分担请求' },
-        nginx: { en: 'NGINX: all masters serve', zh: 'NGINX：所有 master 分担请求' },
+        haproxy: { en: 'HAProxy: balance across all masters', zh: 'HAProxy：所有 master 分担请求' },
+        nginx: { en: 'NGINX: balance across all masters', zh: 'NGINX：所有 master 分担请求' },
       },
       advanced: true,
     },

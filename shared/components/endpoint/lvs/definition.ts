@@ -15,12 +15,12 @@ export const directorSteps = {
   verify: {
     title: 'directors-serve',
     label: {
-      en: 'test: each director forwards to all masters, and one holds the VIP',
+      en: 'verify: each LVS director forwards to all masters, and one holds the VIP',
       zh: '验证：各调度器转发到所有 master，虚拟 IP 只在一台上',
     },
     typicalMs: 500,
     skipWarning: notVerified(
-      'each director forwards to all masters, and one holds the VIP',
+      'each LVS director forwards to all masters, and one holds the VIP',
       '各调度器转发到所有 master，虚拟 IP 只在一台上',
     ),
   },
@@ -33,7 +33,7 @@ export const lvs = endpoint({
     kind: z.literal('lvs'),
     address: setting(address, {
       about: {
-        en: "a free address of the directors' network, which moves to another director when one is lost",
+        en: 'a free IP in the LVS directors’ subnet; it fails over to another director',
         zh: '调度器所在网段中的空闲地址；某台调度器故障时转移到其他调度器',
       },
     }),
@@ -42,7 +42,7 @@ export const lvs = endpoint({
   }),
   name: { en: 'LVS', zh: 'LVS' },
   addressHint: {
-    en: "A free address of the directors' network; it moves to another director when one is lost",
+    en: 'A free IP in the LVS directors’ subnet; it fails over to another director',
     zh: '调度器所在网段中的空闲 IP；某台调度器故障时漂移到其他调度器',
   },
   fields: { virtualRouterId: routerIdField },

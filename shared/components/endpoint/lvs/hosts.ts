@@ -30,7 +30,11 @@ export const directors: ExtraHosts = {
   },
   backends: (table, service) => parseIpvsServices(table).get(ipvsName(service)),
   peerTraffic: [
-    { protocol: 'vrrp', port: '', why: { en: 'VRRP: which director has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台调度器上' } },
+    {
+      protocol: 'vrrp',
+      port: '',
+      why: { en: 'VRRP: elects the LVS director that holds the VIP', zh: 'VRRP：决定虚拟 IP 在哪台调度器上' },
+    },
   ],
   problems: {
     count: (params) => problem('spec.directors', params),
@@ -45,7 +49,7 @@ export const directors: ExtraHosts = {
     field: {
       label: { en: 'Directors', zh: '调度器' },
       hint: {
-        en: 'The addresses of two hosts outside the cluster, separated by commas. They use the common login, and are checked before the deployment starts.',
+        en: 'The addresses of two hosts outside the cluster, separated by commas. They use the default SSH login, and are checked before the deployment starts.',
         zh: '两台不属于集群节点的主机的 IP，以逗号分隔。使用共用的登录方式，在部署开始前检查。',
       },
     },
@@ -53,15 +57,15 @@ export const directors: ExtraHosts = {
       ({
         running:
           pool.length === 0
-            ? { en: 'reaches no API server', zh: '无法访问任何 API server' }
+            ? { en: 'cannot reach any API server', zh: '无法访问任何 API server' }
             : { en: `forwards to ${pool.join(', ')}`, zh: `转发到 ${pool.join('、')}` },
-        stopped: { en: 'LVS is not running; an apply starts it', zh: 'LVS 未运行；应用配置即可启动' },
+        stopped: { en: 'LVS is not running; apply the spec to start it', zh: 'LVS 未运行；应用配置即可启动' },
         unknown: { en: 'unknown: host unreachable', zh: '未知：主机不可达' },
       })[state],
     checkMethods: {
       directors: {
         en: [
-          'Read the kernel modules, programs, NICs and IPVS table of each director',
+          'Read the kernel modules, tools, NICs and IPVS table of each LVS director',
           'A dedicated host with IPVS, in the VIP’s subnet',
         ],
         zh: ['读取每台调度器的内核模块、程序、网卡和 IPVS 表', '支持 IPVS 的独立主机，且在虚拟 IP 所在网段内'],
@@ -70,8 +74,8 @@ export const directors: ExtraHosts = {
     testMethods: {
       'directors-serve': {
         en: [
-          'Read the IPVS table of every director, and look for the VIP on its NICs',
-          'Each lists all masters, and exactly one has the VIP',
+          'Read the IPVS table of every LVS director, and look for the VIP on its NICs',
+          'Each one lists all masters as backends, and exactly one holds the VIP',
         ],
         zh: ['读取每台调度器的 IPVS 表，并在其网卡上查找虚拟 IP', '每台均列出所有 master，恰好一台持有虚拟 IP'],
       },

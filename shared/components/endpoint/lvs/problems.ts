@@ -9,9 +9,9 @@ export const lvsProblems = {
   'spec.directors': kind<{ path: string; found: number; kind: string; limit: number }>({
     retry: false,
     en: (p) => ({
-      what: p.kind === 'lvs' ? 'LVS needs directors' : 'Only LVS has directors',
+      what: p.kind === 'lvs' ? 'The LVS endpoint requires director hosts' : '`directors` is only valid with an LVS endpoint',
       found: `${p.found} in ${p.path}, and the endpoint is ${p.kind}`,
-      expected: p.kind === 'lvs' ? `1 to ${p.limit} non-node hosts; usually two` : 'none',
+      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are not cluster nodes; usually two` : 'none',
       remedies: [
         p.kind === 'lvs' ? 'List their addresses in `directors`' : 'Remove `directors`, or choose `lvs` as `endpoint.kind`',
       ],
@@ -26,9 +26,9 @@ export const lvsProblems = {
   'health.director': finding<{ missing: readonly string[] }>(
     (p) => [
       'An LVS director does not forward to every master',
-      `Its pool lacks ${list(p.missing)}.`,
-      'While it holds the VIP, these masters get no requests.',
-      'Resolve the findings of these masters. If they have none, apply the spec again',
+      `Its backend pool is missing ${list(p.missing)}.`,
+      'While it holds the VIP, these masters receive no requests.',
+      'Fix the problems reported for these masters. If there are none, apply the spec again',
     ],
     (p) => [
       'LVS 调度器未转发到全部 master',
@@ -66,13 +66,13 @@ export const lvsProblems = {
     retry: false,
     en: ({ by: usedBy }) => ({
       what: 'An LVS director needs a dedicated host',
-      found: usedBy === 'ipvs' ? 'it has virtual services already, which would be deleted' : 'it is a Kubernetes node too',
+      found: usedBy === 'ipvs' ? 'it already has IPVS virtual services, which would be deleted' : 'it is also a Kubernetes node',
       expected: 'a host without Kubernetes and without other IPVS rules',
       remedies: [
         'Choose another host (`directors`)',
         usedBy === 'ipvs'
-          ? 'Or add the masters to that LVS yourself, and choose `external` as `endpoint.kind`'
-          : 'A former director can become a node once an apply has removed it',
+          ? 'Or add the masters to the existing LVS configuration yourself, and choose `external` as `endpoint.kind`'
+          : 'To reuse a director as a node, first remove it from `directors` and apply',
       ],
     }),
     zh: ({ by: usedBy }) => ({
@@ -92,7 +92,7 @@ export const lvsProblems = {
     retry: false,
     en: () => ({
       what: 'A practice cluster cannot use LVS',
-      found: 'directors, which are not simulated',
+      found: 'LVS directors, which practice mode does not simulate',
       expected: 'another kind of endpoint',
       remedies: ['Choose another one (`endpoint.kind`)'],
     }),
@@ -108,7 +108,7 @@ export const lvsProblems = {
     en: () => ({
       what: 'A single LVS director is a single point of failure',
       found: 'one director',
-      expected: 'two, so that the VIP can move',
+      expected: 'two directors, so that the VIP can fail over',
       remedies: ['Add a second host to `directors`, now or later'],
     }),
     zh: () => ({
@@ -122,10 +122,10 @@ export const lvsProblems = {
   'check.director-not-cleaned': kind<{ unit: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This director is removed without being cleaned',
+      what: 'This LVS director will be removed without being cleaned up',
       found: 'it is unreachable; if it comes back, it can take the VIP with an outdated list of masters',
       expected: 'a host that stays off, or no longer runs LVS',
-      remedies: [`When it is back, run there: systemctl disable --now ${p.unit}`],
+      remedies: [`When it is back, run on it: systemctl disable --now ${p.unit}`],
     }),
     zh: (p) => ({
       what: '该调度器将被移除，但不会被清理',

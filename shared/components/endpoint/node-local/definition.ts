@@ -18,7 +18,7 @@ const { config, revision: revisionFile, pod: podFile } = haproxyFiles(balancer);
 
 const localBalancer: StepKind = {
   title: 'node-local-balancer',
-  label: { en: 'load balancer on the node', zh: '节点本地负载均衡' },
+  label: { en: 'node-local load balancer', zh: '节点本地负载均衡' },
   typicalMs: 300,
   skipWarning: {
     en: 'This node connects to the masters directly. If one is unreachable, new connections time out before they try the next.',
@@ -46,7 +46,7 @@ export const nodeLocal = endpoint({
   }),
   name: { en: 'A load balancer on every node', zh: '各节点本地负载均衡' },
   addressHint: {
-    en: 'The DNS name of the API server, in each node’s /etc/hosts. Needs no free address and no VRRP. From outside, use the address of any master.',
+    en: 'The DNS name of the API server, added to each node’s /etc/hosts. Needs no VIP and no VRRP. External clients use the address of any master.',
     zh: '节点访问 API 所用的名称，写入各节点的 /etc/hosts。无需空闲 IP 和 VRRP。集群外部使用任一 master 的地址访问。',
   },
   fields: {},

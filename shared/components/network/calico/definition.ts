@@ -60,7 +60,7 @@ export const calico = network({
       },
       choices: {
         always: { en: 'between all nodes', zh: '所有节点之间' },
-        'between-networks': { en: 'between networks only', zh: '仅跨网段的节点之间' },
+        'between-networks': { en: 'across subnets only', zh: '仅跨网段的节点之间' },
       },
       advanced: true,
     },

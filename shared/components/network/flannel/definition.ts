@@ -37,7 +37,7 @@ export const flannel = network({
     kind: z.literal('flannel'),
     backend: setting(z.enum(['vxlan', 'host-gw']).default('vxlan'), {
       about: {
-        en: 'how pods on other nodes are reached: `vxlan` in any network, `host-gw` if all nodes are in one',
+        en: 'how pod traffic travels between nodes: `vxlan` works on any network, `host-gw` needs all nodes in one subnet',
         zh: '不同节点上的 Pod 如何通信：`vxlan` 适用于任何网络，`host-gw` 要求所有节点在同一网段',
       },
       mutability: 'deploy',
@@ -51,7 +51,7 @@ export const flannel = network({
       label: { en: 'Backend for pod traffic', zh: '节点间 Pod 通信方式' },
       choices: {
         vxlan: { en: 'VXLAN (any network)', zh: 'VXLAN（适用于任何网络）' },
-        'host-gw': { en: 'routes (all nodes in one network)', zh: '路由（所有节点在同一网段）' },
+        'host-gw': { en: 'host-gw (direct routes; all nodes in one subnet)', zh: '路由（所有节点在同一网段）' },
       },
       advanced: true,
     },

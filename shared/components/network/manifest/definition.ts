@@ -8,7 +8,7 @@ import { flannelPort, fromBundle, network } from '../network.ts';
 
 const podNetwork: StepKind = {
   title: 'network-manifest',
-  label: { en: 'pod network (own manifest)', zh: 'Pod 网络（自备清单）' },
+  label: { en: 'pod network (custom manifest)', zh: 'Pod 网络（自备清单）' },
 };
 const traffic = { en: 'traffic between pods', zh: 'Pod 之间的通信' };
 const ports = z
@@ -34,7 +34,7 @@ export const manifest = network({
   id: 'manifest',
   schema: z.strictObject({
     kind: z.literal('manifest'),
-    file: setting(partName, { about: { en: 'the manifest in the bundle', zh: '离线包中的清单' } }),
+    file: setting(partName, { about: { en: 'the manifest’s file name in the bundle', zh: '离线包中的清单' } }),
     configuration: setting(partName, {
       about: {
         en: 'the file that the manifest writes into `/etc/cni/net.d`, such as `10-weave.conflist`',
@@ -42,11 +42,11 @@ export const manifest = network({
       },
     }),
     namespace: setting(namespaceName.default('kube-system'), {
-      about: { en: 'the namespace of its pods', zh: '其 Pod 所在的命名空间' },
+      about: { en: 'the namespace of the CNI’s pods', zh: '其 Pod 所在的命名空间' },
     }),
     ports: setting(ports.default(''), {
       about: {
-        en: 'its node-to-node ports, for firewalls: `udp/8472, tcp/179`',
+        en: 'the node-to-node ports that the CNI needs open in firewalls: `udp/8472, tcp/179`',
         zh: '节点之间需要放行的端口，用于防火墙：`udp/8472, tcp/179`',
       },
       mutability: { with: 'firewall' },
@@ -62,13 +62,19 @@ export const manifest = network({
       },
     },
     configuration: {
-      label: { en: 'Its file in /etc/cni/net.d', zh: '它在 /etc/cni/net.d 中的文件' },
-      hint: { en: 'Such as 10-weave.conflist; the manifest has the name', zh: '例如 10-weave.conflist，名称可在清单中找到' },
+      label: { en: 'CNI config file in /etc/cni/net.d', zh: '它在 /etc/cni/net.d 中的文件' },
+      hint: {
+        en: 'For example 10-weave.conflist; see the manifest for the name',
+        zh: '例如 10-weave.conflist，名称可在清单中找到',
+      },
     },
-    namespace: { label: { en: 'Namespace of its pods', zh: '其 Pod 所在的命名空间' }, advanced: true },
+    namespace: { label: { en: 'Namespace of the CNI pods', zh: '其 Pod 所在的命名空间' }, advanced: true },
     ports: {
       label: { en: 'Ports between nodes', zh: '节点之间的端口' },
-      hint: { en: 'For firewalls: udp/8472, or tcp/179, ipip', zh: '用于防火墙，例如：udp/8472，或 tcp/179, ipip' },
+      hint: {
+        en: 'To open in firewalls, for example udp/8472, or tcp/179, ipip',
+        zh: '用于防火墙，例如：udp/8472，或 tcp/179, ipip',
+      },
       advanced: true,
     },
   },

@@ -11,7 +11,7 @@ export const packages = preparation({
     title: 'os-packages',
     label: { en: 'OS packages', zh: '系统软件包' },
     skipWarning: {
-      en: 'The packages in the spec are not installed on this host. kubeadm fails if it requires one of them.',
+      en: 'The packages in the spec will not be installed on this host. kubeadm fails if it requires one of them.',
       zh: '此主机上不会安装配置中要求的软件包。如果 kubeadm 需要其中之一，之后会拒绝执行。',
     },
   },

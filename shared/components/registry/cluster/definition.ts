@@ -26,14 +26,14 @@ const installStep: StepKind = {
   title: 'registry',
   label: { en: 'image registry', zh: '镜像仓库' },
   skipWarning: {
-    en: 'This master runs no image registry, and its check is skipped. Nodes pull from the other masters; the cluster’s own images come from the bundle.',
+    en: 'This master will not run the image registry, and its check is skipped. Nodes pull from the other masters; the cluster’s own images come from the bundle.',
     zh: '此 master 上没有镜像仓库，也不会验证它是否可用。节点会访问其他 master 上的仓库；集群自身的镜像来自离线包，不受影响。',
   },
 };
 const verifyStep: StepKind = {
   title: 'registry-serves',
-  label: { en: 'test: the image registry serves', zh: '验证：镜像仓库可用' },
-  skipWarning: notVerified('the image registry on this master serves', '此 master 上的镜像仓库可用'),
+  label: { en: 'verify: the image registry is serving', zh: '验证：镜像仓库可用' },
+  skipWarning: notVerified('the image registry on this master is serving', '此 master 上的镜像仓库可用'),
 };
 
 const binary = `${layout.bin}/${registryBinaryName}`;
@@ -41,7 +41,7 @@ const unit = unitPath(layout.registryUnit);
 const config = `${layout.registry}/config.yaml`;
 const { certificate: certificatePath, key } = registryTlsPaths;
 
-const portPurpose = { en: 'images from the registry on the masters', zh: '从 master 上的镜像仓库拉取镜像' };
+const portPurpose = { en: 'image pulls from the registry on the masters', zh: '从 master 上的镜像仓库拉取镜像' };
 
 /**
  * CNCF Distribution on every master, read-only, with a certificate of the cluster. Each master has all images of the bundle as
@@ -51,11 +51,11 @@ export const cluster = registry({
   id: 'cluster',
   schema: z.strictObject({
     kind: z.literal('cluster'),
-    port: setting(port.default(5000), { about: { en: 'its port on every master', zh: '在各 master 上的端口' } }),
+    port: setting(port.default(5000), { about: { en: 'the registry’s port on every master', zh: '在各 master 上的端口' } }),
   }),
   name: { en: 'On the masters', zh: '部署在 master 上' },
   about: {
-    en: 'Each master serves all images of the bundle, read-only and with a certificate of the cluster. Nodes try it first for every image pull; while a master is down, they use another one.',
+    en: 'Each master serves all of the bundle’s images, read-only, with a certificate from the cluster’s CA. Nodes try this registry first for every image pull, and fail over to another master if one is down.',
     zh: '每台 master 以只读方式提供离线包中的全部镜像，使用集群签发的证书。节点拉取镜像时优先访问；某台 master 故障时改用其他 master。',
   },
   fields: { port: { label: { en: 'Port', zh: '端口' } } },

@@ -5,14 +5,14 @@ import { setting } from '../../../model/setting.ts';
 import { emptyRegistryPart, registry } from '../registry.ts';
 
 const login = z.strictObject({
-  user: setting(user, { about: { en: 'the user', zh: '用户名' } }),
-  secret: setting(secretName, { about: { en: 'the password', zh: '密码' } }),
+  user: setting(user, { about: { en: 'the registry user name', zh: '用户名' } }),
+  secret: setting(secretName, { about: { en: 'the registry password', zh: '密码' } }),
 });
 
 const schema = z.strictObject({
   kind: z.literal('external'),
-  address: setting(addressOrName, { about: { en: 'its address', zh: '镜像仓库的地址' } }),
-  port: setting(port.default(443), { about: { en: 'its port', zh: '镜像仓库的端口' } }),
+  address: setting(addressOrName, { about: { en: 'the registry’s address', zh: '镜像仓库的地址' } }),
+  port: setting(port.default(443), { about: { en: 'the registry’s port', zh: '镜像仓库的端口' } }),
   project: setting(repositoryPath, {
     about: {
       en: 'the path prefix of image names: with `k8s`, `registry.k8s.io/pause` is `k8s/pause`',
@@ -20,15 +20,20 @@ const schema = z.strictObject({
     },
   }),
   ca: setting(certificatePem.optional(), {
-    about: { en: 'its CA, if the hosts do not trust that already', zh: '镜像仓库的 CA 证书，仅当主机尚未信任时填写' },
+    about: {
+      en: 'the registry’s CA certificate, if the hosts do not already trust it',
+      zh: '镜像仓库的 CA 证书，仅当主机尚未信任时填写',
+    },
   }),
   plainHttp: setting(z.boolean().default(false), {
-    about: { en: 'whether it is reached without TLS', zh: '是否不使用 TLS 访问' },
+    about: { en: 'whether to connect without TLS', zh: '是否不使用 TLS 访问' },
   }),
-  login: setting(login.optional(), { about: { en: 'the login, if required', zh: '登录信息，仅当需要登录时填写' } }),
+  login: setting(login.optional(), {
+    about: { en: 'the registry credentials, if required', zh: '登录信息，仅当需要登录时填写' },
+  }),
   tokenHost: setting(addressOrName.optional(), {
     about: {
-      en: 'the host that issues its tokens and gets the login, if that is another one (GitLab)',
+      en: 'the host that issues the registry’s tokens and receives the credentials, if it is a different host (as with GitLab)',
       zh: '签发令牌并接收登录信息的主机，仅当不是镜像仓库本身时填写（如 GitLab）',
     },
   }),
@@ -48,9 +53,9 @@ export const registryUrl = (settings: Address): string => `${settings.plainHttp 
 export const external = registry({
   id: 'external',
   schema,
-  name: { en: 'Your own', zh: '使用已有仓库' },
+  name: { en: 'Existing registry', zh: '使用已有仓库' },
   about: {
-    en: 'Harbor, or another OCI distribution registry. Nodes try it first for every image pull. The checks push a few bytes from every node and pull them back.',
+    en: 'Harbor, or another OCI distribution registry. Nodes try it first for every image pull. The preflight checks push a few bytes from every node and pull them back.',
     zh: 'Harbor 或其他支持 OCI 分发规范的镜像仓库。节点拉取镜像时优先访问它。检查时会从每个节点推送并拉取几个字节，以验证读写。',
   },
   fields: {},

@@ -39,7 +39,7 @@ export const containerd = runtime({
     kind: z.literal('containerd'),
     classes: setting(z.record(namespace, absolutePath, withFormat('map')).optional(), {
       about: {
-        en: 'further runtimes that the hosts have, by the name of their RuntimeClass: `{ nvidia: /usr/bin/nvidia-container-runtime }`',
+        en: 'additional runtimes installed on the hosts, keyed by RuntimeClass name: `{ nvidia: /usr/bin/nvidia-container-runtime }`',
         zh: '主机上已有的其他运行时，按 RuntimeClass 名称列出：`{ nvidia: /usr/bin/nvidia-container-runtime }`',
       },
       mutability: 'deploy',

@@ -14,10 +14,10 @@ export const drainProblems = {
     en: (p) => ({
       what: 'Pods on the node would be lost: no controller would recreate them',
       found: truncatedList(p.pods, ', '),
-      expected: 'pods of a Deployment, StatefulSet, Job or the like',
+      expected: 'pods managed by a controller, such as a Deployment, StatefulSet or Job',
       remedies: [
         'Save their data, and delete them',
-        { cli: 'Or accept their loss with --lose-pods', ui: 'Or accept their loss' },
+        { cli: 'Or accept their loss with --lose-pods', ui: 'Or accept that these pods are lost' },
       ],
     }),
     zh: (p) => ({
@@ -33,8 +33,8 @@ export const drainProblems = {
     en: (p) => ({
       what: 'Pods have local storage (emptyDir), whose data is deleted on eviction',
       found: truncatedList(p.pods, ', '),
-      expected: 'no files that are still needed',
-      remedies: ['Save needed data first'],
+      expected: 'no data in emptyDir volumes that is still needed',
+      remedies: ['Save any data that you need first'],
     }),
     zh: (p) => ({
       what: '有 Pod 在节点本地磁盘上保存了文件（emptyDir），迁移时不会带走',
@@ -46,10 +46,10 @@ export const drainProblems = {
   'leave.local-volumes': kind<{ claims: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Volumes exist only on this node. Pods that use them cannot start on another one',
+      what: 'Local volumes exist only on this node, so pods that use them cannot be rescheduled',
       found: truncatedList(p.claims, ', '),
-      expected: 'volumes that every node can reach',
-      remedies: ['Move the data first. Files on the host’s disk stay there'],
+      expected: 'volumes that are accessible from every node',
+      remedies: ['Migrate the data first. The files remain on the host’s disk'],
     }),
     zh: (p) => ({
       what: '有存储卷只在此节点上，使用它们的 Pod 无法在其他节点启动',
@@ -61,7 +61,7 @@ export const drainProblems = {
   'leave.local-images': kind<{ images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'No other node has these images. Evicted pods start there only if they can pull them',
+      what: 'No other node has these images. Evicted pods can start elsewhere only if they can pull them',
       found: truncatedList(p.images, ', '),
       expected: 'images that are in a registry, or on every worker',
       remedies: [`Without a registry, copy them to the other workers first: \`${ctr} export\` here, \`${ctr} import\` there`],
@@ -77,10 +77,10 @@ export const drainProblems = {
   'leave.budget': kind<{ budgets: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'A disruption budget currently blocks the eviction of pods, so the drain will wait',
+      what: 'A PodDisruptionBudget currently blocks eviction, so the drain will wait',
       found: truncatedList(p.budgets, ', '),
-      expected: 'budgets that allow a disruption',
-      remedies: ['Run one more replica elsewhere, or find out why some are not Ready'],
+      expected: 'PodDisruptionBudgets that allow a disruption',
+      remedies: ['Add a replica on another node, or find out why some replicas are not Ready'],
     }),
     zh: (p) => ({
       what: 'PodDisruptionBudget 目前不允许迁移该节点上的 Pod，迁移将等待',
@@ -92,9 +92,9 @@ export const drainProblems = {
   'leave.several-budgets': kind<Pods>({
     retry: true,
     en: (p) => ({
-      what: 'Several disruption budgets select the same pod, so it is never evicted and the drain hangs',
+      what: 'Several PodDisruptionBudgets select the same pod, so it is never evicted and the drain hangs',
       found: truncatedList(p.pods, ', '),
-      expected: 'one PodDisruptionBudget for a pod at most',
+      expected: 'at most one PodDisruptionBudget per pod',
       remedies: ['Narrow the selector of one budget, or delete it'],
     }),
     zh: (p) => ({
@@ -109,7 +109,7 @@ export const drainProblems = {
     en: (p) => ({
       what: 'Pods are still terminating after their grace period, and the drain will wait for them',
       found: truncatedList(p.pods, ', '),
-      expected: 'pods that are deleted after termination',
+      expected: 'pods that are deleted once they have terminated',
       remedies: [
         'Check the controllers of the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet',
       ],
@@ -124,10 +124,10 @@ export const drainProblems = {
   'leave.long-grace': kind<Pods & { seconds: number }>({
     retry: false,
     en: (p) => ({
-      what: `Pods may take longer to terminate than the ${p.seconds} s that the drain waits`,
+      what: `Pods may take longer to terminate than the drain timeout of ${p.seconds} s`,
       found: truncatedList(p.pods, ', '),
       expected: `a terminationGracePeriodSeconds below ${p.seconds}`,
-      remedies: ['If the drain stops, they continue to terminate: resume when they are gone'],
+      remedies: ['If the drain times out, the pods keep terminating: resume the run when they are gone'],
     }),
     zh: (p) => ({
       what: `有 Pod 的终止时间可能超过排空等待的 ${p.seconds} 秒`,
@@ -144,13 +144,13 @@ export const drainProblems = {
     en: (p) => ({
       what: `Pods were not evicted within ${p.seconds} s`,
       found: `${truncatedList(p.pods, ', ')}${p.budgets.length > 0 ? `; blocked by disruption budget ${truncatedList(p.budgets, ', ')}` : ''}`,
-      expected: 'only pods of DaemonSets',
+      expected: 'only DaemonSet pods left on the node',
       remedies: [
-        ...(p.budgets.length > 0 ? ['Run one more replica elsewhere, or change the budget; then resume'] : []),
+        ...(p.budgets.length > 0 ? ['Add a replica on another node, or change the PodDisruptionBudget; then resume'] : []),
         ...(p.overlapping?.length ? [`Keep only one disruption budget per pod: ${truncatedList(p.overlapping, ', ')}`] : []),
         ...(p.finalizers?.length ? [`Check the controllers of these finalizers: ${truncatedList(p.finalizers, ', ')}`] : []),
         'Check why the pods are stuck (kubectl describe pod), then resume',
-        'Or skip this step: pods stop with the node',
+        'Or skip this step: the pods are terminated when the node stops',
       ],
     }),
     zh: (p) => ({

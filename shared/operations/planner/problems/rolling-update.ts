@@ -24,7 +24,8 @@ export const maintenanceProblems = {
     en: (p) => ({
       what: 'Some nodes are already cordoned, and stay cordoned after their update',
       found: list(p.nodes),
-      expected: 'schedulable nodes: a pod with a local volume there stays Pending after its eviction, which stops the run',
+      expected:
+        'schedulable nodes: a pod with a local volume on a cordoned node stays Pending after its eviction, which stops the run',
       remedies: ['Uncordon them first, unless their pods can run elsewhere'],
     }),
     zh: (p) => ({
@@ -37,12 +38,12 @@ export const maintenanceProblems = {
   'node.workloads-unavailable': kind<{ node: string; amiss: readonly string[]; seconds: number }>({
     retry: true,
     en: ({ node, seconds, amiss: degradedWorkloads }) => ({
-      what: `Workloads that were evicted from ${node} are less available than before, so no further node is drained`,
+      what: `Workloads evicted from ${node} have not recovered, so no more nodes will be drained`,
       found: `after ${seconds} s: ${list(degradedWorkloads.map((workload) => describeUnmetCondition(workload, 'en')))}`,
       expected: 'as many Ready pods as before the drain',
       remedies: [
         'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
-        'Or skip this step, if these workloads may lose further replicas',
+        'Or skip this step, if these workloads can afford to lose more replicas',
         raiseTimeoutsRemedy.en,
       ],
     }),
@@ -63,10 +64,10 @@ export const maintenanceProblems = {
   'cluster.unready-pods': kind<{ pods: readonly string[]; count: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Some pods are already unready, and the run will not wait for them',
+      what: 'Some pods are already not Ready, and the run will not wait for them',
       found: `${list(p.pods)}${p.count > p.pods.length ? ` … (${p.count})` : ''}`,
       expected: 'Ready pods',
-      remedies: ['Repair them first, if their workloads must stay available'],
+      remedies: ['Fix them first if their workloads must stay available'],
     }),
     zh: (p) => ({
       what: '有 Pod 目前就未就绪，本次运行不会等待它们',
@@ -78,12 +79,12 @@ export const maintenanceProblems = {
   'node.unavailable': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'A rolling update needs this node',
+      what: 'The rolling update requires this node to be available',
       found: 'a node that is unreachable or unhealthy',
-      expected: 'a healthy node that answers over SSH; nothing was changed',
+      expected: 'a healthy node that is reachable over SSH; nothing was changed',
       remedies: [
-        { cli: 'Start its host, or run `barque repair`', ui: 'Start its host, or click Repair' },
-        'If it is lost, remove it from the cluster',
+        { cli: 'Power on its host, or run `barque repair`', ui: 'Power on its host, or click “Repair”' },
+        'If it is permanently lost, remove it from the cluster',
       ],
     }),
     zh: () => ({
@@ -100,9 +101,9 @@ export const maintenanceProblems = {
     retry: true,
     en: (p) => ({
       what: 'The host did not reboot',
-      found: `it still answers ${p.seconds} s after systemctl reboot`,
-      expected: 'a host that shuts down',
-      remedies: ['Find the shutdown blocker (systemd-inhibit --list, systemctl list-jobs), or reboot it by hand; then resume'],
+      found: `it is still responding ${p.seconds} s after systemctl reboot`,
+      expected: 'the host to shut down',
+      remedies: ['Find the shutdown blocker (systemd-inhibit --list, systemctl list-jobs), or reboot it manually; then resume'],
     }),
     zh: (p) => ({
       what: '主机没有重启',

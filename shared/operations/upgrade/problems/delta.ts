@@ -6,13 +6,13 @@ export const deltaBundleProblems = {
   'bundle.delta': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The file is a delta against an earlier bundle',
+      what: 'The file is a delta bundle, not a full bundle',
       found: p.path,
       expected: 'a full bundle',
       remedies: [
         {
-          cli: 'Join it with its base first: barque bundle join DELTA --base EARLIER -o WHOLE',
-          ui: 'Join it with its base first, as the handbook describes under “Upgrade”',
+          cli: 'Merge it with its base bundle first: barque bundle join DELTA --base EARLIER -o WHOLE',
+          ui: 'Merge it with its base bundle first: see “Upgrade” in the handbook',
         },
       ],
     }),
@@ -28,9 +28,9 @@ export const deltaBundleProblems = {
   'bundle.no-delta': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle is complete, and needs no base',
+      what: 'This is a full bundle, so it needs no base',
       found: p.path,
-      expected: 'a delta',
+      expected: 'a delta bundle',
       remedies: ['Use it directly, or check the order of the two files'],
     }),
     zh: (p) => ({
@@ -43,7 +43,7 @@ export const deltaBundleProblems = {
   'bundle.other-base': kind<{ path: string; parts: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The delta has a different base bundle',
+      what: 'The delta was built against a different base bundle',
       found: `${p.path} lacks ${truncatedList(p.parts)}`,
       expected: "the delta's base bundle",
       remedies: ['Choose that bundle, or use the full new bundle'],

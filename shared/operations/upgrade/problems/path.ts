@@ -8,7 +8,7 @@ export const upgradePathProblems = {
     en: ({ part: component, runs: runningVersion, bundle: bundleVersion }) => ({
       what: `${component} cannot be downgraded`,
       found: `${bundleVersion} in the bundle`,
-      expected: `${runningVersion}, which the cluster runs, or newer`,
+      expected: `${runningVersion} (the running version) or newer`,
       remedies: [
         'Choose a newer bundle',
         {
@@ -33,9 +33,9 @@ export const upgradePathProblems = {
   'upgrade.too-far': kind<{ from: string; to: string; most: string }>({
     retry: false,
     en: ({ most: maxVersion, ...p }) => ({
-      what: 'One upgrade covers three minor versions at most, the largest skew that a kubelet supports',
+      what: 'An upgrade can span at most three minor versions, the kubelet’s maximum version skew',
       found: `${p.from} in the cluster, ${p.to} in the bundle`,
-      expected: `a bundle of ${maxVersion} at most`,
+      expected: `a bundle for ${maxVersion} or earlier`,
       remedies: [`Upgrade to ${maxVersion} first`],
     }),
     zh: (p) => ({
@@ -50,7 +50,7 @@ export const upgradePathProblems = {
     en: (p) => ({
       what: 'etcd cannot skip a minor version',
       found: `${p.from} in the cluster, ${p.to} in the bundle`,
-      expected: 'the same minor version, or the next',
+      expected: 'the same or the next minor version',
       remedies: ['First upgrade with a bundle of the intermediate version'],
     }),
     zh: (p) => ({
@@ -91,7 +91,7 @@ export const upgradePathProblems = {
     en: (p) => ({
       what: 'No upgrade path between these versions',
       found: `from ${p.from} to ${p.to}`,
-      expected: 'a version of the catalogue, such as 1.35, at most three minor versions before the target',
+      expected: 'a version from Barque’s catalogue, such as 1.35, at most three minor versions older than the target',
       remedies: ['For a longer upgrade path, build one bundle for every three minor versions'],
     }),
     zh: (p) => ({
@@ -104,10 +104,10 @@ export const upgradePathProblems = {
   'upgrade.unfinished': kind<{ runs: string; recorded: string }>({
     retry: false,
     en: ({ runs: runningVersion, recorded: recordedVersion }) => ({
-      what: "The control plane version differs from the workspace's record",
+      what: 'The control plane version differs from the version recorded in the workspace',
       found: runningVersion,
       expected: `${recordedVersion}; an apply would revert to that version`,
-      remedies: [`Finish the upgrade, with a bundle of ${runningVersion} or newer`],
+      remedies: [`Finish the upgrade, with a bundle for ${runningVersion} or newer`],
     }),
     zh: (p) => ({
       what: '控制平面运行的版本与工作区记录的不同',

@@ -10,11 +10,11 @@ export const upgradePreflightProblems = {
     en: (p) => ({
       what: 'Nodes that joined without Barque are not upgraded, but their kube-proxy and pod network are replaced',
       found: truncatedList(p.nodes),
-      expected: `these images on each: ${truncatedList(p.images)}`,
+      expected: `these images present on each such node: ${truncatedList(p.images)}`,
       remedies: [
         {
-          cli: 'Import the images there and add --allow-unmanaged. Upgrade their kubelets yourself afterwards',
-          ui: 'Import the images there and accept these nodes. Upgrade their kubelets yourself afterwards',
+          cli: 'Import the images on those nodes and add --allow-unmanaged. Upgrade their kubelets yourself afterwards',
+          ui: 'Import the images on those nodes and accept this finding. Upgrade their kubelets yourself afterwards',
         },
         'Or drain and delete these Nodes, and join them again after the upgrade',
       ],
@@ -52,8 +52,8 @@ export const upgradePreflightProblems = {
     retry: true,
     en: (p) => ({
       what: `Kubernetes ${p.version} cannot read objects that are stored as ${p.api}`,
-      found: `that API lists ${list(p.resources)}`,
-      expected: 'no objects of an alpha API that is removed',
+      found: `existing objects in that API: ${list(p.resources)}`,
+      expected: 'no objects stored in a removed alpha API',
       remedies: ['Export and delete them before the upgrade, and recreate them in the new API version afterwards'],
     }),
     zh: (p) => ({
@@ -66,9 +66,9 @@ export const upgradePreflightProblems = {
   'upgrade.selinux-mount': kind<{ nodes: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'From 1.37 on, pods with different SELinux labels may fail to start if they share a CSI volume on a node',
+      what: 'From Kubernetes 1.37 on, pods with different SELinux labels may fail to start if they share a CSI volume on a node',
       found: `SELinux is enabled on ${truncatedList(p.nodes)}`,
-      expected: 'one SELinux label for all pods of a volume',
+      expected: 'the same SELinux label on all pods that share a volume',
       remedies: ['Set securityContext.seLinuxChangePolicy to Recursive in such pods before the upgrade'],
     }),
     zh: (p) => ({
@@ -81,7 +81,7 @@ export const upgradePreflightProblems = {
   'upgrade.cgroup-v1': kind<{ version: string }>({
     retry: false,
     en: (p) => ({
-      what: `The kubelet of ${p.version} does not start with cgroup v1`,
+      what: `Kubelet ${p.version} does not start with cgroup v1`,
       found: 'cgroup v1',
       expected: 'cgroup v2',
       remedies: [
@@ -120,7 +120,7 @@ export const upgradePreflightProblems = {
       what: 'Insufficient disk space for the upgrade',
       found: `${gibibytes(p.free)} free in ${p.path}`,
       expected: gibibytes(p.needed),
-      remedies: ['Free some space, or enlarge the disk'],
+      remedies: ['Free up space, or enlarge the disk'],
     }),
     zh: (p) => ({
       what: '磁盘空间不足以进行升级',
@@ -180,22 +180,22 @@ export const upgradePreflightProblems = {
   'upgrade.window-blocked': kind<{ count: number }>({
     retry: false,
     en: (p) => ({
-      what: 'Staging can proceed, but the upgrade itself would be refused now',
-      found: `blockers of a drain or the backup, listed next: ${p.count}`,
-      expected: 'no blockers in the maintenance window',
+      what: 'Staging can proceed, but the upgrade itself is currently blocked',
+      found: `problems that block a drain or the backup (listed below): ${p.count}`,
+      expected: 'no blockers by the maintenance window',
       remedies: ['Resolve them before the maintenance window, and check with a dry run of the upgrade'],
     }),
     zh: (p) => ({
       what: '可以预分发，但升级本身目前会被拒绝',
       found: `有 ${p.count} 个阻碍排空或备份的问题，列在下方`,
-      expected: '维护窗口内没有阻碍',
+      expected: '维护窗口开始前没有阻碍',
       remedies: ['请在维护窗口之前解决，并通过预览升级来确认'],
     }),
   }),
   'upgrade.still-staged': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'An unreachable node keeps its staged images and binaries',
+      what: 'Staged images and binaries cannot be removed from an unreachable node',
       found: 'no SSH connection',
       expected: 'a reachable node',
       remedies: ['Remove the staged files again when the node is reachable'],

@@ -19,7 +19,7 @@ export const upgradeSettingsProblems = {
       expected: 'settings that the new version accepts',
       remedies: [
         'Remove it from the spec, apply that with the current bundle, then upgrade',
-        'Apply is refused during an unfinished upgrade: rerun the upgrade with the corrected spec',
+        'You cannot apply while an upgrade is incomplete: rerun the upgrade with the corrected spec',
       ],
     }),
     zh: (p) => ({
@@ -65,7 +65,7 @@ export const upgradeSettingsProblems = {
   'upgrade.unapplied-settings': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The spec has changed settings that the upgrade does not apply',
+      what: 'The spec has pending changes that the upgrade will not apply',
       found: truncatedList(p.paths),
       expected: 'the settings that were last applied',
       remedies: ['Apply them before or after the upgrade, or revert them in the spec'],
@@ -96,7 +96,7 @@ export const upgradeSettingsProblems = {
   'upgrade.apply-unfinished': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'An apply is unfinished, and the upgrade would revert its settings',
+      what: 'An apply is incomplete, and the upgrade would revert its settings',
       found: `possibly applied on some nodes: ${truncatedList(p.paths)}`,
       expected: 'the same settings on all nodes',
       remedies: [
@@ -117,7 +117,7 @@ export const upgradeSettingsProblems = {
   'upgrade.kubelet-extra-args': kind<{ kind: Setting; name: string; path: string; version: string }>({
     retry: true,
     en: (p) => ({
-      what: `The kubelet of ${p.version} ${settings[p.kind][0]} ${p.name}, and would not start`,
+      what: `Kubelet ${p.version} ${settings[p.kind][0]} ${p.name}, and would fail to start`,
       found: `it is in KUBELET_EXTRA_ARGS of ${p.path}`,
       expected: 'flags that the new version accepts',
       remedies: [`Remove it from ${p.path} on this host, then upgrade`],

@@ -21,11 +21,11 @@ const transcript = join(repository, 'coverage/lab-readme.txt');
 const answers: Answers = [
   [/^> $/, '10.77.0.11 m1 master,worker', ''],
   [/^SSH user.*: $/, 'ops'],
-  [/^A free address.*: $/, vipAddress(1)],
+  [/^Virtual IP.*: $/, vipAddress(1)],
   [/\[y\/N\] $/, 'y'],
-  [/passphrase.*: $|^repeat it: $/, 'the passphrase of the lab'],
+  [/passphrase.*: $|^confirm the passphrase: $/, 'the passphrase of the lab'],
   [/^secret ".*: $/, password],
-  [/^(Name of the cluster|Kubernetes version|Log in with|File for the spec).*\]: $/, ''],
+  [/^(Cluster name|Kubernetes version|Log in with|Spec file name).*\]: $/, ''],
 ];
 
 /** Runs the README's deployment guide as a user does, on a real kernel and without lab settings. */

@@ -114,13 +114,13 @@ export const wizard: Scenario = {
         say(`        ${before.size} certificates`);
       });
       const waitForHealthyOverview = () =>
-        waitForOverviewTexts(page, 'healthy', '4 of 4', 'The cluster survives the loss of 1 master.');
+        waitForOverviewTexts(page, 'healthy', '4 of 4', 'The cluster can tolerate the loss of 1 master.');
       await screen('the overview shows a healthy cluster', '13-overview', waitForHealthyOverview);
       await screen('the node list shows memory and disk usage', '14-nodes', () => checkNodesScreen(page, nodes.length, version));
       await screen('a master’s page shows its conditions, pods, events and logs', '15-node', () => checkMasterScreen(page, 'm1'));
       await screen('m1 loses power: the overview shows that no further master may fail', '16-lost', async () => {
         await off(lab, 'm1');
-        await waitForOverviewTexts(page, 'unhealthy', 'No further master may fail: the cluster could stop working.', '3 of 4');
+        await waitForOverviewTexts(page, 'unhealthy', 'The cluster cannot tolerate another master failure.', '3 of 4');
       });
       const spare = hosts.find((host) => host.name === 'm4')?.addresses[0] ?? '';
       await screen('enter the address of the replacement host', '17-replace', () => beginReplacement(page, 'm1', spare));
