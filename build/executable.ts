@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import manifest from '../package.json' with { type: 'json' };
-import { listFilesRecursively, writeArchive } from './archive.ts';
+import { listFilesRecursively, writeArchive, writeZip } from './archive.ts';
 import { buildRenderer } from './renderer.ts';
 import { nodeThirdParty, nodeRuntime, type Target, hostTarget } from './node-runtime.ts';
 import { copyRuntimeFiles, nodeBuildOptions } from './programs.ts';
@@ -79,5 +79,6 @@ export async function packExecutable(target: Target, out: string): Promise<strin
   const name = `barque-${manifest.version}-${target}`;
   const folder = join(out, 'work', name);
   const executable = await buildExecutable(folder, await nodeRuntime(target), await nodeRuntime(hostTarget));
-  return await writeArchive(name, folder, [basename(executable), ...legalFiles], out);
+  const write = target === 'windows-x64' ? writeZip : writeArchive;
+  return await write(name, folder, [basename(executable), ...legalFiles], out);
 }

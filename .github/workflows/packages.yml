@@ -44,7 +44,11 @@ jobs:
       - name: Start the executable
         run: |
           mkdir unpacked
-          tar -xzf dist/packages/barque-[0-9]*-${{ matrix.target }}.tar.gz --strip-components=1 -C unpacked
+          if [ "$RUNNER_OS" = Windows ]; then
+            unzip -j dist/packages/barque-[0-9]*-${{ matrix.target }}.zip -d unpacked
+          else
+            tar -xzf dist/packages/barque-[0-9]*-${{ matrix.target }}.tar.gz --strip-components=1 -C unpacked
+          fi
           unpacked/barque spec example > cluster.yaml
           unpacked/barque spec check cluster.yaml
       - uses: actions/upload-artifact@v4

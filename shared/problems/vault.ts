@@ -1,3 +1,4 @@
+import { quotedForOperator } from '../model/text/shell-quoting.ts';
 import { kind } from './define.ts';
 import { describeReason } from './failure-reasons.ts';
 
@@ -95,7 +96,10 @@ export const vaultProblems = {
       found: `passwords and private keys in plain text in ${p.workspace}, readable by its owner only`,
       expected: 'a vault with a passphrase',
       remedies: [
-        { cli: `Run: barque vault protect -w '${p.workspace}'`, ui: 'Protect it with a passphrase on the “Security” page' },
+        {
+          cli: `Run: barque vault protect -w ${quotedForOperator(p.workspace)}`,
+          ui: 'Protect it with a passphrase on the “Security” page',
+        },
         { cli: 'Or pass --passphrase FILE to the command that creates the workspace' },
       ],
     }),
@@ -104,7 +108,7 @@ export const vaultProblems = {
       found: `${p.workspace} 中的密码和私钥是明文（仅所有者可读）`,
       expected: '受口令保护的凭据库',
       remedies: [
-        { cli: `运行：barque vault protect -w '${p.workspace}'`, ui: '在“安全”页面用口令保护' },
+        { cli: `运行：barque vault protect -w ${quotedForOperator(p.workspace)}`, ui: '在“安全”页面用口令保护' },
         { cli: '或在创建工作区的命令中加上 --passphrase 文件' },
       ],
     }),

@@ -30,6 +30,10 @@ export function readmeText(content: ReadmeContent, language: Language): string {
   ].join('\n\n')}\n`;
 }
 
+/** Windows has no sha256sum. */
+const powerShellCheck =
+  'Get-Content SHA256SUMS | ForEach-Object { $sum, $file = $_ -split "  ", 2; if ((Get-FileHash -LiteralPath $file).Hash -eq $sum) { "OK $file" } else { "FAILED $file" } }';
+
 const messages = {
   en: {
     title: (cluster: string) => `Export of the cluster ${cluster}`,
@@ -62,7 +66,7 @@ const messages = {
       with: '**This export holds private keys.** Anyone with a CA key can issue certificates that the cluster trusts, and gain administrator access, until the CAs are rotated. Keep it encrypted, where only administrators can read it.',
       without: 'This export contains no private keys or passwords, and gives no access to the cluster.',
     },
-    check: 'To check the files: `sha256sum --check SHA256SUMS`.',
+    check: `To check the files: \`sha256sum --check SHA256SUMS\`. In PowerShell: \`${powerShellCheck}\`.`,
   },
   zh: {
     title: (cluster: string) => `集群 ${cluster} 的导出内容`,
@@ -86,6 +90,6 @@ const messages = {
       with: '**本次导出包含私钥。** 持有 CA 私钥的人可以签发集群信任的证书，从而成为集群管理员，直到所有节点都更换 CA 为止。请加密保存，并只交给可以拥有此权限的人。',
       without: '本次导出不含任何私钥或密码，仅凭这些内容无法操作集群。',
     },
-    check: '校验文件：`sha256sum --check SHA256SUMS`。',
+    check: `校验文件：\`sha256sum --check SHA256SUMS\`。在 PowerShell 中：\`${powerShellCheck}\`。`,
   },
 } as const;

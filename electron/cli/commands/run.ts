@@ -1,3 +1,4 @@
+import { operatorCommandLine } from '../../../shared/model/text/shell-quoting.ts';
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { skipConsequence } from '../../../shared/operations/step-kinds.ts';
@@ -170,7 +171,9 @@ async function buildClosingLines(
       ...consequences,
     ];
   if (resumable === 'never') return [];
-  const skips = (outcome === 'failed' ? await listSkippableSteps(workspace, signal) : []).map((step) => `--skip ${step}`);
-  const flags = `-w ${workspace.dir}${local === undefined ? '' : ` --local ${local}`}`;
+  const skips = (outcome === 'failed' ? await listSkippableSteps(workspace, signal) : []).map((step) =>
+    operatorCommandLine(['--skip', step]),
+  );
+  const flags = operatorCommandLine(['-w', workspace.dir, ...(local === undefined ? [] : ['--local', local])]);
   return [msg.resume(flags), ...(skips.length > 0 ? [msg.skippable(skips.join(' '))] : []), ...consequences];
 }

@@ -50,7 +50,7 @@ describe('readSecrets', () => {
       const found = await problemOf(readSecrets(path, signal));
       expect(found).toMatchObject({ code: 'secrets.file-mode', params: { path, mode } });
       for (const language of ['en', 'zh'] as const)
-        expect(found && explain(found, language).remedies[0]).toBe(`chmod 600 '${path}'`);
+        expect(found && explain(found, language).remedies[0]).toBe(`chmod 600 ${path}`);
     },
   );
 

@@ -1,4 +1,4 @@
-import { commandLine } from '../../model/text/shell-quoting.ts';
+import { operatorCommandLine } from '../../model/text/shell-quoting.ts';
 import type { Dialog, OperationSwitch } from '../dialog.ts';
 import { losePodsField, skipDrainField } from '../drain-fields.ts';
 import { servicesField } from '../monitor-fields.ts';
@@ -117,7 +117,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
     },
   },
   successMessage: ({ bundle }, { workspace }) => {
-    const command = commandLine(['barque', 'upgrade', '-w', workspace, '-b', bundle]);
+    const command = operatorCommandLine(['barque', 'upgrade', '-w', workspace, '-b', bundle]);
     return {
       en: `Staged. In the maintenance window, run with the same options: ${command}`,
       zh: `预分发完成。请在维护窗口内加上相同的选项执行：${command}`,
