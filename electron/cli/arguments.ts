@@ -102,4 +102,4 @@ export function invalidValueError(value: string, expected: string | Readonly<Rec
 
 /** The error for a missing option or operand. */
 export const missingArgumentError = (en: string, zh = en): UsageError =>
-  new UsageError({ en: `${en} is required`, zh: `缺少 ${zh}` });
+  new UsageError({ en: `${en} is missing`, zh: `缺少 ${zh}` });

@@ -115,7 +115,11 @@ it('imports the CNI from an inventory, and shows what was used, assumed and skip
     endpoint: { address: '192.0.2.5' },
   });
   expect(output.map((line) => line.trim().replace(/ +/g, ' '))).toEqual(
-    expect.arrayContaining(['CNI calico', 'no name in the list: named by Barque: master01', 'not read: variable colour']),
+    expect.arrayContaining([
+      'CNI calico',
+      'no name in the list: named by Barque: master01',
+      'not read by the import: variable colour',
+    ]),
   );
   expect(output.join()).not.toContain('hunter2');
 });

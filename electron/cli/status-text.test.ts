@@ -64,7 +64,7 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
 });
 
 test('shows how many masters may still fail, counting an unreachable one as failed', () => {
-  expect(renderStatus({})).toContain('survives the loss of 1 master.');
+  expect(renderStatus({})).toContain('can tolerate the loss of 1 master.');
   expect(renderStatus({ m2: { ...emptyHost, reached: false } })).toContain('The cluster cannot tolerate another master failure');
 });
 

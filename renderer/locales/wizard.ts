@@ -60,7 +60,7 @@ const en = {
   openAcceptDialog: 'Accept it…',
   acceptTitle: 'Accept this finding',
   acceptLead:
-    'You take responsibility for continuing in spite of this finding. The report lists it as an open point, with all that you enter here.',
+    'You take responsibility for continuing in spite of this finding. The report lists it as an open issue, with all that you enter here.',
   by: 'Your name',
   reason: 'Reason',
   customer: 'For the customer',

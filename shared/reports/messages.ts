@@ -95,7 +95,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
       cancelled: 'cancelled',
     },
     hostExcluded: (reason) => `Excluded: ${reason}`,
-    journalDamaged: 'This run’s journal is corrupt, so its result is unknown.',
+    journalDamaged: 'The journal of this run is corrupt, so its result is unknown.',
     phase: 'Phase',
     step: 'Step',
     result: 'Result',

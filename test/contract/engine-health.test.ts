@@ -85,7 +85,7 @@ test(
     const { path } = await engine.api['handOver.export']({ dir, keys: false }, signal);
     for (const text of [await readReportFromZip(path), await report(), await documentText()]) {
       expect(text).toMatch(/Health check at [\d :-]+: at risk\./);
-      expect(text).toMatch(/Open points[^]*master-2, master-3[^]*keepalived\.yaml[^]*Renewal dates/);
+      expect(text).toMatch(/Open issues[^]*master-2, master-3[^]*keepalived\.yaml[^]*Renewal dates/);
       expect(text).toContain('not confirmed by the current health check');
     }
     expect(await lastHealthCheck()).toMatchObject({ verdict: 'at-risk' });

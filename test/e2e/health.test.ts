@@ -95,7 +95,7 @@ describe.skipIf(browser === undefined)(
       const { content } = await captureDownload(page, () => button('Create the document').click());
       const [cover = '', rest = ''] = new PizZip(content).file('word/document.xml')?.asText().split('w:type="page"') ?? [];
       expect(cover).toMatch(/: unhealthy\..*Is the cluster working\? No\./);
-      expect(rest.replace(/<[^>]*>/g, '')).toMatch(/Open points.*worker-2.*Renewal dates/);
+      expect(rest.replace(/<[^>]*>/g, '')).toMatch(/Open issues.*worker-2.*Renewal dates/);
 
       await ui.api['practice.mend']({ dir, host: 'worker-2', fault: 'disk-full' }, signal);
       const saved = await captureDownload(page, () => button('Save as Markdown').click());

@@ -79,7 +79,7 @@ describe.skipIf(browser === undefined)('the status of a simulated cluster in the
         await openOverview(page);
         const pausedBanner = page.getByRole('status').filter({ hasText: 'Deployment paused' });
         await headline(page)
-          .getByText(/^(no cluster yet|started, not finished)$/)
+          .getByText(/^(no cluster yet|deployment incomplete)$/)
           .waitFor();
         await captureScreen(page, 'status-begun', '.seen-state');
         expect(await findSeriousA11yViolations(page)).toEqual([]);

@@ -43,7 +43,7 @@ it.each<[string, (host: FaultInjector) => void]>([
     practice.onHost(host).readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
   expect(['master-1', 'worker-1', 'worker-2'].filter(isRenewed)).toEqual(['master-1', 'worker-2']);
   const report = await gatherReport(practice.workspace, practice.spec, healthy, new AbortController().signal);
-  expect(reportText(report, 'en')).toContain('Left out: worker-1: ');
+  expect(reportText(report, 'en')).toContain('Excluded: worker-1: ');
 });
 
 it('certificate renewal is refused while a master is reachable but its etcd member is down', async () => {

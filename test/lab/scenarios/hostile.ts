@@ -112,7 +112,7 @@ export const hostile: Scenario = {
     await check('the report names the worker for each of these runs, and the workspace stays small', async () => {
       const report = await readFile(join(operator.workspace, 'exports', 'report.en.md'), 'utf8');
       assert.deepEqual(
-        [...report.matchAll(/^Left out: (\w+)/gm)].map(([, host]) => host),
+        [...report.matchAll(/^Excluded: (\w+)/gm)].map(([, host]) => host),
         [compromised, compromised, compromised],
       );
       assert.ok((await directorySize(operator.workspace)) < maxWorkspaceBytes);

@@ -132,7 +132,7 @@ test('the acceptance document has a date, a topology diagram, page numbers, hard
   for (const expected of [
     'Generated on 2026-01-04',
     'Debian 12\n1\n8 GB',
-    '2026-12-03\n2027-01-02\nWang Fang\nThe API stops',
+    '2026-12-03\n2027-01-02\nWang Fang\nThe API becomes unavailable',
     'ops\nLi Lei\nCHG-17',
     '2026-02-01',
     'Found\n1/1 Ready',
@@ -145,7 +145,7 @@ test('the acceptance document has a date, a topology diagram, page numbers, hard
   const zip = new PizZip(content);
   expect(zip.file('word/document.xml')?.asText()).toMatch(/<w:drawing>.*>10\.0\.0\.11<.*<\/w:drawing>/);
   expect(zip.file('word/footer1.xml')?.asText()).toContain('"PAGE"');
-  expect(extractText(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('Open points\nNone.\nRenewal');
+  expect(extractText(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('Open issues\nNone.\nRenewal');
 });
 
 test('the acceptance document marks a skipped test as not tested, with who skipped it and the consequence', () => {
@@ -211,7 +211,7 @@ const failing: Report = {
 test('an unhealthy cluster is flagged on the cover page, its findings are open issues, and earlier test passes are marked unconfirmed', () => {
   const text = extractText(deliveryDocument(failing, 'en'));
   expect(text).toMatch(/Health check at 2026-01-04 04:00: unhealthy\.[^]*Nodes Ready: 0 of 1\.[^]*\nThe cluster\n/);
-  expect(text).toMatch(/Open points\nSeverity[^]*critical\nm1\n.*\{cluster\}/);
+  expect(text).toMatch(/Open issues\nSeverity[^]*critical\nm1\n.*\{cluster\}/);
   expect(text).toContain('Found\nat 2026-01-02 16:00: 1/1 Ready\nConclusion\npassed at 2026-01-02 16:00; not confirmed');
   expect(text).not.toContain('None.');
 });

@@ -180,7 +180,7 @@ describe('an export', () => {
     const run = await workspace.newRun();
     await writeFile(workspace.journalOf(run), '{"at":1\n{"at":2}\n');
     const files = await unzip((await runExport({ keys: false }, 'damaged.zip')).path);
-    expect(files.get('report.en.md')).toContain(`### ${run}\n\nThis run’s journal is corrupt`);
+    expect(files.get('report.en.md')).toContain(`### ${run}\n\nThe journal of this run is corrupt`);
     expect(files.has(`journals/${run}.jsonl`)).toBe(true);
     await rm(dirname(workspace.journalOf(run)), { recursive: true });
   });
