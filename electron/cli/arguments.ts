@@ -47,6 +47,8 @@ const optionsSchema = z.object({
   unplug: text,
   prefix: list,
   vip: text,
+  endpoint: text,
+  'keep-old-endpoint': flag,
   'skip-unreachable': flag,
   'dry-run': flag,
   'discard-edits': flag,

@@ -3,6 +3,7 @@ import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { handover } from '../plan/steps/core.ts';
+import { moveNode } from '../plan/steps/node-lifecycle.ts';
 import { findChangePolicy, isMutableSetting } from './mutability.ts';
 import { type ClusterRecord, type Generation, maxGenerations, isDeployed } from './record.ts';
 import { diffSpecs } from './spec-differences.ts';
@@ -154,10 +155,13 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
   return [problem('workspace.stale', params), ...unrecordedMembers(record, observed)];
 }
 
-function unrecordedMembers({ nodes }: ClusterRecord, { hosts }: Observed): Problem[] {
+function unrecordedMembers({ nodes, left: pendingSteps = [] }: ClusterRecord, { hosts }: Observed): Problem[] {
+  // the record has a moving master's new address before etcd does
+  const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
   const names = hosts
     .flatMap(({ etcd }) => etcd?.members ?? [])
     .filter(({ peerAddresses }) => !nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)))
+    .filter(({ name }) => !moving.some(({ hostname }) => hostname === name))
     .map(({ name, peerAddresses }) => name || peerAddresses.join(' '));
   return names.length === 0 ? [] : [problem('cluster.added-elsewhere', { nodes: [...new Set(names)] })];
 }

@@ -192,6 +192,12 @@ export const deleteOldRevisions = (output: string, { endpoint, cni }: SystemAddr
     return isOld ? [['delete', '-n', namespace, '--ignore-not-found', '--', 'controllerrevision', name]] : [];
   });
 
+/** These pods read the endpoint from a ConfigMap when they start. */
+export const restartApps = (apps: readonly string[]): KubectlArgs => [
+  ...['rollout', 'restart', 'daemonsets,deployments'],
+  ...['-n', 'kube-system', `--selector=k8s-app in (${apps.join()})`],
+];
+
 // ---- Nodes and pods ----
 
 /** Prints one line for each object, with the fields separated by tabs. JSON would be too large for thousands of objects. */

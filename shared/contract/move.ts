@@ -1,11 +1,12 @@
 import { z } from 'zod';
+import { endpointChoices } from '../components/chosen.ts';
 import { limits } from '../model/limits.ts';
-import { moveRequest } from '../operations/move/request.ts';
+import { anyMoveRequest } from '../operations/move/rolling/request.ts';
 import { call, stream } from './define.ts';
 import { operationPreview } from './operations.ts';
 import { path } from './scalars.ts';
 
-/** Gives a cluster that is down the new addresses of its hosts. */
+/** Changes the addresses of a cluster's nodes, or its endpoint. */
 export const move = {
   /**
    * Reads the new addresses, and plans the move. The request comes before its plan. Changes nothing. Without addresses it plans
@@ -19,14 +20,18 @@ export const move = {
       list: z.string().max(limits.listCharacters),
       /** The endpoint's new address; empty if it stays, or follows from the list. */
       vip: z.string().max(300),
+      /** Another kind of endpoint. Its image comes from the bundle in the draft. */
+      endpointKind: z.enum(endpointChoices.map(({ id }) => id)).optional(),
+      keepOldEndpoint: z.boolean().optional(),
+      losePods: z.boolean().optional(),
       skipUnreachable: z.boolean(),
       discardEdits: z.boolean(),
     }),
     z.discriminatedUnion('type', [
       ...operationPreview.options,
-      z.strictObject({ type: z.literal('request'), request: moveRequest }),
+      z.strictObject({ type: z.literal('request'), request: anyMoveRequest }),
     ]),
   ),
   /** Starts a previewed move as a run, and returns at once. `runs.resume` continues an interrupted one. */
-  'move.begin': call(z.strictObject({ dir: path, request: moveRequest }), z.strictObject({ run: z.string() })),
+  'move.begin': call(z.strictObject({ dir: path, request: anyMoveRequest }), z.strictObject({ run: z.string() })),
 };

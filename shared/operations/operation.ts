@@ -166,7 +166,7 @@ export interface Operation<Request> {
   readonly keepsEarlierRunsResumable?: true;
   /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
-  /** It regenerates the control plane's manifests or installs certificates, so it is refused while the CAs are being changed. */
+  /** It regenerates the control plane's manifests or installs certificates, so it is refused while the CAs or a master's address are being changed. */
   readonly needsSettledCas?: true;
   /** After its success no earlier run can be resumed, because that would undo it. */
   readonly supersedesEarlierRuns?: true;

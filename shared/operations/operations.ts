@@ -1,11 +1,13 @@
 // The operations: one line each, with the name that their requests have in `operation`. `leave` removes nodes.
 export { backUpOperation as 'back-up' } from './backup/definition.ts';
+export { changeEndpointOperation as 'change-endpoint' } from './move/rolling/definition.ts';
 export { defragOperation as defrag } from './defrag/definition.ts';
 export { applyOperation as deploy } from './apply/definition.ts';
 export { drillOperation as drill } from './drill/definition.ts';
 export { extendCaOperation as 'extend-ca' } from './ca-change/definition.ts';
 export { removeNodeOperation as leave } from './remove-node/definition.ts';
 export { moveOperation as move } from './move/definition.ts';
+export { moveNodesOperation as 'move-nodes' } from './move/rolling/definition.ts';
 export { maintenanceOperation as 'node-maintenance' } from './node-maintenance/definition.ts';
 export { rebootOperation as reboot } from './reboot/definition.ts';
 export { renewOperation as renew } from './renew/definition.ts';

@@ -27,6 +27,7 @@ import { recoverProblems } from './recover.ts';
 import { drainProblems, drainSamples } from '../operations/planner/problems/drain.ts';
 import { resetProblems, resetSamples } from '../operations/reset/problems.ts';
 import { moveProblems, moveSamples } from '../operations/move/problems.ts';
+import { rollingMoveProblems, rollingMoveSamples } from '../operations/move/rolling/problems.ts';
 import { restoreProblems, restoreSamples } from '../operations/restore/problems.ts';
 import { startProblems, startSamples } from '../operations/start/problems.ts';
 import { resourceProblems } from './resource.ts';
@@ -70,6 +71,7 @@ export const catalog = {
   ...maintenanceProblems,
   ...drillProblems,
   ...moveProblems,
+  ...rollingMoveProblems,
   ...nodeProblems,
   ...notifyProblems,
   ...pkiProblems,
@@ -97,6 +99,7 @@ export const featureSamples = {
   ...caChangeSamples,
   ...drillSamples,
   ...moveSamples,
+  ...rollingMoveSamples,
   ...removeNodeSamples,
   ...resetSamples,
   ...restoreSamples,

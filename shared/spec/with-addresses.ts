@@ -13,6 +13,12 @@ export const withEndpointAddress = (spec: ClusterSpec, address: string): Cluster
   endpoint: { ...spec.endpoint, address },
 });
 
+/** Returns an earlier spec with what a move may have changed since: the endpoint's address, and its kind. */
+export function withCurrentEndpoint(spec: ClusterSpec, current: ClusterSpec['endpoint']): ClusterSpec {
+  if (spec.endpoint.kind === current.kind) return withEndpointAddress(spec, current.address);
+  return spec.endpoint.port === current.port ? { ...spec, endpoint: current } : spec;
+}
+
 /** Returns a node's entry with another location. The entry may be as it was written, without defaults, and stays as short. */
 export function withLocation<Row extends { readonly port?: unknown; readonly nodeAddress?: unknown }>(
   row: Row,

@@ -1,6 +1,20 @@
 /** The lab, for tests with real nodes; README.md describes it. */
 export { labFromEnvironment, type Lab } from './settings.ts';
-export { up, down, off, on, move, cut, mend, shape, shapeOperator, list, type UpOptions } from './nodes.ts';
+export {
+  up,
+  down,
+  off,
+  on,
+  move,
+  readdress,
+  removeAddress,
+  cut,
+  mend,
+  shape,
+  shapeOperator,
+  list,
+  type UpOptions,
+} from './nodes.ts';
 export { argvInLab, inLab, inLabInteractive, type Shape } from './network.ts';
 export { nodeNetnsPrefix } from './lxc.ts';
 export { prioritizeControlPlane } from './processor-time.ts';

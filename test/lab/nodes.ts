@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
-import { waitForSsh, ensureKey } from './access.ts';
+import { waitForSsh, ensureKey, onNode } from './access.ts';
 import { run } from './command.ts';
 import { raiseInotifyLimit } from './inotify.ts';
 import { killLabProcesses } from './leftovers.ts';
@@ -125,6 +125,26 @@ export async function move(lab: Lab, { network, swap, ...wait }: MoveOptions): P
   await Promise.all(nodes.map(({ name }) => on(lab, name, wait)));
   return nodes;
 }
+
+/**
+ * Gives a running node another address in its network, which it also has after a reboot. With `keepsOld` it has both, and the
+ * old one stays the source of its connections until `removeAddress`.
+ */
+export async function readdress(lab: Lab, name: string, address: string, { keepsOld = false } = {}): Promise<LabNode[]> {
+  const state = await readState(lab);
+  const before = await findLabNode(lab, name);
+  const node = { ...before, addresses: before.addresses.with(0, address) };
+  await onNode(lab, name, `echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries && ip address add ${address}/24 dev eth0`);
+  const nodes = state.nodes.map((one) => (one.name === name ? node : one));
+  await container.writeAddress(lab, node);
+  await writeState(lab, { ...state, nodes });
+  await writeKnownHosts(lab, nodes);
+  if (!keepsOld) await removeAddress(lab, name, before.addresses[0] ?? '');
+  return nodes;
+}
+
+export const removeAddress = (lab: Lab, name: string, address: string): Promise<string> =>
+  onNode(lab, name, `ip address delete ${address}/24 dev eth0`);
 
 /** Removes everything that `up` created, in any state; the key and the caches stay. */
 export async function down(lab: Lab, tell: (line: string) => void = () => undefined): Promise<void> {

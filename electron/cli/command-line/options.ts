@@ -260,6 +260,16 @@ export const options = define({
       zh: '原网段和新网段，其中各地址的主机位不变；可重复指定',
     },
   },
+  endpoint: {
+    value: { en: 'KIND', zh: '类型' },
+    about: {
+      en: 'another kind of endpoint: keepalived, external or node-local',
+      zh: '新的 API 地址类型：keepalived、external 或 node-local',
+    },
+  },
+  'keep-old-endpoint': {
+    about: { en: 'keep the old endpoint running until the next move', zh: '保留原有的 API 地址，直到再次执行 move' },
+  },
   vip: {
     value: { en: 'ADDRESS', zh: '地址' },
     about: { en: 'the new VIP, or the new address of your load balancer', zh: '新的虚拟 IP，或自有负载均衡的新地址' },

@@ -1,4 +1,6 @@
+import { endpointChoices, type EndpointId } from '../../../shared/components/chosen.ts';
 import { moveRequest, readAddressList } from '../../engine/use-cases/move.ts';
+import { invalidValueError } from '../arguments.ts';
 import { openSession } from '../session.ts';
 import type { Command, Invocation } from './command.ts';
 import { dryRun } from './dry-run.ts';
@@ -17,12 +19,24 @@ export const move: Command = async (invocation) => {
     list: await readList(invocation),
     prefixes: args.prefix,
     vip: args.vip,
+    endpointKind: parseEndpointKind(args.endpoint),
+    bundle: args.bundle,
+    keepOldEndpoint: args['keep-old-endpoint'],
+    skipDrain: args['skip-drain'],
+    losePods: args['lose-pods'],
     skipUnreachable: args['skip-unreachable'],
     discardEdits: args['discard-edits'],
   };
   const request = await moveRequest(session, input, signal);
   return args['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request);
 };
+
+function parseEndpointKind(text: string | undefined): EndpointId | undefined {
+  const kinds = endpointChoices.flatMap(({ id, extraHosts }) => (extraHosts ? [] : [id]));
+  const kind = kinds.find((id) => id === text);
+  if (text !== undefined && kind === undefined) throw invalidValueError(`--endpoint ${text}`, kinds.join(', '));
+  return kind;
+}
 
 async function readList({ arguments: { operand }, console, signal }: Invocation): Promise<string | undefined> {
   if (operand === undefined) return undefined;

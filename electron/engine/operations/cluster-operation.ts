@@ -2,14 +2,14 @@ import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
-import type { ClusterOperation, ObservedCluster, PlannedOperation, Planner } from '../../../shared/operations/operation.ts';
+import type { ObservedCluster, Operation, PlannedOperation, Planner } from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { changeList } from '../../../shared/operations/summary.ts';
 import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
 import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
-import { type OperationRequest, clusterOperationOf } from '../../../shared/operations/requests.ts';
+import { type AnyRequest, type OperationRequest, clusterOperationOf } from '../../../shared/operations/requests.ts';
 import { buildPlan } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -17,7 +17,6 @@ import { stepId } from '../../../shared/plan/step-draft.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import type { Site } from '../../../shared/cluster/site.ts';
 import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
-import { refuseUnfinishedCaChange } from '../workspace/ca-change.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { createSnapshotStore, requireDiskSpace } from '../workspace/backups/save-snapshot.ts';
 import { saveUntestedBackup } from '../workspace/backups/save-untested.ts';
@@ -37,7 +36,7 @@ import { removeNodesFromSpec, saveUpgraded } from '../workspace/save-applied.ts'
 import { writeAdminKubeconfig } from './handover.ts';
 import { findCluster, loadSpecWithAccess } from './existing-cluster.ts';
 import { keyFingerprint, readEncryptionKey } from '../cluster/material/encryption-key.ts';
-import { type RecordTransition, refuseUnsafeRecordChange } from './current-record.ts';
+import { type RecordTransition, refuseUnfinishedChange, refuseUnsafeRecordChange } from './current-record.ts';
 import { checkCluster } from '../cluster/status.ts';
 import { healthWarnings, isAlreadyReported } from './health.ts';
 import { listDeletionWarnings } from './deletions.ts';
@@ -51,8 +50,8 @@ import { type HostQuery, type AnswerTo, indexAnswers } from '../../../shared/ope
  * @param issue returns the certificates that the plan installs, if they are not the stored ones
  * @throws {ProblemError} if it is refused
  */
-export async function prepareClusterOperation<Request extends OperationRequest, Planned extends PlannedOperation>(
-  operation: ClusterOperation<Request>,
+export async function prepareClusterOperation<Request extends AnyRequest, Planned extends PlannedOperation>(
+  operation: Operation<Request>,
   planner: Planner<Request, Planned>,
   request: Request,
   context: PrepareContext,
@@ -60,8 +59,8 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   issue?: (site: Site, planned: Planned) => Promise<ClusterPki>,
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, connectOptions, stage } = context;
-  const { allowedIn, titles } = operation;
-  if (operation.needsSettledCas) await refuseUnfinishedCaChange(workspace);
+  const { allowedIn = [], titles } = operation;
+  if (operation.needsSettledCas) await refuseUnfinishedChange(workspace);
   const extraHosts = planner.targetNodes?.(request) ?? [];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not

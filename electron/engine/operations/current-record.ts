@@ -6,9 +6,13 @@ import {
 } from '../../../shared/cluster/generation.ts';
 import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
-import { throwAll } from '../../../shared/problems/problem.ts';
+import { stepId } from '../../../shared/plan/step-draft.ts';
+import { moveNode } from '../../../shared/plan/steps/node-lifecycle.ts';
+import { problem, throwAll } from '../../../shared/problems/problem.ts';
 import { recordedMasterNames, readReplicas } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
+import { refuseUnfinishedCaChange } from '../workspace/ca-change.ts';
+import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Node } from '../node/node.ts';
 
@@ -62,4 +66,16 @@ export async function refuseSupersededRecord(
   if (record === undefined || !recordedMasterNames(record).includes(node.host)) return;
   const replicas = await readReplicas(cluster.uid, [node.host], { nodes: new Map([[node.host, node]]) }, signal);
   if (unknownGenerations(record, replicas).length > 0) throwAll(checkRecordIsCurrent(record, replicas, { at: 0, hosts: [] }));
+}
+
+/**
+ * Refuses to regenerate certificates or manifests while the CAs, a master's address or the endpoint are being changed: the
+ * generated ones would lack the old CA or address.
+ * @throws {ProblemError} `ca.*`, `health.move-unfinished`
+ */
+export async function refuseUnfinishedChange(workspace: Workspace): Promise<void> {
+  await refuseUnfinishedCaChange(workspace);
+  const { nodes = [], left: pendingSteps = [] } = (await readRecord(workspace.dir)) ?? {};
+  const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
+  throwAll(moving.map(({ name: host }) => problem('health.move-unfinished', {}, { host })));
 }

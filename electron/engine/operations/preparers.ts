@@ -9,6 +9,7 @@ import { prepareApply } from './apply/apply.ts';
 import { prepareCaChange } from './ca-change/prepare.ts';
 import type { Prepare } from './prepared-run.ts';
 import { prepareMove } from './move/prepare.ts';
+import { prepareEndpointChange, prepareNodeMove } from './move/prepare-rolling.ts';
 import { prepareRenewal } from './renew/renew.ts';
 import { prepareRepair } from './repair/repair.ts';
 import { prepareVerify } from './verify/verify.ts';
@@ -23,12 +24,14 @@ type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<
  * operation with a planner has one only if it needs more than `prepareWithPlanner`.
  */
 const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Preparers<OperationId>> = {
+  'change-endpoint': prepareEndpointChange,
   deploy: prepareApply,
   drill: prepareDrill,
   'extend-ca': prepareCaChange,
   // removes nodes
   leave: prepareRemoval,
   move: prepareMove,
+  'move-nodes': prepareNodeMove,
   renew: prepareRenewal,
   repair: prepareRepair,
   'rotate-ca': prepareCaChange,

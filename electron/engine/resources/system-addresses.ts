@@ -78,7 +78,8 @@ async function update(resource: SystemAddressesResource, runKubectl: Kubectl): P
     await runKubectl(parts.flatMap(([, toCommands], index) => toCommands(outputs[index] ?? '', resource)));
   };
   const cni = resource.cni && objects.cniQueries(resource.cni);
-  await change([objects.webhooksQuery, objects.exemptSystemObjects]);
+  const { restartedApps } = resource;
+  if (!restartedApps) await change([objects.webhooksQuery, objects.exemptSystemObjects]);
   await change(
     ...objects.configMapQueries(resource).map((query) => [query, objects.updateConfigMaps] as const),
     [objects.nodesQuery, objects.updateNodes],
@@ -89,6 +90,7 @@ async function update(resource: SystemAddressesResource, runKubectl: Kubectl): P
     ...(cni ? [[cni.revisions, objects.deleteOldRevisions] as const] : []),
     ...resource.namespaces.map((namespace) => [objects.systemPodsQuery(namespace), objects.deleteSystemPods] as const),
   );
+  if (restartedApps) await runKubectl([objects.restartApps(restartedApps)]);
 }
 
 async function finish(resource: SystemAddressesResource, runKubectl: Kubectl): Promise<void> {

@@ -82,8 +82,11 @@ export interface PracticeHosts {
   /** Adds or removes a fault of a host, at any time. @throws {RangeError} for an unknown host */
   readonly injectFault: (host: string, fault: PracticeFault) => void;
   readonly clearFault: (host: string, fault: PracticeFault) => void;
-  /** Cuts the power of all hosts, and boots them with these addresses, by host name. Resolves when they have booted. */
-  readonly readdress: (addresses: ReadonlyMap<string, string>) => Promise<void>;
+  /** Cuts the power of all hosts, or only of these, and boots them with these addresses, by host name. Resolves when they have booted. */
+  readonly readdress: (
+    addresses: ReadonlyMap<string, string>,
+    options?: { readonly keepsOthersRunning?: boolean },
+  ) => Promise<void>;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
@@ -208,10 +211,11 @@ async function launchHosts(
       ),
     injectFault: (host, fault) => setFault(host, fault, true),
     clearFault: (host, fault) => setFault(host, fault, false),
-    readdress: async (addresses) => {
-      for (const name of byName.keys()) injectorFor(name).cutPower();
+    readdress: async (addresses, { keepsOthersRunning = false } = {}) => {
+      const affected = running.filter(({ machine }) => !keepsOthersRunning || addresses.has(machine.config.name));
+      for (const { machine } of affected) injectorFor(machine.config.name).cutPower();
       for (const [name, address] of addresses) getHost(name).machine.configureAddress(address);
-      const toBoot = running.filter(({ machine }) => !machine.faults.has('power-off'));
+      const toBoot = affected.filter(({ machine }) => !machine.faults.has('power-off'));
       await Promise.all(toBoot.map(({ machine }) => injectorFor(machine.config.name).start()));
     },
     onHost: injectorFor,

@@ -1,10 +1,13 @@
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import type { EndpointId } from '../../../shared/components/chosen.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { addressOrName } from '../../../shared/model/scalars.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { type AddressEntry, listProblem, parseAddressList, vipName } from '../../../shared/operations/move/address-list.ts';
 import type { MoveRequest } from '../../../shared/operations/move/request.ts';
+import { buildOtherEndpoint, isRollingMove } from '../../../shared/operations/move/rolling/choose.ts';
+import { type AnyMoveRequest, anyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
 import {
   applyEntries,
   checkTargets,
@@ -16,6 +19,7 @@ import {
   withTargets,
 } from '../../../shared/operations/move/targets.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { normalizeInput } from '../../../shared/spec/draft/normalize.ts';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { withVault } from '../hosts/connection-context.ts';
@@ -23,6 +27,7 @@ import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
 import { readTrustedKeys } from '../operations/move/host-keys.ts';
 import { nameAddresses } from '../operations/move/locate.ts';
 import { readMovableRecord } from '../operations/move/prepare.ts';
+import { findUnfinishedRollingMove, hasQuorum, type RollingOptions, rollingRequest } from '../operations/move/rolling-request.ts';
 import { readUpToLimit } from '../util/read-up-to-limit.ts';
 import { listPastRuns } from '../workspace/journal/run-request.ts';
 import { hasChangedHosts } from '../workspace/record.ts';
@@ -31,20 +36,21 @@ import type { Workspace } from '../workspace/workspace.ts';
 import type { ClusterAccess } from './session.ts';
 
 /** The new addresses as the operator has given them. They take precedence over those of the session's spec. */
-export interface MoveInput extends Pick<MoveRequest, 'skipUnreachable' | 'discardEdits'> {
+export interface MoveInput extends Pick<MoveRequest, 'skipUnreachable'>, RollingOptions {
   readonly list?: string | undefined;
   /** Each as `OLD/24=NEW/24`. */
   readonly prefixes?: readonly string[];
   /** The endpoint's new address. */
   readonly vip?: string | undefined;
+  readonly endpointKind?: EndpointId | undefined;
 }
 
 /**
- * Builds the request of a move. An unfinished move is continued: its old addresses still count as the old ones, so the same input
- * gives the same request. Hosts are contacted only for addresses without a name.
+ * Builds the request of a move: a rolling update if the cluster runs and can keep running, and otherwise all addresses at once. An
+ * unfinished move is continued: the same input, or none, gives the same request.
  * @throws {ProblemError} `move.*`, `spec.*`, `ssh.*`
  */
-export async function moveRequest(access: ClusterAccess, input: MoveInput, signal: AbortSignal): Promise<MoveRequest> {
+export async function moveRequest(access: ClusterAccess, input: MoveInput, signal: AbortSignal): Promise<AnyMoveRequest> {
   const { workspace, connectOptions } = access;
   const { skipUnreachable = false, discardEdits = false } = input;
   const record = await readMovableRecord(workspace);
@@ -55,12 +61,39 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   const entries = await withVault(workspace, access, () => nameAddresses(parseInput(input, record), search, signal));
   const { targets, problems } = applyEntries(initial, entries);
   throwAll(problems);
-  throwAll(checkTargets(record.spec, targets));
-  parseSpecOrThrow(yaml(withTargets(record.spec, targets)));
+  const endpoint = chooseEndpoint(record.spec.endpoint, access.spec.endpoint, input, targets);
+  const changesKind = endpoint.kind !== record.spec.endpoint.kind;
+  const from = changesKind ? endpoint.address : targets.endpoint.from;
+  const checked = { hosts: targets.hosts, endpoint: { from, to: endpoint.address } };
+  throwAll(checkTargets({ ...record.spec, endpoint }, checked));
+  parseSpecOrThrow(yaml(withTargets({ ...record.spec, endpoint }, checked)));
+
+  const unfinishedRolling = await findUnfinishedRollingMove(workspace, record);
   const strategy = unfinished?.strategy ?? chooseStrategy(record, targets);
+  const mayRoll = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
+  const runs = () => withVault(workspace, access, () => hasQuorum(withTargets(spec, targets), targets, connectOptions, signal));
+  if (unfinishedRolling || changesKind || (mayRoll && (await runs()))) {
+    const namesEndpoint = input.endpointKind !== undefined || entries.some((entry) => 'name' in entry && entry.name === vipName);
+    return rollingRequest(workspace, record, { hosts: targets.hosts, endpoint, namesEndpoint }, input, unfinishedRolling);
+  }
   if (strategy === undefined) throw new ProblemError(problem('move.nothing', {}));
   const ordered = unfinished?.ordered ?? formatBackupName(new Date());
   return { operation: 'move', ordered, strategy, ...targets, skipUnreachable, discardEdits };
+}
+
+type Endpoint = ClusterSpec['endpoint'];
+
+/** Within its kind, only an endpoint's address changes. @throws {ProblemError} `move.endpoint-unsupported`, `move.unsupported` */
+function chooseEndpoint(current: Endpoint, given: Endpoint, { endpointKind }: MoveInput, targets: Targets): Endpoint {
+  const kind = endpointKind ?? given.kind;
+  const { from, to: address } = targets.endpoint;
+  if (kind === current.kind) return { ...current, address };
+  const other = buildOtherEndpoint(current, {
+    ...(kind === given.kind ? given : { kind }),
+    ...(address !== from && { address }),
+  });
+  if ('refused' in other) throw new ProblemError(other.refused);
+  return other.endpoint;
 }
 
 /** @throws {ProblemError} `move.list` */
@@ -82,6 +115,8 @@ async function findUnfinishedMove(workspace: Workspace, record: ClusterRecord): 
   const hasUnmovedMaster = listUnmovedNodes(record).some(({ master }) => master);
   for await (const { run, request, outcome } of listPastRuns(workspace)) {
     if (request.operation !== 'move') {
+      // only a finished move allows a rolling one
+      if (anyMoveRequest.safeParse(request).success && (await hasChangedHosts(workspace, run))) return undefined;
       if (outcome === 'success' && !hasUnmovedMaster) return undefined;
     } else if (await hasChangedHosts(workspace, run)) {
       // the record is saved just before the journal ends

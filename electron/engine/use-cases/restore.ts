@@ -10,7 +10,7 @@ import type { RestoreRequest } from '../../../shared/operations/restore/request.
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import { bundle as bundleCheck } from '../../../shared/preflight/bundle.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import { withEndpointAddress } from '../../../shared/spec/with-addresses.ts';
+import { withCurrentEndpoint } from '../../../shared/spec/with-addresses.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { type Bundle, openBundle } from '../bundle/bundle.ts';
@@ -106,7 +106,7 @@ export async function planRollback(
 function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, version: string): ClusterSpec {
   const { nodes, access, endpoint } = current;
   return {
-    ...(spec.endpoint.kind === endpoint.kind ? withEndpointAddress(spec, endpoint.address) : spec),
+    ...withCurrentEndpoint(spec, endpoint),
     kubernetes: { ...spec.kubernetes, version },
     nodes,
     access,

@@ -19,7 +19,7 @@ export interface Membership {
 export type MemberStage = 'absent' | 'unstarted' | 'learner' | 'voter';
 
 /** A member and its desired stage (`wanted`); `listed` accepts any stage but `absent`. */
-type DesiredMember = Pick<EtcdMemberResource, 'member' | 'wanted'>;
+type DesiredMember = Pick<EtcdMemberResource, 'member' | 'wanted' | 'movedFrom'>;
 
 const findByAddress = (members: readonly EtcdMember[], address: string): EtcdMember | undefined =>
   members.find(({ peerAddresses }) => peerAddresses.includes(address));
@@ -95,8 +95,13 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
     return obstacles.length > 0 ? wait(...obstacles) : { kind: 'change', args };
   };
   switch (wanted) {
-    case 'listed':
-      return add();
+    case 'listed': {
+      if (desired.movedFrom === undefined) return add();
+      const moved = members.find(({ name }) => name === member.name);
+      return moved
+        ? { kind: 'change', args: ['member', 'update', moved.id, `--peer-urls=${etcdPeerUrl(member.address)}`] }
+        : wait(waitReason.notInMemberList(member.name));
+    }
     case 'unstarted':
       if (found === undefined) return add();
       return states.some(({ id }) => id === found.id)

@@ -54,9 +54,13 @@ export interface EndpointPart {
   readonly steps: StepPlanner;
   /**
    * The resources with a master's list of peers. Existing masters get them when masters are added or removed. A joining master
-   * runs its own step only after that: if the others did not know it, it would take the VIP from its holder.
+   * runs its own step only after that: if the others did not know it, it would take the VIP from its holder. While the VIP is being
+   * changed, its holder also has `additionalVip`.
    */
-  readonly peers?: (context: Pick<ComponentContext, 'peers' | 'peersOnly'>, node: ComponentNode) => readonly Resource[];
+  readonly peers?: (
+    context: Pick<ComponentContext, 'peers' | 'peersOnly'> & { readonly additionalVip?: string },
+    node: ComponentNode,
+  ) => readonly Resource[];
   /** The resources with a master's list of load balancer backends; absent if it only uses its own API server. */
   readonly backendResources?: (masters: readonly Peer[], node: ComponentNode) => readonly Resource[];
   /** The health check that makes a master release the VIP for a while, and the resources that make it eligible again. */

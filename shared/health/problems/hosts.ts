@@ -140,14 +140,16 @@ export const hostHealthProblems = {
   'health.move-unfinished': finding(
     () => [
       'The IP address change is incomplete on this node',
-      'The address change was interrupted, or skipped this node.',
-      'The node may still have files with the old addresses.',
+      'The address change was interrupted, skipped this node, or kept an old address or endpoint.',
+      'The node may still use an old address.',
+      'If the host has both its old and its new address, remove the old one',
       { cli: 'Run `barque move` again', ui: 'Click “Change addresses…” on the “Overview” page again' },
     ],
     () => [
       '此节点尚未完成 IP 更换',
-      '更换被中断，或跳过了此节点。',
-      '节点上可能仍有文件使用原有 IP。',
+      '更换被中断、跳过了此节点，或保留了原有的 IP 或 API 地址。',
+      '节点可能仍在使用原有 IP。',
+      '如果主机同时配置了新旧两个 IP，请删除原 IP',
       { cli: '再次执行 `barque move`', ui: '在“概览”页面再次选择“更换 IP…”' },
     ],
   ),

@@ -21,7 +21,6 @@ import { stepIds } from '../planner/components.ts';
 import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { kubeletHealthProbe } from '../planner/kubelet.ts';
 import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { systemAddresses } from '../planner/system-addresses.ts';
@@ -29,7 +28,7 @@ import type { AnswerTo, HostQuery } from '../queries.ts';
 import { remainingSite } from '../remaining-nodes.ts';
 import { listMemberFilesQuery, parseRestoredPeers, previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
 
-import { findEtcdImage, nodeFileQueries, planOwnFiles, readdressFiles } from './node-files.ts';
+import { findEtcdImage, kubeletService, nodeFileQueries, planOwnFiles, readdressFiles } from './node-files.ts';
 import { checkDiskSpace, checkIdentities, checkNewNetwork } from './preflight.ts';
 import { isolated, recoverMemberCommand, recoveryPaths } from './recover-etcd.ts';
 import type { MoveRequest } from './request.ts';
@@ -274,11 +273,6 @@ function planSteps(context: StepContext): StepDraft[] {
   const started = stepsOn('workers', steps.startControllers, masters, kubelets, (node) => startPods(node, controllers));
   const finish = stepsOn('add-ons', awaitSystemPods, [first], [...kubelets, ...started], () => [addresses.finish]);
   return [...stop, ...write, ...lists, ...stopApi, ...controlPlane, ...update, ...kubelets, ...started, ...finish];
-}
-
-function kubeletService({ spec }: Site, { layout }: SiteNode, watch: readonly string[]): Resource {
-  const readinessProbe = kubeletHealthProbe(spec, layout);
-  return { kind: 'service', unit: layout.kubeletUnit, started: true, watch, ...(readinessProbe && { readinessProbe }) };
 }
 
 const enablePods = (node: SiteNode, pods: readonly string[]): Resource[] =>

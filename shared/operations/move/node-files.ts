@@ -18,6 +18,7 @@ import { layout, stoppedManifestPath } from '../../model/layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
+import * as core from '../../plan/steps/core.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { autoRenewal } from '../../templates/auto-renewal.ts';
 import { buildKubeletPatch, kubeadmInit, kubeadmJoin } from '../../templates/kubeadm.ts';
@@ -25,8 +26,9 @@ import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import { podResolvConf } from '../../templates/resolver.ts';
 import { renewalTimers } from '../planner/auto-renewal.ts';
 import { componentContext } from '../planner/component-context.ts';
+import { nodeFirewallResources } from '../planner/firewall.ts';
 import { handoverSteps } from '../planner/handover.ts';
-import { kubeletFiles, kubeletHost } from '../planner/kubelet.ts';
+import { kubeletFiles, kubeletHealthProbe, kubeletHost } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
 import { prepare } from '../planner/prepare.ts';
 import { etcdConfigPath } from '../planner/reconfigure/etcd.ts';
@@ -128,7 +130,12 @@ export function readdressFiles(site: Site, node: SiteNode, answerTo: AnswerTo): 
 const ownResolvConf = `${layout.config}/resolv.conf`;
 
 /** Plans Barque's own files. It returns functions of a node, because the planners of a deployment plan all nodes at once. */
-export function planOwnFiles(site: Site, skippedSteps: readonly string[], answerTo: AnswerTo) {
+export function planOwnFiles(
+  site: Site,
+  skippedSteps: readonly string[],
+  answerTo: AnswerTo,
+  firewall = (node: SiteNode): Resource[] => nodeFirewallResources(site, node),
+) {
   const { spec, unreachable, bootstrapMaster } = site;
   const context = componentContext(site);
   const endpoint = resolveEndpoint(spec.endpoint);
@@ -144,25 +151,19 @@ export function planOwnFiles(site: Site, skippedSteps: readonly string[], answer
 
   /** The files that list other nodes: /etc/hosts, firewall rules, the endpoint's peers, SSH trust. */
   const nodeLists = (node: SiteNode): Resource[] => [
-    ...deploymentSteps(node).flatMap(({ membership }) => membership?.resources ?? []),
+    ...deploymentSteps(node).flatMap(({ kind, membership }) =>
+      kind === core.firewall ? firewall(node) : (membership?.resources ?? []),
+    ),
     ...(node.master ? (endpoint.peers?.(context, node) ?? []) : []),
     ...trustSteps(node).flatMap(({ resources }) => resources),
   ];
 
-  const all = (node: SiteNode, leaves: readonly Leaf[]): Resource[] => {
+  /** The other files that name a master or the endpoint: kubeadm's inputs, the renewal timer, registry mirrors, the time source. */
+  const settings = (node: SiteNode): Resource[] => {
     const isBootstrapMaster = node.name === bootstrapMaster.name;
     const hasTimeServer =
       spec.time.source === 'first-master' && !isBootstrapMaster && !skippedSteps.includes(stepId(time.step, node));
-    const hasRegistry = resolveRegistry(spec.registry)
-      .steps(context)
-      .some(({ kind }) => !skippedSteps.includes(stepId(kind, node)));
-    const client = kubeletClientCertPath(layout);
     return [
-      ...leaves.filter(({ on, group }) => on?.host === node.name && group !== 'registry').flatMap(leafCertificateFiles),
-      { kind: 'link', path: client, to: renewedClientCertificatePath(client), unlessPresent: false },
-      { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
-      ...kubeletFiles(spec, node),
-      ...(podResolvConf(node).content === undefined ? [{ kind: 'absent', path: ownResolvConf } as const] : []),
       {
         kind: 'file',
         path: layout.kubeadmConfig,
@@ -177,13 +178,38 @@ export function planOwnFiles(site: Site, skippedSteps: readonly string[], answer
         resources.filter((one) => one.kind === 'file' && pathsWithAddress.includes(one.path)),
       ),
       ...mirrorFiles(site, node, answerTo),
+      ...(hasTimeServer ? time.resources(spec.time, { ...context, first: bootstrapMaster }, node) : []),
+    ];
+  };
+
+  /** All files of a node that is stopped. */
+  const all = (node: SiteNode, leaves: readonly Leaf[]): Resource[] => {
+    const hasRegistry = resolveRegistry(spec.registry)
+      .steps(context)
+      .some(({ kind }) => !skippedSteps.includes(stepId(kind, node)));
+    const own = leaves.filter(({ on, group }) => on?.host === node.name && group !== 'registry');
+    const client = kubeletClientCertPath(layout);
+    return [
+      ...own.flatMap(leafCertificateFiles),
+      ...(own.some(({ on }) => on?.storage.as === 'bundle')
+        ? [{ kind: 'link', path: client, to: renewedClientCertificatePath(client), unlessPresent: false } as const]
+        : []),
+      { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
+      ...kubeletFiles(spec, node),
+      ...(podResolvConf(node).content === undefined ? [{ kind: 'absent', path: ownResolvConf } as const] : []),
+      ...settings(node),
       ...nodeLists(node),
       ...(node.master ? (endpoint.vipRelease?.undo ?? []) : []),
-      ...(hasTimeServer ? time.resources(spec.time, { ...context, first: bootstrapMaster }, node) : []),
       ...(hasRegistry ? registryResources(site, node, leaves) : []),
     ];
   };
-  return { all, nodeLists };
+  return { all, nodeLists, settings };
+}
+
+/** Starts the kubelet, or restarts it if a watched file has changed. */
+export function kubeletService({ spec }: Site, node: SiteNode, watch: readonly string[]): Resource {
+  const readinessProbe = kubeletHealthProbe(spec, node.layout);
+  return { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch, ...(readinessProbe && { readinessProbe }) };
 }
 
 /** The runtime's mirrors, if the masters run a registry. Images that are named after the old endpoint can still be pulled. */

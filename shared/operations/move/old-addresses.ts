@@ -4,8 +4,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { contains, networkCidr, toNumber } from '../../model/cidr.ts';
 import { tryParseJson } from '../../model/text/json.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import type { MoveRequest } from './request.ts';
-import { changesNodeAddress } from './targets.ts';
+import { changesNodeAddress, type Targets } from './targets.ts';
 
 export interface OldAddresses {
   /** An extended regular expression that matches at least the texts with an old address. */
@@ -19,7 +18,7 @@ export interface OldAddresses {
  */
 export function findOldAddresses(
   { nodes }: { readonly nodes: readonly Pick<SiteNode, 'name' | 'prefix'>[] },
-  { hosts, endpoint }: MoveRequest,
+  { hosts, endpoint }: Targets,
 ): OldAddresses | undefined {
   const current = [endpoint.to, ...hosts.flatMap(({ to }) => [to.nodeAddress, to.address])];
   const prefixes = new Map(nodes.map(({ name, prefix }) => [name, Math.max(16, prefix)]));

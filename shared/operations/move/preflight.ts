@@ -24,12 +24,15 @@ export function checkIdentities(site: Site): Problem[] {
 /** New certificates are valid from a day before the operator's clock. A host that was off for long may have lost its time. */
 const maxLagMs = 23 * 3_600_000;
 
-/** Runs the preflight checks that depend on the network. Nothing can be accepted: a cluster would not start with it. */
-export function checkNewNetwork(site: Site): Record<'refused' | 'warnings', Problem[]> {
+/**
+ * Runs the preflight checks that depend on the network. Nothing can be accepted: a cluster would not start with it. The hosts of a
+ * running cluster have its own routes and devices, so these are not checked.
+ */
+export function checkNewNetwork(site: Site, { isRunning = false } = {}): Record<'refused' | 'warnings', Problem[]> {
   const { spec, nodes } = site;
   // some checks skip existing nodes
   const asNew = { ...site, nodes: nodes.map((node) => ({ ...node, identity: undefined })) };
-  const findings = [nics, endpoint, podRoutes, serviceRoute, mtu].flatMap((check) => check.run(asNew));
+  const findings = [nics, endpoint, ...(isRunning ? [] : [podRoutes, serviceRoute, mtu])].flatMap((check) => check.run(asNew));
   // other NICs may overlap as they did before the move
   const overlaps = nodes.flatMap(({ name, nic }) => networkOverlaps(spec.network, name, nic ? [nic] : []));
   const lagging = nodes
@@ -41,9 +44,10 @@ export function checkNewNetwork(site: Site): Record<'refused' | 'warnings', Prob
   return {
     refused: [...overlaps, ...findings.filter(({ severity }) => severity === 'blocker').map((one) => one.problem), ...lagging],
     warnings: [
-      ...[...findings.filter(({ severity }) => severity === 'warning'), ...networks.run(site), ...clock.run(site)].map(
-        (one) => one.problem,
-      ),
+      ...[
+        ...findings.filter(({ severity }) => severity === 'warning'),
+        ...(isRunning ? [] : [...networks.run(site), ...clock.run(site)]),
+      ].map((one) => one.problem),
       ...(balancer === undefined
         ? []
         : [problem('move.balancer', { address: balancer, masters: site.masters.map(({ nodeAddress }) => nodeAddress) })]),

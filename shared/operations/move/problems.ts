@@ -154,11 +154,12 @@ export const moveProblems = {
     en: () => ({
       what: 'The cluster still runs at its old addresses',
       found: 'etcd has a quorum',
-      expected: 'a cluster that is down: a move stops every container',
+      expected: 'a cluster that is down: this move would stop every container',
       remedies: [
+        'To keep the cluster running, change the endpoint alone, or workers and at most one of three or more masters',
         {
-          cli: 'Run barque shutdown, give the hosts their new addresses, and run barque move again',
-          ui: 'Shut the cluster down, give the hosts their new addresses, and change the addresses again',
+          cli: 'Or run barque shutdown, give the hosts their new addresses, and run barque move again',
+          ui: 'Or shut the cluster down, give the hosts their new addresses, and change the addresses again',
         },
         'If the masters keep their addresses, do not reboot them in between: the cluster would start again',
       ],
@@ -166,9 +167,10 @@ export const moveProblems = {
     zh: () => ({
       what: '集群仍在原有 IP 上运行',
       found: 'etcd 仍满足法定人数',
-      expected: '集群已停止：更换 IP 会停止所有容器',
+      expected: '集群已停止：此次更换会停止所有容器',
       remedies: [
-        { cli: '执行 barque shutdown，为主机配置新 IP，再执行 barque move', ui: '先停机，为主机配置新 IP，再更换集群 IP' },
+        '如需保持集群运行，请单独更换 API 地址，或只更换 worker 和至多一台 master（需有三台或更多 master）',
+        { cli: '或执行 barque shutdown，为主机配置新 IP，再执行 barque move', ui: '或先停机，为主机配置新 IP，再更换集群 IP' },
         '如果 master 的 IP 不变，其间不要重启它们，否则集群会再次启动',
       ],
     }),

@@ -94,7 +94,7 @@ export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
   return (node) => [...new Set([last(node), first])];
 }
 
-const etcHostsBlocks = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
+export const etcHostsBlocks = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
   ['/etc/hosts', ...hostsTemplates.filter((path) => facts.present.includes(path))].map((path) => ({
     ...{ kind: 'text-block', path, block: 'barque', lines },
   }));

@@ -13,7 +13,7 @@ import type { RestoreRequest } from './request.ts';
 import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
 import { type RestoreContext, restoreSteps } from './steps.ts';
 import { memberQuery, checkBackupVersions, checkExcludedMasters, checkSecretsReadable, versionsQuery } from './guards.ts';
-import { withEndpointAddress } from '../../spec/with-addresses.ts';
+import { withCurrentEndpoint } from '../../spec/with-addresses.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import { barqueFiles } from '../../model/layout.ts';
@@ -165,9 +165,9 @@ function hasJoinedSince(cluster: ObservedCluster, backup: Backup, name: string):
 const findRemovedNodes = (backup: Backup, { nodes }: ClusterRecord): string[] =>
   backup.record.nodes.map(({ hostname }) => hostname).filter((name) => !nodes.some(({ hostname }) => hostname === name));
 
-/** The backup's spec with the current Kubernetes version and endpoint address, because an apply can change neither. */
+/** The backup's spec with the current Kubernetes version and endpoint, because an apply can change neither. */
 const backupSpec = ({ record: { spec } }: Backup, { spec: { kubernetes, endpoint } }: ClusterRecord): ClusterSpec => ({
-  ...(spec.endpoint.kind === endpoint.kind ? withEndpointAddress(spec, endpoint.address) : spec),
+  ...withCurrentEndpoint(spec, endpoint),
   kubernetes: { ...spec.kubernetes, version: kubernetes.version },
 });
 

@@ -16,6 +16,8 @@ export interface EtcdMemberResource {
   readonly kind: 'etcd-member';
   readonly member: EtcdMemberName;
   readonly wanted: 'unstarted' | 'listed' | 'voter' | 'absent';
+  /** With `listed`: the member is not added, but changes its peer URL from this address. */
+  readonly movedFrom?: string;
   readonly pki: EtcdClientPki;
   readonly timeoutSeconds: number;
 }
@@ -38,12 +40,13 @@ export const etcdMember: ResourceKind<EtcdMemberResource> = {
     voter: '投票成员',
     'not known': '未知',
   },
-  shell: ({ member, wanted, pki }) => {
+  shell: ({ member, wanted, movedFrom, pki }) => {
     const memberCommand = `${etcdctl(pki)} member`;
     const url = etcdPeerUrl(member.address);
+    const idAt = (peerUrl: string) => `$(${memberCommand} list | awk -F ', ' ${quoted(`$4 == "${peerUrl}" { print $1 }`)})`;
+    if (movedFrom !== undefined) return `${memberCommand} update "${idAt(etcdPeerUrl(movedFrom))}" --peer-urls=${url}`;
     if (wanted === 'listed' || wanted === 'unstarted')
       return `${memberCommand} add ${commandLine([member.name, `--peer-urls=${url}`, '--learner'])}`;
-    const id = `$(${memberCommand} list | awk -F ', ' ${quoted(`$4 == "${url}" { print $1 }`)})`;
-    return `${memberCommand} ${wanted === 'voter' ? 'promote' : 'remove'} "${id}"`;
+    return `${memberCommand} ${wanted === 'voter' ? 'promote' : 'remove'} "${idAt(url)}"`;
   },
 };

@@ -17,6 +17,11 @@ export interface SystemAddressesResource {
   readonly certSans: readonly string[];
   /** The nodes whose pods are recreated. */
   readonly nodes: readonly { readonly hostname: string; readonly nodeAddress: string }[];
+  /**
+   * The `k8s-app` labels of the workloads in kube-system that `update` restarts by a rollout. The pod network stays up meanwhile, so
+   * no webhook is changed, and there is no stage `finish`.
+   */
+  readonly restartedApps?: readonly string[];
   /** kube-system and the CNI's namespaces. */
   readonly namespaces: readonly string[];
   /** The DaemonSet of a CNI that Barque configures. */

@@ -54,6 +54,7 @@ import { scheduledBackup } from './scheduled-backup.ts';
 import { secrets } from './secrets.ts';
 import type { SharingScenario } from './shared-cluster.ts';
 import { move, moveStacked } from './move.ts';
+import { moveEndpoint } from './move-rolling.ts';
 import { shutdown } from './shutdown.ts';
 import { smoke } from './smoke.ts';
 import { stacked } from './stacked.ts';
@@ -84,7 +85,7 @@ const listed: Areas<SharingScenario> = {
   'adding and removing nodes': [[members, membersStacked], ...each(addWorkers, removeWorker, reset, neighbours)],
   'changing a cluster': each(reconfigure, applyGuards, clusterStates),
   'power and shutdown': each(power, shutdown),
-  'new addresses': [[move, moveStacked]],
+  'new addresses': [[move, moveStacked], ...each(moveEndpoint)],
   upgrade: each(upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
   'a year of operation': [lifeScenarios],
 };

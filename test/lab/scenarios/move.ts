@@ -5,17 +5,15 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { checkNodesAndPods } from '../../life/observer.ts';
-import type { Site } from '../../life/site.ts';
-import { checkEditsKept, cordonedBySite, deployWorkloads, enforcePolicy } from '../../life/workloads.ts';
 import { move as moveLab, networks, newNetwork, onNode } from '../lab.ts';
-import type { BarqueOptions, BarqueResult } from './barque.ts';
-import { checkReapplyIsNoOp, deploy, expectSuccess, fromParts } from './deploy.ts';
+import type { BarqueResult } from './barque.ts';
+import { deploy, expectSuccess, fromParts } from './deploy.ts';
 import { runDrill } from './drill/measured.ts';
 import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.ts';
 import { lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { kubectlOutside } from './kubectl.ts';
-import { labSite } from './life/site.ts';
+import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
+import { moveRolling } from './move-rolling.ts';
 import { newestBackup } from './operator.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
@@ -39,7 +37,7 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
   });
   return {
     name,
-    shows: `a cluster with ${etcd} etcd gets new addresses while it is down: it is the same cluster, no write is lost, and no old address is left`,
+    shows: `a cluster with ${etcd} etcd gets new addresses, while it is down and while it runs: it is the same cluster, no write is lost, and no old address is left`,
     minutes: 80,
     ...fromParts([
       part('in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
@@ -52,6 +50,9 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
         onStandardCluster(etcd, 'changed', moveSwapped),
       ),
       part('killed', 'killed in each step, and resumed', 420, onStandardCluster(etcd, 'changed', moveKilled)),
+      part('rolling', 'a worker, two masters and the VIP move while a client writes', 600, {
+        run: async (stage) => moveRolling(stage, await deploy(stage, { etcd, workers: 2 })),
+      }),
       part(
         'restore',
         'a backup from before the move is restored, and the drill passes',
@@ -77,12 +78,6 @@ async function runMove({ step, say, budget }: Stage, { operator }: Cluster, args
   say(`        moved in ${ended.seconds.toFixed(1)} s`);
   budget('barque move', 1000 * ended.seconds, budgetMs);
   return ended;
-}
-
-/** Applies the workspace's spec, which has the new addresses. */
-async function checkNothingToApply(stage: Stage, { operator }: Cluster): Promise<void> {
-  await writeFile(operator.specFile, await readFile(join(operator.workspace, 'cluster.yaml')));
-  await checkReapplyIsNoOp(stage, operator);
 }
 
 const objectList = z.object({
@@ -126,27 +121,10 @@ async function checkNoOldAddress(
 }
 
 async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
-  const { step, check, progress } = stage;
+  const { step, check } = stage;
   const { operator } = deployed;
-  const whole = await labSite(stage, deployed, operator.bundle, progress);
-  // Barque does not move a node that has joined without it
-  const site: Site = {
-    ...whole,
-    joinByHand: () => Promise.resolve(),
-    importImages: (host, names) => (host === whole.spare ? Promise.resolve() : whole.importImages(host, names)),
-  };
-  const expected = { nodes: deployed.nodes.map(({ name }) => name), cordoned: [cordonedBySite(site)], isDrained: false };
-  const settle = () => site.eventually('all workloads are Ready', 240, () => checkNodesAndPods(site, expected));
-  const readIdentities = async () =>
-    (await site.kubectl('get', 'namespaces,nodes,pv', '-o', 'jsonpath={.items[*].metadata.uid} {.items[*].spec.podCIDR}')) +
-    (await site.kubectl('get', 'validatingwebhookconfigurations', '-o', 'jsonpath={.items[*].webhooks}'));
-  const before = await step('deploy the site’s workloads and manual edits', async () => {
-    await deployWorkloads(site);
-    await site.kubectl('create', 'configmap', 'nfs', `--from-literal=server=${oldAddress}200`);
-    await settle();
-    await enforcePolicy(site);
-    return readIdentities();
-  });
+  const { site, checkSameCluster } = await deploySiteWorkloads(stage, deployed);
+  await site.kubectl('create', 'configmap', 'nfs', `--from-literal=server=${oldAddress}200`);
   await step('barque shutdown', () => expectSuccess(operator.operate(['shutdown']).ended));
   const cluster = await relocate(stage, deployed);
   const ended = await runMove(stage, cluster, toNewNetwork);
@@ -157,9 +135,7 @@ async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
       `ConfigMap default/nfs: ${oldAddress}200\n`,
     );
   });
-  await check('the workloads are back, with their volumes', settle);
-  await check('it is the same cluster, with the same webhook', async () => assert.equal(await readIdentities(), before));
-  await check('the manual edits are kept', () => checkEditsKept(site));
+  await checkSameCluster();
   await check('status is healthy', async () => {
     await waitForHealthyStatus(stage, operator, 60);
   });
@@ -195,21 +171,7 @@ async function moveSwapped(stage: Stage, deployed: Cluster): Promise<void> {
 
 async function moveKilled(stage: Stage, deployed: Cluster): Promise<void> {
   const cluster = await relocate(stage, deployed);
-  const killedIn: string[] = [];
-  await stage.step('barque move, killed once in each kind of step, and resumed', async () => {
-    for (let args = toNewNetwork; ; args = ['resume']) {
-      const kills = killedIn.length;
-      const onEvent: BarqueOptions['onEvent'] = (event) => {
-        const title = event.type === 'resource-changing' ? event.step.replace(/\/.*/, '') : undefined;
-        if (title === undefined || killedIn.includes(title) || killedIn.length > kills) return;
-        killedIn.push(title);
-        barque.kill();
-      };
-      const barque = cluster.operator.operate(args, { onEvent });
-      if ((await barque.ended).status !== null) return expectSuccess(barque.ended);
-    }
-  });
-  stage.say(`        killed in ${killedIn.join(', ')}`);
+  await runKilledInEachStep(stage, cluster, toNewNetwork);
   await checkHealthy(stage, cluster, 'after the move', 60);
   await checkNoOldAddress(stage, cluster);
   await checkNothingToApply(stage, cluster);

@@ -26,7 +26,6 @@ import { signatureFindings } from '../../bundle/signature/trust.ts';
 import { pickMasterToQuery } from '../existing-cluster.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import { abandonCaChange } from '../../cluster/material/ca-generations.ts';
-import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import {
   ensureClusterPki,
@@ -52,7 +51,13 @@ import { refuseIfKeysErased } from '../../workspace/key-custody/erase-keys.ts';
 import { saveConnectivityCheck } from '../../workspace/connectivity-checks.ts';
 import { saveRecord, readRecord } from '../../workspace/record.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
-import { changesRecord, type RecordTransition, refuseStaleRecord, refuseUnsafeRecordChange } from '../current-record.ts';
+import {
+  changesRecord,
+  type RecordTransition,
+  refuseStaleRecord,
+  refuseUnfinishedChange,
+  refuseUnsafeRecordChange,
+} from '../current-record.ts';
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import {
   listChangingSteps,
@@ -133,7 +138,7 @@ export async function prepareDeployment(
   const { state, scope, refused } = determineChanges(observation, storedRecord);
   // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
-  await (state.kind === 'absent' ? abandonCaChange(workspace) : refuseUnfinishedCaChange(workspace));
+  await (state.kind === 'absent' ? abandonCaChange(workspace) : refuseUnfinishedChange(workspace));
   const { status, health } = (await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal)) ?? {};
   const mayRepair = health !== undefined && !options.isVerifyOnly && mayRepairInApply(health);
   const repair = mayRepair

@@ -118,7 +118,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     confirm: (latest) => checkState(latest.observed),
     begin: async () => {
       await moveHostKeys(workspace.knownHosts, request.hosts);
-      await saveMovedSpec(workspace, spec, request);
+      await saveMovedSpec(workspace, spec, request.hosts, spec.endpoint);
       await saveClusterPki(workspace, pki, storedPki);
       return atFirstStep;
     },
@@ -202,7 +202,7 @@ function checkClusterState(
 }
 
 /** The manual edits in files that the plan writes from their templates. */
-async function findOverwrittenEdits(
+export async function findOverwrittenEdits(
   { site, fleet, plan, diffs }: Pick<Deployment, 'fleet' | 'plan' | 'diffs'> & { readonly site: Site },
   record: ClusterRecord,
   signal: AbortSignal,

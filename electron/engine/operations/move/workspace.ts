@@ -30,7 +30,12 @@ const specDocument = z.looseObject({
  * Gives the workspace's spec and draft the new addresses, and the logins that have reached them: a bastion may have moved too.
  * Other settings stay, and so does the operator's own spec file.
  */
-export async function saveMovedSpec(workspace: Workspace, current: ClusterSpec, { hosts, endpoint }: Targets): Promise<void> {
+export async function saveMovedSpec(
+  workspace: Workspace,
+  current: ClusterSpec,
+  hosts: Targets['hosts'],
+  endpoint: ClusterSpec['endpoint'],
+): Promise<void> {
   const text = await workspace.readSpec();
   const [stored, document] = [parseSpecOrThrow(text), specDocument.parse(load(specYaml(text)))];
   const locations = new Map(hosts.map(({ name, to }) => [name, to]));
@@ -48,7 +53,8 @@ export async function saveMovedSpec(workspace: Workspace, current: ClusterSpec, 
   });
   const moved = {
     ...document,
-    ...(stored.endpoint.address !== endpoint.to && { endpoint: { ...document.endpoint, address: endpoint.to } }),
+    ...(stored.endpoint.address !== endpoint.address && { endpoint: { ...document.endpoint, address: endpoint.address } }),
+    ...(stored.endpoint.kind !== endpoint.kind && { endpoint }),
     ...(!isDeepStrictEqual(stored.access, current.access) && { access: current.access }),
     nodes,
   };

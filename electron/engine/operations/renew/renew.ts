@@ -17,7 +17,7 @@ import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
-import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
+import { refuseUnfinishedChange } from '../current-record.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 // the stored names of the strategies
@@ -34,7 +34,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   { workspace, spec, connectOptions, connect, stage },
   signal,
 ) => {
-  await refuseUnfinishedCaChange(workspace);
+  await refuseUnfinishedChange(workspace);
   const unfinished = await readRenewal(workspace.dir);
   const { made: hasIssuedCertificates } = unfinished ?? {};
   const resumed = hasIssuedCertificates ? unfinished : undefined;

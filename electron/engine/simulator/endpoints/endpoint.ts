@@ -27,8 +27,8 @@ export interface SimulatedEndpoint {
   /** Whether a machine forwards API requests for 127.0.0.1 to the masters. */
   readonly proxiesLoopback?: (machine: Machine) => boolean;
   readonly vip?: {
-    /** The VIP that a machine is configured for. */
-    readonly read: (machine: Machine) => Vip | undefined;
+    /** The VIPs that a machine is configured for: two while the VIP is being changed. */
+    readonly read: (machine: Machine) => readonly Vip[];
     /** Elects the machine that receives the VIP's traffic. */
     readonly elect: (cluster: PracticeCluster) => Machine | undefined;
     /** Whether a machine has the VIP on its NIC; in a split brain, several do. */

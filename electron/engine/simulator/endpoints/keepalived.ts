@@ -20,20 +20,21 @@ export const keepalived: SimulatedEndpoint = {
     { config: nginxFiles.masters, revision: nginxFiles.revision, pattern: /^(\w+) / },
   ],
   images: [`${repository}:${keepalivedImage.version}`],
-  vip: { read: readVip, elect: electHolder, isAssigned: hasVip },
+  vip: { read: readVips, elect: electHolder, isAssigned: hasVip },
 };
 
 /** The time from the start of Keepalived's container until it takes part in VRRP elections. */
 const startupMs = 1_000;
 
-function readVip(machine: Machine): Vip | undefined {
-  const config = machine.files.text(keepalivedPaths.config) ?? '';
-  const [, address, prefix, nic] = /virtual_ipaddress \{\s*([\d.]+)\/(\d+) dev (\S+)/.exec(config) ?? [];
-  return address === undefined || prefix === undefined || nic === undefined ? undefined : { address, prefix, nic };
+function readVips(machine: Machine): Vip[] {
+  const blocks = (machine.files.text(keepalivedPaths.config) ?? '').matchAll(
+    /virtual_ipaddress\w* \{\s*([\d.]+)\/(\d+) dev (\S+)/g,
+  );
+  return [...blocks].map(([, address = '', prefix = '', nic = '']) => ({ address, prefix, nic }));
 }
 
 const isCandidate = (machine: Machine): boolean =>
-  findContainerOlderThan(machine, 'keepalived', startupMs) !== undefined && readVip(machine) !== undefined;
+  findContainerOlderThan(machine, 'keepalived', startupMs) !== undefined && readVips(machine).length > 0;
 
 /** Keepalived's check fails while the master has released the VIP, or reaches no API server. */
 function passesCheck(cluster: PracticeCluster, machine: Machine): boolean {

@@ -4,7 +4,7 @@ import { type RunningMember, listRunningMembers, syncProgress, uptimeMs } from '
 import { buildHeader, stringifyWithBigInt } from './responses.ts';
 import type { Call } from '../program/program.ts';
 
-/** `member add NAME --peer-urls=URL [--learner]`, `member remove ID`, `member promote ID`. */
+/** `member add NAME --peer-urls=URL [--learner]`, `member remove ID`, `member promote ID`, `member update ID --peer-urls=URL`. */
 export function changeMembers(call: Call, local: RunningMember, [, verb, target = '']: readonly string[]): number {
   const { argv, machine, cluster, printError } = call;
   const { etcd } = local;
@@ -19,8 +19,8 @@ export function changeMembers(call: Call, local: RunningMember, [, verb, target 
     else call.print(`Member ${member.id} ${action} cluster ${etcd.id}\n`);
     return 0;
   };
+  const url = argv.flatMap((word) => /^--peer-urls=(.+)$/.exec(word)?.[1] ?? [])[0];
   if (verb === 'add') {
-    const url = argv.flatMap((word) => /^--peer-urls=(.+)$/.exec(word)?.[1] ?? [])[0];
     if (url === undefined) return fail('member peer urls not provided');
     if (!areVotersConnected(call, etcd)) return fail('etcdserver: unhealthy cluster');
     if (etcd.findByPeerUrl(url)) return fail('etcdserver: Peer URLs already exists');
@@ -30,6 +30,12 @@ export function changeMembers(call: Call, local: RunningMember, [, verb, target 
   }
   const member = etcd.member(target);
   if (!member) return fail('etcdserver: member not found');
+  if (verb === 'update') {
+    if (url === undefined) return fail('member peer urls not provided');
+    // the member publishes its client URL again once it has a quorum
+    etcd.change(member.id, { peerUrls: [url], clientUrls: [] });
+    return report(member, 'updated in');
+  }
   if (verb === 'remove') {
     if (!keepsQuorum(call, local, member)) return fail('etcdserver: unhealthy cluster');
     etcd.remove(member.id);

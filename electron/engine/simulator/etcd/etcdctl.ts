@@ -89,6 +89,7 @@ const runClusterCommand = withQuorum((call, local) => {
     case 'member add':
     case 'member remove':
     case 'member promote':
+    case 'member update':
       return changeMembers(call, local, words);
     case 'alarm list':
       if (argv.includes('json')) call.print(`${stringifyWithBigInt({ header: buildHeader(local) })}\n`);

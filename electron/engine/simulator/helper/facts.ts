@@ -75,7 +75,7 @@ function resolveMac(cluster: PracticeCluster, machine: Machine, address: string)
   if (address.startsWith('127.')) return '00:00:00:00:00:00';
   const [vipHolder] = vips.flatMap(({ elect, read }) => {
     const holder = elect(cluster);
-    return holder && read(holder)?.address === address ? [holder] : [];
+    return holder && read(holder).some((vip) => vip.address === address) ? [holder] : [];
   });
   const owner = cluster.findByAddress(address) ?? vipHolder;
   if (owner) return owner.mac;

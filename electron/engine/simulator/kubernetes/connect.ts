@@ -25,7 +25,7 @@ export function connectToApi(cluster: PracticeCluster, address: string, port: st
   const machine = cluster.findByAddress(address);
   if (machine) return connect(machine, machine.isPoweredOn ? refused : noRoute);
   const machines = [...cluster.machines.values()];
-  const vip = vips.find(({ read }) => machines.some((other) => read(other)?.address === address));
+  const vip = vips.find(({ read }) => machines.some((other) => read(other).some((one) => one.address === address)));
   if (vip) {
     const holder = vip.elect(cluster);
     return holder ? connect(holder, refused) : { error: noRoute };

@@ -7,7 +7,7 @@ import type { Workspace } from '../workspace.ts';
 import { readLegacyDeployment, legacyRunRequest, convertLegacyRequest } from './legacy-requests.ts';
 import { readJournalEnds } from './journal-ends.ts';
 import { type DeployRequest, type RunRequest, runRequestFile } from './request-schema.ts';
-import { type OperationRequest, operationOf } from '../../../../shared/operations/requests.ts';
+import { type AnyRequest, operationOf } from '../../../../shared/operations/requests.ts';
 import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
 import { timeOfRun } from '../run-id.ts';
 import { type BundleFields, needsBundle } from '../../../../shared/operations/bundle-fields.ts';
@@ -79,10 +79,10 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
 }
 
 /** When the first unfinished attempt at this request was started, if nothing has succeeded since; in ms since the epoch. */
-export async function firstAttemptAt(workspace: Workspace, request: OperationRequest): Promise<number | undefined> {
+export async function firstAttemptAt(workspace: Workspace, request: AnyRequest): Promise<number | undefined> {
   // the time distinguishes repetitions of the same operation
-  const requestedAt = (one: RunRequest | OperationRequest) => ('ordered' in one ? one.ordered : undefined);
-  const requestKey = (one: RunRequest | OperationRequest): string =>
+  const requestedAt = (one: RunRequest | AnyRequest) => ('ordered' in one ? one.ordered : undefined);
+  const requestKey = (one: RunRequest | AnyRequest): string =>
     JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, requestedAt(one)]);
   let earliestStart: number | undefined;
   for await (const { request: past, outcome, at, isOutdated } of listPastRuns(workspace)) {

@@ -18,6 +18,7 @@ import {
   keepalivedPaths,
   keepalivedPod,
   keepalivedRevision,
+  type Settings as KeepalivedSettings,
 } from './keepalived.ts';
 import { repository } from './repository.ts';
 
@@ -135,9 +136,9 @@ export const keepalived = endpoint({
         ],
       })),
     // updates a master when its VRRP peers change; `peersOnly`: adverts from other hosts are ignored
-    peers: ({ peers, peersOnly }, node) => [
-      ...keepalivedFiles({ ...settings, peersOnly }, peers, node),
-      keepalivedReload({ ...settings, peersOnly }, peers, node),
+    peers: ({ peers, peersOnly, additionalVip }, node) => [
+      ...keepalivedFiles({ ...settings, peersOnly, additionalVip }, peers, node),
+      keepalivedReload({ ...settings, peersOnly, additionalVip }, peers, node),
       ...balancerConfigResources(settings, peers, node),
     ],
     ...(settings.balancer !== 'none' && {
@@ -164,7 +165,7 @@ export const keepalived = endpoint({
 /** The manifest of a static pod. */
 const podManifest = (path: string, content: string): Resource => ({ kind: 'file', path, mode: 0o600, content });
 
-type ConfigArgs = [Settings & Partial<Pick<ComponentContext, 'peersOnly'>>, readonly Peer[], ComponentNode];
+type ConfigArgs = [Settings & KeepalivedSettings, readonly Peer[], ComponentNode];
 
 /** Keepalived's health check script and configuration on a master. */
 const keepalivedFiles = (...[settings, peers, node]: ConfigArgs): Resource[] => [

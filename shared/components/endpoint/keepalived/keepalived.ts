@@ -43,6 +43,8 @@ export interface Settings {
   readonly virtualRouterId: number;
   /** Whether VRRP adverts are accepted only from the unicast peers. */
   readonly peersOnly?: boolean;
+  /** A second address of the VIP's holder. It is not in the adverts, so masters agree whether or not they have it yet. */
+  readonly additionalVip?: string | undefined;
 }
 
 /**
@@ -96,6 +98,7 @@ export function unicastLines(peerList: readonly string[], { nodeAddress }: Peer,
 
 function renderConfig(settings: Settings, peerList: readonly Peer[], node: ComponentNode, revision: string): string {
   if (!node.nic) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
+  const nic = node.nic.name;
   const addresses = peerList.map(({ nodeAddress }) => nodeAddress);
   const unicast = unicastLines(addresses, node, settings.peersOnly === true);
   // a healthy master has priority 150 either way, so the VIP stays where it is while `peersOnly` is being switched
@@ -104,6 +107,8 @@ function renderConfig(settings: Settings, peerList: readonly Peer[], node: Compo
     file: `track_file ended {\n    file "${keepalivedPaths.apiExited}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
     tracked: '    track_file {\n        ended\n    }\n',
   };
+  const addressBlock = (name: string, address: string | undefined): string =>
+    address === undefined ? '' : `    ${name} {\n        ${address}/${node.prefix} dev ${nic}\n    }\n`;
   return `global_defs {
     router_id ${node.hostname}
     vrrp_version 3
@@ -123,14 +128,11 @@ vrrp_script api {
 
 ${exitTracking && exitTracking.file}vrrp_instance api {
     state BACKUP
-    interface ${node.nic.name}
+    interface ${nic}
     virtual_router_id ${settings.virtualRouterId}
     priority ${150 - weight}
     advert_int 0.2
-${unicast}    virtual_ipaddress {
-        ${settings.address}/${node.prefix} dev ${node.nic.name}
-    }
-    track_script {
+${unicast}${addressBlock('virtual_ipaddress', settings.address)}${addressBlock('virtual_ipaddress_excluded', settings.additionalVip)}    track_script {
         api
     }
 ${exitTracking && exitTracking.tracked}}

@@ -1,0 +1,208 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+import { layout } from '../../../../shared/model/layout.ts';
+import { yaml } from '../../../../shared/model/text/yaml.ts';
+import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { type ClusterSpec, clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { createSentinel, kubectl, readClusterView } from '../../simulator/cluster-view.fixture.ts';
+import { listInterruptedSteps, runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
+import { type OperateOptions, type Practice, startPractice } from '../../simulator/practice.fixture.ts';
+import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
+import { type MoveInput, moveRequest } from '../../use-cases/move.ts';
+import { parseSpecOrThrow } from '../../workspace/spec-text.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const { signal } = new AbortController();
+const success = { outcome: 'success', problems: [] };
+const [oldVip, newVip] = ['10.90.0.10', '10.90.0.99'];
+
+async function start(options?: ClusterOptions): Promise<void> {
+  const saved = await savedCluster(3, 2, options);
+  practice = saved.practice;
+  await practice.workspace.saveSpec(yaml(saved.spec));
+  await createSentinel(practice, 'master-1');
+}
+
+async function deployWith(settings: object, masters = 3, deployedMasters = masters): Promise<void> {
+  practice = await startPractice(masters, 1, 1000, 'memory');
+  const nodes = practice.spec.nodes.filter((_, index) => index < deployedMasters || index >= masters);
+  const document = { ...practice.spec, ...settings, nodes };
+  await practice.workspace.saveSpec(yaml(document));
+  expect((await practice.deploy({ spec: clusterSpec.parse(document) })).result).toMatchObject(success);
+}
+
+const currentSpec = async (): Promise<ClusterSpec> => parseSpecOrThrow(await practice.workspace.readSpec());
+
+const reboot = (addresses: Readonly<Record<string, string>>) =>
+  practice.hosts.readdress(new Map(Object.entries(addresses)), { keepsOthersRunning: true });
+
+async function move(input: MoveInput = {}, options: OperateOptions = {}) {
+  const spec = await currentSpec();
+  const context = {
+    connectOptions: await practice.connectOptions(),
+    maskSecrets: String,
+    addToMask: () => undefined,
+    who: 'ops',
+  };
+  const request = await moveRequest({ ...context, workspace: practice.workspace, spec, yaml: yaml(spec) }, input, signal);
+  return practice.operate(request, { spec, ...options });
+}
+
+const refusals = (work: Promise<unknown>) =>
+  work.then(
+    () => [],
+    (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : [String(error)]),
+  );
+
+async function listFindings(): Promise<string[]> {
+  const { health } = await practice.readStatus(await currentSpec());
+  return (health?.findings ?? []).flatMap(({ severity, problem }) =>
+    severity === 'advice' && !problem.code.startsWith('drift.') ? [] : `${problem.host ?? ''} ${problem.code}`.trim(),
+  );
+}
+
+async function expectHealthy(): Promise<void> {
+  expect(await listFindings()).toEqual([]);
+  expect(await practice.deploy({ spec: await currentSpec() })).toMatchObject({ result: success, changes: 0 });
+}
+
+/** The files on the hosts that name this address, without history. */
+const listFilesWith = (address: string): string[] =>
+  practice.hosts.all.flatMap(({ name }) =>
+    practice
+      .onHost(name)
+      .listDiskContents()
+      .map((line) => line.split(' ')[0] ?? '')
+      .filter((path) => !/\/(before|backups|commands)\//.test(path))
+      .filter((path) => new RegExp(`${address}(?!\\d)`).test(practice.onHost(name).readFile(path) ?? ''))
+      .map((path) => `${name} ${path}`),
+  );
+
+const readSystemObjects = async () =>
+  (await kubectl(practice, 'master-1', 'get', 'configmaps,daemonsets', '--all-namespaces', '-o', 'json')).output;
+const readKubeconfig = () => readFile(join(practice.workspace.exports, 'admin.conf'), 'utf8');
+
+const backup = '20260131-093005';
+const backUp = async () =>
+  expect(await practice.operate({ operation: 'back-up', name: backup }, { spec: await currentSpec() })).toMatchObject(success);
+async function restore(): Promise<void> {
+  const request = { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' } as const;
+  expect(await practice.operate(request, { spec: await currentSpec() })).toMatchObject(success);
+}
+
+describe.each(['external', 'stacked'] as const)('a running cluster with %s etcd', (topology) => {
+  it('moves its first master and a worker, though it is interrupted after every step', async () => {
+    await start({ topology });
+    const before = await readClusterView(practice, 'master-2');
+    const addresses = { 'master-1': '10.90.0.111', 'worker-2': '10.90.0.122' };
+    const list = Object.entries(addresses).join('\n');
+    await reboot(addresses);
+    const stopped = new Set<string>();
+    const onPlanned: OperateOptions['onPlanned'] = ({ plan }) => {
+      for (const { host, resources } of plan.steps) if (resources.some(({ kind }) => kind === 'no-containers')) stopped.add(host);
+    };
+    const interruptions = await runWithInterruptions((options) => move({ list }, { ...options, onPlanned }));
+    expect(listInterruptedSteps(interruptions)).toEqual(
+      expect.arrayContaining(['move-node/master-1', 'update-etcd-peer-url/master-1', 'start-moved-node/worker-2']),
+    );
+    expect([...stopped]).toEqual(['master-1', 'worker-2']);
+    const nodes = before?.nodes.map((node) => ({ ...node, address: { ...addresses }[node.name] ?? node.address }));
+    expect(await readClusterView(practice, 'master-2')).toEqual({ ...before, nodes });
+    await expectHealthy();
+    expect(await refusals(move({ list }))).toEqual(['move.nothing']);
+  });
+});
+
+it('changes its VIP though it is interrupted after every step, and restores a backup from before', async () => {
+  await start();
+  await backUp();
+  const interruptions = await runWithInterruptions((options) => move({ vip: newVip }, options));
+  expect(listInterruptedSteps(interruptions)).toEqual(
+    expect.arrayContaining(['start-endpoint/master-1', 'switch-endpoint/worker-1', 'remove-old-endpoint/master-3']),
+  );
+  await expectHealthy();
+  expect(listFilesWith(oldVip)).toEqual([]);
+  expect(await readKubeconfig()).toContain(`https://${newVip}:6443`);
+  await restore();
+  await expectHealthy();
+  expect(await readSystemObjects()).not.toContain(`${oldVip}:`);
+});
+
+it('keeps the old VIP on request, refuses other changes meanwhile, and can go back to it', async () => {
+  await start();
+  const holds = (address: string) => practice.onHost('master-1').readFile(keepalivedPaths.config)?.includes(`${address}/`);
+  expect(await move({ vip: newVip, keepOldEndpoint: true })).toMatchObject({ problems: [{ code: 'move.old-endpoint-kept' }] });
+  expect([holds(oldVip), holds(newVip)]).toEqual([true, true]);
+  expect(await listFindings()).toContain('master-1 health.move-unfinished');
+  expect(await refusals(practice.deploy({ spec: await currentSpec() }))).toContain('health.move-unfinished');
+  expect(await refusals(move({ vip: '10.90.0.98' }))).toEqual(['move.in-progress']);
+  expect(await refusals(move({ list: 'worker-1 10.90.0.121' }))).toEqual(['move.in-progress']);
+
+  expect(await move({ vip: oldVip })).toMatchObject(success);
+  await expectHealthy();
+  expect(listFilesWith(newVip)).toEqual([]);
+
+  await move({ vip: newVip, keepOldEndpoint: true });
+  expect(await move()).toMatchObject(success);
+  await expectHealthy();
+  expect(listFilesWith(oldVip)).toEqual([]);
+});
+
+it('refuses before it changes anything', async () => {
+  await start();
+  const disks = () => practice.hosts.all.map(({ name }) => practice.onHost(name).listDiskContents());
+  const [before, spec] = [disks(), await currentSpec()];
+  expect(await refusals(move({ vip: '10.92.0.10' }))).toContain('check.vip-outside');
+  expect(await refusals(move({ vip: '10.90.0.11' }))).toEqual(['move.duplicate']);
+  expect(await refusals(move({ list: 'worker-1 10.90.0.121' }))).toEqual(['check.node-address']);
+  expect(await refusals(move({ list: 'worker-1 10.90.0.121', vip: newVip }))).toContain('move.still-running');
+  expect(await refusals(move({ endpointKind: 'external' }))).toEqual(['move.endpoint-unsupported']);
+  expect(await refusals(move({ endpointKind: 'node-local' }))).toEqual(['move.endpoint-unsupported']);
+  expect(await refusals(move({ endpointKind: 'lvs', vip: newVip }))).toEqual(['move.unsupported']);
+  practice.onHost('worker-2').cutPower();
+  expect(await refusals(move({ vip: newVip }))).toEqual(['move.node-unavailable']);
+  await practice.onHost('worker-2').start();
+  practice.hosts.injectFault('master-2', 'address-taken');
+  expect(await refusals(move({ vip: newVip }))).toEqual(['check.vip-taken']);
+  expect([disks(), await currentSpec()]).toEqual([before, spec]);
+});
+
+it('gives one master without a VIP a VIP, grows to three, and restores a backup from before', async () => {
+  await deployWith({ endpoint: { kind: 'node-local' } }, 3, 1);
+  await backUp();
+  expect(await move({ endpointKind: 'keepalived', vip: newVip, bundle: practice.hosts.bundle })).toMatchObject(success);
+  await expectHealthy();
+  expect(listFilesWith('kube-api.internal')).toEqual([]);
+  await restore();
+  expect(await readSystemObjects()).not.toContain('kube-api.internal');
+  const grown = { ...(await currentSpec()), nodes: practice.spec.nodes };
+  await practice.workspace.saveSpec(yaml(grown));
+  expect((await practice.deploy({ spec: grown })).result).toMatchObject(success);
+  await expectHealthy();
+});
+
+it('changes between all kinds of endpoint, with HAProxy, a registry and Calico', async () => {
+  await deployWith({
+    ...{ endpoint: { kind: 'keepalived', address: oldVip, balancer: 'haproxy' }, registry: { kind: 'cluster' } },
+    network: { plugin: { kind: 'calico' } },
+  });
+  const { bundle } = practice.hosts;
+  for (const input of [
+    { vip: newVip },
+    { endpointKind: 'node-local', bundle },
+    { endpointKind: 'external', vip: '10.90.0.9' },
+    { endpointKind: 'keepalived', vip: oldVip, bundle },
+  ] as const) {
+    const { endpoint: old } = await currentSpec();
+    expect(await move(input)).toMatchObject(success);
+    await expectHealthy();
+    expect(listFilesWith(old.address).filter((file) => !file.includes(layout.registryHosts))).toEqual([]);
+  }
+  await reboot({ 'master-2': '10.90.0.112' });
+  expect(await move({ list: 'master-2 10.90.0.112' })).toMatchObject(success);
+  await expectHealthy();
+});

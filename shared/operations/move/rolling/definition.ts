@@ -1,0 +1,51 @@
+import { engineOperation, states } from '../../operation.ts';
+import { changeEndpointRequest, moveNodesRequest } from './request.ts';
+import { endpointSteps, nodeSteps } from './steps.ts';
+
+/** A node that has lost its old address makes the cluster degraded, and so does an interrupted run. */
+const allowedIn = [states.running, states.degraded];
+
+export const moveNodesOperation = engineOperation(moveNodesRequest, {
+  allowedIn,
+  steps: Object.values(nodeSteps),
+  supersedesEarlierRuns: true,
+  titles: {
+    en: { name: 'Move nodes', running: 'Moving the nodes', success: 'Nodes moved', failed: 'The move stopped' },
+    zh: { name: '更换节点 IP', running: '正在更换节点 IP', success: '节点 IP 已更换', failed: '更换节点 IP 已停止' },
+  },
+  display: {
+    result: {
+      next: 'overview',
+      note: {
+        en: 'Copy the new addresses into your own spec file, if you have one.',
+        zh: '如有自己的配置文件，请同步更新其中的 IP。',
+      },
+    },
+  },
+  successMessage: () => ({
+    en: 'The nodes run at their new addresses. Copy these into your own spec file.',
+    zh: '节点已在新 IP 上运行。请同步更新自己的配置文件。',
+  }),
+});
+
+export const changeEndpointOperation = engineOperation(changeEndpointRequest, {
+  allowedIn,
+  steps: Object.values(endpointSteps),
+  supersedesEarlierRuns: true,
+  titles: {
+    en: {
+      name: 'Change endpoint',
+      running: 'Changing the endpoint',
+      success: 'Endpoint changed',
+      failed: 'The endpoint change stopped',
+    },
+    zh: { name: '更换 API 地址', running: '正在更换 API 地址', success: 'API 地址已更换', failed: '更换 API 地址已停止' },
+  },
+  display: {
+    result: { next: 'overview', note: { en: 'Distribute the new kubeconfig.', zh: '请分发新的 kubeconfig。' } },
+  },
+  successMessage: (_, { exports }) => ({
+    en: `The cluster uses the new endpoint. Distribute the kubeconfigs in ${exports}, and copy the endpoint into your own spec file.`,
+    zh: `集群已使用新的 API 地址。请分发 ${exports} 中的 kubeconfig，并同步更新自己的配置文件。`,
+  }),
+});
