@@ -75,7 +75,12 @@ export async function refuseSupersededRecord(
  */
 export async function refuseUnfinishedChange(workspace: Workspace): Promise<void> {
   await refuseUnfinishedCaChange(workspace);
-  const { nodes = [], left: pendingSteps = [] } = (await readRecord(workspace.dir)) ?? {};
+  refuseUnfinishedMove(await readRecord(workspace.dir));
+}
+
+/** @throws {ProblemError} `health.move-unfinished` for each master on which a move is pending */
+export function refuseUnfinishedMove(record: ClusterRecord | undefined): void {
+  const { nodes = [], left: pendingSteps = [] } = record ?? {};
   const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
   throwAll(moving.map(({ name: host }) => problem('health.move-unfinished', {}, { host })));
 }

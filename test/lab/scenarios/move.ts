@@ -97,9 +97,9 @@ async function checkNoOldAddress(
       await until(what, 60, async () => (assert.deepEqual(await find(), allowed), true), signal, 3000);
     });
   const history = ['before', 'commands', 'backups'].map((name) => `--exclude-dir=${name}`).join(' ');
-  // the kubelet keeps a pod's former sandbox, with its hosts file, for the logs of the previous container
-  const withoutStoppedSandboxes = `while read -r path; do id=\${path##*/sandboxes/}; [ "$id" != "$path" ] && [ ! -d "${containerBundles(layout)}/\${id%%/*}" ] || echo "$path"; done`;
-  const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet | ${withoutStoppedSandboxes}; :`;
+  // containerd copies /etc/hosts for each sandbox, but containers get the kubelet's copy
+  const withoutUnusedCopies = `while read -r path; do [ "\${path##*/sandboxes/}" != "$path" ] && ! grep -qsF "$path" ${containerBundles(layout)}/*/config.json || echo "$path"; done`;
+  const grep = `grep -rIlFs -D skip ${history} ${oldAddress} /etc /root/.kube /opt/barque /run/flannel /var/lib/barque /var/lib/kubelet | ${withoutUnusedCopies}; :`;
   await eventually('no file on a node names an old address', async () => {
     const found = nodes.map(async ({ name }) =>
       (await onNode(lab, name, grep)).split('\n').flatMap((path) => (path ? `${name} ${path}` : [])),
