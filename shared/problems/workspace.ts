@@ -26,7 +26,7 @@ const immutableSettingRemedies = {
   },
 } as const satisfies Readonly<Record<string, LocalizedText>>;
 
-const isAddress = (path: string): boolean => /^(endpoint\.address|nodes\..+\.nodeAddress)$/.test(path);
+const isAddress = (path: string): boolean => /^(endpoint\.(address|kind)|nodes\..+\.nodeAddress)$/.test(path);
 
 /** Problems with the workspace on the operator's machine: its files, its lease, its secrets. */
 export const workspaceProblems = {
