@@ -46,6 +46,15 @@ export function PracticeExercises() {
     refresh();
     openDialog?.({ operation: 'move', list: prefix });
   });
+  const moveNode = useAction(async (engine, signal) => {
+    const row = nodes.at(-1);
+    const host = findPracticeHost(await engine['practice.hosts']({ dir }, signal), row);
+    if (host === undefined || row === undefined) return;
+    const { address } = await engine['practice.readdress']({ dir, host: host.name }, signal);
+    goTo({ page: 'cluster', dir });
+    refresh();
+    openDialog?.({ operation: 'move', list: `${row.name} ${address}` });
+  });
   const upgrade = () =>
     openDialog?.({
       operation: 'upgrade',
@@ -53,7 +62,7 @@ export function PracticeExercises() {
       accepted: [],
       services: [],
     });
-  const [failure] = [...inject.problems, ...move.problems];
+  const [failure] = [...inject.problems, ...move.problems, ...moveNode.problems];
   return (
     <>
       <b className="exercises" role="status">
@@ -84,6 +93,9 @@ export function PracticeExercises() {
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog || move.busy} onClick={() => move.run()}>
             {messages.move}
+          </Menu.Item>
+          <Menu.Item disabled={!isDeployed || !openDialog || moveNode.busy} onClick={() => moveNode.run()}>
+            {messages.moveNode}
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => openDialog?.({ operation: 'add-nodes' })}>
             {messages.scaleOut}

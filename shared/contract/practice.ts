@@ -62,6 +62,8 @@ export const practice = {
   'practice.damage': call(z.strictObject({ dir: path, masters: z.array(host).max(7), host }), nothing),
   /** Cuts the power of all hosts, and boots them in another network. Returns the change, as `OLD/16=NEW/16`. */
   'practice.move': call(z.strictObject({ dir: path }), z.strictObject({ prefix: z.string() })),
+  /** Reboots one host with another address in its network, and returns that address. */
+  'practice.readdress': call(z.strictObject({ dir: path, host }), z.strictObject({ address: z.string() })),
   /** Clears an injected fault. */
   'practice.mend': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),
 };

@@ -7,7 +7,7 @@ import { provideBrowser } from './prerequisites.ts';
 const browser = await provideBrowser();
 
 test.skipIf(browser === undefined)(
-  'a practice cluster moves to another network (needs chromium)',
+  'a practice cluster moves to another network, and changes a node and its endpoint while it runs (needs chromium)',
   { timeout: 480_000 },
   async () => {
     const { page, api, pageErrors, close } = await openUi(browser ?? '');
@@ -34,6 +34,24 @@ test.skipIf(browser === undefined)(
       await page.getByRole('link', { name: 'To the overview' }).click();
       await page.locator('.seen-state .said .chip.ok').getByText('healthy', { exact: true }).waitFor();
       await expect.poll(() => page.locator('.main').innerText()).not.toContain('10.90.');
+
+      await startExercise(page, 'A node gets a new address');
+      await expect.poll(() => page.getByLabel('New addresses').inputValue()).toMatch(/^worker-1 10\.91\.\d+\.\d+$/);
+      await button('Check the addresses').click();
+      await button('Change the addresses').click();
+      await page.getByRole('heading', { level: 1, name: 'Nodes moved' }).waitFor();
+      await page.getByRole('link', { name: 'To the overview' }).click();
+
+      await button('Change addresses…').click();
+      await page.getByLabel('Endpoint', { exact: true }).selectOption('node-local');
+      await button('Check the addresses').click();
+      await page.getByText('keepalived 10.91.0.10 → node-local kube-api.internal').waitFor();
+      await captureScreen(page, 'operation-change-endpoint', '[role=dialog] ol');
+      expect(await findSeriousA11yViolations(page)).toEqual([]);
+      await button('Change the addresses').click();
+      await page.getByRole('heading', { level: 1, name: 'Endpoint changed' }).waitFor();
+      await page.getByRole('link', { name: 'To the overview' }).click();
+      await page.locator('.seen-state .said .chip.ok').getByText('healthy', { exact: true }).waitFor();
     } finally {
       await close();
     }

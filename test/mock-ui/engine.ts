@@ -380,6 +380,7 @@ export function createMockEngine(options: MockEngineOptions): Engine {
     'practice.faults': () => Promise.resolve([]),
     'practice.inject': emptyResponse,
     'practice.damage': emptyResponse,
+    'practice.readdress': async () => Promise.resolve({ address: '10.90.129.1' }),
     'practice.move': async () => Promise.resolve({ prefix: '10.90.0.0/16=10.91.0.0/16' }),
     'practice.mend': emptyResponse,
   };

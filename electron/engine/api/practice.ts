@@ -48,6 +48,14 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
       await readdress(new Map([...all, ...spares].map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
       return { prefix: `${from}.0.0/16=${to}.0.0/16` };
     },
+    'practice.readdress': async ({ dir, host }) => {
+      const { all, spares, readdress } = await getHosts(dir);
+      const current = [...all, ...spares].find(({ name }) => name === host)?.nodeAddress ?? '';
+      // practice networks are a /16, and their hosts are in its lower half
+      const address = current.replace(/\d+(?=\.\d+$)/, (third) => String(Number(third) ^ 128));
+      await readdress(new Map([[host, address]]), { keepsOthersRunning: true });
+      return { address };
+    },
     // clears an injected fault
     'practice.mend': async ({ dir, host, fault }) => {
       (await getHosts(dir)).clearFault(host, fault);

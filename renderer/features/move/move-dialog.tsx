@@ -1,8 +1,9 @@
-import { Button, Modal, Textarea, TextInput } from '@mantine/core';
+import { Button, Checkbox, Group, Modal, NativeSelect, Textarea, TextInput } from '@mantine/core';
 import { useState } from 'react';
-import { resolveEndpoint } from '../../../shared/components/chosen.ts';
+import { endpointChoices, type EndpointId, resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import type { MoveRequest } from '../../../shared/operations/move/request.ts';
+import type { AnyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
 import { groupByKey } from '../../components/group-by-key.ts';
@@ -23,8 +24,19 @@ type Plan = Extract<OperationPreview, { type: 'plan' }>;
 const overrides = [
   ['skipUnreachable', 'move.worker-missing'],
   ['discardEdits', 'drift.edit-overwritten'],
+  ['losePods', 'leave.bare-pods'],
 ] as const;
-const noOverrides = { skipUnreachable: false, discardEdits: false };
+const noOverrides = { skipUnreachable: false, discardEdits: false, losePods: false };
+/** The kinds of endpoint that a cluster can change to, or from. */
+const endpointKinds = endpointChoices.filter(({ extraHosts }) => !extraHosts);
+
+interface EndpointInput {
+  readonly vip: string;
+  /** Absent while it is the cluster's kind. */
+  readonly endpointKind?: EndpointId | undefined;
+  readonly keepOldEndpoint: boolean;
+}
+const sameEndpoint: EndpointInput = { vip: '', keepOldEndpoint: false };
 
 /** Takes the new addresses, shows what a move to them would do, and starts it. Hosts are contacted only on request. */
 export function MoveDialog({ flow, close }: DialogProps<'move'>) {
@@ -34,10 +46,10 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const spec = useCluster(({ record }) => record?.spec);
-  const [input, setInput] = useState({ list: flow.list ?? '', vip: '', ...noOverrides });
+  const [input, setInput] = useState({ list: flow.list ?? '', ...sameEndpoint, ...noOverrides });
   const [attempt, setAttempt] = useState(0);
   // an edit cancels the check, so that a plan is never confirmed for other addresses than the visible ones
-  const [check, setCheck] = useState<{ activity: keyof typeof activities; request?: MoveRequest; plan?: Plan }>();
+  const [check, setCheck] = useState<{ activity: keyof typeof activities; request?: AnyMoveRequest; plan?: Plan }>();
   const edit = (change: Partial<typeof input>) => {
     setInput({ ...input, ...noOverrides, ...change });
     setCheck(undefined);
@@ -57,7 +69,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
       else update(item.type === 'plan' ? { plan: item } : { request: item.request });
     },
   );
-  const start = useAction(async (engine, signal, request: MoveRequest) => {
+  const start = useAction(async (engine, signal, request: AnyMoveRequest) => {
     await store.getState().flush();
     await engine['move.begin']({ dir, request }, signal);
     await store.getState().reload();
@@ -82,14 +94,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
           value={input.list}
           onChange={({ currentTarget }) => edit({ list: currentTarget.value })}
         />
-        {spec !== undefined && !resolveEndpoint(spec.endpoint).isNodeLocal && (
-          <TextInput
-            label={messages.endpoint}
-            description={messages.endpointHint(spec.endpoint.address)}
-            value={input.vip}
-            onChange={({ currentTarget }) => edit({ vip: currentTarget.value })}
-          />
-        )}
+        {spec !== undefined && <EndpointFields current={spec.endpoint} input={input} edit={edit} />}
         <ProblemList problems={refusals} />
         {overrides.map(
           ([option, code]) =>
@@ -118,6 +123,52 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
         </div>
       </div>
     </Modal>
+  );
+}
+
+interface EndpointFieldsProps {
+  readonly current: ClusterSpec['endpoint'];
+  readonly input: EndpointInput;
+  readonly edit: (change: Partial<EndpointInput>) => void;
+}
+
+function EndpointFields({ current, input: { vip, endpointKind, keepOldEndpoint }, edit }: EndpointFieldsProps) {
+  const messages = useMessages(moveDialogMessages);
+  const language = useLanguage();
+  const hasAddress = endpointKind !== undefined || !resolveEndpoint(current).isNodeLocal;
+  const chooseKind = (value: string) => {
+    const kind = endpointKinds.find(({ id }) => id === value && id !== current.kind);
+    edit({ endpointKind: kind?.id, vip: '' });
+  };
+  if (!endpointKinds.some(({ id }) => id === current.kind)) return null;
+  return (
+    <>
+      <Group grow align="end">
+        <NativeSelect
+          label={messages.kind}
+          data={endpointKinds.map(({ id, name }) => ({ value: id, label: name[language] }))}
+          value={endpointKind ?? current.kind}
+          onChange={({ currentTarget }) => chooseKind(currentTarget.value)}
+        />
+        {hasAddress && (
+          <TextInput
+            label={endpointKind === undefined ? messages.endpoint : messages.address}
+            description={
+              endpointKinds.find(({ id }) => id === endpointKind)?.addressHint[language] ?? messages.endpointHint(current.address)
+            }
+            value={vip}
+            onChange={({ currentTarget }) => edit({ vip: currentTarget.value })}
+          />
+        )}
+      </Group>
+      {(vip !== '' || endpointKind !== undefined) && (
+        <Checkbox
+          label={messages.keepOldEndpoint}
+          checked={keepOldEndpoint}
+          onChange={({ currentTarget }) => edit({ keepOldEndpoint: currentTarget.checked })}
+        />
+      )}
+    </>
   );
 }
 

@@ -3,11 +3,15 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const moveDialogMessages = dictionary({
   en: {
     title: 'Change the cluster’s addresses',
-    lead: 'Starts the cluster on hosts that have new IP addresses. Configure the addresses on the hosts first. Barque recognises each host by its SSH host key.',
+    lead: 'Configure new addresses on the hosts first. While the cluster runs, you can change the endpoint, or workers and one master. For other changes, shut the cluster down.',
     list: 'New addresses',
     listHint:
       'On each line a node and its new address, an old and a new address, an old and a new network, or an address alone. Leave it empty to finish an earlier move.',
+    kind: 'Endpoint',
     endpoint: 'New VIP',
+    address: 'Address of the new endpoint',
+    keepOldEndpoint: 'Keep the old endpoint running until I finish the move',
+    losePods: 'Accept the loss of these pods',
     endpointHint: (address: string) => `Now ${address}. Leave it empty if it stays, or if the list has it.`,
     check: 'Check the addresses',
     skipUnreachable: 'Continue without these workers',
@@ -16,10 +20,14 @@ export const moveDialogMessages = dictionary({
   },
   zh: {
     title: '更换集群 IP',
-    lead: '在已更换 IP 的主机上启动集群。请先在各主机上配置好新 IP。Barque 通过 SSH 主机密钥识别每台主机。',
+    lead: '请先在各主机上配置好新 IP。集群运行期间，可以更换 API 地址，或更换 worker 和一台 master 的 IP；其他更换需先停机。',
     list: '新 IP',
     listHint: '每行填写节点及其新 IP、原 IP 和新 IP、原网段和新网段，或只填写新 IP。留空则继续完成上次的更换。',
+    kind: 'API 地址类型',
     endpoint: '新 VIP',
+    address: '新的 API 地址',
+    keepOldEndpoint: '完成更换之前，保留原有的 API 地址',
+    losePods: '允许丢失这些 Pod',
     endpointHint: (address) => `当前为 ${address}。保持不变或已包含在列表中时请留空。`,
     check: '检查 IP',
     skipUnreachable: '跳过这些 worker 并继续',

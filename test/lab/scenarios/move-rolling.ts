@@ -7,18 +7,14 @@ import { labSpec, list, networks, readdress, removeAddress, vipAddress } from '.
 import type { BarqueResult } from './barque.ts';
 import { deploy, expectSuccess } from './deploy.ts';
 import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.ts';
-import { type ClusterInUse, lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
 import { newestBackup } from './operator.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
-import { describeDowntime, startWriters, type Writer } from './writer.ts';
+import { whileWriting } from './while-writing.ts';
 
 const address = (host: number): string => `${networks[0]}.${host}`;
 const newVip = address(6);
-/** As for any rolling update. */
-const downtimeBudgetMs = 3000;
 
 const run = (stage: Stage, { operator }: Cluster, ...args: readonly string[]): Promise<BarqueResult> =>
   stage.step(`barque ${args.join(' ').replace(operator.directory, '.')}`, () => expectSuccess(operator.operate(args).ended));
@@ -29,67 +25,35 @@ async function writeList({ operator }: Cluster, text: string): Promise<string> {
   return path;
 }
 
-/** Runs `work` under a writing client of its own, which uses the kubeconfig as it is now. Reports the downtime and lost writes. */
-async function underWrites(inUse: ClusterInUse, what: string, work: () => Promise<BarqueResult>): Promise<void> {
-  const { stage, cluster, kubectl, masters } = inUse;
-  const { lab, say, check, budget, signal } = stage;
-  const namespace = `writes-${what.toLowerCase().replaceAll(/\W+/g, '-')}`;
-  await kubectl(['create', 'namespace', namespace]);
-  const writers: readonly Writer[] = Object.values(startWriters(lab, cluster.operator.adminConf, namespace));
-  const hasWritten = () => Promise.resolve(writers.every(({ writes }) => writes.some(({ ok }) => ok)) || undefined);
-  const ended = await until('the first writes', 30, hasWritten, signal)
-    .then(work)
-    .finally(() => Promise.all(writers.map(({ stop }) => stop())));
-  say(`        ${what}: ${ended.seconds.toFixed(0)} s`);
-  for (const writer of writers) say(`        ${describeDowntime(writer, ended.events)}`);
-  budget(`${what}: API downtime`, Math.max(...writers.map(({ longestOutage }) => longestOutage().awayMs)), downtimeBudgetMs);
-  await check(`${what}: no acknowledged write is lost`, async () => {
-    const acknowledged = writers.flatMap(({ writes }) => writes.flatMap(({ ok, name }) => (ok ? [name] : [])));
-    for (const { name, addresses } of (await list(lab)).filter((node) => masters.includes(node.name))) {
-      const server = `--server=https://${addresses[0] ?? ''}:6443`;
-      const stored = new Set((await kubectl([server, 'get', 'configmaps', '-n', namespace, '-o', 'name'])).split('\n'));
-      assert.deepEqual([name, acknowledged.filter((write) => !stored.has(`configmap/${write}`))], [name, []]);
-    }
-    say(`        ${acknowledged.length} acknowledged writes; none lost`);
-  });
-}
-
 /** A worker and a master that have both addresses for a while, a master that loses its address at once, and then the VIP. */
 export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, check } = stage;
   const { site, checkSameCluster } = await deploySiteWorkloads(stage, cluster);
-  const inUse = await startClusterUse(stage, cluster);
   const moveTo = async (name: string, host: number, keepsOld: boolean): Promise<string> => {
     await readdress(lab, name, address(host), { keepsOld });
     return writeList(cluster, `${name} ${address(host)}`);
   };
-  try {
-    await underWrites(inUse, 'a worker', async () => {
-      const ended = await run(stage, cluster, 'move', await moveTo('w1', 121, true));
-      await removeAddress(lab, 'w1', address(21));
-      return ended;
+  await whileWriting(stage, cluster, 'a worker', async () => {
+    const ended = await run(stage, cluster, 'move', await moveTo('w1', 121, true));
+    await removeAddress(lab, 'w1', address(21));
+    return ended;
+  });
+  await whileWriting(stage, cluster, 'a master', async () => {
+    const ended = await runKilledInEachStep(stage, cluster, ['move', await moveTo('m1', 111, true)]);
+    await check('status says that the move is not finished', async () => {
+      assert.ok(
+        (await readHealth(stage, cluster.operator)).findings.some(({ problem }) => problem.code === 'health.move-unfinished'),
+      );
     });
-    await underWrites(inUse, 'a master', async () => {
-      const ended = await runKilledInEachStep(stage, cluster, ['move', await moveTo('m1', 111, true)]);
-      await check('status says that the move is not finished', async () => {
-        assert.ok(
-          (await readHealth(stage, cluster.operator)).findings.some(({ problem }) => problem.code === 'health.move-unfinished'),
-        );
-      });
-      await removeAddress(lab, 'm1', address(11));
-      await run(stage, cluster, 'move');
-      return ended;
-    });
-    await underWrites(inUse, 'a master without its old address', async () =>
-      run(stage, cluster, 'move', await moveTo('m2', 112, false)),
-    );
-    await underWrites(inUse, 'both VIPs', () => run(stage, cluster, 'move', '--vip', newVip, '--keep-old-endpoint'));
-    await inUse.close();
-    await underWrites(inUse, 'the old VIP is removed', () => run(stage, cluster, 'move'));
-  } finally {
-    await inUse.close();
-  }
-  await check('no write of the first client is lost', async () => assert.deepEqual(await lostWrites(inUse, inUse.masters), []));
+    await removeAddress(lab, 'm1', address(11));
+    await run(stage, cluster, 'move');
+    return ended;
+  });
+  await whileWriting(stage, cluster, 'a master without its old address', async () =>
+    run(stage, cluster, 'move', await moveTo('m2', 112, false)),
+  );
+  await whileWriting(stage, cluster, 'both VIPs', () => run(stage, cluster, 'move', '--vip', newVip, '--keep-old-endpoint'));
+  await whileWriting(stage, cluster, 'the old VIP is removed', () => run(stage, cluster, 'move'));
   await check('the old VIP is gone', async () => {
     await assert.rejects(
       site.kubectl(`--server=https://${vipAddress(1)}:6443`, '--request-timeout=3s', 'get', '--raw', '/readyz'),

@@ -89,7 +89,7 @@ export const changeEndpoint: Planner<ChangeEndpointRequest, RollingPlan> = {
     const switching = isRemoving ? [] : switchClients(change, startNewEndpoint(change));
     const steps = [...switching, ...(keepsOld ? [] : removeOldEndpoint(change, switching))];
     const followUps = [
-      ...(unmanaged.length > 0 ? [problem('move.unmanaged-nodes', { nodes: unmanaged, url: endpointUrl(site.spec) })] : []),
+      ...(unmanaged.length > 0 ? [problem('move.unmanaged-kubelets', { nodes: unmanaged, url: endpointUrl(site.spec) })] : []),
       ...(keepsOld ? [problem('move.old-endpoint-kept', { address: from.address })] : []),
     ];
     const withEndpoint = (spec: Site['spec']): Site['spec'] => ({ ...spec, endpoint: to });

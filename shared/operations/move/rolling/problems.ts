@@ -127,7 +127,7 @@ export const rollingMoveProblems = {
       remedies: ['让客户端改用新的 kubeconfig', moveAgain.zh],
     }),
   }),
-  'move.unmanaged-nodes': kind<{ nodes: readonly string[]; url: string }>({
+  'move.unmanaged-kubelets': kind<{ nodes: readonly string[]; url: string }>({
     retry: false,
     isNotice: true,
     en: (p) => ({
@@ -160,5 +160,5 @@ export const rollingMoveSamples: SamplesOf<typeof rollingMoveProblems> = {
     { address: '10.77.0.21', role: 'worker' },
   ],
   'move.old-endpoint-kept': [{ address: '10.77.0.5' }],
-  'move.unmanaged-nodes': [{ nodes: ['gpu-1'], url: 'https://10.77.0.6:6443' }],
+  'move.unmanaged-kubelets': [{ nodes: ['gpu-1'], url: 'https://10.77.0.6:6443' }],
 };
