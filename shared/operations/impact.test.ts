@@ -31,8 +31,8 @@ const ordered = '20260101-000000';
 const rebooting = (...nodes: string[]) => [...on(drain, ...nodes), ...on(reboot, ...nodes)];
 
 test('every operation that asks for confirmation declares its impact', () => {
-  // a verification is never confirmed; a move has the three lines among its notes
-  const exempt = ['verify', 'move'];
+  // a verification is never confirmed
+  const exempt = ['verify'];
   const undeclared = allOperations.flatMap(({ impact, request }) => (impact ? [] : [request.shape.operation.value]));
   expect(undeclared.filter((name) => !exempt.includes(name))).toEqual([]);
 });

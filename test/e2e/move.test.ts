@@ -46,8 +46,9 @@ test.skipIf(browser === undefined)(
       await page.getByLabel('Endpoint', { exact: true }).selectOption('node-local');
       await button('Check the addresses').click();
       await page.getByText('keepalived 10.91.0.10 → node-local kube-api.internal').waitFor();
-      await captureScreen(page, 'operation-change-endpoint', '[role=dialog] ol');
+      await captureScreen(page, 'operation-change-endpoint', plannedSteps);
       expect(await findSeriousA11yViolations(page)).toEqual([]);
+      await page.getByLabel(/type the cluster's name/).fill('practice');
       await button('Change the addresses').click();
       await page.getByRole('heading', { level: 1, name: 'Endpoint changed' }).waitFor();
       await page.getByRole('link', { name: 'To the overview' }).click();

@@ -105,7 +105,7 @@ test('`barque move` reads a list from Windows, shows its plan, and is resumed af
     printed: expect.stringContaining('check.vip-outside') as string,
   });
   const move = (...options: string[]) => barque('move', list, '--vip', '10.91.0.10', ...options);
-  expect((await move('--dry-run')).printed).toMatch(/master-1: 10\.90\.0\.11 → 10\.91\.0\.11[^]*Interrupted:[^]*Kept:[^]*Lost:/);
+  expect((await move('--dry-run')).printed).toMatch(/Lost:[^]*Kept:[^]*Duration:[^]*master-1: 10\.90\.0\.11 → 10\.91\.0\.11/);
   expect(await practice.workspace.readSpec()).not.toContain('10.91.');
 
   const database = '/var/lib/etcd/member/snap/db';

@@ -2,12 +2,13 @@ import { Button, Checkbox, Group, Modal, NativeSelect, Textarea, TextInput } fro
 import { useState } from 'react';
 import { endpointChoices, type EndpointId, resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
+import { nameGuard } from '../../../shared/operations/impact.ts';
 import type { AnyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
-import { groupByKey } from '../../components/group-by-key.ts';
-import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
+import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+import { ProblemList } from '../../components/problem-card.tsx';
 import { Loading } from '../../components/states.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { operationDialogMessages } from '../../locales/operations.ts';
@@ -15,7 +16,7 @@ import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import type { DialogProps } from '../operations/extensions.ts';
-import { Steps } from '../operations/operation-dialog.tsx';
+import { PlanDetails } from '../operations/plan-details.tsx';
 import { moveDialogMessages } from './words.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
@@ -43,10 +44,12 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
   const messages = useMessages(moveDialogMessages);
   const { activities } = useMessages(operationDialogMessages);
   const common = useMessages(commonMessages);
+  const language = useLanguage();
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const spec = useCluster(({ record }) => record?.spec);
   const [input, setInput] = useState({ list: flow.list ?? '', ...sameEndpoint, ...noOverrides });
+  const [typedName, setTypedName] = useState('');
   const [attempt, setAttempt] = useState(0);
   // an edit cancels the check, so that a plan is never confirmed for other addresses than the visible ones
   const [check, setCheck] = useState<{ activity: keyof typeof activities; request?: AnyMoveRequest; plan?: Plan }>();
@@ -77,6 +80,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const { request, plan } = check ?? {};
+  const guard = plan?.impact && nameGuard(plan.impact, spec?.name ?? '', language);
   const refusals = preview.state === 'failed' ? preview.problems : [];
   const isChecking = check !== undefined && plan === undefined && refusals.length === 0;
   return (
@@ -105,9 +109,11 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
             ),
         )}
         {isChecking && <Loading label={`${activities[check.activity]}…`} />}
-        {plan !== undefined && <Consequences plan={plan} />}
+        {plan?.impact && <ImpactSummary impact={plan.impact} />}
+        {plan !== undefined && <PlanDetails plan={plan} />}
         <ProblemList problems={start.problems} />
         <div className="dialog-actions">
+          {guard && <GuardInput guard={guard} value={typedName} onChange={setTypedName} />}
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
@@ -116,7 +122,12 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
               {messages.check}
             </Button>
           ) : (
-            <Button key="confirm" loading={start.busy} onClick={() => start.run(request)}>
+            <Button
+              key="confirm"
+              disabled={!isConfirmed(guard, typedName)}
+              loading={start.busy}
+              onClick={() => start.run(request)}
+            >
               {messages.confirm}
             </Button>
           )}
@@ -168,27 +179,6 @@ function EndpointFields({ current, input: { vip, endpointKind, keepOldEndpoint }
           onChange={({ currentTarget }) => edit({ keepOldEndpoint: currentTarget.checked })}
         />
       )}
-    </>
-  );
-}
-
-function Consequences({ plan: { notes, warnings, steps } }: { readonly plan: Plan }) {
-  const language = useLanguage();
-  const groups = groupByKey(
-    warnings.map(({ problem }) => problem),
-    ({ code, params }) => [code, params],
-  );
-  return (
-    <>
-      <ul>
-        {notes.map((note) => (
-          <li key={note.en}>{note[language]}</li>
-        ))}
-      </ul>
-      {groups.map((group, index) => (
-        <ProblemCard key={index} problem={group[0]} hosts={group.flatMap(({ host }) => host ?? [])} severity="warning" />
-      ))}
-      <Steps steps={steps.filter(({ satisfied }) => !satisfied)} />
     </>
   );
 }

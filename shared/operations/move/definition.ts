@@ -1,4 +1,5 @@
 import { engineOperation } from '../operation.ts';
+import { moveImpact } from './impact.ts';
 import { moveRequest } from './request.ts';
 import * as steps from './steps.ts';
 
@@ -7,6 +8,7 @@ export const moveOperation = engineOperation(moveRequest, {
   steps: Object.values(steps),
   // earlier requests have the old addresses
   supersedesEarlierRuns: true,
+  impact: moveImpact,
   titles: {
     en: { name: 'Move', running: 'Moving to the new addresses', success: 'Cluster moved', failed: 'The move stopped' },
     zh: { name: '更换 IP', running: '正在更换集群 IP', success: '集群 IP 已更换', failed: '更换 IP 已停止' },

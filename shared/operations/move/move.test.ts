@@ -106,7 +106,14 @@ describe('the plan of a move', () => {
 
   test('says what is interrupted, kept and lost', () => {
     const notes = planMove().planned.notes?.(0) ?? [];
-    expect(notes.map(({ en }) => en.split(':')[0])).toEqual(['m1', 'm2', 'm3', 'w1', 'endpoint', 'Interrupted', 'Kept', 'Lost']);
+    expect(notes.flatMap(({ en }) => /^\w+(?=:)|barque-before/.exec(en) ?? [])).toEqual([
+      'm1',
+      'm2',
+      'm3',
+      'w1',
+      'endpoint',
+      'barque-before',
+    ]);
   });
 
   const failing =

@@ -339,7 +339,7 @@ function startControlPlane(
 /** More lines than this would hide the consequences. */
 const maxListedHosts = 20;
 
-/** The new addresses, and what is interrupted, kept and lost. */
+/** The new addresses, and the details of the impact. */
 function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState | undefined): LocalizedText[] {
   const { hosts, endpoint, ordered } = request;
   const changed = hosts.filter(changesNodeAddress);
@@ -353,27 +353,13 @@ function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState |
       ? []
       : [{ en: `endpoint: ${endpoint.from} → ${endpoint.to}`, zh: `API 地址：${endpoint.from} → ${endpoint.to}` }]),
   ];
-  if (etcd === undefined)
-    return [
-      ...addresses,
-      {
-        en: 'Interrupted: the containers on the workers that the move has skipped. The cluster keeps running, and nothing is lost.',
-        zh: '中断：上次更换 IP 时被跳过的 worker 上的容器。集群继续运行，不会丢失任何内容。',
-      },
-    ];
-  return [
-    ...addresses,
-    {
-      en: 'Interrupted: all containers and the API, until the move has finished. Pods on the host network are recreated by their controllers. Admission webhooks skip nodes, endpoints and the system namespaces until the pod network is up.',
-      zh: '中断：所有容器和 API，直到更换完成。使用主机网络的 Pod 由其控制器重建。Pod 网络恢复之前，准入 Webhook 会跳过节点、Endpoints 和系统命名空间。',
-    },
-    {
-      en: `Kept: all objects and volumes, every write that etcd has acknowledged, the CAs and the backups.${etcd.isRebuilt ? ` The old etcd data stays in ${kept} until you delete it.` : ''}`,
-      zh: `保留：所有对象和存储卷、etcd 已确认的全部写入、CA 和备份。${etcd.isRebuilt ? `原有 etcd 数据保留在 ${kept}，需要时请自行删除。` : ''}`,
-    },
-    {
-      en: 'Lost: the old addresses. Kubeconfigs that name them stop working, and the nodes get new certificates.',
-      zh: '失效：原有 IP。使用原有 IP 的 kubeconfig 将无法连接，各节点会换用新证书。',
-    },
-  ];
+  const webhooks = {
+    en: 'Pods on the host network are recreated. Until the pod network is up, admission webhooks skip nodes, endpoints and the system namespaces.',
+    zh: '使用主机网络的 Pod 会被重建。Pod 网络恢复之前，准入 Webhook 会跳过节点、Endpoints 和系统命名空间。',
+  };
+  const oldData = {
+    en: `The old etcd data stays in ${kept} until you delete it.`,
+    zh: `原有 etcd 数据保留在 ${kept}，需要时请自行删除。`,
+  };
+  return [...addresses, webhooks, ...(etcd?.isRebuilt ? [oldData] : [])];
 }

@@ -1,4 +1,5 @@
 import { engineOperation, states } from '../../operation.ts';
+import { changeEndpointImpact, moveNodesImpact } from '../impact.ts';
 import { changeEndpointRequest, moveNodesRequest } from './request.ts';
 import { endpointSteps, nodeSteps } from './steps.ts';
 
@@ -8,6 +9,7 @@ const allowedIn = [states.running, states.degraded];
 export const moveNodesOperation = engineOperation(moveNodesRequest, {
   allowedIn,
   steps: Object.values(nodeSteps),
+  impact: moveNodesImpact,
   supersedesEarlierRuns: true,
   titles: {
     en: { name: 'Move nodes', running: 'Moving the nodes', success: 'Nodes moved', failed: 'The move stopped' },
@@ -31,6 +33,7 @@ export const moveNodesOperation = engineOperation(moveNodesRequest, {
 export const changeEndpointOperation = engineOperation(changeEndpointRequest, {
   allowedIn,
   steps: Object.values(endpointSteps),
+  impact: changeEndpointImpact,
   supersedesEarlierRuns: true,
   titles: {
     en: {

@@ -5,7 +5,6 @@ import { componentImages, endpointNames, resolveEndpoint, resolveNetwork } from 
 import type { EndpointPod } from '../../../components/endpoint/endpoint.ts';
 import { archOf, imagesResource } from '../../../bundle/resources.ts';
 import { manifestPath } from '../../../model/host-layout.ts';
-import type { LocalizedText } from '../../../model/language.ts';
 import { barqueFiles, layout } from '../../../model/layout.ts';
 import { healthCheckHosts } from '../../../plan/resources/health-check.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
@@ -96,7 +95,7 @@ export const changeEndpoint: Planner<ChangeEndpointRequest, RollingPlan> = {
     return {
       ...{ site, leaves: change.leaves, followUps, refused },
       warnings: [...network.warnings, ...followUps],
-      notes: () => [...describeChanges(request), ...describeImpact(keepsOld)],
+      notes: () => describeChanges(request),
       steps: [...steps, ...healthChecksAfter(site, steps)],
       // the old endpoint works until the last step, so the record keeps it until then
       recordAtStart: (record) => withPendingMove(record, site.masters, site.masters),
@@ -250,20 +249,3 @@ function removeOldEndpoint({ old, site, request, answerTo }: Change, after: read
     ...(changesKind(request) ? [...uninstall(node), ...nodeLists(node)] : [...nodeLists(node), ...restartBalancers(node)]),
   ]);
 }
-
-const describeImpact = (keepsOld: boolean): LocalizedText[] => [
-  {
-    en: 'Interrupted: the kubelets, kube-proxy and the CNI restart, one node after another. Pods keep running, and the API stays available.',
-    zh: '中断：kubelet、kube-proxy 和 CNI 逐个节点重启。Pod 继续运行，API 保持可用。',
-  },
-  { en: 'Kept: all objects, volumes and client certificates.', zh: '保留：所有对象、存储卷和客户端证书。' },
-  keepsOld
-    ? {
-        en: 'Lost: nothing. Both endpoints work until you finish the move.',
-        zh: '失效：无。完成更换之前，新旧两个 API 地址均可使用。',
-      }
-    : {
-        en: 'Lost: the old endpoint. Kubeconfigs that name it must be changed.',
-        zh: '失效：原有的 API 地址。使用该地址的 kubeconfig 需要更改。',
-      },
-];

@@ -3,7 +3,6 @@ import { controlPlanePods } from '../../../cluster/control-plane-versions.ts';
 import type { Site, SiteNode } from '../../../cluster/site.ts';
 import { answeringMasters, isServing } from '../../../cluster/state.ts';
 import { manifestPath } from '../../../model/host-layout.ts';
-import type { LocalizedText } from '../../../model/language.ts';
 import { barqueFiles } from '../../../model/layout.ts';
 import { healthCheckHosts } from '../../../plan/resources/health-check.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
@@ -133,7 +132,7 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
         ...drainFindings.warnings,
         ...followUps,
       ],
-      notes: () => [...describeChanges(request), ...describeImpact(moving, drain !== undefined)],
+      notes: () => describeChanges(request),
       steps: [...steps, ...healthChecksAfter(site, steps)],
       cleanup: uncordonAfterFailedDrain(outline),
       backup: moving.some(({ node, isRewritten }) => node.master && !isRewritten) ? 'if-possible' : 'none',
@@ -246,26 +245,4 @@ function planRestart(
     ...{ phase: 'maintenance', kind, node: host, target: node, resources },
     needs: [stepId(sequence[index - 1]?.[0] ?? nodeSteps.stop, node), ...(kind === nodeSteps.start ? stepIds(lists) : [])],
   }));
-}
-
-function describeImpact(moving: readonly MovingNode[], drains: boolean): LocalizedText[] {
-  if (moving.every(({ isRewritten }) => isRewritten))
-    return [
-      {
-        en: 'The nodes have their new addresses already. This run finishes the move.',
-        zh: '节点已使用新 IP，本次执行完成剩余步骤。',
-      },
-    ];
-  const isDrained = drains && moving.every(({ isInService, isRewritten }) => isInService || isRewritten);
-  return [
-    {
-      en: `Interrupted: the containers on these nodes, one node at a time${isDrained ? ', after a drain' : ', without a drain'}. The API stays available.`,
-      zh: `中断：这些节点上的容器，逐个节点进行，${isDrained ? '先排空节点' : '不排空节点'}。API 保持可用。`,
-    },
-    { en: 'Kept: the Node objects, their volumes and all data in etcd.', zh: '保留：Node 对象、其存储卷和 etcd 中的全部数据。' },
-    {
-      en: 'Lost: the old addresses, also for NodePort Services.',
-      zh: '失效：原有 IP，包括通过这些 IP 访问的 NodePort Service。',
-    },
-  ];
 }

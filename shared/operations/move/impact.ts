@@ -1,0 +1,81 @@
+import { drain } from '../../plan/steps/node-lifecycle.ts';
+import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, podsKeepRunning, sentences, targetsOf } from '../impact.ts';
+import type { MoveRequest } from './request.ts';
+import type { ChangeEndpointRequest, MoveNodesRequest } from './rolling/request.ts';
+import { endpointSteps, nodeSteps } from './rolling/steps.ts';
+
+export const moveImpact: DescribeImpact<MoveRequest> = ({ strategy }, { typicalSeconds: seconds }) =>
+  strategy === 'catch-up'
+    ? {
+        ...{ kept: everythingKept, seconds },
+        interrupted: {
+          en: 'The containers restart on the workers that the earlier move skipped.',
+          zh: '上次更换 IP 时被跳过的 worker 上的容器会重启。',
+        },
+      }
+    : {
+        lost: {
+          en: 'The old addresses. Kubeconfigs that name them stop working.',
+          zh: '原有 IP。使用原有 IP 的 kubeconfig 将无法连接。',
+        },
+        kept: sentences(everythingKept, {
+          en: 'Every write that etcd has acknowledged, the CAs and the backups.',
+          zh: 'etcd 已确认的全部写入、CA 和备份。',
+        }),
+        interrupted: {
+          en: 'All containers and the API are down until the move ends.',
+          zh: '更换完成之前，所有容器和 API 均不可用。',
+        },
+        seconds,
+      };
+
+export const moveNodesImpact: DescribeImpact<MoveNodesRequest> = (request, plan) => {
+  const nodes = targetsOf(plan, nodeSteps.stop);
+  const { en, zh } = nameNodes(nodes);
+  const drains = targetsOf(plan, drain).length > 0;
+  return {
+    lost: sentences(
+      nodes.length > 0 && {
+        en: 'The old addresses, also for NodePort Services.',
+        zh: '原有 IP，包括通过这些 IP 访问的 NodePort Service。',
+      },
+      drains && lostByDrain(request),
+    ),
+    kept: everythingKept,
+    interrupted: sentences(
+      nodes.length > 0 && {
+        en: `All containers stop on ${en}, ${drains ? 'after' : 'without'} a drain, one node at a time. The API stays available.`,
+        zh: `${zh}上的所有容器会停止（${drains ? '先排空' : '不排空'}），逐个节点进行。API 保持可用。`,
+      },
+    ),
+    seconds: plan.typicalSeconds,
+    rollback: {
+      en: 'Give the hosts their old addresses, and move the nodes again.',
+      zh: '为主机恢复原有 IP，然后再次更换节点 IP。',
+    },
+    risk: nodes.length > 1 ? 'outage' : undefined,
+  };
+};
+
+export const changeEndpointImpact: DescribeImpact<ChangeEndpointRequest> = ({ endpoint: { from } }, plan) => {
+  const removesOld = targetsOf(plan, endpointSteps.removeOld).length > 0;
+  return {
+    lost: sentences(
+      removesOld && {
+        en: `The endpoint ${from.address}. Clients that use it lose access to the API.`,
+        zh: `API 地址 ${from.address}。使用该地址的客户端将无法访问 API。`,
+      },
+    ),
+    kept: everythingKept,
+    interrupted: sentences(
+      targetsOf(plan, endpointSteps.switchNode).length > 0 && {
+        en: 'The kubelets, kube-proxy and the CNI restart, one node after another.',
+        zh: 'kubelet、kube-proxy 和 CNI 逐个节点重启。',
+      },
+      podsKeepRunning,
+    ),
+    seconds: plan.typicalSeconds,
+    rollback: { en: `Change the endpoint back to ${from.address}.`, zh: `将 API 地址改回 ${from.address}。` },
+    risk: removesOld ? 'outage' : undefined,
+  };
+};
