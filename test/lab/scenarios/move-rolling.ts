@@ -19,39 +19,24 @@ const newVip = address(6);
 const run = (stage: Stage, { operator }: Cluster, ...args: readonly string[]): Promise<BarqueResult> =>
   stage.step(`barque ${args.join(' ').replace(operator.directory, '.')}`, () => expectSuccess(operator.operate(args).ended));
 
-async function writeList({ operator }: Cluster, text: string): Promise<string> {
+/** Gives a node a new address, and returns the path of a list with it. */
+async function giveAddress(
+  { lab }: Stage,
+  { operator }: Cluster,
+  name: string,
+  host: number,
+  keepsOld: boolean,
+): Promise<string> {
+  await readdress(lab, name, address(host), { keepsOld });
   const path = join(operator.directory, 'addresses.txt');
-  await writeFile(path, `${text}\n`);
+  await writeFile(path, `${name} ${address(host)}\n`);
   return path;
 }
 
-/** A worker and a master that have both addresses for a while, a master that loses its address at once, and then the VIP. */
+/** The VIP, a master that loses its address at once, and a worker that has both addresses for a while. */
 export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, check } = stage;
   const { site, checkSameCluster } = await deploySiteWorkloads(stage, cluster);
-  const moveTo = async (name: string, host: number, keepsOld: boolean): Promise<string> => {
-    await readdress(lab, name, address(host), { keepsOld });
-    return writeList(cluster, `${name} ${address(host)}`);
-  };
-  await whileWriting(stage, cluster, 'a worker', async () => {
-    const ended = await run(stage, cluster, 'move', await moveTo('w1', 121, true));
-    await removeAddress(lab, 'w1', address(21));
-    return ended;
-  });
-  await whileWriting(stage, cluster, 'a master', async () => {
-    const ended = await runKilledInEachStep(stage, cluster, ['move', await moveTo('m1', 111, true)]);
-    await check('status says that the move is not finished', async () => {
-      assert.ok(
-        (await readHealth(stage, cluster.operator)).findings.some(({ problem }) => problem.code === 'health.move-unfinished'),
-      );
-    });
-    await removeAddress(lab, 'm1', address(11));
-    await run(stage, cluster, 'move');
-    return ended;
-  });
-  await whileWriting(stage, cluster, 'a master without its old address', async () =>
-    run(stage, cluster, 'move', await moveTo('m2', 112, false)),
-  );
   await whileWriting(stage, cluster, 'both VIPs', () => run(stage, cluster, 'move', '--vip', newVip, '--keep-old-endpoint'));
   await whileWriting(stage, cluster, 'the old VIP is removed', () => run(stage, cluster, 'move'));
   await check('the old VIP is gone', async () => {
@@ -59,10 +44,33 @@ export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void>
       site.kubectl(`--server=https://${vipAddress(1)}:6443`, '--request-timeout=3s', 'get', '--raw', '/readyz'),
     );
   });
+  await whileWriting(stage, cluster, 'a master', async () =>
+    run(stage, cluster, 'move', await giveAddress(stage, cluster, 'm2', 112, false)),
+  );
+  await whileWriting(stage, cluster, 'a worker', async () =>
+    run(stage, cluster, 'move', await giveAddress(stage, cluster, 'w1', 121, true)),
+  );
+  await removeAddress(lab, 'w1', address(21));
   await checkSameCluster();
-  await check('status is healthy', async () => void (await waitForHealthyStatus(stage, cluster.operator, 60)));
+  await check('status is healthy', async () => void (await waitForHealthyStatus(stage, cluster.operator, 90)));
   await checkNothingToApply(stage, cluster);
   await run(stage, cluster, 'verify');
+}
+
+/** The first master has both addresses until its move has succeeded. */
+export async function moveMasterKilled(stage: Stage, cluster: Cluster): Promise<void> {
+  const { lab, check } = stage;
+  const addresses = await giveAddress(stage, cluster, 'm1', 111, true);
+  await whileWriting(stage, cluster, 'a master', () => runKilledInEachStep(stage, cluster, ['move', addresses, '--skip-backup']));
+  await check('status says that the move is not finished', async () => {
+    const { findings } = await readHealth(stage, cluster.operator);
+    assert.ok(findings.some(({ problem }) => problem.code === 'health.move-unfinished'));
+  });
+  await removeAddress(lab, 'm1', address(11));
+  await run(stage, cluster, 'move');
+  await checkHealthy(stage, cluster, 'after the move', 90);
+  await checkNothingToApply(stage, cluster);
+  await verifyClusterExternally(stage, { ...cluster, nodes: await list(lab) });
 }
 
 /** Another kind of endpoint: from none to a VIP, and back. */

@@ -13,7 +13,7 @@ import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.
 import { lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
-import { moveRolling } from './move-rolling.ts';
+import { moveMasterKilled, moveRolling } from './move-rolling.ts';
 import { newestBackup } from './operator.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
@@ -32,13 +32,13 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
     expectedSeconds: number,
     how: Pick<SharingScenario, 'run' | 'shares'>,
   ): SharingScenario => ({
-    ...{ name: `${name}/${title}`, shows, minutes: 25, expectedSeconds },
+    ...{ name: `${name}/${title}`, shows, minutes: 30, expectedSeconds },
     ...how,
   });
   return {
     name,
     shows: `a cluster with ${etcd} etcd gets new addresses, while it is down and while it runs: it is the same cluster, no write is lost, and no old address is left`,
-    minutes: 80,
+    minutes: 120,
     ...fromParts([
       part('in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
         run: async (stage) => moveInUse(stage, await deploy(stage, { etcd, workers: 2 })),
@@ -50,9 +50,15 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
         onStandardCluster(etcd, 'changed', moveSwapped),
       ),
       part('killed', 'killed in each step, and resumed', 420, onStandardCluster(etcd, 'changed', moveKilled)),
-      part('rolling', 'a worker, two masters and the VIP move while a client writes', 600, {
+      part('rolling', 'the VIP, a master and a worker move while a client writes', 800, {
         run: async (stage) => moveRolling(stage, await deploy(stage, { etcd, workers: 2 })),
       }),
+      part(
+        'rolling-killed',
+        'a master moves while a client writes, and the move is killed in each step',
+        600,
+        onStandardCluster(etcd, 'changed', moveMasterKilled),
+      ),
       part(
         'restore',
         'a backup from before the move is restored, and the drill passes',

@@ -12,6 +12,7 @@ import { type OperateOptions, type Practice, startPractice } from '../../simulat
 import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { type MoveInput, moveRequest } from '../../use-cases/move.ts';
 import { parseSpecOrThrow } from '../../workspace/spec-text.ts';
+import { listChangingSteps } from '../deployment.ts';
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -102,13 +103,20 @@ describe.each(['external', 'stacked'] as const)('a running cluster with %s etcd'
     const list = Object.entries(addresses).join('\n');
     await reboot(addresses);
     const stopped = new Set<string>();
-    const onPlanned: OperateOptions['onPlanned'] = ({ plan }) => {
+    const announcedStops: { host: string; stops: boolean }[] = [];
+    const onPlanned: OperateOptions['onPlanned'] = (deployment) => {
+      const { plan } = deployment;
+      for (const { host, title, resources } of listChangingSteps(deployment))
+        if (title === 'stop-moving-node')
+          announcedStops.push({ host, stops: resources.some(({ kind }) => kind === 'no-containers') });
       for (const { host, resources } of plan.steps) if (resources.some(({ kind }) => kind === 'no-containers')) stopped.add(host);
     };
     const interruptions = await runWithInterruptions((options) => move({ list }, { ...options, onPlanned }));
     expect(listInterruptedSteps(interruptions)).toEqual(
       expect.arrayContaining(['move-node/master-1', 'update-etcd-peer-url/master-1', 'start-moved-node/worker-2']),
     );
+    // no run announces a stop that it does not make
+    expect(announcedStops.filter(({ stops }) => !stops)).toEqual([]);
     expect([...stopped]).toEqual(['master-1', 'worker-2']);
     const nodes = before?.nodes.map((node) => ({ ...node, address: { ...addresses }[node.name] ?? node.address }));
     expect(await readClusterView(practice, 'master-2')).toEqual({ ...before, nodes });

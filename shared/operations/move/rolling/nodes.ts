@@ -97,6 +97,7 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
     const outline = rollingUpdate(site, nodes, { ...update, ...(drain && { drain }) }, (node) =>
       planStop(
         site,
+        request,
         moving.find((one) => one.node === node),
       ),
     );
@@ -152,6 +153,12 @@ function checkOtherMasters({ record, observed }: ObservedCluster, request: MoveN
 }
 
 const markerText = ({ ordered }: MoveNodesRequest, { nodeAddress }: SiteNode): string => `${ordered} ${nodeAddress}\n`;
+const markerFile = (request: MoveNodesRequest, node: SiteNode): Resource => ({
+  kind: 'file',
+  path: marker,
+  mode: 0o600,
+  content: markerText(request, node),
+});
 
 function inspectNode(cluster: ObservedCluster, request: MoveNodesRequest, node: SiteNode, markerOutput: string): MovingNode {
   const oldAddress = request.hosts.find(({ name }) => name === node.name)?.from.nodeAddress ?? '';
@@ -182,14 +189,15 @@ function listNewLeaves(site: Site, moving: readonly MovingNode[]): Leaf[] {
 const hasExternalEtcd = ({ spec }: Site, { master }: SiteNode): boolean => master && spec.etcd.topology === 'external';
 
 /** Takes a node out of service, and checks it afterwards. Containers have the node's address in their environment, so all stop. */
-function planStop(site: Site, moving: MovingNode | undefined): NodeUpdate {
+function planStop(site: Site, request: MoveNodesRequest, moving: MovingNode | undefined): NodeUpdate {
   if (moving === undefined) return { releasesVip: false };
   const { node, isRewritten, isInService } = moving;
   const healthChecks = [
     healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
     ...(node.master ? [etcdQuorum(site, node, 120)] : []),
   ];
-  if (isRewritten) return { releasesVip: false, healthChecks };
+  // a step without resources would be listed as still to do
+  if (isRewritten) return { releasesVip: false, keepsPods: true, changes: [markerFile(request, node)], healthChecks };
   const pki = etcdClientPki(site.spec, node.layout);
   return {
     ...{ releasesVip: isInService, keepsPods: !isInService, healthChecks },
@@ -235,7 +243,7 @@ function planRestart(
       : []),
   ];
   const sequence: readonly (readonly [kind: StepKind, host: SiteNode, resources: readonly Resource[]])[] = [
-    [lifecycle.moveNode, node, [...files, { kind: 'file', path: marker, mode: 0o600, content: markerText(request, node) }]],
+    [lifecycle.moveNode, node, [...files, markerFile(request, node)]],
     ...(node.master ? [[nodeSteps.updateMember, first, [member]] as const] : []),
     [lifecycle.updateSystemAddresses, first, [stage('update')]],
     [nodeSteps.start, node, start],
