@@ -148,7 +148,7 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd', (topol
 it('refuses before it changes anything', async () => {
   await start();
   const disks = () => practice.hosts.all.map(({ name }) => practice.onHost(name).listDiskContents());
-  expect(await refusals(move({ vip: '10.90.0.9' }))).toEqual(['move.still-running']);
+  expect(await refusals(move({ prefixes }))).toEqual(['move.still-running']);
   await relocate();
   const [before, spec] = [disks(), await currentSpec()];
   expect(await refusals(move({ prefixes, list: 'master-1 10.91.0.12' }))).toEqual(['move.duplicate']);
