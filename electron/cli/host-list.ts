@@ -8,7 +8,7 @@ import { formatTable } from './columns.ts';
 const messages = {
   en: {
     nodes: 'Nodes:',
-    settings: 'Settings from the list:',
+    settings: 'Settings imported from the list:',
     assumed: 'Inferred values; please check:',
     skipped: 'Not imported:',
     colon: ': ',

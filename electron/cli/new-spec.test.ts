@@ -117,8 +117,8 @@ it('imports the CNI from an inventory, and shows what was used, assumed and skip
   expect(output.map((line) => line.trim().replace(/ +/g, ' '))).toEqual(
     expect.arrayContaining([
       'CNI calico',
-      'no name in the list: named by Barque: master01',
-      'not read by the import: variable colour',
+      'no name in the list: Barque generated one: master01',
+      'not read by the importer: variable colour',
     ]),
   );
   expect(output.join()).not.toContain('hunter2');

@@ -43,7 +43,7 @@ test('shows an unreachable host as unknown, and distinguishes rejected credentia
   expect(text).toMatch(/^ {2}UNKNOWN {2}m2: The host is unreachable over SSH/m);
   expect(text).toMatch(/^ {2}m2 {2}10\.0\.0\.12 {2}UNREACHABLE$/m);
   expect(text.match(/^ {2}m2 {2}unknown: host unreachable$/gm)).toHaveLength(2);
-  expect(text).toMatch(/^ {2}m1 {2}REFUSES THE CREDENTIALS$/m);
+  expect(text).toMatch(/^ {2}m1 {2}REJECTS THE CREDENTIALS$/m);
   expect(text).toMatch(/^ {2}m1 {2}NOT HEALTHY/m);
   expect(text).toMatch(/in no cluster$/m);
 });

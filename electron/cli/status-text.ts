@@ -28,7 +28,7 @@ const messages = {
     // the keys of `hostMembership`, `etcdMemberStates` and `apiServerStates` are the states in `barque status --json`
     hostMembership: { here: 'in this cluster', elsewhere: 'IN ANOTHER CLUSTER', nowhere: 'in no cluster', unknown: '' },
     nodes: 'Kubernetes nodes',
-    noApiServer: 'no API server answers',
+    noApiServer: 'no API server is responding',
     ready: 'Ready',
     notReady: 'NOT READY',
     cordoned: 'cordoned',
@@ -51,7 +51,7 @@ const messages = {
     apiServers: 'API servers',
     apiServerStates: {
       answers: 'healthy',
-      refuses: 'REFUSES THE CREDENTIALS',
+      refuses: 'REJECTS THE CREDENTIALS',
       silent: 'NOT RESPONDING',
       unknown: 'unknown: host unreachable',
     },
@@ -62,7 +62,7 @@ const messages = {
     scheduled: 'scheduled backups',
     noneYet: 'none yet',
     overdue: 'OVERDUE',
-    notQueried: 'UNKNOWN: could not be asked',
+    notQueried: 'UNKNOWN: could not be queried',
     ago: (hours: number) => (hours < 1 ? 'less than an hour ago' : `${hours} h ago`),
     disks: 'etcd disks',
     free: (free: string, size: string) => `${free} of ${size} free`,

@@ -240,7 +240,7 @@ export const etcdNoQuorum: KnownCause = {
       ],
     }),
     zh: () => ({
-      what: 'etcd 失去法定人数（quorum）',
+      what: 'etcd 失去多数派（quorum）',
       remedies: ['启动失联的 master，并确认它们能通过 2380 端口互相访问', '不要清空任何成员的数据'],
     }),
   },

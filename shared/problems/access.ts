@@ -65,7 +65,7 @@ export const accessProblems = {
       expected: 'a group whose permissions come from RBAC and can be revoked, such as kubeadm:cluster-admins',
       remedies: [
         {
-          cli: 'Use it only to repair broken RBAC, with a small number of --days',
+          cli: 'Use it only to repair broken RBAC, with a short validity (--days)',
           ui: 'Use it only to repair broken RBAC, with a validity of a few days',
         },
         'Delete the file afterwards',

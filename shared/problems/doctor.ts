@@ -131,7 +131,7 @@ export const doctorProblems = {
       found: `${hostPropertyLabels[property].en} ${found}`,
       expected: `${hostPropertyLabels[property].en} ${minimum} or later`,
       remedies: [
-        `The newest Kubernetes that all hosts support: ${newest}`,
+        `Use the newest Kubernetes version that all hosts support: ${newest}`,
         property === 'cgroup'
           ? 'Or set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or boot the host with cgroup v2'
           : 'Or install a newer kernel on the host',

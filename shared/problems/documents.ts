@@ -40,7 +40,7 @@ export const documentProblems = {
     retry: false,
     en: () => ({
       what: 'The deployment has not finished',
-      found: 'no record of a finished deployment',
+      found: 'the workspace has no record of a completed deployment',
       expected: 'a fully deployed cluster, since the document reports its health',
       remedies: ['Finish the deployment, and create the document again'],
     }),
@@ -109,7 +109,7 @@ export const documentProblems = {
         characters: 'non-ASCII characters, which 7-Zip on Windows does not support in a passphrase',
       }[fault],
       expected: `${shortest} to ${longest} ASCII letters, digits, spaces or symbols`,
-      remedies: ['Choose several words, for instance in pinyin: they are easier to remember and harder to guess'],
+      remedies: ['Use several words (pinyin works too): they are easier to remember and harder to guess'],
     }),
     zh: ({ fault }) => ({
       what: '此口令不能用于导出',

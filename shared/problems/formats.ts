@@ -25,7 +25,7 @@ export const formatsEn: Record<Format, string> = {
     'the name of a secret (not its value): lower-case letters, digits, `.` and `-`, at most 63 characters, such as ssh.password',
   certificate: 'one or more PEM certificates and no other text: from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----',
   days: 'a whole number of days from 1 to 36500',
-  outageSeconds: 'seconds from 0.5 to 25',
+  outageSeconds: 'a number of seconds from 0.5 to 25',
   count: 'a whole number from 1 to 1000',
   quota: 'a size from 64Mi to 64Gi: a whole number with Mi or Gi, such as 8Gi',
   user: 'a user name without spaces or colons, at most 128 characters, such as root',

@@ -37,7 +37,7 @@ export const nodeProblems = {
       expected: 'a response within the timeout',
       remedies: [
         'Check the host for a full or failing disk, low memory, or a service that hangs at startup',
-        'Then resume the run: finished work is not repeated',
+        'Then resume the run: completed work is not repeated',
         raiseTimeoutsRemedy.en,
       ],
     }),

@@ -83,7 +83,7 @@ export const recoverProblems = {
     en: (p) => ({
       what: 'The spec is not the one that this cluster was deployed with',
       found: `values in the cluster and in the spec: ${list(p.differences)}`,
-      expected: 'the same settings',
+      expected: 'settings in the spec that match the cluster’s',
       remedies: ['Correct these settings in the spec, and try again'],
     }),
     zh: (p) => ({
@@ -96,8 +96,8 @@ export const recoverProblems = {
   'recover.no-etcd-key': kind<{ until: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The private key of etcd’s CA was only in the lost vault',
-      found: 'the masters do not have it',
+      what: 'The private key of the etcd CA existed only in the lost vault',
+      found: 'the masters do not store this key',
       expected: `the CA key, which is needed to add masters and to renew etcd’s certificates (the first expires at ${p.until})`,
       remedies: [
         {

@@ -45,7 +45,7 @@ export const resourceProblems = {
       found: `${p.package} would replace ${p.removed}`,
       expected: 'packages that do not conflict with installed ones',
       remedies: [
-        `Remove ${p.package} from packages in the spec, if ${p.removed} is enough`,
+        `If ${p.removed} meets your needs, remove ${p.package} from \`packages\` in the spec`,
         `Or remove ${p.removed} on the host yourself, and resume the run`,
       ],
     }),
@@ -231,7 +231,7 @@ export const resourceProblems = {
       found: 'its process is gone, and there is no exit status',
       expected: 'the command to exit with a status',
       remedies: [
-        'Check whether the host was restarted or the unit stopped, and resume the run: the command then continues or starts again',
+        'Check whether the host was restarted or the unit stopped, and resume the run: the command then continues or is run again',
       ],
     }),
     zh: (p) => ({
@@ -269,7 +269,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: `The cluster would have more than one default ${p.kind}`,
       found: list(p.names),
-      expected: 'one default at most',
+      expected: 'at most one default',
       remedies: [
         'For the add-ons local-path and nfs, set “default: false” in the spec; in a manifest, remove the annotation is-default-class',
         `Or remove that annotation from the current default. On a master: \`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,

@@ -9,7 +9,7 @@ export const runProblems = {
     en: (p) => ({
       what: 'The plan’s steps have invalid dependencies',
       found: {
-        cycle: `the steps ${p.others.join(' → ')} wait for each other`,
+        cycle: `the steps ${p.others.join(' → ')} form a dependency cycle`,
         'unknown-need': `step ${p.step} depends on ${p.others.join(', ')}, which is not in the plan`,
         duplicate: `two steps are named ${p.step}`,
       }[p.reason],
@@ -81,11 +81,11 @@ export const runProblems = {
   'run.not-finished': kind<{ steps: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The hosts differ from the spec and the bundle',
-      found: `steps that would change something: ${p.steps.join(', ')}`,
+      what: 'The hosts do not match the spec and the bundle',
+      found: `steps with pending changes: ${p.steps.join(', ')}`,
       expected: 'a fully deployed cluster with no pending changes',
       remedies: [
-        { cli: 'See the differences: barque plan', ui: 'See the differences on the “Review changes” page' },
+        { cli: 'See the diff: barque plan', ui: 'See the diff on the “Review changes” page' },
         { cli: 'Apply them: barque apply, or barque resume', ui: 'Apply the changes from that page' },
       ],
     }),
@@ -129,7 +129,7 @@ export const runProblems = {
       found: `${p.step}: ${describeReason(p.reason, 'en')}`,
       expected: 'the step to succeed, or to fail with a known error',
       remedies: [
-        { cli: 'Run `barque resume`: finished work is not repeated', ui: 'Resume the run: finished work is not repeated' },
+        { cli: 'Run `barque resume`: completed work is not repeated', ui: 'Resume the run: completed work is not repeated' },
         'Report it with the run’s journal',
       ],
     }),
@@ -152,7 +152,7 @@ export const runProblems = {
       remedies: [
         'If a newer Barque wrote it, read it with that version',
         {
-          cli: 'The cluster is not affected, and `barque resume` still works: it checks the hosts, not the journal',
+          cli: 'The cluster is not affected, and `barque resume` still works: it reads the state of the hosts, not the journal',
           ui: 'The cluster is not affected, and the run can still be resumed: the hosts are checked, not the journal',
         },
       ],
@@ -178,8 +178,8 @@ export const runProblems = {
       expected: 'a writable workspace on a disk with free space',
       remedies: [
         {
-          cli: 'Free some space or correct the permissions, then run `barque resume`',
-          ui: 'Free some space or correct the permissions, then resume the run',
+          cli: 'Free up space or correct the permissions, then run `barque resume`',
+          ui: 'Free up space or correct the permissions, then resume the run',
         },
       ],
     }),

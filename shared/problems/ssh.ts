@@ -154,7 +154,7 @@ export const sshProblems = {
   'ssh.login-refused': kind<{ user: string; method: string; secret: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host refused the login',
+      what: 'SSH authentication failed',
       found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: refused`,
       expected: 'valid SSH credentials',
       remedies: [
@@ -209,7 +209,7 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The host does not support the SSH authentication method set in the spec',
-      found: `offered to ${p.user}: ${p.offered.join(', ') || 'nothing'}`,
+      found: `methods offered to ${p.user}: ${p.offered.join(', ') || 'nothing'}`,
       expected: methodLabel(p.method, 'en'),
       remedies: ['Choose another authentication method in the spec, or allow this one in sshd_config'],
     }),

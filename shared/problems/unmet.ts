@@ -32,7 +32,7 @@ const kinds = {
   },
   // the old member still runs somewhere
   'etcd-lives': {
-    en: (name) => `the etcd member ${name} responds, but its host has no etcd data`,
+    en: (name) => `etcd member ${name} is responding, but its host has no etcd data`,
     zh: (name) => `etcd 成员 ${name} 有应答，但其主机上没有它的数据`,
   },
   'etcd-majority': {

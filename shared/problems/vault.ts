@@ -12,7 +12,7 @@ export const vaultProblems = {
       expected: 'its passphrase',
       remedies: [
         { cli: 'Pass it with --passphrase FILE (mode 0600) or --passphrase fd:N, or enter it at the prompt' },
-        { cli: 'In the application, unlock the cluster', ui: 'Unlock the vault, then try again' },
+        { cli: 'In the UI, unlock the cluster’s vault', ui: 'Unlock the vault, then try again' },
       ],
     }),
     zh: (p) => ({
@@ -78,7 +78,7 @@ export const vaultProblems = {
     retry: false,
     en: (p) => ({
       what: 'The vault has been tampered with',
-      found: `parts of ${p.path} do not match, or an unencrypted file replaced it`,
+      found: `the entries in ${p.path} are inconsistent, or the file was replaced with an unencrypted one`,
       expected: 'a file whose entries were all encrypted with the same key',
       remedies: ['Find out who can write to the workspace', 'Restore vault.json from a trusted backup'],
     }),

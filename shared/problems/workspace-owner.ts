@@ -31,7 +31,7 @@ export const workspaceOwnerProblems = {
       found: `${p.path} has the mode ${p.mode}`,
       expected: 'a mode that allows only its owner to write',
       remedies: [
-        'Make sure that nobody has changed it: the spec, the known host keys, the list of runs',
+        'Check that nobody has tampered with its spec, trusted host keys or run history',
         `Then remove the permission: chmod go-w ${quotedForOperator(p.path)}`,
       ],
     }),

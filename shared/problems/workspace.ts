@@ -58,7 +58,7 @@ export const workspaceProblems = {
     retry: false,
     en: (p) => ({
       what: 'A workspace cannot be created here',
-      found: `${p.path} exists already and is not empty`,
+      found: `${p.path} already exists and is not empty`,
       expected: 'a new or an empty folder',
       remedies: [
         { cli: 'Choose another folder with --workspace', ui: 'Choose another folder' },
@@ -109,7 +109,7 @@ export const workspaceProblems = {
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a readable and writable folder on a disk with free space',
       remedies: [
-        'Free some space or correct the permissions',
+        'Free up space or correct the permissions',
         { cli: 'Choose another folder with --workspace', ui: 'Choose another folder' },
       ],
     }),
@@ -225,7 +225,7 @@ export const workspaceProblems = {
       found: `${p.source}, line ${p.line}: ${describePasteArtifacts(p.character)[p.kind].en}`,
       expected: 'one `name: value` pair per line; Barque never alters a value',
       remedies: [
-        'Type the line again with the input method off, and save the file as UTF-8',
+        'Retype the line with the input method (IME) off, and save the file as UTF-8',
         ...(p.kind === 'fence' || p.kind === 'encoding'
           ? []
           : ["If the character is part of the password, put the password in straight quotes: '...'"]),

@@ -71,7 +71,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     nodes: 'Nodes',
     node: 'Node',
     address: 'Address',
-    versions: 'Versions in the latest bundle',
+    versions: 'Component versions in the latest bundle',
     part: 'Component',
     version: 'Version',
     certificates: 'Certificates',

@@ -18,7 +18,7 @@ const en = {
   noOwner: 'not assigned',
   expiryConsequences: {
     cluster: {
-      what: 'Components and administrator',
+      what: 'Control plane components and administrator',
       then: 'The API becomes unavailable: nothing can be deployed, and failed pods are not replaced. Existing containers keep running. Barque can still renew the certificates.',
     },
     user: { what: 'Users', then: 'The user cannot log in, and needs a new kubeconfig. The cluster is not affected.' },
@@ -49,7 +49,7 @@ const en = {
     finding: 'Finding',
     host: 'Node',
     by: 'Accepted by',
-    customer: 'For the customer',
+    customer: 'Customer representative',
     ticket: 'Ticket',
     reason: 'Reason',
     deadline: 'Deadline',

@@ -79,8 +79,8 @@ export type Become = z.infer<typeof become>;
 const hop = (host: string) =>
   z.strictObject({
     address: setting(address, { about: { en: 'its address', zh: `${host}的地址` } }),
-    port: setting(port.default(22), { about: { en: 'its SSH port', zh: `${host}的 SSH 端口` } }),
-    user: setting(user, { about: { en: 'the SSH user on it', zh: `登录${host}的用户` } }),
+    port: setting(port.default(22), { about: { en: 'the SSH port of that host', zh: `${host}的 SSH 端口` } }),
+    user: setting(user, { about: { en: 'the SSH user on that host', zh: `登录${host}的用户` } }),
     auth: setting(authentication, { about: { en: 'the login method', zh: '登录方式' } }),
   });
 
@@ -156,7 +156,7 @@ export const storage = z.strictObject({
     form: { label: { en: 'kubelet data directory', zh: 'kubelet 数据目录' }, draftField: 'storage.kubelet' },
   }),
   logs: setting(path.optional(), {
-    about: { en: 'the logs of pods', zh: 'Pod 的日志' },
+    about: { en: 'the pod logs', zh: 'Pod 的日志' },
     form: { label: { en: 'Pod log directory', zh: 'Pod 日志目录' }, draftField: 'storage.logs' },
   }),
 });
@@ -173,7 +173,7 @@ export const taint = z.strictObject({
   key: setting(labelKey, { about: { en: 'the key of the taint', zh: '污点的键' } }),
   value: setting(labelValue.default(''), { about: { en: 'its value', zh: '污点的值' } }),
   effect: setting(z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']), {
-    about: { en: 'its effect on pods that do not tolerate it', zh: '对没有相应容忍度的 Pod 的作用' },
+    about: { en: 'the taint’s effect on pods that do not tolerate it', zh: '对没有相应容忍度的 Pod 的作用' },
   }),
 });
 
@@ -507,7 +507,7 @@ const application = setting(applicationSchema, {
 
 export const clusterSpec = z.strictObject({
   apiVersion: setting(z.literal('barque/v1'), { about: { en: 'the version of this file format', zh: '配置文件的格式版本' } }),
-  kind: setting(z.literal('Cluster'), { about: { en: 'the object kind', zh: '配置文件描述的对象' } }),
+  kind: setting(z.literal('Cluster'), { about: { en: 'the kind of this object', zh: '配置文件描述的对象' } }),
   name: setting(clusterName.default('kubernetes'), {
     about: { en: 'the name of the cluster, and of its workspace', zh: '集群名称，也是工作区的名称' },
     mutability: 'never',

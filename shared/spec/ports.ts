@@ -11,7 +11,7 @@ const kubeletClients: Clients = {
   who: ['nodes', 'pods'],
   why: { en: 'kubelet: logs, exec and metrics', zh: 'kubelet：日志、exec 与监控指标' },
 };
-const etcdClients: Clients = { who: ['masters'], why: { en: 'etcd: status of all members', zh: 'etcd：查询各成员状态' } };
+const etcdClients: Clients = { who: ['masters'], why: { en: 'etcd: status queries to all members', zh: 'etcd：查询各成员状态' } };
 const etcdPeers: Clients = { who: ['masters'], why: { en: 'etcd: peer replication', zh: 'etcd：成员之间的复制' } };
 
 /** Ports that Barque's components listen on, by role (kubernetes.io "Ports and Protocols", etcd's documentation). */

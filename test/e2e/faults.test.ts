@@ -149,9 +149,9 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
         expect(card.host).toBe(host);
         titles.push(card.what);
       }
-      expect(titles.filter((what) => what === 'The host refused the login')).toHaveLength(1);
+      expect(titles.filter((what) => what === 'SSH authentication failed')).toHaveLength(1);
       expect(titles.filter((what) => what.startsWith('These credentials were not tried on this host'))).toHaveLength(2);
-      const refusedIndex = titles.indexOf('The host refused the login');
+      const refusedIndex = titles.indexOf('SSH authentication failed');
       await page.getByRole('gridcell', { name: hosts[refusedIndex] ?? '' }).click();
       const refused = await readCardInBothLanguages(page, cards(page).first(), 'wrong-password');
       expect(refused.found).toContain('refused');

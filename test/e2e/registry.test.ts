@@ -52,7 +52,7 @@ describe.skipIf(browser === undefined)('an external registry with simulated host
 
         // input for one kind is kept while another is selected
         await page.getByRole('link', { name: /Cluster settings/ }).click();
-        await panel.locator('label', { hasText: 'On the masters' }).click();
+        await panel.locator('label', { hasText: 'Built in, on the masters' }).click();
         await panel.locator('label', { hasText: 'Existing registry' }).click();
         expect(await field('Address').inputValue()).toBe(practiceRegistry.address);
         await field('Project').fill(practiceRegistry.project);

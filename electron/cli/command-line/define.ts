@@ -20,7 +20,7 @@ export const toDirectory: OptionDefinition & { readonly name: string } = {
 export const toWorkbook: OptionDefinition & { readonly name: string } = {
   ...options.to,
   name: 'to',
-  about: { en: 'write it as an Excel workbook (.xlsx)', zh: '写为 Excel 工作簿（.xlsx）' },
+  about: { en: 'write an Excel workbook (.xlsx)', zh: '写为 Excel 工作簿（.xlsx）' },
 };
 
 /** Defines a command whose implementation is loaded lazily: loading all of them would take longer than many commands run. */

@@ -241,7 +241,7 @@ export const definitions: readonly CommandDefinition[] = [
         {
           ...options.image,
           name: 'image',
-          about: { en: 'only this image; may be repeated', zh: '只推送该镜像；可重复指定' },
+          about: { en: 'push only this image; may be repeated', zh: '只推送该镜像；可重复指定' },
         },
       ],
       json: ['progress', 'pushed'],

@@ -327,7 +327,7 @@ export const caDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'certs extend-ca',
       about: {
-        en: 'give the CAs a later expiry with the same keys, also after they have expired',
+        en: 'extend the validity of the CAs, keeping their keys; works even after they have expired',
         zh: '保留原有密钥，延长 CA 的有效期；CA 已过期时同样适用',
       },
       oneOf: ['file', 'workspace'],
@@ -341,7 +341,7 @@ export const caDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'certs rotate-ca',
       about: {
-        en: 'replace the keys of the CAs, in three phases: trust (default), switch, drop; to go back: switch-back, undo',
+        en: 'rotate the CA keys in three phases: trust (default), switch, drop; to roll back: switch-back, undo',
         zh: '分三个阶段更换 CA 的密钥：trust（默认）、switch、drop；回退：switch-back、undo',
       },
       operand: { name: { en: 'PHASE', zh: '阶段' }, completes: rotationPhases },

@@ -48,7 +48,7 @@ export const options = define({
     value: secretFile,
     completes: 'file',
     about: {
-      en: 'passwords and keys by name, as JSON or YAML, from a file with mode 0600 or an open file descriptor',
+      en: 'a JSON or YAML map of secret names to passwords and keys, from a file with mode 0600 or an open file descriptor',
       zh: '按名称提供密码与密钥（JSON 或 YAML），来自权限 0600 的文件或已打开的描述符',
     },
   },
@@ -158,7 +158,7 @@ export const options = define({
   node: {
     value: { en: 'NODE', zh: '节点' },
     repeated: true,
-    about: { en: 'only on this node; may be repeated', zh: '只针对此节点；可重复指定' },
+    about: { en: 'limit to this node; may be repeated', zh: '只针对此节点；可重复指定' },
   },
   only: {
     value: { en: 'GROUP[,GROUP]', zh: '类别[,类别]' },
@@ -245,7 +245,7 @@ export const options = define({
   },
   unplug: {
     value: { en: 'NODE', zh: '节点' },
-    about: { en: "at the end, wait for you to cut this node's power", zh: '最后等待您切断该节点的电源' },
+    about: { en: 'at the end, wait for you to power off this node', zh: '最后等待您切断该节点的电源' },
   },
   base: {
     value: { en: 'BUNDLE', zh: '离线包' },
@@ -463,7 +463,7 @@ export const options = define({
     value: dir,
     completes: 'directory',
     about: {
-      en: "where downloads are kept for the next build (default: the user's cache directory)",
+      en: "the download cache directory (default: the user's cache directory)",
       zh: '下载内容的保存位置（默认为用户缓存目录）；不会重复下载',
     },
   },

@@ -11,7 +11,7 @@ import { jsonLine } from '../json-lines.ts';
 const messages = {
   en: {
     written: (path: string, size: number) => `${path} (${size} bytes)`,
-    notHealthy: (result: string) => `${result} The report says so on its first page; barque status has the details.`,
+    notHealthy: (result: string) => `${result} This is noted on the report's first page; run barque status for details.`,
     keys: 'It contains private keys: anyone who has them can gain administrator access to the cluster.',
     unencrypted: 'It is not encrypted. To encrypt it, use --new-passphrase FILE.',
     noKeys: 'It contains no private keys (--keys adds them).',

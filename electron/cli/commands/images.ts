@@ -31,8 +31,7 @@ export const imagesPush: Command = async ({ arguments: args, console, signal }) 
   const select = (images: readonly ImagePart[]) => selectImages(images, args.image);
   const request = { bundle: args.bundle, allowUnsigned: args['allow-unsigned'], select, onProgress: progress.update };
   const result = await pushBundleImages(session, request, signal).finally(progress.end);
-  if (result === undefined)
-    throw missingArgumentError('registry.kind: external, in the spec', '配置中的 registry.kind: external');
+  if (result === undefined) throw missingArgumentError('registry.kind: external in the spec', '配置中的 registry.kind: external');
   const { registry, pushed } = result;
   const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
   const destination = `${registryHost(registry)}/${registry.project}`;

@@ -112,7 +112,7 @@ export const bundleApplicationProblems = {
     retry: false,
     en: (p) => ({
       what: 'An operator may use images that are not listed in its manifest or chart',
-      found: `${p.source} has ${list(p.kinds)} with an image field, but no image is set`,
+      found: `${p.source} defines ${list(p.kinds)} with an image field, but no image is set`,
       expected: 'every image that the application needs at runtime',
       remedies: ["Look up the default images in the vendor's documentation", ...addImages.en],
     }),

@@ -22,7 +22,7 @@ export const bundleBuildProblems = {
       what: 'This Kubernetes version is not in Barque’s version catalogue',
       found: p.version,
       expected: `a version no newer than one of ${p.known.join(', ')}`,
-      remedies: ['Choose a listed version', { cli: 'Refresh the catalogue: npm run catalog' }],
+      remedies: ['Choose one of the listed versions', { cli: 'Or, in a source checkout, update the catalogue: npm run catalog' }],
     }),
     zh: (p) => ({
       what: '版本目录中没有该 Kubernetes 版本',

@@ -307,7 +307,7 @@ export const bundleProblems = {
       found: bundled.length > 0 ? `the bundle has ${list(bundled)}` : 'the bundle has no manifests',
       expected: file,
       remedies: [
-        'For a CNI or an add-on, rebuild the bundle with it',
+        'If it belongs to a CNI or an add-on, rebuild the bundle with that component',
         `For a custom manifest, add the file ${file} when building the bundle`,
       ],
     }),

@@ -9,8 +9,8 @@ export const repositoryProblems = {
       what: 'A package repository cannot be trusted',
       found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: {
-        cli: 'current metadata (or rpm packages) signed by a key in --repository-keys, and files with the digests listed there',
-        ui: 'current metadata (or rpm packages) signed by one of the repository’s keys, and files with the digests listed there',
+        cli: 'unexpired metadata (or rpm packages) signed by a key in --repository-keys, and files that match its digests',
+        ui: 'unexpired metadata (or rpm packages) signed by one of the repository’s keys, and files that match its digests',
       },
       remedies: [
         {

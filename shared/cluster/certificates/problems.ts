@@ -10,7 +10,7 @@ export const certificateProblems = {
       found: `a renewal that was started at ${p.begun}`,
       expected:
         'no renewal in progress: a renewal replaces certificates one master at a time, whereas an apply would replace them on all masters at once',
-      remedies: [{ cli: 'Finish it: barque certs renew', ui: 'Resume the renewal on the “Certificates” page' }],
+      remedies: [{ cli: 'Complete the renewal: barque certs renew', ui: 'Resume the renewal on the “Certificates” page' }],
     }),
     zh: (p) => ({
       what: '证书续期尚未完成',

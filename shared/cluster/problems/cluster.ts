@@ -68,7 +68,7 @@ export const clusterProblems = {
   'cluster.split': kind<Evidence>({
     retry: false,
     en: (p) => ({
-      what: 'The masters disagree about which cluster they belong to, or its data was rolled back',
+      what: 'The masters belong to different clusters, or etcd’s data was rolled back',
       found: formatEvidence(p, '; '),
       expected: 'one cluster, with the same etcd members and data on all masters',
       remedies: [

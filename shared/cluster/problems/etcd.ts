@@ -25,7 +25,7 @@ export const etcdProblems = {
   'etcd.nospace': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'etcd is full and refuses writes; its data is intact',
+      what: 'etcd is full and rejects writes; its data is intact',
       found: 'a NOSPACE alarm: a database has reached its quota',
       expected: 'no alarm',
       remedies: [defragment.en, freeSpace.en],
@@ -79,7 +79,7 @@ export const etcdProblems = {
       what: 'etcd’s data still fills its quota, so it cannot accept writes',
       found: formatBinarySize(p.size),
       expected: `less than the quota of ${formatBinarySize(p.quota)}, with room for new writes`,
-      remedies: ['Raise `etcd: { quota: … }` and apply', 'Or delete objects, which etcd still allows, and defragment again'],
+      remedies: ['Raise `etcd: { quota: … }` and apply', 'Or delete objects (etcd still allows deletes), and defragment again'],
     }),
     zh: (p) => ({
       what: 'etcd 的数据仍占满配额，无法接受写入',
@@ -128,7 +128,7 @@ export const etcdProblems = {
     en: (p) => ({
       what: 'Not enough disk space to defragment etcd',
       found: `${formatSize(p.free)} free for ${p.path}`,
-      expected: `${formatSize(p.needed)}, for a copy of the data in use`,
+      expected: `${formatSize(p.needed)}, for a temporary copy of the database`,
       remedies: ['Free up space on that file system'],
     }),
     zh: (p) => ({

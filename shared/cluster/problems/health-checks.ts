@@ -28,8 +28,8 @@ export const healthCheckProblems = {
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
         {
-          cli: 'Check the hosts named above (barque status)',
-          ui: 'Check the hosts named above on the “Nodes” page',
+          cli: 'Check the hosts listed above (barque status)',
+          ui: 'Check the hosts listed above on the “Nodes” page',
         },
         { cli: 'Then run barque verify again; nothing was rolled back', ui: 'Then retry; completed steps are not repeated' },
         raiseTimeoutsRemedy.en,

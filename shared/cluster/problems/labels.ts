@@ -115,7 +115,7 @@ const componentLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, stri
     dns: 'DNS',
   },
   zh: {
-    quorum: 'etcd 法定人数',
+    quorum: 'etcd 多数派',
     endpoint: 'API 地址',
     'api-server': 'API server',
     scheduler: '调度器',

@@ -64,12 +64,12 @@ export const membershipProblems = {
   'cluster.left-before': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The host was removed from this cluster while powered off',
+      what: 'The host was removed from this cluster while it was powered off, and was never cleaned up',
       found: list(p.paths),
       expected: 'a host that has been reset',
       remedies: [
         {
-          cli: 'Clean it, then apply again: barque reset --node NAME -f SPEC',
+          cli: 'Reset the host, then apply again: barque reset --node NAME -f SPEC',
           ui: 'Clean the host (“Clean …” on the “Review changes” page), then deploy again',
         },
       ],
@@ -91,7 +91,7 @@ export const membershipProblems = {
     en: (p) => ({
       what: 'Masters cannot be added until the initial deployment is complete',
       found: `${p.node} is a new master`,
-      expected: 'the same masters as at the start, until the deployment is finished',
+      expected: 'no change to the list of masters until the deployment is complete',
       remedies: [`Remove ${p.node} from the spec, finish the deployment, then add it again and apply`],
     }),
     zh: (p) => ({
@@ -167,7 +167,7 @@ export const membershipProblems = {
     retry: false,
     en: () => ({
       what: 'Barque’s cluster state file on this master cannot be read',
-      found: '/var/lib/barque/cluster-record.json is damaged, or was written by a newer Barque',
+      found: '/var/lib/barque/cluster-record.json is corrupt, or was written by a newer version of Barque',
       expected: 'a readable state file, to check that this workspace is up to date',
       remedies: [
         'If another administrator uses a newer version of Barque, use that version too',

@@ -88,7 +88,7 @@ export const clusterHealthProblems = {
     (p) => [
       'Several hosts hold the VIP (split brain)',
       `${list(p.holders)} have ${p.address}.`,
-      'Connections to the API break whenever clients learn the other host’s MAC address.',
+      'Connections to the API break whenever the VIP switches to the other host’s MAC address.',
       'Allow VRRP (IP protocol 112) between these hosts',
     ],
     (p) => [
@@ -212,7 +212,7 @@ export const clusterHealthProblems = {
   'health.dns-one-node': finding<{ replicas: number }>(
     (p) => [
       'CoreDNS runs on only one node',
-      `${p.replicas} of its pods ${p.replicas === 1 ? 'is' : 'are'} Ready, on this node.`,
+      `${p.replicas} of its pods ${p.replicas === 1 ? 'is' : 'are'} Ready, all on this node.`,
       'If the node fails, pods cannot resolve names for about six minutes.',
       p.replicas > 1 ? repairRemedy.en : 'Run two replicas: `kubectl -n kube-system scale deployment coredns --replicas=2`',
     ],
@@ -255,7 +255,7 @@ export const clusterHealthProblems = {
   'health.single-point': finding<{ lacks: readonly string[] }>(
     ({ lacks: missing }) => [
       'The cluster would not survive the loss of this master',
-      `Without it there is no ${formatMissingComponents(missing, 'en')}.`,
+      `Without it, the cluster would have no ${formatMissingComponents(missing, 'en')}.`,
       'A power failure or reboot of this host would cause an outage.',
       'Fix the other reported problems before doing maintenance on this master',
     ],

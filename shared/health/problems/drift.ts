@@ -142,7 +142,7 @@ export const driftProblems = {
     (p) => [
       'The repair skips this host for now',
       `These problems were reported for it: ${list(p.reasons)}.`,
-      'In this state, the kubelet would fail to restart.',
+      'The kubelet would fail to restart until they are fixed.',
       'Fix these problems, then run the repair again',
     ],
     (p) => [
@@ -170,7 +170,7 @@ export const driftProblems = {
     ({ what: skippedItems, version }) => [
       'Part of the repair requires the bundle',
       list(skippedItems),
-      'These items are skipped without it.',
+      'Without the bundle, these items are skipped.',
       {
         cli: `Run the repair again with the bundle for Kubernetes ${version}: \`barque repair -b BUNDLE\``,
         ui: `Select the bundle for Kubernetes ${version} in the settings, then run the repair again`,

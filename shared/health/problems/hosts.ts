@@ -40,7 +40,7 @@ export const hostHealthProblems = {
   ),
   'health.login-refused': finding<{ reason: 'login' | 'host-key' }>(
     (p) => [
-      p.reason === 'login' ? 'Barque cannot log in to the host as root' : 'The SSH host key is not the trusted one',
+      p.reason === 'login' ? 'Barque cannot log in to the host as root' : 'The SSH host key does not match the trusted one',
       'The host is reachable, and may be healthy.',
       'Barque cannot check or manage it.',
       p.reason === 'login'
@@ -189,7 +189,7 @@ export const hostHealthProblems = {
     (p) => [
       'A file system with the cluster’s data is read-only',
       p.path,
-      'No container starts, and etcd cannot write.',
+      'Containers cannot start, and etcd cannot write.',
       'Look for disk errors with `dmesg`, check the file system, and mount it read-write',
     ],
     (p) => [
@@ -333,7 +333,7 @@ export const hostHealthProblems = {
     (p) => [
       'A certificate has expired',
       `${p.path} was valid until ${p.until}.`,
-      'New connections that use it are refused.',
+      'New connections that use it are rejected.',
       repairRemedy.en,
     ],
     (p) => ['证书已过期', `${p.path} 的有效期至 ${p.until}。`, '使用该证书的新连接会被拒绝。', repairRemedy.zh],
@@ -342,7 +342,7 @@ export const hostHealthProblems = {
     (p) => [
       p.count === 1 ? 'A certificate expires soon' : `${p.count} certificates expire soon`,
       `${p.path} is valid until ${p.until}.`,
-      'After that, new connections that use it are refused.',
+      'After that, new connections that use it are rejected.',
       { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the “Certificates” page' },
     ],
     (p) => [
@@ -356,7 +356,7 @@ export const hostHealthProblems = {
     (p) => [
       'A CA certificate has expired or expires soon',
       `${p.path} is valid until ${p.until}.`,
-      'After that, every certificate that it signed is refused.',
+      'After that, all certificates signed by this CA are rejected.',
       { cli: 'Run `barque certs extend-ca`', ui: 'Extend the CAs on the “Certificates” page' },
     ],
     (p) => [
@@ -401,7 +401,7 @@ export const hostHealthProblems = {
     (p) => [
       'Kubernetes has no Node object for this host',
       `The node ${p.node} was deleted, or its kubelet has not registered it.`,
-      'No pod is scheduled on it.',
+      'No pods can be scheduled on it.',
       {
         cli: 'Remove the node with `barque node remove`, then add it again',
         ui: 'Remove the node on the “Nodes” page, then add it again',

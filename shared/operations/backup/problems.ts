@@ -53,7 +53,7 @@ export const backupProblems = {
     en: (p) => ({
       what: 'The latest scheduled backup is overdue',
       found: `${p.name}, taken ${p.hours < 48 ? `${p.hours} hours` : `${Math.floor(p.hours / 24)} days`} ago`,
-      expected: `one every ${p.interval} h`,
+      expected: `one backup every ${p.interval} h`,
       remedies: [
         { cli: 'Take a backup now: barque backup', ui: 'Take a backup now' },
         'Check `backup.interval`, and `journalctl -u barque-backup` on the masters',
@@ -157,7 +157,7 @@ export const backupProblems = {
     en: (p) => ({
       what: 'The backup before this operation is skipped, as requested',
       found: p.latest === '' ? 'the workspace has no backups' : `the latest backup in the workspace is ${p.latest}`,
-      expected: 'a backup of the current data',
+      expected: 'a current backup',
       remedies: ['Continue only if you can afford to lose changes made since the last backup'],
     }),
     zh: (p) => ({
@@ -171,13 +171,13 @@ export const backupProblems = {
     retry: true,
     en: (p) => ({
       what: 'The backup was saved, but its test restore has not succeeded',
-      found: `${p.name} has valid checksums, but no test etcd has been started from it`,
+      found: `${p.name} has valid checksums, but has not been restored into a test etcd`,
       expected: 'a backup that has passed a test restore',
       remedies: [
         'Free up disk space and memory on the master, and back up again',
         {
           cli: 'To continue an operation without a tested backup: barque resume --skip-backup',
-          ui: 'To continue an operation without a tested backup, skip the test',
+          ui: 'To continue an operation without a tested backup, skip the test restore step',
         },
       ],
     }),

@@ -43,11 +43,11 @@ export const drillProblems = {
     en: (p) => ({
       what: 'Not highly available: etcd loses quorum if any master fails',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
-      expected: 'three or more; no fault was injected',
+      expected: 'at least three masters; no fault was injected',
       remedies: ['Add masters'],
     }),
     zh: (p) => ({
-      what: '不具备高可用：任一 master 故障都会使 etcd 失去法定人数',
+      what: '不具备高可用：任一 master 故障都会使 etcd 失去多数派',
       found: `${p.masters} 台 master`,
       expected: '至少三台；未注入任何故障',
       remedies: ['请添加 master'],
@@ -139,7 +139,7 @@ export const drillProblems = {
     retry: false,
     en: () => ({
       what: 'The host cannot be safely isolated from the network',
-      found: 'existing IPsec policies, or no ip xfrm',
+      found: 'the host already has IPsec policies, or does not support ip xfrm',
       expected: 'no output from `ip xfrm policy list`',
       remedies: ['Deselect the network faults, and use the reboot or unplug fault instead'],
     }),
@@ -185,7 +185,7 @@ export const drillProblems = {
     en: (p) => ({
       what: `The fault was not injected: ${faultName(p.fault, 'en')}`,
       found: 'the process was not found, the command failed, or the host stayed up',
-      expected: 'a fault that takes effect',
+      expected: 'the fault to take effect',
       remedies: ["Check the cluster's status, and start the drill again"],
     }),
     zh: (p) => ({

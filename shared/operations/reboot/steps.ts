@@ -1,6 +1,6 @@
 import type { StepKind } from '../../plan/step-kind.ts';
 
-export const runCommand: StepKind = { title: 'run-command', label: { en: 'run your command', zh: '执行指定的命令' } };
+export const runCommand: StepKind = { title: 'run-command', label: { en: 'run the custom command', zh: '执行指定的命令' } };
 
 export const prepareReboot: StepKind = {
   title: 'prepare-reboot',

@@ -67,7 +67,7 @@ export const removeNodeProblems = {
     en: () => ({
       what: 'The host is not lost: it is reachable and still has the cluster’s files',
       found: 'a reachable host with cluster files',
-      expected: 'a permanently lost or newly installed host',
+      expected: 'a host that is permanently lost or freshly installed',
       remedies: [
         {
           cli: 'To remove the node: barque node remove without --gone. This drains the node and cleans its host',
@@ -108,7 +108,7 @@ export const removeNodeProblems = {
   'leave.comes-back': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The host will not be cleaned. If it ever starts again, its services will try to join the cluster',
+      what: 'The host will not be cleaned up. If it ever boots again, its services will try to rejoin the cluster',
       found: 'a host that cannot be reached',
       expected: 'a host that stays off',
       remedies: [
@@ -166,7 +166,7 @@ export const removeNodeProblems = {
     en: (p) => ({
       what: 'The cluster would lose its control plane',
       found: `${p.left} of ${p.masters} masters would remain healthy`,
-      expected: 'at least one, and always a quorum of etcd members',
+      expected: 'at least one healthy master, and etcd quorum at all times',
       remedies: [
         'Remove one master at a time, with all others healthy',
         'Recover the missing masters, or add a master first',

@@ -6,7 +6,7 @@ export const resetProblems = {
     retry: false,
     en: () => ({
       what: 'The host is part of a cluster',
-      found: 'a node of the cluster',
+      found: 'the host is a node of this cluster',
       expected: 'a host that is no longer a cluster member',
       remedies: [
         {
@@ -104,8 +104,8 @@ export const resetProblems = {
   'clean.keeps-backups': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The scheduled backups stay on the host',
-      found: `they are moved to ${p.path}`,
+      what: 'The scheduled backups are kept on the host',
+      found: `they will be moved to ${p.path}`,
       expected: 'etcd snapshots, which are unencrypted and contain the cluster’s Secrets',
       remedies: ['Copy them to a safe place or delete them before the host is reused'],
     }),

@@ -139,7 +139,7 @@ export const restoreProblems = {
       expected: 'The hosts are reachable, and the bundle and the backup are intact',
       remedies: [
         'After an interruption, run the same command again',
-        'Afterwards set kubernetes.version in your own copy of the spec',
+        'Afterwards, update kubernetes.version in your own copy of the spec',
       ],
     }),
     zh: (p) => ({
@@ -153,11 +153,11 @@ export const restoreProblems = {
     retry: false,
     isNotice: true,
     en: ({ backup: backupVersion, runs: runningVersion }) => ({
-      what: 'A restore reverts data, not an upgrade',
+      what: 'A restore reverts the cluster’s data, but does not undo the upgrade',
       found: `The backup is from Kubernetes ${backupVersion}, and the control plane stays at ${runningVersion}`,
-      expected: 'kube-proxy, CoreDNS and the add-ons return to the versions in the backup',
+      expected: 'kube-proxy, CoreDNS and the add-ons revert to the versions in the backup',
       remedies: [
-        'Afterwards run the upgrade again with its bundle: it skips finished steps',
+        'Afterwards, rerun the upgrade with the same bundle: completed steps are skipped',
         {
           cli: 'To roll back to an earlier minor version instead, add -b with its bundle',
           ui: 'To roll back to an earlier minor version instead, see “Upgrade” in the handbook',
@@ -288,8 +288,8 @@ export const restoreProblems = {
     isNotice: true,
     en: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
       what: {
-        cli: `Everything in Kubernetes returns to its state at ${backupTime}`,
-        ui: 'Everything in Kubernetes returns to its state in the backup',
+        cli: `All Kubernetes objects revert to their state at ${backupTime}`,
+        ui: 'All Kubernetes objects revert to their state in the backup',
       },
       found:
         'Objects created or changed since then are lost, pods started since then are stopped, and deleted objects come back. Data in volumes is not changed' +

@@ -26,7 +26,7 @@ export function buildUpgradeNotes(
   return [
     ...formatVersions('Kubernetes', [from, ...kubernetes]),
     ...(etcdFrom === undefined ? [] : formatVersions('etcd', [etcdFrom, ...etcd])),
-    { en: `Nodes to drain, each once: ${drainCount}`, zh: `需要排空的节点（每个一次）：${drainCount} 个` },
+    { en: `Nodes to drain (once each): ${drainCount}`, zh: `需要排空的节点（每个一次）：${drainCount} 个` },
     ...(isIrreversible && node !== undefined && version !== undefined
       ? [
           {
@@ -44,7 +44,7 @@ export function upgradeDurationNote(steps: readonly StepDraft[]): LocalizedText 
     criticalPathMs(steps.map((draft) => ({ ...step(draft, 0), ms: draft.kind.typicalMs ?? 0 }))) / 60_000,
   );
   return {
-    en: `Expected time: about ${minutes} min, plus the time to evict your pods`,
+    en: `Estimated time: about ${minutes} min, plus the time to evict your pods`,
     zh: `预计用时：约 ${minutes} 分钟，另加业务 Pod 迁移的时间`,
   };
 }

@@ -184,7 +184,7 @@ export const identityProblems = {
   'check.practice': kind<{ bundle: 'practice' | 'real' }>({
     retry: false,
     en: (p) => ({
-      what: 'Practice bundles and practice hosts cannot be mixed with real ones',
+      what: 'Practice bundles and simulated hosts cannot be mixed with real ones',
       found: p.bundle === 'practice' ? 'a practice bundle on a real host' : 'a real bundle on a simulated host',
       expected: 'practice bundles only on simulated hosts, and real bundles only on real hosts',
       remedies:

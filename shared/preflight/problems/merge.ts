@@ -48,7 +48,7 @@ const types = {
 };
 
 /**
- * Problems with the spec's `merge`: overrides of the kubeadm and containerd configuration, which the texts call "site settings".
+ * Problems with the spec's `merge`: overrides of the kubeadm and containerd configuration.
  * `instead` is a suggested name or path; empty if there is none.
  */
 export const mergeSettingProblems = {
@@ -67,7 +67,7 @@ export const mergeSettingProblems = {
       ],
     }),
     zh: (p) => ({
-      what: '站点设置覆盖了由 Barque 管理的内容',
+      what: 'merge 中的设置与 Barque 管理的设置冲突',
       found: p.path,
       expected: 'Barque 自己的取值：离线包、证书和之后的操作都依赖于它',
       remedies: [
@@ -149,7 +149,7 @@ export const mergeSettingProblems = {
       remedies: [`Correct \`${p.path}\`: the component cannot parse it`, ...alreadyDeployedNote.en(p)],
     }),
     zh: (p) => ({
-      what: '站点设置的取值类型错误',
+      what: 'merge 中的设置的取值类型错误',
       found: p.path,
       expected: types.zh[p.type],
       remedies: [`更正 \`${p.path}\`：组件无法读取它`, ...alreadyDeployedNote.zh(p)],
@@ -205,7 +205,7 @@ export const mergeSettingProblems = {
       remedies: [`Move them to \`${p.instead}\``],
     }),
     zh: (p) => ({
-      what: '站点设置写在了另一种配置的键下',
+      what: 'merge 中的设置写在了另一种配置的键下',
       found: `${p.path} 中是 ${p.kind}`,
       expected: '每种配置写在各自的键下：kubeadm 会忽略其他配置的字段',
       remedies: [`将其移到 \`${p.instead}\``],
@@ -233,7 +233,7 @@ export const mergeSettingProblems = {
   'check.merge-eviction': kind<{ path: string; defaults: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Setting one hard eviction threshold turns the others off',
+      what: 'Setting one hard eviction threshold disables the defaults of the others',
       found: `${p.path} lacks ${list(p.defaults)}`,
       expected: 'all thresholds: without them the kubelet evicts no pod when a disk or the memory fills up',
       remedies: [
@@ -295,7 +295,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'A flag refers to a file that is not mounted in the component’s pod',
       found: p.path,
-      expected: 'a volume with the file. Otherwise the component fails to start (input file) or loses the file (output file)',
+      expected: 'a volume that contains the file; otherwise the component cannot read it, or loses what it writes to it',
       remedies: [`Mount its directory in \`${p.volumes}\`, and put the file on every master`],
     }),
     zh: (p) => ({

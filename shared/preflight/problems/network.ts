@@ -31,7 +31,7 @@ export const networkProblems = {
       what: "The nodes' NICs have different MTUs",
       found: p.sizes.join('; '),
       expected: 'the same MTU on all nodes; otherwise large packets may be dropped between nodes',
-      remedies: ['Set the same MTU on all nodes, one that the switches between them support'],
+      remedies: ['Set the same MTU on all nodes, and make sure that the switches between them support it'],
     }),
     zh: (p) => ({
       what: '各节点网卡的 MTU 不一致',
@@ -85,7 +85,7 @@ export const networkProblems = {
       expected: 'an unused address',
       remedies: [
         'Choose another address for the endpoint (`endpoint.address`)',
-        'Or free the address: find the device by its MAC',
+        'Or release the address on the device that uses it (identify it by its MAC address)',
       ],
     }),
     zh: (p) => ({
@@ -214,7 +214,7 @@ export const networkProblems = {
   'check.iptables-mixed': kind<{ used: string; other: string; drops: number }>({
     retry: true,
     en: ({ used: activeBackend, other: inactiveBackend, drops: dropRuleCount }) => ({
-      what: 'Packets are dropped by rules that iptables does not show',
+      what: 'Packets are dropped by rules in the inactive iptables backend, which `iptables` does not show',
       found: `iptables uses ${activeBackend}; DROP rules or policies in ${inactiveBackend}: ${dropRuleCount}`,
       expected: 'rules in one backend: the kernel applies both, so a DROP in either takes effect',
       remedies: [`Read them with \`iptables-${inactiveBackend}-save\`, then move or remove them`],
@@ -279,7 +279,7 @@ export const networkProblems = {
       found: list(p.systemd),
       expected: 'direct connections from the kubelet, containerd and etcd to the cluster',
       remedies: [
-        'Remove the proxy from DefaultEnvironment= in /etc/systemd/system.conf and system.conf.d, and with `systemctl unset-environment`',
+        'Remove the proxy from DefaultEnvironment= in /etc/systemd/system.conf and system.conf.d, and unset it with `systemctl unset-environment`',
         `Or make sure that NO_PROXY there covers all nodes and ${p.noProxy}`,
       ],
     }),

@@ -107,7 +107,7 @@ export const podNetworkProblems = {
     en: (p) => ({
       what: 'If this VMware site uses NSX, pods on different nodes may not reach each other',
       found: 'VMware virtual machines, and VXLAN on UDP 8472, which NSX may drop',
-      expected: 'another port, or no NSX',
+      expected: 'a different VXLAN port, unless the site does not use NSX',
       remedies: [
         p.network === 'manifest'
           ? 'Set another VXLAN port in the manifest, such as 4790, and list it in `network.plugin.ports`'

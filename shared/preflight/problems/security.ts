@@ -88,8 +88,11 @@ export const securityProblems = {
   'check.pod-security': kind<{ namespaces: readonly string[] }>({
     retry: true,
     en: ({ namespaces }) => ({
-      what: 'With strict hardening, privileged pods could not be recreated',
-      found: namespaces.length === 0 ? 'the cluster could not be queried for such pods' : `such pods in ${namespaces.join(', ')}`,
+      what: 'With strict hardening, privileged pods would be rejected when they are recreated',
+      found:
+        namespaces.length === 0
+          ? 'the cluster could not be queried for privileged pods'
+          : `privileged pods in ${namespaces.join(', ')}`,
       expected: 'pods that meet the baseline Pod Security Standard, or namespaces with their own enforce label',
       remedies: [
         'Add the label pod-security.kubernetes.io/enforce=privileged to namespaces whose pods need it',

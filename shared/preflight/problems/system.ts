@@ -51,7 +51,7 @@ export const systemProblems = {
     en: (p) => ({
       what: 'The built-in registry on the masters supports only one architecture',
       found: `hosts with ${list(p.arches)}`,
-      expected: 'one architecture, or another registry',
+      expected: 'a single architecture, or a different registry',
       remedies: ['Use your own registry, or none (`registry`): without one, Barque imports the images on each node'],
     }),
     zh: (p) => ({
@@ -96,7 +96,7 @@ export const systemProblems = {
     en: (p) => ({
       what: 'SELinux is enforcing',
       found: p.mode,
-      expected: 'permissive, or a policy that allows containerd and the kubelet to run from /opt/barque',
+      expected: 'permissive mode, or a policy that allows containerd and the kubelet to run from /opt/barque',
       remedies: [
         'If the site allows it, set it to permissive (`selinux`)',
         "Or continue: files are labelled according to the host's policy, but this setup is untested",
@@ -162,7 +162,7 @@ export const systemProblems = {
       what: 'Support for this operating system is experimental',
       found: p.os,
       expected: 'Debian 12 or 13, on which Barque is tested',
-      remedies: ['Deploy to a few spare hosts with the same system first'],
+      remedies: ['Test a deployment on a few spare hosts with the same OS first'],
     }),
     zh: (p) => ({
       what: '对该操作系统的支持是实验性的',
@@ -182,7 +182,7 @@ export const systemProblems = {
       expected: `kernel ${p.needs} or later`,
       remedies: [
         'Install a newer kernel on the host',
-        ...(hasOtherMinor(p) ? [`Or use the newest Kubernetes that all hosts support: ${p.newest}`] : []),
+        ...(hasOtherMinor(p) ? [`Or use the newest Kubernetes version that all hosts support: ${p.newest}`] : []),
         ...(kubeadmOnlyWarns(p) ? ['Or continue: kubeadm only warns'] : []),
       ],
     }),

@@ -59,7 +59,10 @@ export function buildClusterSteps({
         },
       ],
       check: { on: [first], lines: ['kubectl get nodes'] },
-      expected: { en: 'All masters. They are NotReady until step 12.', zh: '列出所有 master；完成第 12 步前状态为 NotReady。' },
+      expected: {
+        en: 'All masters are listed. They are NotReady until step 12.',
+        zh: '列出所有 master；完成第 12 步前状态为 NotReady。',
+      },
     },
     {
       title: { en: 'Pod network (Flannel)', zh: 'Pod 网络（Flannel）' },
@@ -70,7 +73,7 @@ export function buildClusterSteps({
       work: [{ on: [first], lines: installFlannel(spec.network.podSubnet) }],
       check: { on: [first], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'] },
       expected: {
-        en: 'All masters are Ready, and all pods run soon after.',
+        en: 'All masters are Ready, and soon afterwards all pods are Running.',
         zh: '所有 master 均为 Ready，随后所有 Pod 均为 Running。',
       },
     },
@@ -92,7 +95,7 @@ export function buildClusterSteps({
         },
       ],
       check: { on: [first], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide'] },
-      expected: { en: 'All pods run again within a minute.', zh: '一分钟内所有 Pod 恢复为 Running。' },
+      expected: { en: 'All pods are Running again within a minute.', zh: '一分钟内所有 Pod 恢复为 Running。' },
     },
     {
       title: { en: 'Workers', zh: 'worker 加入集群' },

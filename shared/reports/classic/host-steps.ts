@@ -74,7 +74,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         },
       ],
       check: { on: nodes, lines: ['cat /sys/fs/selinux/enforce || true'] },
-      expected: { en: '0, or a file-not-found error.', zh: '输出 0，或提示文件不存在。' },
+      expected: { en: 'The output is 0, or a file-not-found error.', zh: '输出 0，或提示文件不存在。' },
     },
     {
       title: { en: 'Kernel settings and swap', zh: '内核参数与 swap' },
@@ -149,7 +149,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         lines: ['docker --version', 'kubelet --version', 'kubeadm version -o short', 'kubectl version --client --short'],
       },
       expected: {
-        en: `Docker ${docker}, and v${kubernetes} three times.`,
+        en: `Docker ${docker}, and v${kubernetes} for each of the other three.`,
         zh: `Docker ${docker}，其余三项均为 v${kubernetes}。`,
       },
     },
@@ -177,7 +177,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         on: masters,
         lines: [`openssl verify -CAfile ${ca} ${[server, peer, client].map(({ certificate }) => certificate).join(' ')}`],
       },
-      expected: { en: 'OK three times.', zh: '三项均为 OK。' },
+      expected: { en: 'OK for all three.', zh: '三项均为 OK。' },
     },
     {
       title: { en: 'SSH between the nodes', zh: '节点间 SSH 互信' },

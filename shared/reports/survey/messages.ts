@@ -50,8 +50,8 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     checkedAt: 'Checked at (UTC)',
     hosts: 'Hosts',
     hostsChecked: (checked, total) => `${checked} of ${total} were checked`,
-    kubernetes: 'Newest Kubernetes that all hosts support',
-    noVersion: 'no known version',
+    kubernetes: 'Newest Kubernetes version that all hosts support',
+    noVersion: 'none of the known versions',
     whyNot: (minor) => `Why ${minor} is not supported`,
     describeBlocker: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'

@@ -8,8 +8,8 @@ export const assumptions = {
     en: 'a “control node” listed besides the masters: assumed to be a master; remove it if it is the deployment machine',
     zh: '与 master 并列的“控制节点”：按 master 处理；如果它是部署机，请删除',
   },
-  name: { en: 'no name in the list: named by Barque', zh: '清单中未写名称：由 Barque 命名' },
-  numbered: { en: 'one name for several addresses: numbered by Barque', zh: '多个地址共用一个名称：由 Barque 编号' },
+  name: { en: 'no name in the list: Barque generated one', zh: '清单中未写名称：由 Barque 命名' },
+  numbered: { en: 'one name for several addresses: Barque numbered the nodes', zh: '多个地址共用一个名称：由 Barque 编号' },
   renamed: { en: 'name changed to lower case, and “_” to “-”', zh: '名称已改为小写，“_”已改为“-”' },
 } as const satisfies Record<string, LocalizedText>;
 export type Assumption = keyof typeof assumptions;

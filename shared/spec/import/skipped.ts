@@ -3,7 +3,7 @@ import type { ProblemCode } from '../../problems/problem.ts';
 
 /** The reasons why an item of a node list (an inventory, a spreadsheet, ...) was skipped or changed on import. */
 export const reasons = {
-  unused: { en: 'not read by the import', zh: '未读取' },
+  unused: { en: 'not read by the importer', zh: '未读取' },
   unsupported: { en: 'Barque does not support this value, so the default is used', zh: 'Barque 不支持该取值：使用默认值' },
   inactive: { en: 'belongs to a disabled feature', zh: '所属功能未被选用' },
   'other-cni': {
@@ -24,7 +24,7 @@ export const reasons = {
     en: 'refers to a separate file: paste its contents as the private key',
     zh: '私钥在单独的文件中：请将其内容填入登录私钥',
   },
-  'other-value': { en: 'conflicts with another setting, which was used', zh: '已采用另一项内容不同的设置' },
+  'other-value': { en: 'conflicts with another setting, which takes precedence', zh: '已采用另一项内容不同的设置' },
   'other-login': { en: 'the SSH private key is used instead', zh: '已采用私钥登录' },
   root: { en: 'not needed: the login user is root', zh: '无需使用：登录用户已是 root' },
   'other-group': { en: 'set for a group unrelated to the cluster', zh: '属于与集群无关的分组' },
@@ -41,7 +41,7 @@ export const reasons = {
   deployer: { en: 'the deployment machine, not a node', zh: '部署机，不是节点' },
   'jump-host': { en: 'named like a bastion, so not a node', zh: '名称表明是堡垒机，不是节点' },
   storage: { en: 'a storage server, not a node', zh: '存储服务器，不是节点' },
-  bastion: { en: 'another bastion is used', zh: '已采用另一台堡垒机' },
+  bastion: { en: 'a different bastion is already in use', zh: '已采用另一台堡垒机' },
   direct: {
     en: 'listed with a direct connection, but Barque reaches all nodes through the bastion',
     zh: '清单中不经过堡垒机；Barque 通过它连接所有节点',

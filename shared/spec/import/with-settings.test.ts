@@ -71,7 +71,7 @@ test.each([
 });
 
 test('describes an unknown setting as not read, rather than as unsupported', () => {
-  expect(reasons.unused).toEqual({ en: 'not read by the import', zh: '未读取' });
+  expect(reasons.unused).toEqual({ en: 'not read by the importer', zh: '未读取' });
 });
 
 test.each([

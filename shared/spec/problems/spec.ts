@@ -82,7 +82,7 @@ export const specProblems = {
       remedies: [
         p.kind === 'fence'
           ? 'Remove the code fence and any text outside it'
-          : 'Type the line again with the input method off, and save the file as UTF-8',
+          : 'Retype the line with the input method (IME) off, and save the file as UTF-8',
       ],
     }),
     zh: (p) => ({

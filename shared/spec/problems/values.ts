@@ -3,7 +3,7 @@ import { fileKinds, type FileKind } from '../../problems/file-kinds.ts';
 
 const unusableDirectoryReasons = {
   volatile: {
-    en: 'is emptied at the next boot, or earlier',
+    en: 'is cleared on reboot or earlier',
     zh: '最迟在主机下次启动时清空',
   },
   system: { en: 'belongs to the operating system', zh: '属于操作系统' },
@@ -140,7 +140,7 @@ export const specValueProblems = {
       remedies: [`Remove ${p.path}, and change ${list(p.settings.map((one) => `\`${one}\``))} instead`],
     }),
     zh: (p) => ({
-      what: '站点设置与配置相矛盾',
+      what: 'merge 中的设置与配置的其他字段冲突',
       found: `${p.path} 与 ${list(p.settings, '、')} 不一致`,
       expected: '每项内容只写一次：集群的其他部分以配置自身的设置为准',
       remedies: [

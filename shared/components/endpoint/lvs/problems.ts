@@ -93,8 +93,8 @@ export const lvsProblems = {
     en: () => ({
       what: 'A practice cluster cannot use LVS',
       found: 'LVS directors, which practice mode does not simulate',
-      expected: 'another kind of endpoint',
-      remedies: ['Choose another one (`endpoint.kind`)'],
+      expected: 'an endpoint kind other than lvs',
+      remedies: ['Choose another endpoint kind (`endpoint.kind`)'],
     }),
     zh: () => ({
       what: '演练集群无法使用 LVS',
@@ -123,7 +123,7 @@ export const lvsProblems = {
     retry: false,
     en: (p) => ({
       what: 'This LVS director will be removed without being cleaned up',
-      found: 'it is unreachable; if it comes back, it can take the VIP with an outdated list of masters',
+      found: 'it is unreachable; if it comes back, it may claim the VIP with an outdated list of masters',
       expected: 'a host that stays off, or no longer runs LVS',
       remedies: [`When it is back, run on it: systemctl disable --now ${p.unit}`],
     }),

@@ -53,7 +53,7 @@ export const cluster = registry({
     kind: z.literal('cluster'),
     port: setting(port.default(5000), { about: { en: 'the registry’s port on every master', zh: '在各 master 上的端口' } }),
   }),
-  name: { en: 'On the masters', zh: '部署在 master 上' },
+  name: { en: 'Built in, on the masters', zh: '部署在 master 上' },
   about: {
     en: 'Each master serves all of the bundle’s images, read-only, with a certificate from the cluster’s CA. Nodes try this registry first for every image pull, and fail over to another master if one is down.',
     zh: '每台 master 以只读方式提供离线包中的全部镜像，使用集群签发的证书。节点拉取镜像时优先访问；某台 master 故障时改用其他 master。',

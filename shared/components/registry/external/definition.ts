@@ -15,7 +15,7 @@ const schema = z.strictObject({
   port: setting(port.default(443), { about: { en: 'the registry’s port', zh: '镜像仓库的端口' } }),
   project: setting(repositoryPath, {
     about: {
-      en: 'the path prefix of image names: with `k8s`, `registry.k8s.io/pause` is `k8s/pause`',
+      en: 'the repository prefix for images: with `k8s`, `registry.k8s.io/pause` is stored as `k8s/pause`',
       zh: '镜像名称之前的路径：设为 `k8s` 时，`registry.k8s.io/pause` 对应 `k8s/pause`',
     },
   }),

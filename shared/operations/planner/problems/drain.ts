@@ -64,7 +64,9 @@ export const drainProblems = {
       what: 'No other node has these images. Evicted pods can start elsewhere only if they can pull them',
       found: truncatedList(p.images, ', '),
       expected: 'images that are in a registry, or on every worker',
-      remedies: [`Without a registry, copy them to the other workers first: \`${ctr} export\` here, \`${ctr} import\` there`],
+      remedies: [
+        `Without a registry, copy them to the other workers first: \`${ctr} export\` on this node, \`${ctr} import\` on the others`,
+      ],
     }),
     zh: (p) => ({
       what: '其他节点上没有这些镜像，被驱逐的 Pod 只有在能拉取镜像时才能启动',

@@ -8,7 +8,7 @@ export const maintenanceProblems = {
     retry: false,
     en: (p) => ({
       what: 'The node was cordoned outside Barque',
-      found: 'an unschedulable node without Barque’s label',
+      found: 'the node is unschedulable, but lacks the label that Barque sets when it cordons',
       expected: 'a node that Barque has cordoned',
       remedies: [`Find out why it was cordoned. To make it schedulable: kubectl uncordon ${p.hostname}`],
     }),
@@ -117,7 +117,7 @@ export const maintenanceProblems = {
     en: (p) => ({
       what: 'The API is unavailable while a master restarts',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
-      expected: 'three or more, for a rolling update without an outage',
+      expected: 'at least three masters, for a rolling update without an outage',
       remedies: ['Schedule a maintenance window. Pods on other nodes keep running'],
     }),
     zh: (p) => ({
