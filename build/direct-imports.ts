@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Plugin } from 'esbuild';
+import { withLazyProblemTexts } from './lazy-problem-texts.ts';
 
 const mantine = resolve('node_modules/@mantine/core/esm/index.mjs');
 
@@ -45,7 +46,7 @@ export const directImports: Plugin = {
     });
     build.onLoad({ filter: /\.tsx?$/ }, async ({ path }) => ({
       loader: path.endsWith('x') ? 'tsx' : 'ts',
-      contents: withoutReference(path, withoutCommands(path, await readFile(path, 'utf8')))
+      contents: withoutReference(path, withoutCommands(path, withLazyProblemTexts(path, await readFile(path, 'utf8'))))
         .replace("import { z } from 'zod';", "import * as z from 'zod';")
         .replace(/import \{([^}]+)\} from '@mantine\/core';/, (_, names: string) =>
           (names.match(/\w[\w ]*\w/g) ?? []).map(direct).join(' '),

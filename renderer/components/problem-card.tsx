@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useContext, useId, type ReactNode } from 'react';
-import { explainForUi, isNotice, type Problem } from '../../shared/problems/problem.ts';
+import type { Problem } from '../../shared/problems/problem.ts';
 import { commonMessages } from '../locales/shared.ts';
 import { useLanguage, useMessages } from '../locales/language.tsx';
 import { ClusterContext } from '../store/use-cluster.tsx';
@@ -12,6 +12,7 @@ import { Prose } from './prose.tsx';
 import { groupByKey } from './group-by-key.ts';
 import { SettingLinkContext, SyncContext, UnlockContext } from './remedy-contexts.ts';
 import { useCauses } from './use-causes.ts';
+import { useProblemTexts } from './use-problem-texts.ts';
 
 export interface ProblemCardProps {
   readonly problem: Problem;
@@ -45,6 +46,7 @@ export function ProblemCard({
   children,
 }: ProblemCardProps) {
   const messages = useMessages(commonMessages);
+  const { explainForUi, isNotice } = useProblemTexts();
   const text = explainForUi(problem, useLanguage());
   const titleId = useId();
   const evidence = problem.evidence ?? [];
@@ -84,8 +86,8 @@ export function ProblemCard({
         </dl>
       )}
       {isNotice(problem) ? (
-        [text.found, text.expected].map((sentence) => (
-          <p key={sentence} className="consequence">
+        [text.found, text.expected].map((sentence, index) => (
+          <p key={index} className="consequence">
             <Prose text={sentence} />
           </p>
         ))
@@ -152,6 +154,7 @@ const initialFoundCount = 5;
 /** The distinct found values of the problems. */
 function FoundValues({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
+  const { explainForUi } = useProblemTexts();
   const found = [...new Set(problems.map((one) => explainForUi(one, language).found))];
   const { visibleRows, filter, showMore } = useLongList(found, { limit: initialFoundCount });
   return (
@@ -176,6 +179,7 @@ export function ProblemList({
   readonly retry?: (() => void) | undefined;
 }) {
   const language = useLanguage();
+  const { explainForUi } = useProblemTexts();
   if (problems.length === 0) return null;
   const cards = groupByKey(problems, (one) => ({ ...explainForUi(one, language), found: one.evidence }));
   return (

@@ -4,6 +4,7 @@ import { useRoute } from '../router/use-route.tsx';
 import { Frame } from './frame.tsx';
 import { lazyScreen, NotLoaded } from '../components/lazy-screen.tsx';
 import { pages } from './pages.tsx';
+import { useProblemTexts } from '../components/use-problem-texts.ts';
 
 const OpenCluster = lazyScreen(
   async () => (await import('./open-cluster.tsx')).OpenCluster,
@@ -17,6 +18,8 @@ const OpenCluster = lazyScreen(
 /** Renders the screen for the current route. */
 export function App() {
   const route = useRoute();
+  // fetched now, because they are needed most when Barque no longer answers
+  useProblemTexts();
   if (route.page === 'cluster')
     return (
       <Suspense

@@ -1,13 +1,10 @@
-import type { Language } from '../model/language.ts';
-import { type FrontEnd, selectMessage, selectMessages } from '../model/front-end-message.ts';
-import { catalog } from './catalog.ts';
-import type { ProblemKind, ProblemParams, ProblemText, SamplesOf } from './define.ts';
+import type { catalog } from './catalog.ts';
+import type { ProblemCode } from './codes.ts';
+import type { ProblemKind, ProblemParams, SamplesOf } from './define.ts';
 
-export type ProblemCode = keyof typeof catalog;
-/** Whether this version of Barque knows a problem code; a journal may be from another version. */
-export const isProblemCode = (code: string): code is ProblemCode => Object.hasOwn(catalog, code);
-/** Every problem code of this version. */
-export const problemCodes: readonly ProblemCode[] = Object.keys(catalog).filter(isProblemCode);
+export { isProblemCode, type ProblemCode, problemCodes } from './codes.ts';
+export { explain, explainForUi, isNotice, mayRetry } from './explain.ts';
+
 type ParamsOf<C extends ProblemCode> = (typeof catalog)[C] extends ProblemKind<infer P> ? P : never;
 export type ProblemSamples = SamplesOf<typeof catalog>;
 
@@ -29,29 +26,6 @@ export function problem<C extends ProblemCode>(
 ): Problem {
   return { code, params, ...where };
 }
-
-const kindOf = (code: ProblemCode): ProblemKind<ProblemParams> => catalog[code] as ProblemKind<ProblemParams>;
-
-function renderText(frontEnd: FrontEnd, { code, params }: Problem, language: Language): ProblemText {
-  const { what, found, expected, remedies } = kindOf(code)[language](params);
-  return {
-    what: selectMessage(frontEnd, what),
-    found,
-    expected: selectMessage(frontEnd, expected),
-    remedies: selectMessages(frontEnd, remedies),
-  };
-}
-
-/** A problem's text in one language, for the command line and for documents. */
-export const explain = (p: Problem, language: Language): ProblemText => renderText('cli', p, language);
-
-/** A problem's text for the UI, which names pages and buttons instead of commands and options. */
-export const explainForUi = (p: Problem, language: Language): ProblemText => renderText('ui', p, language);
-
-/** Whether trying again without any change may succeed. */
-export const mayRetry = (p: Problem): boolean => kindOf(p.code).retry;
-
-export const isNotice = (p: Problem): boolean => kindOf(p.code).isNotice === true;
 
 /** An exception that carries problems. Users see only the problems, never the message. */
 export class ProblemError extends Error {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { buildRenderer } from '../../build/renderer.ts';
 
-/** The limit for the first load, in KB gzipped. It has the texts of all problems and operations, in both languages. */
-export const maxFirstLoadKb = 400;
+/** The limit for the first load, in KB gzipped. The texts of the problems follow after the first paint. */
+export const maxFirstLoadKb = 350;
 
 /** The gzipped size in bytes of the entry and all modules that it imports statically. */
 export async function measureFirstLoad(): Promise<number> {

@@ -1,10 +1,10 @@
 import type { UnusableCluster } from '../../../shared/contract/clusters.ts';
-import { explainForUi } from '../../../shared/problems/problem.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
+import { useProblemTexts } from '../../components/use-problem-texts.ts';
 
 /** Known workspaces that cannot be shown any more, and why: the medium was removed, or the directory was moved or damaged. */
 export function UnusableClusters({
@@ -16,6 +16,7 @@ export function UnusableClusters({
 }) {
   const messages = useMessages(welcomeMessages);
   const language = useLanguage();
+  const { explainForUi } = useProblemTexts();
   const [forget, problems] = useForget(onChanged);
   if (list.length === 0) return null;
   return (

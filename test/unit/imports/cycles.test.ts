@@ -6,7 +6,7 @@ const top = new URL('../../../', import.meta.url).pathname;
 describe('imports', () => {
   test('have no cycles between files, not even for types', () => {
     const graph = importGraph(top, ['shared', 'electron', 'renderer', 'build']);
-    expect(graph.get('shared/problems/problem.ts')).toContain('shared/model/language.ts');
+    expect(graph.get('shared/problems/problem.ts')).toContain('shared/problems/define.ts');
     expect(findCycles(graph)).toEqual([]);
   });
 
