@@ -3,6 +3,7 @@ import { dictionary } from './dictionary.ts';
 const en = {
   missing: 'Required',
   immutable: 'Cannot be changed after the deployment',
+  immutableTag: 'immutable',
   invalidListEntry: (text: string, reason: string) => `“${text}”: ${reason}`,
   leaveOut: (part: string) => `Leave out “${part}”`,
   ipv6: 'IPv6 is not supported, only IPv4',
@@ -38,6 +39,7 @@ export const fieldMessages = dictionary({
   zh: {
     missing: '尚未填写',
     immutable: '集群部署后不能更改',
+    immutableTag: '不可变更',
     invalidListEntry: (text, reason) => `“${text}”：${reason}`,
     leaveOut: (part) => `请去掉“${part}”`,
     ipv6: '不支持 IPv6，请使用 IPv4',

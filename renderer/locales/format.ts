@@ -79,3 +79,6 @@ export const daysUntil = (iso: string, now: number): number => Math.floor((Date.
 /** Joins the first few names, and appends the total if there are more. */
 export const formatNameList = (names: readonly string[], language: Language, max = 3): string =>
   [...names.slice(0, max), ...(names.length > max ? [`… (${names.length})`] : [])].join(language === 'zh' ? '、' : ', ');
+
+/** The time zone that the UI shows times in, in minutes east of UTC. */
+export const localUtcOffset = (): number => -new Date().getTimezoneOffset();

@@ -3,7 +3,9 @@ import { dictionary } from './dictionary.ts';
 /** The screen for network and storage. */
 export const networkMessages = dictionary({
   en: {
-    lead: 'The address of the cluster, its internal networks, and its data directories. Empty fields use the default that they show.',
+    lead: 'Empty fields use the default that they show. Fields marked “immutable” cannot be changed after the deployment.',
+    deployedLead: 'Changes take effect when you review and apply them. The immutable settings are further down.',
+    endpointKind: 'How clients reach the API servers',
     topology: 'Topology',
     endpoint: 'Endpoint: the address of the Kubernetes API',
     address: 'Address',
@@ -73,7 +75,9 @@ export const networkMessages = dictionary({
     errorCount: (n: number) => (n === 1 ? '1 field needs attention' : `${n} fields need attention`),
   },
   zh: {
-    lead: '集群的访问地址、集群使用的网段以及数据存放位置。留空即使用所示默认值。',
+    lead: '留空即使用所示默认值。标有“不可变更”的字段在部署后无法修改。',
+    deployedLead: '更改经审核并应用后才会生效。不可变更的设置位于页面下方。',
+    endpointKind: '客户端访问 API server 的方式',
     topology: '拓扑',
     endpoint: 'API 地址：Kubernetes API 的访问地址',
     address: '地址',

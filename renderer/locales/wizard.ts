@@ -48,7 +48,7 @@ const en = {
   uncheckedCount: (n: number) =>
     n === 1 ? '1 host not checked with the present settings' : `${n} hosts not checked with the present settings`,
   unreachableCount: (n: number) => (n === 1 ? '1 host could not be checked' : `${n} hosts could not be checked`),
-  clean: 'No problems found',
+  clean: 'No problems found on the hosts',
   noHostFindings: 'No problems found on the hosts. The connections between them have not been tested yet.',
   notChecked: 'The hosts were not checked yet',
   notCheckedLead: 'Checking connects to every host and reads its settings. It changes nothing.',
@@ -148,7 +148,7 @@ export const wizardMessages = dictionary({
     acceptedCount: (n) => `${n} 项已接受`,
     uncheckedCount: (n) => `${n} 台主机尚未按当前设置检查`,
     unreachableCount: (n) => `${n} 台主机未能检查`,
-    clean: '检查全部通过',
+    clean: '各主机未发现问题',
     noHostFindings: '各主机未发现问题。主机之间的连通性尚未测试。',
     notChecked: '尚未检查主机',
     notCheckedLead: '检查会连接每台主机并查看其状况，不做任何更改。',

@@ -2,7 +2,7 @@ import type { Finding, AutoFix } from '../../shared/preflight/check.ts';
 import { isJoined } from '../../shared/preflight/joined.ts';
 import { listAutoFixes } from '../../shared/preflight/fixes.ts';
 import { runChecks } from '../../shared/preflight/run.ts';
-import { signatureFinding } from '../../shared/preflight/signature.ts';
+import { signatureCheck, signatureFinding } from '../../shared/preflight/signature.ts';
 import { withFrozenDefaults } from '../../shared/cluster/frozen-defaults.ts';
 import { isDeployed, listJoiningNodes } from '../../shared/cluster/record.ts';
 import type { Draft } from '../../shared/spec/draft/draft.ts';
@@ -15,6 +15,8 @@ import { type ConnectivityCheck, buildConnectivityCheck } from '../../shared/pre
 import type { ClusterState } from './cluster.ts';
 import { useDraft } from './use-cluster.tsx';
 import { expectedScope } from '../../shared/cluster/pending.ts';
+import { isPracticeBundle } from '../../shared/bundle/practice/practice.ts';
+import { checks } from '../../shared/preflight/all.ts';
 
 const specCache = new WeakMap<Draft, DraftSpec>();
 
@@ -42,6 +44,8 @@ export interface PreflightResult {
 export interface PreflightDetails {
   /** The ids of the checks that did not run. */
   readonly skippedChecks: readonly string[];
+  /** The ids of the checks that do not apply to this cluster, such as that of a registry that it does not use. */
+  readonly inapplicableChecks: readonly string[];
   /** What the deployment will fix on the hosts automatically. */
   readonly autoFixes: readonly AutoFix[];
   /** The node-to-node connectivity results; absent if there is nothing to test. */
@@ -78,7 +82,7 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
       findings: [],
       uncheckedHosts,
       uncheckedRequiredHosts: uncheckedHosts,
-      details: () => ({ skippedChecks: [], autoFixes: [] }),
+      details: () => ({ skippedChecks: [], inapplicableChecks: [], autoFixes: [] }),
     };
   // if all hosts were reinstalled, a new cluster is created
   const record =
@@ -99,6 +103,11 @@ function computeFindings(spec: ClusterSpec, { hosts, bundle, summary, record: st
         ...planTimeChecks,
         ...(record ? [] : existingClusterChecks),
         ...(connectivityCheck === 'not-tried' ? ['connections'] : []),
+      ],
+      inapplicableChecks: [
+        // a practice bundle has no signature
+        ...(isPracticeBundle(bundle.manifest) ? [signatureCheck.id] : []),
+        ...checks.filter(({ appliesTo }) => appliesTo?.(site) === false).map(({ id }) => id),
       ],
       autoFixes: listAutoFixes(spec, site.nodes),
       ...(connectivityCheck && { connectivity: connectivityCheck }),

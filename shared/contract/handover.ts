@@ -22,6 +22,9 @@ export type CertificateSummary = z.infer<typeof certificateSummary>;
 export const project = z.strictObject({ customer: z.string().max(200), project: z.string().max(200) });
 export type Project = z.infer<typeof project>;
 
+/** The time zone of a document's times, in minutes east of UTC. By default that of the engine, which may run on another machine. */
+const utcOffset = z.int().min(-1080).max(1080).optional();
+
 /**
  * Calls for the handover of a finished cluster. The report, the export and the document start with a health check that never
  * prompts; if it cannot run, they say so.
@@ -34,6 +37,7 @@ export const handOver = {
       language: z.enum(['en', 'zh']).optional(),
       /** Returns immediately, without contacting hosts or building the report. */
       withoutReport: z.boolean().optional(),
+      utcOffset,
     }),
     z.strictObject({
       endpoint: z.string(),
@@ -65,12 +69,13 @@ export const handOver = {
       to: path.optional(),
       keys: z.boolean(),
       passphrase: z.string().optional(),
+      utcOffset,
     }),
     z.strictObject({ path, size: z.number() }),
   ),
   /** Writes the delivery document (.docx) from the given template or Barque's own, and returns its path. */
   'handOver.document': call(
-    z.strictObject({ dir: path, to: path.optional(), template: path.optional(), language: z.enum(['en', 'zh']) }),
+    z.strictObject({ dir: path, to: path.optional(), template: path.optional(), language: z.enum(['en', 'zh']), utcOffset }),
     z.strictObject({ path, size: z.number() }),
   ),
 };

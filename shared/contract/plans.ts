@@ -51,6 +51,7 @@ export const preview = z.discriminatedUnion('type', [
     warnings: z.array(finding),
     /** What is lost, kept and interrupted; absent if nothing changes. */
     impact: impact.optional(),
+    notes: z.array(z.strictObject({ en: z.string(), zh: z.string() })).optional(),
     /** `steps`, `markdown` and `shell` repeat all earlier chunks; they are empty with `piecesOnly`. */
     steps: z.array(plannedStep),
     markdown: z.string(),

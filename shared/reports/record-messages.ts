@@ -2,10 +2,23 @@ import type { Language } from '../model/language.ts';
 
 const en = {
   generatedOn: (date: string, zone: string) => `Generated on ${date}. Dates and times are in ${zone}.`,
-  nodeColumns: { name: 'Node', address: 'Address', roles: 'Roles', system: 'Operating system', cpus: 'CPUs', memory: 'Memory' },
+  nodeColumns: {
+    name: 'Node (name in Kubernetes)',
+    address: 'Address',
+    roles: 'Roles',
+    system: 'Operating system',
+    cpus: 'CPUs',
+    memory: 'Memory',
+  },
   customer: 'Customer',
   project: 'Project',
   cni: 'CNI plugin',
+  endOfSupport: 'End of upstream support',
+  unknownDate: 'not known to this version of Barque',
+  backupSchedule: 'Scheduled etcd backups',
+  schedule: (hours: number, retention: number) =>
+    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each master keeps its last ${retention}`,
+  noSchedule: 'none',
   renewals: 'Renewal dates',
   // `what`: the kind of certificate; `then`: the consequence of its expiry
   renewalColumns: {
@@ -76,10 +89,22 @@ export const recordMessages: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {
     generatedOn: (date, zone) => `生成于 ${date}。日期和时间均为 ${zone}。`,
-    nodeColumns: { name: '节点', address: '地址', roles: '角色', system: '操作系统', cpus: 'CPU', memory: '内存' },
+    nodeColumns: {
+      name: '节点（Kubernetes 中的名称）',
+      address: '地址',
+      roles: '角色',
+      system: '操作系统',
+      cpus: 'CPU',
+      memory: '内存',
+    },
     customer: '客户',
     project: '项目',
     cni: '网络插件（CNI）',
+    endOfSupport: '上游支持截止日期',
+    unknownDate: '此版本的 Barque 尚无该日期',
+    backupSchedule: 'etcd 定时备份',
+    schedule: (hours, retention) => `每 ${hours} 小时一次，每台 master 保留最近 ${retention} 份`,
+    noSchedule: '未启用',
     renewals: '续期日期',
     renewalColumns: { what: '证书', renewBy: '续期期限', until: '最早到期', owner: '负责人', then: '过期的后果' },
     noOwner: '未指定',

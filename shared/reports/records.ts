@@ -19,6 +19,8 @@ import { reportMessages } from './messages.ts';
 
 export interface ReportedNode {
   readonly name: string;
+  /** Its name in Kubernetes, if it has joined. */
+  readonly hostname?: string | undefined;
   readonly address: string;
   readonly roles: readonly string[];
   readonly hardware?: Pick<HostFacts, 'os' | 'cpus' | 'memoryBytes'> | undefined;
@@ -51,8 +53,8 @@ interface Hosts {
 }
 
 export const hostRows = ({ nodes, endpointHosts = [] }: Hosts) =>
-  [...nodes, ...endpointHosts].map(({ name, address, roles, hardware }) => ({
-    name,
+  [...nodes, ...endpointHosts].map(({ name, hostname = name, address, roles, hardware }) => ({
+    name: hostname === name ? name : `${name} (${hostname})`,
     address,
     roles: roles.join(', '),
     system: hardware?.os.name ?? '',

@@ -33,6 +33,9 @@ import {
 import { availabilityLines } from '../operations/run/availability.ts';
 import { type RunName, runTitles } from '../operations/requests.ts';
 import { latestRunReports } from './run-reports.ts';
+import { releases } from '../catalog/releases.ts';
+import { minorOf } from '../catalog/upgrade-path.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** The record that keys and passwords on this machine were erased after the handover. */
 export interface Erasure {
@@ -56,6 +59,8 @@ export interface Report {
     readonly dnsDomain: string;
     readonly plugin: LocalizedText;
   };
+  /** The schedule of etcd's backups; absent if there is none. */
+  readonly backup?: ClusterSpec['backup'];
   readonly project?: Project;
   /** The nodes, with their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
@@ -82,12 +87,22 @@ export interface Report {
   readonly scan?: Scan | undefined;
 }
 
+/** What the cluster's owner has to plan for: when its Kubernetes version stops getting fixes, and how it is backed up. */
+export function upkeepFacts({ cluster, backup }: Report, language: Language): Record<'endOfSupport' | 'backupSchedule', string> {
+  const { unknownDate, schedule, noSchedule } = recordMessages[language];
+  return {
+    endOfSupport: releases.find(({ minor }) => minor === minorOf(cluster.kubernetes))?.endOfLife ?? unknownDate,
+    backupSchedule: backup ? schedule(Number.parseInt(backup.interval, 10), backup.retention) : noSchedule,
+  };
+}
+
 /** Renders the cluster's handover report as Markdown. The output is deterministic. */
 export function reportText(report: Report, language: Language, frontEnd: FrontEnd = 'cli'): string {
   const msg = reportMessages[language];
   const recordMsg = recordMessages[language];
   const { generatedAt, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
+  const { endOfSupport, backupSchedule } = upkeepFacts(report, language);
   const findings = findingRows(health, language, frontEnd);
   const openIssueTables = [
     ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),
@@ -108,8 +123,10 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
             report.project?.[key] ? [[recordMsg[key], report.project[key]]] : [],
           ),
           [msg.kubernetes, cluster.kubernetes],
+          [recordMsg.endOfSupport, endOfSupport],
           [msg.endpoint, cluster.endpoint],
           ['etcd', msg.topology(cluster.etcd)],
+          [recordMsg.backupSchedule, backupSchedule],
           [recordMsg.cni, networks.plugin[language]],
           [msg.pods, networks.pods],
           [msg.services, networks.services],

@@ -129,7 +129,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
       try {
         await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
-        await field(page, 'endpoint.kind').getByText('LVS').click();
+        await field(page, 'endpoint.kind').getByText('LVS', { exact: true }).click();
         for (const [text, message] of [
           ['10.90.0.3, 10.90.0.300', 'An IPv4 address has four'],
           ['10.90.0.3, 10.90.0.11', '10.90.0.11'],

@@ -240,13 +240,14 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
 
     await startExercise(page, 'Scale out');
     await page.getByRole('combobox', { name: 'Spare host' }).waitFor();
-    await page.getByRole('dialog').getByRole('textbox', { name: 'Name', exact: true }).fill('worker-2');
+    await page.getByRole('dialog').getByPlaceholder('worker-2').waitFor();
     await checkScreen(page, 'operation-add', '[role=dialog]');
     await click(page, 'Review');
     await trustHost(page);
     await expect.poll(() => requested.innerText()).toMatch(/^Add worker-2\t–\tworker · 10\.90\.0\.101/);
     await checkScreen(page, 'review-add', '.planned');
     expect(await page.locator('section:has(> .planned) h2').first().innerText()).toBe('worker-2');
+    await page.getByText('kubectl will show other names: worker-2 → spare-1').waitFor();
     await page.getByText('Preflight checks', { exact: true }).waitFor();
     await click(page, 'Apply');
     await expectSuccess(page, 'Nodes added: worker-2', 'Scale-out: worker-2', 'healthy');

@@ -314,7 +314,16 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await open({ page: 'cluster', dir: undeployed, step: 'network' });
     const networks = page.getByRole('region', { name: 'Networks of the cluster' });
     await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
-    await expect.poll(() => networks.getByText('Cannot be changed after the deployment').count()).toBe(3);
+    await expect.poll(() => networks.locator('label[data-tag=immutable]').count()).toBe(3);
+    const address = page.locator('[data-field="endpoint.address"]');
+    await address.fill('10.0.0.5');
+    await page.getByText('If a VIP cannot move').waitFor();
+    await page.getByRole('radio', { name: 'A load balancer on every node' }).check();
+    expect([await address.inputValue(), await address.getAttribute('aria-invalid')]).not.toContainEqual(
+      expect.stringMatching(/^(10|true)/),
+    );
+    await page.getByRole('radio', { name: 'A VIP (Keepalived)' }).check();
+    await expect.poll(() => address.inputValue()).toBe('10.0.0.5');
     await page.getByText('Strict', { exact: true }).click();
     await page.getByText('Adds an audit log').waitFor();
   });
@@ -322,6 +331,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
   test('immutable fields of a deployed cluster are marked', async () => {
     await open({ page: 'cluster', dir, step: 'network' });
     await page.locator('[data-field="network.podSubnet"].fixed').waitFor();
+    expect(await page.locator('.screen .panel h2').first().innerText()).toBe('Scheduled backups');
     expect(await page.locator('[data-field="network.nodePorts"]').getAttribute('class')).not.toContain('fixed');
   });
 });

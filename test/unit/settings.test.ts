@@ -18,7 +18,7 @@ test('every setting that an error message names links to its form field', () => 
 });
 
 test('a setting is named the way its field is labelled, in both languages', () => {
-  expect(findSetting('network.podSubnet', 'en')?.label).toEqual(['Networks of the cluster', 'Pod CIDR']);
+  expect(findSetting('network.podSubnet', 'en')?.label).toEqual(['Cluster networking', 'Pod CIDR']);
   expect(findSetting('access.auth', 'zh')?.step).toBe('nodes');
   expect(findSetting('/etc/fstab', 'en')).toBeUndefined();
   expect(findSetting('sshd', 'en')).toBeUndefined();

@@ -30,7 +30,7 @@ async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string
 
 /** The engine calls for handing a cluster over to its owner: the summary, the delivery document and the exported files. */
 export const handOverCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof handOver> => ({
-  'handOver.summary': async ({ dir, language = 'en', withoutReport = false }, signal) => {
+  'handOver.summary': async ({ dir, language = 'en', withoutReport = false, utcOffset }, signal) => {
     const { workspace, spec } = await storedCluster(await engine.clusters.get(dir));
     return buildHandoverSummary(
       workspace,
@@ -38,6 +38,7 @@ export const handOverCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>,
       withoutReport ? undefined : await checkHealth(engine, dir, signal),
       language,
       signal,
+      utcOffset,
     );
   },
   'handOver.setOwner': async ({ dir, owner }) => {
@@ -52,12 +53,16 @@ export const handOverCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>,
     for await (const bytes of readExport(await engine.clusters.get(dir), file, signal))
       yield { content: bytes.toString('base64') };
   },
-  'handOver.export': async ({ dir, to, keys, passphrase }, signal) => {
+  'handOver.export': async ({ dir, to, keys, passphrase, utcOffset }, signal) => {
     const cluster = await storedCluster(await engine.clusters.get(dir));
-    return exportArchive(cluster, { to, keys, passphrase, health: await checkHealth(engine, dir, signal) }, signal);
+    return exportArchive(cluster, { to, keys, passphrase, utcOffset, health: await checkHealth(engine, dir, signal) }, signal);
   },
-  'handOver.document': async ({ dir, to, template, language }, signal) => {
+  'handOver.document': async ({ dir, to, template, language, utcOffset }, signal) => {
     const cluster = await storedCluster(await engine.clusters.get(dir));
-    return exportDeliveryDocument(cluster, { to, template, language, health: await checkHealth(engine, dir, signal) }, signal);
+    return exportDeliveryDocument(
+      cluster,
+      { to, template, language, utcOffset, health: await checkHealth(engine, dir, signal) },
+      signal,
+    );
   },
 });

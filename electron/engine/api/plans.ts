@@ -44,7 +44,7 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
     const workspace = await engine.clusters.get(input.dir);
     const spec = await admitSpec(parseSpecOrThrow(yaml), workspace);
     const request = { operation: 'deploy', bundle: await requireBundlePath(workspace), accepted } as const;
-    const { plan, steps, warnings, impact } = await planRun(
+    const { plan, steps, warnings, impact, notes } = await planRun(
       { ...(await prepareConnections(engine, workspace, emit, signal)), workspace, spec, yaml, request },
       // `doing` reports the current planning stage
       {
@@ -62,7 +62,7 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
     for (const text of splitIntoChunks(shell)) emit({ type: 'runbook', format: 'shell', text });
     // with `piecesOnly` the client assembles the plan from the chunks above
     const fullPlan = input.piecesOnly ? { steps: [], markdown: '', shell: '' } : { steps, markdown, shell };
-    emit({ type: 'plan', warnings: [...warnings], impact, ...fullPlan });
+    emit({ type: 'plan', warnings: [...warnings], impact, notes: [...notes], ...fullPlan });
   };
 
   return {

@@ -70,8 +70,9 @@ export async function writeReport(
   spec: ClusterSpec,
   health: CurrentHealth,
   signal: AbortSignal,
+  utcOffset?: number,
 ): Promise<Report> {
-  const report = await gatherReport(workspace, spec, health, signal);
+  const report = await gatherReport(workspace, spec, health, signal, utcOffset);
   await writeExports(workspace, [...reportFiles(report), ...buildShutdownInstructions(spec, report.practice === true)]);
   return report;
 }
@@ -83,9 +84,10 @@ export async function buildHandoverSummary(
   health: CurrentHealth | undefined,
   language: Language,
   signal: AbortSignal,
+  utcOffset?: number,
 ): Promise<Output<'handOver.summary'>> {
   const report = health
-    ? await writeReport(workspace, spec, health, signal)
+    ? await writeReport(workspace, spec, health, signal, utcOffset)
     : await gatherReport(workspace, spec, { at: Date.now(), obstacles: [] }, signal);
   return {
     endpoint: report.cluster.endpoint,

@@ -39,7 +39,7 @@ export async function exportArchive(
   return exportCluster(workspace, spec, { ...request, passphrase }, signal);
 }
 
-export interface DocumentRequest extends Pick<ExportRequest, 'to' | 'health'> {
+export interface DocumentRequest extends Pick<ExportRequest, 'to' | 'health' | 'utcOffset'> {
   readonly template: string | undefined;
   readonly language: Language;
 }
@@ -47,11 +47,11 @@ export interface DocumentRequest extends Pick<ExportRequest, 'to' | 'health'> {
 /** Writes the delivery report as a Word document, by default into the workspace's exports. */
 export async function exportDeliveryDocument(
   { workspace, spec }: Cluster,
-  { to, template, language, health }: DocumentRequest,
+  { to, template, language, health, utcOffset }: DocumentRequest,
   signal: AbortSignal,
 ): Promise<ExportedFile> {
   const customTemplate = template === undefined ? undefined : await readTemplate(template, signal);
-  const document = deliveryDocument(await gatherReport(workspace, spec, health, signal), language, customTemplate);
+  const document = deliveryDocument(await gatherReport(workspace, spec, health, signal, utcOffset), language, customTemplate);
   const path = await writeExportFile(to, join(workspace.exports, `${spec.name}-delivery.docx`), document);
   return { path, size: document.length };
 }

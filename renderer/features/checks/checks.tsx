@@ -3,7 +3,7 @@ import { startTransition, useDeferredValue, useMemo, useState } from 'react';
 import { unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import { suggestFixes } from '../../../shared/preflight/fixes.ts';
 import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
-import { ProblemList } from '../../components/problem-card.tsx';
+import { ProblemCard, ProblemList } from '../../components/problem-card.tsx';
 import { saveText } from '../../components/save-file.ts';
 import { Screen } from '../../components/screen.tsx';
 import { EmptyState } from '../../components/states.tsx';
@@ -31,6 +31,7 @@ import {
   effectiveSeverity,
 } from './group-findings.ts';
 import { CleanRemovedHostsButton } from '../confirm/clean-removed-hosts.tsx';
+import { checkEndOfLife } from '../../../shared/problems/end-of-life.ts';
 
 /** The preflight screen: a card for each finding, with its consequences and remedies. Some blockers can be accepted. */
 export function Checks() {
@@ -61,12 +62,15 @@ export function Checks() {
     () => (spec === undefined ? noFindings : runPreflightChecks(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],
   );
-  const { skippedChecks, autoFixes, connectivity } = useMemo(details, [details]);
+  const { skippedChecks, inapplicableChecks, autoFixes, connectivity } = useMemo(details, [details]);
   const hostProblems = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
   const blockers = groupIdenticalFindings(unacceptedBlockers(findings, accepted), accepted);
   const groupsWithSeverity = (severity: EffectiveSeverity) =>
     groupIdenticalFindings(findings, accepted).filter(([one]) => effectiveSeverity(one, accepted) === severity);
   const [warnings, acceptedGroups] = [groupsWithSeverity('warning'), groupsWithSeverity('accepted')];
+  const [now] = useState(() => new Date());
+  const endOfLife = spec && checkEndOfLife(spec.kubernetes.version, now);
+  const warningCount = warnings.length + (endOfLife ? 1 : 0);
 
   // without names, all hosts are probed
   const probeHosts = (hostNames?: readonly string[]) => {
@@ -144,7 +148,7 @@ export function Checks() {
           <span className={blockers.length > 0 ? 'chip bad' : canContinue ? 'chip ok' : 'chip'}>
             {messages.blockers(blockers.length)}
           </span>
-          <span className={warnings.length > 0 ? 'chip warn' : 'chip'}>{messages.warnings(warnings.length)}</span>
+          <span className={warningCount > 0 ? 'chip warn' : 'chip'}>{messages.warnings(warningCount)}</span>
           {acceptedGroups.length > 0 && <span className="chip">{messages.acceptedCount(acceptedGroups.length)}</span>}
           {unprobedCount > 0 && <span className="chip">{messages.uncheckedCount(unprobedCount)}</span>}
           {findings.length + autoFixes.length > 0 && (
@@ -169,7 +173,7 @@ export function Checks() {
         findings.length === 0 &&
         hostProblems.length === 0 &&
         uncheckedHosts.length === 0 && (
-          <div className={connectivity === 'not-tried' ? 'banner' : 'banner ok'} role="status">
+          <div className={connectivity === 'not-tried' || endOfLife ? 'banner' : 'banner ok'} role="status">
             <strong>{connectivity === 'not-tried' ? messages.noHostFindings : messages.clean}</strong>
           </div>
         )}
@@ -180,6 +184,7 @@ export function Checks() {
         survey={probeHosts}
         accept={setAccepting}
       />
+      {endOfLife && checkedCount > 0 && <ProblemCard problem={endOfLife} severity="warning" />}
       <CleanRemovedHostsButton problems={findings.map(({ problem }) => problem)} />
       {connectivity && <ConnectionMatrix connectivity={connectivity} isTesting={surveying} onTest={() => probeHosts()} />}
       {spec !== undefined && checkedCount > 0 && uncheckedHosts.length === 0 && (
@@ -189,6 +194,7 @@ export function Checks() {
           hosts={spec.nodes.map(({ name }) => name)}
           byHost={grouping === 'host'}
           skippedChecks={skippedChecks}
+          inapplicableChecks={inapplicableChecks}
         />
       )}
       {fixing && <FixDialog fixes={fixes} autoFixes={autoFixes} findings={findings} close={() => setFixing(false)} />}
@@ -201,5 +207,5 @@ const noFindings: PreflightResult = {
   findings: [],
   uncheckedHosts: [],
   uncheckedRequiredHosts: [],
-  details: () => ({ skippedChecks: [], autoFixes: [] }),
+  details: () => ({ skippedChecks: [], inapplicableChecks: [], autoFixes: [] }),
 };

@@ -5,10 +5,13 @@ import { checksMessages } from '../../locales/checks.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { listedChecks, checkLabel, summariseChecks, resultUrgency, type CheckSummary } from './results.ts';
 
-const tones = { passed: 'quiet', accepted: 'chip', warning: 'chip warn', blocker: 'chip bad' } satisfies Record<
-  CheckSummary['result'],
-  string
->;
+const tones = {
+  passed: '',
+  'not-applicable': 'quiet',
+  accepted: 'chip',
+  warning: 'chip warn',
+  blocker: 'chip bad',
+} satisfies Record<CheckSummary['result'], string>;
 
 /** A table of all preflight checks that ran and their results, as needed for an acceptance test. */
 export function CheckResultsTable({
@@ -17,6 +20,7 @@ export function CheckResultsTable({
   hosts,
   byHost,
   skippedChecks,
+  inapplicableChecks,
 }: {
   readonly findings: readonly Finding[];
   readonly accepted: readonly Acceptance[];
@@ -25,16 +29,19 @@ export function CheckResultsTable({
   readonly byHost: boolean;
   /** The ids of the checks that did not run. */
   readonly skippedChecks: readonly string[];
+  readonly inapplicableChecks: readonly string[];
 }) {
   const messages = useMessages(checksMessages);
   const language = useLanguage();
   const checkName = (check: string) => checkLabel(check, language);
   const checkIds = listedChecks.map(({ id }) => id).filter((id) => !skippedChecks.includes(id));
-  const rows = summariseChecks(findings, accepted, { hosts, checks: checkIds })[byHost ? 'hosts' : 'checks'];
+  const results = summariseChecks(findings, accepted, { hosts, checks: checkIds, inapplicable: inapplicableChecks });
+  const rows = results[byHost ? 'hosts' : 'checks'];
+  const checkCount = results.checks.filter(({ result }) => result !== 'not-applicable').length;
   return (
     <TablePanel
       title={messages.checked}
-      headerExtra={<span className="quiet">{messages.checkedSummary(checkIds.length, hosts.length)}</span>}
+      headerExtra={<span className="quiet">{messages.checkedSummary(checkCount, hosts.length)}</span>}
       headers={[byHost ? messages.host : messages.check, messages.result, '']}
       rows={rows}
       urgency={({ result }) => resultUrgency(result)}

@@ -21,3 +21,8 @@ test('a check reports its most severe result and the affected hosts; other check
     { name: 'w2', result: 'blocker', subjects: ['time'] },
   ]);
 });
+
+test('a check that does not apply is not reported as passed, and never hides a finding', () => {
+  const { checks } = summariseChecks(findings, [], { checks: ['lvs', 'time'], hosts: [], inapplicable: ['lvs', 'time'] });
+  expect(checks.map(({ result }) => result)).toEqual(['not-applicable', 'blocker']);
+});

@@ -9,7 +9,7 @@ import type { Language } from '../../../shared/model/language.ts';
 export interface CheckSummary {
   /** The check's id, or the host. */
   readonly name: string;
-  readonly result: 'passed' | EffectiveSeverity;
+  readonly result: 'passed' | 'not-applicable' | EffectiveSeverity;
   /** The hosts on which a check found something, or the checks that found something on a host. */
   readonly subjects: readonly string[];
 }
@@ -23,7 +23,11 @@ export const resultUrgency = (result: CheckSummary['result']): number => bySever
 export function summariseChecks(
   findings: readonly Finding[],
   accepted: readonly Acceptance[],
-  { checks, hosts }: { readonly checks: readonly string[]; readonly hosts: readonly string[] },
+  {
+    checks,
+    hosts,
+    inapplicable = [],
+  }: Readonly<Record<'checks' | 'hosts', readonly string[]>> & { readonly inapplicable?: readonly string[] },
 ): { readonly checks: readonly CheckSummary[]; readonly hosts: readonly CheckSummary[] } {
   const summarise = (
     name: string,
@@ -38,13 +42,12 @@ export function summariseChecks(
     };
   };
   return {
-    checks: checks.map((id) =>
-      summarise(
-        id,
-        findings.filter(({ check }) => check === id),
-        ({ problem }) => problem.host,
-      ),
-    ),
+    checks: checks.map((id) => {
+      const matching = findings.filter(({ check }) => check === id);
+      return matching.length === 0 && inapplicable.includes(id)
+        ? { name: id, result: 'not-applicable', subjects: [] }
+        : summarise(id, matching, ({ problem }) => problem.host);
+    }),
     hosts: hosts.map((host) =>
       summarise(
         host,

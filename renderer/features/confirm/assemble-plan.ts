@@ -1,6 +1,7 @@
 import type { Finding } from '../../../shared/preflight/check.ts';
 import type { PlannedStep, Preview } from '../../../shared/contract/plans.ts';
 import type { Impact } from '../../../shared/operations/impact.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 
 /** A plan: its steps, and its runbook as Markdown and as a shell script. */
 export interface Plan {
@@ -9,6 +10,7 @@ export interface Plan {
   /** Warnings, and blockers that were accepted. */
   readonly warnings: readonly Finding[];
   readonly impact?: Impact | undefined;
+  readonly notes?: readonly LocalizedText[] | undefined;
   readonly markdown: string;
   readonly shell: string;
 }

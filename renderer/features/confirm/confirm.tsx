@@ -188,6 +188,11 @@ function PlanPreview() {
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       {currentPlan?.impact && <ImpactSummary impact={currentPlan.impact} />}
       <RequestedChanges changes={pending?.changes ?? []} />
+      {currentPlan?.notes?.map((note) => (
+        <p key={note.en} className="banner">
+          {note[language]}
+        </p>
+      ))}
       {'problems' in draftSpec && <DraftErrors problems={draftSpec.problems} />}
       {isRefused &&
         (blocked?.requestKey === requestKey ? (

@@ -9,6 +9,7 @@ import { SavedPath } from '../../components/saved-path.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { saveExportByPath } from '../../components/use-save-export.ts';
+import { localUtcOffset } from '../../locales/format.ts';
 
 /** Exports the cluster's handover files as one zip. Private keys are included on request, and only with a passphrase. */
 export function ExportForm({ dir, onExported }: { readonly dir: string; readonly onExported: () => void }) {
@@ -20,7 +21,7 @@ export function ExportForm({ dir, onExported }: { readonly dir: string; readonly
   const [path, setPath] = useState<string | undefined>(undefined);
   const exportZip = useAction(async (engine, signal) => {
     const result = await engine['handOver.export'](
-      { dir, keys: includeKeys, ...(passphrase === '' ? {} : { passphrase }) },
+      { dir, keys: includeKeys, utcOffset: localUtcOffset(), ...(passphrase === '' ? {} : { passphrase }) },
       signal,
     );
     setPath(result.path);

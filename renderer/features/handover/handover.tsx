@@ -23,6 +23,7 @@ import type { Project } from '../../../shared/contract/handover.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useEngine } from '../../api/engine.tsx';
 import { toProblems } from '../../api/to-problems.ts';
+import { localUtcOffset } from '../../locales/format.ts';
 
 /** The handover page: the kubeconfig, the export, the documents and the report. */
 export function HandOver() {
@@ -122,7 +123,10 @@ function DeliveryDocument({
   const handleBlur = () => void save().then(onSaved, (error: unknown) => setProblems(toProblems(error)));
   const createDocument = useAction(async (_, signal) => {
     await save();
-    const result = await engine['handOver.document']({ dir, language, ...(template !== undefined && { template }) }, signal);
+    const result = await engine['handOver.document'](
+      { dir, language, utcOffset: localUtcOffset(), ...(template !== undefined && { template }) },
+      signal,
+    );
     setPath(result.path);
     await saveExportByPath(engine, dir, result.path, signal);
     onSaved();

@@ -12,6 +12,7 @@ import { handoverMessages } from '../../locales/handover.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { printPage } from './print-page.ts';
+import { localUtcOffset } from '../../locales/format.ts';
 
 /**
  * The handover report, with buttons to print and save it. Generating it runs a health check and writes the report files.
@@ -22,7 +23,7 @@ export function ReportPanel({ cacheKey, onWritten }: { readonly cacheKey: string
   const language = useLanguage();
   const { dir, name } = useCluster((state) => state.summary);
   const generate = async (engine: Engine, signal: AbortSignal): Promise<string> => {
-    const { report } = await engine['handOver.summary']({ dir, language }, signal);
+    const { report } = await engine['handOver.summary']({ dir, language, utcOffset: localUtcOffset() }, signal);
     onWritten();
     return report;
   };

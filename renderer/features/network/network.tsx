@@ -1,7 +1,7 @@
 import { findChoice, endpointChoices } from '../../../shared/components/chosen.ts';
 import { ComponentFields } from './component-fields.tsx';
-import { Button, SegmentedControl, Select } from '@mantine/core';
-import { useMemo } from 'react';
+import { Button, Select } from '@mantine/core';
+import { Fragment, useMemo } from 'react';
 import { networkOverlaps } from '../../../shared/preflight/networks.ts';
 import { defaultEndpointAddress } from '../../../shared/spec/draft/document.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
@@ -24,7 +24,7 @@ import { shellMessages } from '../../locales/shell.ts';
 import { useFocusLinkedField } from '../../router/use-field.ts';
 import { goTo } from '../../router/use-route.tsx';
 import type { Hosts } from '../../store/hosts.ts';
-import { useCluster, useClusterStore, useDraft, useEdit } from '../../store/use-cluster.tsx';
+import { useCluster, useClusterStore, useDraft, useEdit, useIsDeployed } from '../../store/use-cluster.tsx';
 import { runPreflightChecks } from '../../store/use-spec.ts';
 import { useDraftSpec } from '../nodes/field-problems.ts';
 import { Advanced } from './advanced.tsx';
@@ -37,7 +37,7 @@ import { ScheduledBackup } from './scheduled-backup.tsx';
 import { SiteWorkbookButtons } from './site-workbooks.tsx';
 import { SettingFields } from './setting-field.tsx';
 import { Validity } from './validity.tsx';
-import { useImmutableFieldProps } from './use-immutable-field.ts';
+import { EndpointKind } from './endpoint-kind.tsx';
 import { WizardActions } from '../../components/wizard-actions.tsx';
 import { Hardening } from './hardening.tsx';
 import { CniPlugin } from './cni-plugin.tsx';
@@ -70,33 +70,11 @@ export function Network() {
     edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, ...change } }));
   const overlapping = useOverlaps(network, hosts);
   const endpointError = useEndpointError(draftSpec);
-  const { description: immutableKindHint } = useImmutableFieldProps()('endpoint.kind');
-  return (
-    <Screen
-      title={steps.network}
-      lead={messages.lead}
-      actionHint={errorCount > 0 ? messages.errorCount(errorCount) : undefined}
-      actions={
-        <WizardActions>
-          <Button variant="default" onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
-            {common.back}
-          </Button>
-          <Button onClick={() => goTo({ page: 'cluster', dir, step: 'checks' })}>{common.next}</Button>
-        </WizardActions>
-      }
-    >
+  const isDeployed = useIsDeployed();
+  const immutablePanels = (
+    <Fragment key="immutable">
       <Panel title={messages.endpoint}>
-        <SegmentedControl
-          aria-label={messages.endpoint}
-          data-field="endpoint.kind"
-          value={endpoint.kind}
-          data={endpointChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
-          onChange={(value) => {
-            const { id: kind } = findChoice(endpointChoices, value);
-            edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, kind } }));
-          }}
-        />
-        {immutableKindHint !== undefined && <p className="quiet hint">{immutableKindHint}</p>}
+        <EndpointKind draft={draft} edit={edit} />
         <div className="fields pairs">
           <DraftText
             label={messages.address}
@@ -156,6 +134,11 @@ export function Network() {
         </div>
         <FreeSpace draft={draft} hosts={hosts} />
       </Panel>
+    </Fragment>
+  );
+  const mutablePanels = (
+    <Fragment key="mutable">
+      <ScheduledBackup draft={draft} edit={edit} errors={errors} />
       <Panel title={messages.time}>
         <div className="fields pairs">
           <Select
@@ -184,9 +167,25 @@ export function Network() {
       </Panel>
       <Validity draft={draft} edit={edit} errors={errors} />
       <Hardening draft={draft} edit={edit} />
-      <ScheduledBackup draft={draft} edit={edit} errors={errors} />
       <Registry draft={draft} edit={edit} errors={errors} />
       <Applications draft={draft} edit={edit} errors={errors} />
+    </Fragment>
+  );
+  return (
+    <Screen
+      title={steps.network}
+      lead={isDeployed ? messages.deployedLead : messages.lead}
+      actionHint={errorCount > 0 ? messages.errorCount(errorCount) : undefined}
+      actions={
+        <WizardActions>
+          <Button variant="default" onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
+            {common.back}
+          </Button>
+          <Button onClick={() => goTo({ page: 'cluster', dir, step: 'checks' })}>{common.next}</Button>
+        </WizardActions>
+      }
+    >
+      {isDeployed ? [mutablePanels, immutablePanels] : [immutablePanels, mutablePanels]}
       <Advanced draft={draft} edit={edit} errors={errors} />
     </Screen>
   );

@@ -32,7 +32,7 @@ export function SettingField({
       <Checkbox
         label={label}
         data-field={fieldPath}
-        description={immutableProps.description ?? hint}
+        description={immutableProps['aria-description'] ?? hint}
         error={fieldError(errors, fieldPath, language)}
         checked={isChecked(draft, field)}
         onChange={({ currentTarget: { checked } }) => edit((previous) => withChecked(previous, field, checked))}

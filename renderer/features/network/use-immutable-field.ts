@@ -6,7 +6,9 @@ import { useIsDeployed } from '../../store/use-cluster.tsx';
 
 /** The input props that mark a field as immutable after the deployment. */
 export interface ImmutableFieldProps {
-  readonly description?: string;
+  /** The tag beside the label, which leaves the description to the field's own hint. */
+  readonly labelProps?: { readonly 'data-tag': string };
+  readonly 'aria-description'?: string;
   readonly classNames?: { readonly input: string };
 }
 
@@ -18,7 +20,11 @@ export function useImmutableFieldProps(): (fieldPath: string) => ImmutableFieldP
     const rule = findChangePolicy({ path: pathOfField(fieldPath), node: undefined });
     const isChangeUnsupported = rule === 'not-yet';
     return rule === 'never' || isChangeUnsupported
-      ? { description: messages.immutable, ...(isDeployed && { classNames: { input: 'fixed' } }) }
+      ? {
+          labelProps: { 'data-tag': messages.immutableTag },
+          'aria-description': messages.immutable,
+          ...(isDeployed && { classNames: { input: 'fixed' } }),
+        }
       : {};
   };
 }

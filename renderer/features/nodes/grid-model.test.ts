@@ -28,15 +28,15 @@ describe('typing into the node table', () => {
   test('an address typed below the last row adds a row with a generated name', () => {
     expect(describeRows(typeInto(twoNodes, cellAt(2, 'address'), '10.0.0.22'))).toEqual([
       ...describeRows(twoNodes),
-      'n3 worker01 10.0.0.22 worker',
+      'n3 w2 10.0.0.22 worker',
     ]);
     expect(typeInto(twoNodes, cellAt(2, 'address'), ' ')).toEqual(twoNodes);
   });
   test('a range of addresses adds rows with the same roles and new names', () => {
     expect(describeRows(typeInto(twoNodes, cellAt(0, 'address'), '10.0.0.11-13'))).toEqual([
       'n1 m1 10.0.0.11 master',
-      'n3 master01 10.0.0.12 master',
-      'n4 master02 10.0.0.13 master',
+      'n3 m2 10.0.0.12 master',
+      'n4 m3 10.0.0.13 master',
       'n2 w1 10.0.0.21 worker',
     ]);
   });

@@ -73,6 +73,8 @@ export interface EndpointPart {
  */
 export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
   definition: Choice<EndpointPart, Id, Schema> & {
+    /** When to choose it, and what it needs, in a line. */
+    readonly summary: LocalizedText;
     /** The hint for the address field. */
     readonly addressHint: LocalizedText;
     /** The resources that remove the endpoint from a host before the kubelet has run there. */

@@ -211,21 +211,38 @@ export function allocateRowKeys(existingRows: readonly NodeDraft[], count: numbe
   return Array.from({ length: count }, (_, i) => `n${last + i + 1}`);
 }
 
-/** Names the rows without a name: master01, worker01 and so on, without duplicates. */
+/**
+ * Names the rows without a name, without duplicates. After `worker-1` and `worker-2` comes `worker-3`; without such a pattern
+ * among the existing rows of the same role, the names are master01, worker01 and so on.
+ */
 export function withGeneratedNames(nodes: readonly NodeDraft[], existingRows: readonly NodeDraft[] = []): NodeDraft[] {
   const names = new Set([...existingRows, ...nodes].map(({ name }) => name));
-  const next = new Map<string, number>();
+  const sequences = new Map<NodeDraft['roles'], NameSequence>();
   return nodes.map((node) => {
     if (node.name !== '') return node;
-    const stem = node.roles === 'both' ? 'node' : node.roles;
+    const sequence = sequences.get(node.roles) ?? findNameSequence(existingRows, node.roles);
+    sequences.set(node.roles, sequence);
     let name: string;
-    let number = next.get(stem) ?? 0;
-    do name = `${stem}${String(++number).padStart(2, '0')}`;
+    do name = `${sequence.prefix}${String(++sequence.last).padStart(sequence.digits, '0')}`;
     while (names.has(name));
-    next.set(stem, number);
     names.add(name);
     return { ...node, name };
   });
+}
+
+interface NameSequence {
+  readonly prefix: string;
+  readonly digits: number;
+  last: number;
+}
+
+/** The numbering of the last row with these roles. Names made from addresses, such as `ip-10-0-0-7`, are no numbering. */
+function findNameSequence(rows: readonly NodeDraft[], roles: NodeDraft['roles']): NameSequence {
+  const numbered = rows.filter((row) => row.roles === roles).map(({ name }) => /^(.*[a-z]-?)(\d{1,4})$/.exec(name));
+  const [, prefix, number] = numbered.findLast((match) => match !== null) ?? [];
+  return prefix === undefined || number === undefined
+    ? { prefix: roles === 'both' ? 'node' : roles, digits: 2, last: 0 }
+    : { prefix, digits: number.length, last: Number(number) };
 }
 
 const signature = (login: ImportedLogin): string =>

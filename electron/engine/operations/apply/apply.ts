@@ -17,6 +17,9 @@ import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { readRecord } from '../../workspace/record.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { findEndpointHostType } from '../../../../shared/components/chosen.ts';
+import { nodeNameNotes } from '../../../../shared/operations/apply/node-names.ts';
+import { targetsOf } from '../../../../shared/operations/impact.ts';
+import * as core from '../../../../shared/plan/steps/core.ts';
 
 type ApplyRequest = RequestOf<'deploy'> | RequestOf<'verify'>;
 
@@ -55,10 +58,13 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
     stage,
   );
   const changes = listChangingSteps(deployment);
+  const joining = new Set(targetsOf({ steps: changes }, core.init, core.join));
+  const notes = nodeNameNotes(deployment.site.nodes.filter(({ name }) => joining.has(name)));
   return {
     deployment,
+    notes,
     start: changes.length > 0 ? 'if-confirmed' : 'immediately',
-    summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
+    summary: (language) => (changes.length > 0 ? [...notes.map((note) => note[language]), changeSummary(changes, language)] : []),
     beforeStart: async (run) => {
       const { scope } = deployment.site;
       // the scope `reconcile` is a change to an existing cluster

@@ -148,6 +148,14 @@ test('the acceptance document has a date, a topology diagram, page numbers, hard
   expect(extractText(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('Open issues\nNone.\nRenewal');
 });
 
+test('the acceptance document has the end of support, the backup schedule, and the name of each node in Kubernetes', () => {
+  const nodes = [{ name: 'worker-2', hostname: 'spare-1', address: '10.0.0.22', roles: ['worker'] }];
+  const text = extractText(deliveryDocument({ ...report, nodes, backup: { interval: '6h', retention: 14 } }, 'en'));
+  expect(text).toMatch(/End of upstream support\n2026-10-\d\d\n[^]*Scheduled etcd backups\nevery 6 hours; .* 14\n/);
+  expect(text).toContain('worker-2 (spare-1)');
+  expect(extractText(deliveryDocument(report, 'zh'))).toContain('etcd 定时备份\n未启用');
+});
+
 test('the acceptance document marks a skipped test as not tested, with who skipped it and the consequence', () => {
   const [runStarted, stepStarted, , runFinished] = events;
   if (!runStarted || !stepStarted || !runFinished) throw new Error('there are four events');

@@ -2,7 +2,13 @@ import type { PlannedStep } from '../../../../shared/contract/plans.ts';
 import { clusterDisplayName, type NamedCluster } from '../../../../shared/bundle/practice/labels.ts';
 import type { Language } from '../../../../shared/model/language.ts';
 import { findingRows, formatHealthResult } from '../../../../shared/reports/health.ts';
-import { findLatestFullRun, runOperationName, type Report, healthSummaryLines } from '../../../../shared/reports/report.ts';
+import {
+  findLatestFullRun,
+  runOperationName,
+  type Report,
+  healthSummaryLines,
+  upkeepFacts,
+} from '../../../../shared/reports/report.ts';
 import { reportMessages } from '../../../../shared/reports/messages.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
 import { skipConsequence, stepLabel } from '../../../../shared/operations/step-kinds.ts';
@@ -76,6 +82,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     topology: wordDrawing(drawReportTopology(report, language)),
     kubernetes: cluster.kubernetes,
     endpoint: cluster.endpoint,
+    ...upkeepFacts(report, language),
     etcd: labels.topology(cluster.etcd),
     customer: report.project?.customer ?? '',
     project: report.project?.project ?? '',

@@ -121,8 +121,10 @@ export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
         labels.item,
         [
           [labels.kubernetes, '{kubernetes}'],
+          [recordLabels.endOfSupport, '{endOfSupport}'],
           [labels.endpoint, '{endpoint}'],
           [labels.etcd, '{etcd}'],
+          [recordLabels.backupSchedule, '{backupSchedule}'],
           [recordLabels.cni, '{cni}'],
           [labels.pods, '{pods}'],
           [labels.services, '{services}'],

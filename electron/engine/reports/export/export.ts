@@ -22,6 +22,8 @@ export interface ExportRequest {
   readonly passphrase?: string | undefined;
   /** The health check that was just run for this export. */
   readonly health: CurrentHealth;
+  /** The time zone of the documents, in minutes east of UTC; by default this machine's. */
+  readonly utcOffset?: number | undefined;
 }
 
 /**
@@ -32,14 +34,14 @@ export interface ExportRequest {
 export async function exportCluster(
   workspace: Workspace,
   spec: ClusterSpec,
-  { to, keys, passphrase, health }: ExportRequest,
+  { to, keys, passphrase, health, utcOffset }: ExportRequest,
   signal: AbortSignal,
 ): Promise<{ readonly path: string; readonly size: number }> {
   const fault = passphrase === undefined ? undefined : validateExportPassphrase(passphrase);
   if (fault !== undefined) throw new ProblemError(problem('export.passphrase', { fault }));
   const certificates = await loadCertificates(workspace);
   if (Object.keys(certificates).length === 0) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-  const report = await gatherReport(workspace, spec, health, signal);
+  const report = await gatherReport(workspace, spec, health, signal, utcOffset);
   const secrets = keys ? ((await loadClusterPki(workspace))?.secrets ?? {}) : undefined;
   if (secrets !== undefined)
     validateAuthorityKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));

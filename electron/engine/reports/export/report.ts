@@ -28,13 +28,18 @@ import { unusedImages } from '../../../../shared/needs/unused-images.ts';
 import { type RunName, buildRunName } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
 import { endpointHostAddress, endpointHostsAsNodes } from '../../../../shared/spec/endpoint-hosts.ts';
+import { readRecord } from '../../workspace/record.ts';
 
-/** Gathers a cluster's report from a fresh health check and the workspace. The vault stays locked. */
+/**
+ * Gathers a cluster's report from a fresh health check and the workspace. The vault stays locked.
+ * @param utcOffset the reader's time zone, in minutes east of UTC; by default this machine's
+ */
 export async function gatherReport(
   workspace: Workspace,
   spec: ClusterSpec,
   health: CurrentHealth,
   signal: AbortSignal,
+  utcOffset = -new Date().getTimezoneOffset(),
 ): Promise<Report> {
   const { network } = spec;
   const request = await latestDeployRequest(workspace);
@@ -54,9 +59,10 @@ export async function gatherReport(
     else if (state.startedAt !== undefined) runs.push(state);
   }
   const hardware = await collectHardware(workspace, spec, runs);
-  const now = new Date();
+  // a damaged record must not prevent a handover
+  const record = await readRecord(workspace.dir).catch(() => undefined);
   return {
-    generatedAt: { at: now.getTime(), offset: -now.getTimezoneOffset() },
+    generatedAt: { at: Date.now(), offset: utcOffset },
     health,
     cluster: {
       name: spec.name,
@@ -71,10 +77,12 @@ export async function gatherReport(
       dnsDomain: network.dnsDomain,
       plugin: findChoice(networkChoices, network.plugin.kind).name,
     },
+    backup: (record?.spec ?? spec).backup,
     project: await readProject(workspace.dir),
     operations,
     nodes: spec.nodes.map(({ name, address, nodeAddress = address, roles }) => ({
       name,
+      hostname: record?.nodes.find((node) => node.name === name)?.hostname,
       address: nodeAddress,
       roles,
       hardware: hardware.get(name),

@@ -72,6 +72,10 @@ export const keepalived = endpoint({
   schema,
   isDefault: true,
   name: { en: 'A VIP (Keepalived)', zh: '虚拟 IP（Keepalived）' },
+  summary: {
+    en: 'The usual choice. Needs a free address in the masters’ subnet, and VRRP between them.',
+    zh: '通常选这一项。需要 master 所在子网中的一个空闲 IP，且 master 之间可通过 VRRP。',
+  },
   addressHint: {
     en: 'A free IP in the masters’ subnet; it fails over to another master',
     zh: 'master 所在网段中的空闲 IP；某台 master 故障时漂移到其他 master',

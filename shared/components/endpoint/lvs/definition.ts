@@ -41,6 +41,10 @@ export const lvs = endpoint({
     virtualRouterId: routerIdSetting,
   }),
   name: { en: 'LVS', zh: 'LVS' },
+  summary: {
+    en: 'If the site requires LVS. Needs a free address and two more hosts that are not nodes.',
+    zh: '现场要求使用 LVS 时选用。需要一个空闲 IP 和两台不作为节点的主机。',
+  },
   addressHint: {
     en: 'A free IP in the LVS directors’ subnet; it fails over to another director',
     zh: '调度器所在网段中的空闲 IP；某台调度器故障时漂移到其他调度器',

@@ -45,6 +45,10 @@ export const nodeLocal = endpoint({
     port: portSetting,
   }),
   name: { en: 'A load balancer on every node', zh: '各节点本地负载均衡' },
+  summary: {
+    en: 'If a VIP cannot move, as in most clouds. Clients outside the cluster get no failover.',
+    zh: 'VIP 无法漂移时（如多数云环境）选用。集群外的客户端没有故障切换。',
+  },
   addressHint: {
     en: 'The DNS name of the API server, added to each node’s /etc/hosts. Needs no VIP and no VRRP. External clients use the address of any master.',
     zh: '节点访问 API 所用的名称，写入各节点的 /etc/hosts。无需空闲 IP 和 VRRP。集群外部使用任一 master 的地址访问。',
