@@ -76,9 +76,14 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
   test('backs up, restores, defragments, renews, verifies, shuts down, starts and deletes a cluster', async () => {
     const { page } = await openDeployedCluster(3, 0);
     await openPage(page, 'Failover drill');
-    await page.getByText('Practice hosts have no traffic to measure.').waitFor();
+    await page.getByText('The outages are examples, not measurements.').waitFor();
     await page.getByRole('checkbox', { name: 'Keepalived frozen' }).waitFor();
     await checkScreen(page, 'drill-choice', '.banner');
+    await click(page, 'Start the drill…');
+    await confirmOperation(page, 'Start the drill');
+    await page.getByRole('link', { name: /report$/ }).click();
+    await page.locator('.note', { hasText: /^Simulated: .* passed/ }).scrollIntoViewIfNeeded();
+    await checkScreen(page, 'drill-simulated', '.drill-timelines svg');
     await openOverview(page);
     const clicksToBackup = await countClicks(page, async () => {
       await click(page, 'Back up…');

@@ -5,6 +5,10 @@ import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 import { collectProblemCodes } from '../simulator/two-operators.fixture.ts';
+import { supportedFaults } from '../../../shared/operations/drill/faults.ts';
+import { formatFaultResult } from '../../../shared/operations/drill/verdict.ts';
+import { drillFiles } from '../../../shared/reports/drill/report.ts';
+import { readRunState } from '../workspace/journal/run-state.ts';
 
 let practice: Practice;
 let spec: ClusterSpec;
@@ -89,11 +93,19 @@ it('stops before the reboot if the custom command fails', async () => {
   expect([steps, await cordonedNodes()]).toEqual([[], ['worker-1']]);
 });
 
-it('refuses a failover drill on simulated hosts', async () => {
+it('runs a failover drill on simulated hosts, and labels every form of its results as simulated', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
-  await expect(practice.operate({ ...reboot, operation: 'drill' }, { spec })).rejects.toMatchObject({
-    problems: [{ code: 'drill.practice' }],
-  });
+  await practice.operate({ ...reboot, operation: 'drill' }, { spec });
+  const state = await readRunState(
+    practice.workspace,
+    (await practice.workspace.runs()).at(-1) ?? '',
+    new AbortController().signal,
+  );
+  const { status, faults = [] } = state;
+  expect([status, faults.map(({ fault }) => fault)]).toEqual(['success', supportedFaults(spec)]);
+  const files = drillFiles(state, { at: 0, offset: 0 }).map(([, text]) => text);
+  for (const text of [...files, ...faults.map((fault) => formatFaultResult(fault, 'en'))])
+    expect(text).toMatch(/simulated|模拟/i);
 });
 
 it('refuses, before the drain, to reboot a node that would not come back', async () => {

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { distributionVersion } from '../../../shared/catalog/downloads.ts';
 import { findPodRequirements } from '../../../shared/bundle/pods.ts';
-import { networkIds, resolveNetwork, networkSchema } from '../../../shared/components/chosen.ts';
+import { addOnChoices, networkIds, resolveNetwork, networkSchema } from '../../../shared/components/chosen.ts';
 import { repositories } from '../../../shared/catalog/repositories.ts';
-import { publishedImages } from '../../../shared/needs/published.ts';
+import { publishedImages, selectPublishedImages } from '../../../shared/needs/published.ts';
 import {
   etcdBinaryName,
   etcdToolBinaries,
@@ -16,7 +16,12 @@ import {
 } from '../../../shared/catalog/binaries.ts';
 import { kubeadmTags, findRelease } from '../../../shared/catalog/releases.ts';
 import { bundleManifest, type BinaryPart, type BundlePart, type FilePart, type ImagePart } from '../../../shared/model/bundle.ts';
-import { applicationManifest, practiceApplication, practiceManifests } from '../../../shared/bundle/practice/manifests.ts';
+import {
+  addOnManifest,
+  applicationManifest,
+  practiceApplication,
+  practiceManifests,
+} from '../../../shared/bundle/practice/manifests.ts';
 import { practiceVersion } from '../../../shared/bundle/practice/practice.ts';
 import { parseKubernetesObjects } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { renameWithRetry } from '../util/durable-file.ts';
@@ -29,6 +34,9 @@ export const practiceKubernetes = '1.34.4';
 
 /** The version that practice mode upgrades to: the highest that a single upgrade can reach. */
 export const practiceUpgrade = '1.37.3';
+
+/** The add-ons that can be tried: an ingress controller and a storage provisioner. */
+const practiceAddOns = ['gateway', 'local-path'];
 
 const arch = 'amd64';
 const oci = 'application/vnd.oci.image';
@@ -102,6 +110,19 @@ function buildContents(kubernetes: string) {
   };
   const published = publishedImages(release, 'flannel').map(({ name }) => name);
   const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
+  // an add-on is recognised by the source of its manifests and the licence of its images
+  const addOns = addOnChoices.filter(({ id }) => practiceAddOns.includes(id));
+  const addOnImages = selectPublishedImages(addOns.flatMap(({ images }) => images)).map(({ name, licence }) => {
+    const { part, blobs } = buildStubImage(name);
+    return { part: { ...part, licence }, blobs };
+  });
+  const addOnManifests = addOns
+    .flatMap(({ manifests }) => manifests)
+    .map(({ url }) => {
+      const name = url.slice(url.lastIndexOf('/') + 1);
+      const { part, blobs } = manifest(name, addOnManifest(name, busybox));
+      return { part: { ...part, source: 'practice' }, blobs };
+    });
   return {
     programs: [
       ...[...runtimeBinaries, ...kubernetesBinaries, ...networkPrograms].map((name) => buildStubBinary(name, findVersion(name))),
@@ -118,11 +139,14 @@ function buildContents(kubernetes: string) {
       ...intermediateImages(intermediate).map(({ name }) => name),
       ...endpoints.flatMap(({ images = [] }) => images),
       ...findPodRequirements(Object.values(practiceManifests).flatMap(parseKubernetesObjects)).images,
-    ].map(buildStubImage),
+    ]
+      .map(buildStubImage)
+      .concat(addOnImages),
     files: [
       ...Object.entries(practiceManifests).map(([name, text]) => manifest(name, text)),
       manifest(`${practiceApplication}.yaml`, applicationManifest(busybox)),
       buildStubChart(practiceApplication),
+      ...addOnManifests,
     ],
   };
 }

@@ -15,11 +15,13 @@ import { OperationButton } from '../console/operation-button.tsx';
 import { DrillResults } from './results.tsx';
 import { drillPage } from './page.ts';
 import { drillPageMessages } from './words.ts';
+import { simulatedNote } from '../../../shared/operations/drill/example.ts';
 
 /** The failover drill page: the faults to inject, and the results of the latest drill. */
 export function Drill() {
   const title = useMessages(drillPage.title);
   const messages = useMessages(drillPageMessages);
+  const language = useLanguage();
   const { dir, run, practice } = useCluster(({ summary }) => summary);
   const spec = useCluster(({ record }) => record?.spec);
   const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
@@ -27,10 +29,10 @@ export function Drill() {
     <Screen title={title} lead={messages.lead}>
       {practice && (
         <p className="banner" role="status">
-          {messages.practice}
+          {simulatedNote[language]}
         </p>
       )}
-      {spec && <FaultForm spec={spec} disabled={practice} />}
+      {spec && <FaultForm spec={spec} />}
       <QueryResult query={runs} onRetry={refetch}>
         {(list) => {
           const latest = list.find(({ operation }) => operation === 'drill');
@@ -44,7 +46,7 @@ export function Drill() {
 /** The optional last fault, which affects a whole host. For 'unplug' the operator cuts its power. */
 const hostFaults = ['none', 'reboot', 'unplug'] as const;
 
-function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly disabled: boolean }) {
+function FaultForm({ spec }: { readonly spec: ClusterSpec }) {
   const messages = useMessages(drillPageMessages);
   const language = useLanguage();
   const [excluded, setExcluded] = useState<readonly TimedFault[]>([]);
@@ -88,7 +90,7 @@ function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly di
         <div className="buttons">
           <OperationButton
             variant="filled"
-            disabled={disabled || !areValidServiceNames(services) || (faults.length === 0 && hostFault === 'none')}
+            disabled={!areValidServiceNames(services) || (faults.length === 0 && hostFault === 'none')}
             buildRequest={(requestedAt) => ({
               operation: 'drill',
               ordered: requestedAt,

@@ -3,7 +3,6 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const drillPageMessages = dictionary({
   en: {
     lead: 'Shows that the cluster survives the loss of a master: one fault at a time, each with its outage measured.',
-    practice: 'Practice hosts have no traffic to measure. A drill needs a cluster on real hosts.',
     faults: 'Faults',
     wholeHost: 'At the end, a whole host',
     hostFaults: { none: 'No', reboot: 'Reboot it', unplug: 'I will cut its power' },
@@ -17,7 +16,6 @@ export const drillPageMessages = dictionary({
   },
   zh: {
     lead: '验证集群能够承受 master 故障：逐个注入故障，并测量每次中断。',
-    practice: '演练主机没有可测量的流量，测试需要真实主机上的集群。',
     faults: '故障',
     wholeHost: '最后停掉整台主机',
     hostFaults: { none: '不需要', reboot: '重启', unplug: '由我切断电源' },

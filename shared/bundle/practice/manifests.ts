@@ -70,3 +70,36 @@ export const applicationManifest = (image: string): string => {
   };
   return practiceMarker + yaml(deployment);
 };
+
+const localPathName = { name: 'local-path-provisioner', namespace: 'local-path-storage' };
+
+/** The stand-in for an add-on's upstream manifest, with the objects that Barque changes or waits for. */
+export function addOnManifest(file: string, image: string): string {
+  if (file !== 'local-path-storage.yaml') {
+    const [group, plural] = file.replace(/\.yaml$/, '').split('_');
+    const crd = { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' };
+    return practiceMarker + yaml({ ...crd, metadata: { name: `${plural}.${group}` } });
+  }
+  const labels = { app: localPathName.name };
+  const pod = { spec: { containers: [{ name: localPathName.name, image }] } };
+  return (
+    practiceMarker +
+    yaml(
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: localPathName.namespace } },
+      {
+        apiVersion: 'storage.k8s.io/v1',
+        kind: 'StorageClass',
+        metadata: { name: 'local-path' },
+        provisioner: 'rancher.io/local-path',
+      },
+      {
+        ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...localPathName, name: 'local-path-config' } },
+        data: { 'helperPod.yaml': yaml({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'helper-pod' }, ...pod }) },
+      },
+      {
+        ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: localPathName },
+        spec: { replicas: 1, selector: { matchLabels: labels }, template: { metadata: { labels }, ...pod } },
+      },
+    )
+  );
+}

@@ -1,4 +1,4 @@
-import { practiceKernel } from '../../bundle/practice/practice.ts';
+import { isPracticeHost } from '../../bundle/practice/practice.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import { parseDnsPlacement } from '../../cluster/health/dns-spread.ts';
 import type { SiteNode } from '../../cluster/site.ts';
@@ -21,7 +21,7 @@ import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import { apiServerUrl, healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
-import { dnsQuery, findDrillBlockers, preflightQueries } from './preflight.ts';
+import { checkQuorum, dnsQuery, findDrillBlockers, preflightQueries } from './preflight.ts';
 import { drillLabel, drillManifest } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { faultDirectory, healScript } from './scripts.ts';
@@ -31,6 +31,7 @@ import { supportedFaults } from './faults.ts';
 import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
+import { simulatedNote } from './example.ts';
 
 /** A fault outlasts the outage budget by this much, so that an outage that ends only when the fault heals fails the drill. */
 const marginSeconds = 5;
@@ -97,30 +98,37 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
       target: spec,
     }));
-    const steps = [startTestPods, ...injections, deleteTestPods].map((one, index, all) => ({
-      ...one,
-      needs: all.slice(Math.max(0, index - 1), index).map(({ kind, node, target = node }) => stepId(kind, target)),
-    }));
+    const invalidRequest = [
+      ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
+      ...checkFaultsSupported(request, supported, faults),
+      ...unknownServices,
+    ];
+    // simulated hosts have no traffic, so they get no test pods and no faults
+    if (isPracticeHost(first.facts))
+      return {
+        refused: [...invalidRequest, ...checkQuorum(cluster)],
+        warnings: [],
+        steps: inOrder(injections),
+        setup,
+        notes: () => [simulatedNote],
+        backup: 'none',
+        recordOnSuccess: (record) => record,
+      };
     const cleanup = {
       ifStarted: stepId(kinds.startTestPods, first),
       unlessSucceeded: stepId(kinds.deleteTestPods, first),
       timeoutSeconds: 60,
     };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
-    const isSimulated = first.facts.kernel.includes(practiceKernel);
     const stopsHost = request.reboot !== undefined || request.unplug !== undefined;
     return {
       // the blockers that prevent the drill
-      refused: isSimulated
-        ? [problem('drill.practice', {})]
-        : [
-            ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
-            ...checkFaultsSupported(request, supported, faults),
-            ...unknownServices,
-            ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), queryResult),
-          ],
+      refused: [
+        ...invalidRequest,
+        ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), queryResult),
+      ],
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
-      steps,
+      steps: inOrder([startTestPods, ...injections, deleteTestPods]),
       cleanup: [
         ...[...nodes, ...endpointHosts]
           .filter(({ name }) => affectedHosts(faults).has(name))
@@ -134,6 +142,13 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
     };
   },
 };
+
+/** Makes each step wait for the one before it. */
+const inOrder = (steps: readonly StepDraft[]): StepDraft[] =>
+  steps.map((one, index) => ({
+    ...one,
+    needs: steps.slice(Math.max(0, index - 1), index).map(({ kind, node, target = node }) => stepId(kind, target)),
+  }));
 
 function checkFaultsSupported(
   { faults: requested = [] }: DrillRequest,

@@ -66,7 +66,7 @@ export function findDrillBlockers(cluster: ObservedCluster, isolated: ReadonlySe
   ];
 }
 
-function checkQuorum(cluster: ObservedCluster): Problem[] {
+export function checkQuorum(cluster: ObservedCluster): Problem[] {
   const { spec, masters, unreachable, observed, state } = cluster;
   const count = masters.length + unreachable.filter(({ master }) => master).length;
   if (count < 3) return [problem('drill.too-few-masters', { masters: count })];

@@ -4,6 +4,7 @@ import { faultLabels } from '../../plan/resources/fault.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { longestOutage } from '../run/availability.ts';
 import type { FaultResult, ProbeResult } from '../run/fault-result.ts';
+import { isSimulated } from './example.ts';
 
 /** Requests that keep failing for this long after the allowed outage (the budget) count as a persistent failure, in ms. */
 const persistentMs = 2000;
@@ -54,8 +55,9 @@ export function formatFaultResult(result: FaultResult, language: Language): stri
   const [worst] = result.probes.toSorted((a, b) => longestOutage(b) - longestOutage(a));
   const ms = worst ? longestOutage(worst) : 0;
   const [name, probe, seconds] = [faultLabels[result.fault][language], probeName(worst?.probe ?? '', language), inSeconds(ms)];
+  const [en, zh] = isSimulated(result) ? ['[simulated] ', '[模拟] '] : ['', ''];
   return {
-    en: `${name} (${result.host}): ${hasPassed(result) ? 'passed' : 'FAILED'}; ${ms === 0 ? 'no outage' : `longest outage ${seconds} s (${probe})`}`,
-    zh: `${name}（${result.host}）：${hasPassed(result) ? '通过' : '未通过'}；${ms === 0 ? '无中断' : `最长中断 ${seconds} 秒，${probe}`}`,
+    en: `${en}${name} (${result.host}): ${hasPassed(result) ? 'passed' : 'FAILED'}; ${ms === 0 ? 'no outage' : `longest outage ${seconds} s (${probe})`}`,
+    zh: `${zh}${name}（${result.host}）：${hasPassed(result) ? '通过' : '未通过'}；${ms === 0 ? '无中断' : `最长中断 ${seconds} 秒，${probe}`}`,
   }[language];
 }

@@ -8,6 +8,7 @@ import { faultLabels } from '../../plan/resources/fault.ts';
 import { explainForUi } from '../../problems/problem.ts';
 import { type DocumentTime, formatLocalTime, formatTimeZone } from '../local-time.ts';
 import { drillMessages } from './messages.ts';
+import { isSimulated, simulatedNote } from '../../operations/drill/example.ts';
 
 /** The fields of a run that a drill's report needs. */
 export type DrillRun = Pick<RunState, 'run' | 'cluster' | 'status' | 'startedAt' | 'finishedAt' | 'problems' | 'faults'>;
@@ -19,12 +20,13 @@ export function drillSummary(
 ): string {
   const msg = drillMessages[language];
   const outcome = msg.outcome[status === 'success' || status === 'failed' ? status : 'other'];
-  return msg.summary(
+  const summary = msg.summary(
     `${formatLocalTime(startedAt, generatedAt)} ${formatTimeZone(generatedAt)}`,
     outcome,
     faults.filter(hasPassed).length,
     faults.length,
   );
+  return faults.some(isSimulated) ? `${simulatedNote[language]} ${summary}` : summary;
 }
 
 /** A fault's row in the results table. */
@@ -85,6 +87,7 @@ export function drillJson({ run, cluster, status, startedAt, finishedAt, problem
     startedAt,
     finishedAt,
     passed: status === 'success',
+    ...(faults.some(isSimulated) && { simulated: true }),
     faults: results,
     problems,
   };

@@ -4,9 +4,15 @@ import type { DrillRequest } from '../../../../shared/operations/drill/request.t
 import { prepareClusterOperation } from '../cluster-operation.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { Drill } from './drill.ts';
+import { isPracticeHost } from '../../../../shared/bundle/practice/practice.ts';
+import { practiceDrill } from './practice-drill.ts';
 
 /** Plans a failover drill, and attaches the run extension that injects the faults and measures the downtime. */
 export const prepareDrill: Prepare<DrillRequest> = async (request, context, signal) => {
   const { intent, deployment, ...prepared } = await prepareClusterOperation(drillOperation, drill, request, context, signal);
-  return { ...prepared, deployment: { ...deployment, extension: new Drill(intent.setup, deployment.fleet.nodes) } };
+  const { site, fleet } = deployment;
+  const extension = isPracticeHost(site.first.facts)
+    ? practiceDrill(intent.setup, fleet.nodes)
+    : new Drill(intent.setup, fleet.nodes);
+  return { ...prepared, deployment: { ...deployment, extension } };
 };

@@ -88,8 +88,32 @@ export const buildCommand = (document: ClusterDocument, name: Component, address
   name,
   ...(name === 'kube-controller-manager' ? ['--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt'] : []),
   ...(name === 'kube-apiserver' ? [`--advertise-address=${address}`] : []),
-  ...Object.entries(document[sections[name]].extraArgs).map(([flag, value]) => `--${flag}=${value}`),
+  ...Object.entries({ ...defaultFlags[name], ...document[sections[name]].extraArgs }).map(
+    ([flag, value]) => `--${flag}=${value}`,
+  ),
 ];
+
+const pki = '/etc/kubernetes/pki';
+/** The flags that kubeadm sets by itself, as far as the benchmark scan reads them. */
+const defaultFlags: Readonly<Record<Component, Readonly<Record<string, string>>>> = {
+  'kube-apiserver': {
+    'authorization-mode': 'Node,RBAC',
+    'client-ca-file': `${pki}/ca.crt`,
+    'enable-admission-plugins': 'NodeRestriction',
+    'etcd-cafile': `${pki}/etcd/ca.crt`,
+    'etcd-certfile': `${pki}/apiserver-etcd-client.crt`,
+    'kubelet-client-certificate': `${pki}/apiserver-kubelet-client.crt`,
+    'service-account-key-file': `${pki}/sa.pub`,
+    'tls-cert-file': `${pki}/apiserver.crt`,
+  },
+  'kube-controller-manager': {
+    'bind-address': '127.0.0.1',
+    'root-ca-file': `${pki}/ca.crt`,
+    'service-account-private-key-file': `${pki}/sa.key`,
+    'use-service-account-credentials': 'true',
+  },
+  'kube-scheduler': { 'bind-address': '127.0.0.1' },
+};
 
 /** For how many days a controller manager with this configuration signs certificates. */
 export function readSigningDays({ controllerManager: { extraArgs } }: InitDocuments['cluster']): number {

@@ -73,6 +73,15 @@ export function writeControlPlane(call: Call, document: ClusterDocument): void {
   }
 }
 
+/** What kubeadm puts into every kubelet's configuration, as far as the benchmark scan reads it. */
+const kubeletDefaults = {
+  apiVersion: 'kubelet.config.k8s.io/v1beta1',
+  kind: 'KubeletConfiguration',
+  authentication: { anonymous: { enabled: false }, x509: { clientCAFile: `${layout.kubernetesPki}/ca.crt` } },
+  authorization: { mode: 'Webhook' },
+  rotateCertificates: true,
+};
+
 /** Configures and starts the kubelet. */
 export async function startKubelet(call: Call): Promise<void> {
   const { machine, cluster, print } = call;
@@ -80,11 +89,7 @@ export async function startKubelet(call: Call): Promise<void> {
   print(
     '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n[kubelet-start] Starting the kubelet\n',
   );
-  machine.files.write(
-    '/var/lib/kubelet/config.yaml',
-    0o644,
-    'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n',
-  );
+  machine.files.write('/var/lib/kubelet/config.yaml', 0o644, dump(kubeletDefaults));
   machine.files.write(
     '/var/lib/kubelet/kubeadm-flags.env',
     0o644,
