@@ -1,5 +1,5 @@
 import { ActionIcon, SegmentedControl } from '@mantine/core';
-import type { ReactNode } from 'react';
+import { type ReactNode, Suspense, useRef, useState } from 'react';
 import type { Language } from '../../shared/model/language.ts';
 import { useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
@@ -8,6 +8,12 @@ import { usePreferences } from '../store/preferences.tsx';
 import type { ClusterState } from '../store/cluster.ts';
 import { helpFor } from '../router/help.ts';
 import { useRoute } from '../router/use-route.tsx';
+import { lazyScreen } from '../components/lazy-screen.tsx';
+
+const HelpPanel = lazyScreen(
+  async () => (await import('../features/handbook/help-panel.tsx')).HelpPanel,
+  () => null,
+);
 
 export interface HeaderProps {
   readonly cluster?:
@@ -27,6 +33,12 @@ export function Header({ cluster }: HeaderProps) {
   const { language, theme, change } = usePreferences();
   const route = useRoute();
   const hasHelp = route.page !== 'handbook' && route.page !== 'welcome';
+  const [isHelpOpen, setHelpOpen] = useState(false);
+  const helpLink = useRef<HTMLAnchorElement>(null);
+  const closeHelp = () => {
+    setHelpOpen(false);
+    helpLink.current?.focus();
+  };
   const themeToggleLabel = theme === 'light' ? messages.toDark : messages.toLight;
   return (
     <>
@@ -50,7 +62,17 @@ export function Header({ cluster }: HeaderProps) {
         )}
         <div className="end">
           {hasHelp && (
-            <a className="help" href={routeToHash(helpFor(route))}>
+            <a
+              className="help"
+              ref={helpLink}
+              href={routeToHash(helpFor(route))}
+              onClick={(event) => {
+                if (cluster === undefined) return;
+                // a cluster's page stays open
+                event.preventDefault();
+                setHelpOpen(!isHelpOpen);
+              }}
+            >
               {messages.help}
             </a>
           )}
@@ -76,6 +98,11 @@ export function Header({ cluster }: HeaderProps) {
           </ActionIcon>
         </div>
       </header>
+      {isHelpOpen && cluster !== undefined && (
+        <Suspense>
+          <HelpPanel topic={helpFor(route)} close={closeHelp} />
+        </Suspense>
+      )}
       {cluster?.summary.practice === true && (
         <div className="practice" role="note">
           <strong>{messages.practice}</strong>

@@ -304,10 +304,19 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     3 * minute,
   );
 
-  test('the help of a page opens its section of the handbook', async () => {
+  test('the help of a page opens its section of the handbook beside the page, and searches symptoms and errors', async () => {
     await open({ page: 'cluster', dir, step: 'backups' });
     await page.locator('.header .help[href*=back-up]').click();
     await page.locator('.chapter :focus', { hasText: 'Back up and restore etcd' }).waitFor();
+    const help = page.getByRole('complementary', { name: 'Handbook' });
+    await help.getByRole('searchbox').fill('disk full');
+    await help.locator('.entries summary', { hasText: 'resource.disk-full' }).waitFor();
+    await captureScreen(page, 'help-search', '.help-panel .entries');
+    await help.getByRole('link', { name: /^A disk is full/ }).click();
+    await page.locator('.chapter :focus', { hasText: 'A disk is full' }).waitFor();
+    expect(page.url()).toMatch(/backups$/);
+    await page.keyboard.press('Escape');
+    await help.waitFor({ state: 'detached' });
   });
 
   test('before the deployment, the CNI is visible and marked immutable, and hardening can be selected', async () => {

@@ -10,6 +10,8 @@ import packages from '../../../docs/handbook/packages.md?raw';
 import packagesZh from '../../../docs/handbook/packages.zh-CN.md?raw';
 import security from '../../../docs/handbook/security.md?raw';
 import securityZh from '../../../docs/handbook/security.zh-CN.md?raw';
+import symptoms from '../../../docs/handbook/symptoms.md?raw';
+import symptomsZh from '../../../docs/handbook/symptoms.zh-CN.md?raw';
 import tasks from '../../../docs/handbook/tasks.md?raw';
 import tasksZh from '../../../docs/handbook/tasks.zh-CN.md?raw';
 import type { Language } from '../../../shared/model/language.ts';
@@ -19,6 +21,7 @@ import { headingAnchor, type Chapter, parseChapter } from './sections.ts';
 const texts: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
   installing: { en: installing, zh: installingZh },
   tasks: { en: tasks, zh: tasksZh },
+  symptoms: { en: symptoms, zh: symptomsZh },
   operations: { en: operations, zh: operationsZh },
   packages: { en: packages, zh: packagesZh },
   bastions: { en: bastions, zh: bastionsZh },

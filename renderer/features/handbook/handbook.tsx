@@ -53,7 +53,7 @@ export function Handbook() {
           />
           <ChapterList chapters={chapters} openChapter={openChapter} onNavigate={handleNavigate} />
         </div>
-        {isSearching && <SearchResults chapters={chapters} query={deferredQuery} onNavigate={handleNavigate} />}
+        {isSearching && <SearchResults query={deferredQuery} onNavigate={handleNavigate} />}
         {/* stays mounted, because a chapter takes the focus on mount */}
         <div hidden={isSearching}>
           <ChapterPage

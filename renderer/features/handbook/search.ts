@@ -11,12 +11,15 @@ export interface SearchHit {
   readonly excerpt: string;
 }
 
+const maxTerms = 12;
 const contextBefore = 40;
 const maxExcerptLength = 180;
 
 /** Finds the sections that contain every search word or a synonym. Title matches rank highest, and exact words above synonyms. */
 export function findSections(chapters: readonly Chapter[], query: string): readonly SearchHit[] {
   const terms = parseSearchTerms(query);
+  // a pasted log is no question
+  if (terms.length === 0 || terms.length > maxTerms) return [];
   const scoreTerms = (text: string): number[] => {
     const lower = text.toLowerCase();
     return terms.map(([word = '', ...synonyms]) =>
@@ -29,7 +32,8 @@ export function findSections(chapters: readonly Chapter[], query: string): reado
       const [{ title }, text] = [content, sectionText(content)];
       const anywhere = scoreTerms(`${chapter.title}\n${title}\n${text}`);
       const hit = { chapter, section, title, excerpt: buildExcerpt(text, terms[0] ?? []) };
-      return anywhere.includes(0) ? [] : [{ hit, score: 10 * sum(scoreTerms(title)) + sum(anywhere) }];
+      const isTheTitle = title.toLowerCase() === query.trim().toLowerCase();
+      return anywhere.includes(0) ? [] : [{ hit, score: 10 * (sum(scoreTerms(title)) + Number(isTheTitle)) + sum(anywhere) }];
     }),
   );
   return hits.sort((a, b) => b.score - a.score).map(({ hit }) => hit);

@@ -17,17 +17,47 @@ const groups: readonly (readonly string[])[] = [
   ['mlps', 'dengbao', '等保', '等级保护'],
   ['kylin', '麒麟', '信创', '国产化'],
   ['uos', '统信'],
+  ['openeuler', 'euler', '欧拉'],
+  ['change', 'modify', '改', '修改', '更改', '变更', '更换', '换'],
+  ['rollback', 'roll back', 'downgrade', 'revert', '回退', '回滚', '降级'],
+  ['forgot', 'forgotten', 'forget', '忘记', '忘了', '遗忘'],
+  ['password', 'passphrase', '密码', '口令'],
+  ['disk', 'diskpressure', '磁盘', '硬盘'],
+  ['full', 'no space', '满', '满了', '写满'],
+  ['notready', 'not ready', '未就绪'],
+  ['image', '镜像'],
+  ['pull', '拉取', '拉不到', '拉不下来'],
   ['bastion', 'jump', '堡垒机', '跳板机'],
   ['bundle', 'package', '离线包'],
   ['failure', 'failed', 'resume', '失败', '中断'],
   ...Object.values(consolePages).map(({ synonyms = [] }) => synonyms),
 ];
 
-const stopWords = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', '如何', '怎么', '怎样']);
+const stopWords = new Set([
+  'a',
+  'an',
+  'the',
+  'to',
+  'how',
+  'do',
+  'i',
+  'my',
+  '如何',
+  '怎么',
+  '怎样',
+  '怎么办',
+  '了',
+  '的',
+  'is',
+  'in',
+]);
 
-/** Chinese is written without spaces, so a question is also cut at the words above. */
+/** Chinese is written without spaces, so a question is also cut at the words above, the longest first, and at Latin words. */
 const chineseWordPattern = new RegExp(
-  `(${[...groups.flat(), ...stopWords].filter((word) => /^\p{Script=Han}+$/u.test(word)).join('|')})`,
+  `(${[...groups.flat(), ...stopWords]
+    .filter((word) => /^\p{Script=Han}+$/u.test(word))
+    .sort((a, b) => b.length - a.length)
+    .join('|')}|[!-~]+)`,
 );
 
 /** Splits a query into terms; each term is the word followed by its synonyms. */

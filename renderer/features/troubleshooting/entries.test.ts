@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listEntries } from './entries.ts';
+import { findEntries, listEntries } from './entries.ts';
 
 const entry = (id: string) => listEntries('en').find((one) => one.id === id);
 
@@ -10,4 +10,9 @@ test("a problem's troubleshooting entry includes the example that its remedies r
 
 test("a known cause's troubleshooting entry includes its commands", () => {
   expect(entry('disk-full')?.commands.join()).toContain('df ');
+});
+
+test('errors are searched with the synonyms of the handbook', () => {
+  expect(findEntries(listEntries('zh'), '硬盘满了').map(({ id }) => id)).toContain('disk-full');
+  expect(findEntries(listEntries('zh'), '硬盘 no-such-word')).toEqual([]);
 });

@@ -3,6 +3,7 @@ import type { Language } from '../../../shared/model/language.ts';
 import { selectMessages } from '../../../shared/model/front-end-message.ts';
 import { explainForUi, problemCodes } from '../../../shared/problems/problem.ts';
 import { problemSamples } from '../../../shared/problems/samples.ts';
+import { parseSearchTerms } from '../handbook/synonyms.ts';
 
 /** An entry of the troubleshooting page: a problem or a known cause. */
 export interface Entry {
@@ -38,3 +39,12 @@ export const listEntries = (language: Language): readonly Entry[] => [
     };
   }),
 ];
+
+/** The entries that contain every word of a query, or a synonym; all of them for an empty query. */
+export function findEntries(entries: readonly Entry[], query: string): readonly Entry[] {
+  const terms = parseSearchTerms(query);
+  return entries.filter(({ id, title, example, remedies, commands }) => {
+    const text = [id, title, example?.found, example?.expected, ...remedies, ...commands].join(' ').toLowerCase();
+    return terms.every((words) => words.some((word) => text.includes(word)));
+  });
+}
