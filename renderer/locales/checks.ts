@@ -9,19 +9,19 @@ const en = {
   host: 'Host',
   result: 'Result',
   results: { passed: 'passed', 'not-applicable': 'not applicable', accepted: 'accepted', warning: 'warning', blocker: 'blocker' },
-  notTestedYet: 'Not tried yet',
+  notTestedYet: 'Not tested yet',
   testConnectivity: 'Test connectivity',
   saveForSite: 'Save for use on the site',
   fix: (n: number) => (n === 0 ? 'What will be corrected…' : `Fix what can be fixed (${n})…`),
-  fixTitle: 'What can be fixed, and how',
+  fixTitle: 'Suggested fixes',
   fixDraft: 'Settings that will change',
   fixDraftLead: 'This changes nothing on the hosts. You can change the settings back on their screens.',
   fixes: {
     hostname: 'New host name',
-    podSubnet: 'Network of pods',
-    serviceSubnet: 'Network of services',
+    podSubnet: 'Pod CIDR',
+    serviceSubnet: 'Service CIDR',
     time: 'Time source',
-    firewall: 'Firewalls of the hosts',
+    firewall: 'Host firewalls',
     cgroupV1: 'Hosts with cgroup v1, which Kubernetes has deprecated',
   } satisfies Record<DraftFix['what'], string>,
   time: { host: 'the hosts themselves', servers: 'NTP servers', 'first-master': 'the first master' },
@@ -31,7 +31,7 @@ const en = {
   applyFixes: (n: number) => (n === 1 ? 'Change 1 setting' : `Change ${n} settings`),
   autoFixTitle: 'Corrected automatically by the deployment',
   autoFixLead:
-    'They are therefore not listed as findings. The deployment also sets kernel modules, kernel settings and /etc/hosts on every node. You see all changes before you confirm.',
+    'They are therefore not listed as findings. The deployment also sets kernel modules, sysctls and /etc/hosts on every node. You see all changes before you confirm.',
   autoFixes: {
     swap: 'Swap is turned off',
     hostname: 'The host name is set',
@@ -39,7 +39,7 @@ const en = {
     firewall: 'The firewall is opened',
     resolver: 'Pods get their own resolv.conf, because they cannot use the host’s',
   } satisfies Record<AutoFix['what'], string>,
-  manualTitle: 'To do on the hosts, as root',
+  manualTitle: 'Commands to run on the hosts as root',
   manualLead: 'Barque does not run these commands. Review them, run them as root, then check again.',
 };
 

@@ -3,23 +3,23 @@ import { type Dictionary, dictionary } from './dictionary.ts';
 
 /** The names of the OS keyrings, by the ids in electron/desktop/keyring.ts. */
 const keyringNames: Dictionary<Readonly<Record<string, string>>> = {
-  en: { keychain: 'its keychain', dpapi: 'Windows data protection', 'secret-service': 'the keyring of its desktop' },
+  en: { keychain: 'Keychain', dpapi: 'Windows data protection', 'secret-service': 'desktop keyring' },
   zh: { keychain: '系统钥匙串', dpapi: 'Windows 数据保护', 'secret-service': '桌面密钥环' },
 };
 
 const en = {
   vault: 'Vault',
   vaultStates: {
-    plain: 'not encrypted: anybody who can read the workspace has the keys of the cluster',
+    plain: 'not encrypted: anyone who can read the workspace has the cluster’s private keys',
     locked: 'encrypted and locked',
-    unlocked: 'encrypted, and unlocked until you lock it or do not use it for a while',
+    unlocked: 'encrypted, and unlocked until you lock it or it times out',
   },
   noKeys: 'no keys on this computer',
   secrets: (n: number) => (n === 1 ? '1 secret' : `${n} secrets`),
   otherUnlockMethods: (names: string) => `can also be unlocked with ${names}`,
   keyringName: (name: string) => keyringNames.en[name] ?? name,
   enableKeyring: (keyring: string) => `Let this computer unlock it too (${keyring})`,
-  disableKeyring: (keyring: string) => `No longer let this computer unlock it (${keyring})`,
+  disableKeyring: (keyring: string) => `Stop unlocking it with this computer (${keyring})`,
   unlockWithKeyring: (keyring: string) => `Unlock with this computer (${keyring})`,
   handedOver: (at: string, by: string, to: string) => `${at}: ${by} handed the keys over to ${to}`,
   erased: (at: string, by: string, n: number) => `${at}: ${by} erased ${n} secrets here`,
@@ -32,18 +32,18 @@ const en = {
   newPassphrase: 'New passphrase',
   repeat: 'Repeat the passphrase',
   passphraseRule: (minLength: number) => `At least ${minLength} characters`,
-  passphraseMismatch: 'The passphrases differ',
+  passphraseMismatch: 'The passphrases do not match',
   lock: 'Lock',
   unlock: 'Unlock…',
   unlockTitle: 'Unlock the vault',
   passphrase: 'Passphrase',
   handOver: 'Hand over…',
-  handOverTitle: 'Hand over the keys to somebody else',
+  handOverTitle: 'Hand over the keys to a new owner',
   handOverLead:
     'Copies the workspace and verifies the copy. The keys of the cluster and its backups are encrypted in it with the passphrase below. Your own passwords are not included. Nothing is erased here.',
   to: 'New folder for the copy',
   copyPassphrase: 'Passphrase of the copy',
-  copied: (n: number, to: string) => `${n} secrets copied to ${to} and compared.`,
+  copied: (n: number, to: string) => `${n} secrets copied to ${to} and verified.`,
   leftOut: (names: string) => `Backups that cannot be opened were left out: ${names}.`,
   eraseKeys: 'Erase the keys…',
   eraseKeysTitle: 'Erase the keys of the cluster here',
@@ -59,7 +59,7 @@ const en = {
   notify: 'Notifications',
   webhook: 'Webhook',
   webhookLead:
-    'A message is sent there when a run ends or fails. WeCom, DingTalk (keyword: Barque) and Feishu bots receive a text message; any other URL receives JSON.',
+    'A message is sent to this URL when a run ends or fails. WeCom, DingTalk (keyword: Barque) and Feishu bots receive a text message; any other URL receives JSON.',
   webhookSaved: 'An address is saved',
   webhookSave: 'Save',
   webhookTest: 'Send a test',
@@ -73,15 +73,15 @@ const en = {
   path: 'Certificate',
   comparison: 'Compared with the workspace',
   match: {
-    same: 'the same',
+    same: 'identical',
     other: 'different',
     rotated: 'renewed on the node',
     // the workspace has no copy to compare with
-    'not-kept': 'made on the node',
+    'not-kept': 'generated on the node',
     missing: 'missing',
     unreadable: 'not a certificate',
   } satisfies Record<FoundCertificate['match'], string>,
-  length: { shorter: 'valid for less time than specified', longer: 'valid for more time than specified' },
+  length: { shorter: 'shorter validity than specified', longer: 'longer validity than specified' },
   attention: (n: number) => (n === 1 ? '1 needs attention' : `${n} need attention`),
   noProblems: 'no problems',
   onlyAttention: 'Only those that need attention',

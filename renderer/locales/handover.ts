@@ -1,10 +1,10 @@
 import { dictionary } from './dictionary.ts';
 
 const en = {
-  lead: 'The cluster is deployed. Save the delivery document and an export for whoever takes it over.',
+  lead: 'The cluster is deployed. Save the delivery document and an export for its new owner.',
   notYet: 'There is nothing to hand over yet',
-  notYetLead: 'It will be here when the cluster is deployed.',
-  toDeploy: 'To the deployment',
+  notYetLead: 'The documents are available once the cluster is deployed.',
+  toDeploy: 'Go to the deployment',
   endpoint: 'Endpoint',
   kubernetes: 'Kubernetes',
   nodes: 'Nodes',
@@ -21,16 +21,16 @@ const en = {
     'One zip file with the report, certificates, configuration files and journals. The kubeconfig is included only together with the private keys.',
   keys: 'With private keys',
   keysHint:
-    'Whoever has the private keys can create administrator certificates for this cluster. Include them only if you keep the file in a safe place.',
+    'Anyone with the private keys can create administrator certificates for this cluster. Include them only if you keep the file in a safe place.',
   passphrase: 'Passphrase',
   passphraseLead: 'Encrypts the file. It is not stored anywhere: without it nobody can open the file.',
   repeat: 'Repeat the passphrase',
-  passphrasesDiffer: 'The passphrases differ',
+  passphrasesDiffer: 'The passphrases do not match',
   needsPassphrase: 'Private keys need a passphrase',
   exportButton: 'Export',
   document: 'Delivery document',
   documentLead:
-    'Deployment record, assets, test results, expiry dates and places for signatures, as .docx. The cluster is checked first, and the first page has the result.',
+    'Deployment record, assets, test results, expiry dates and signature fields, as .docx. The cluster is checked first, and the first page has the result.',
   createDocument: 'Create the document',
   template: 'Template:',
   ownTemplate: 'Use your own template…',
@@ -40,8 +40,7 @@ const en = {
   connect: 'Connect now',
   copyEndpoint: 'Copy the endpoint',
   downloadKubeconfig: 'Download the kubeconfig',
-  kubeconfigLead:
-    'Whoever has this file is an administrator of the cluster. These commands use it in the directory where you saved it:',
+  kubeconfigLead: 'This file grants cluster-admin access. These commands use it in the directory where you saved it:',
   report: 'Report',
   checking: 'Checking the cluster…',
   saveAsMarkdown: 'Save as Markdown',
@@ -52,7 +51,7 @@ const en = {
   files: 'Files in the workspace',
   file: 'File',
   size: 'Size',
-  finish: 'To the overview',
+  finish: 'Go to the overview',
   customer: 'Customer',
   project: 'Project',
   operation: 'Operation',

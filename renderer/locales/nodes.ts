@@ -1,10 +1,10 @@
 import { dictionary } from './dictionary.ts';
 
 const en = {
-  lead: 'Type the nodes, paste them from a spreadsheet, or import a list. Input is saved at once; passwords go into the vault.',
+  lead: 'Enter the nodes, paste them from a spreadsheet, or import a list. Changes are saved automatically; passwords are stored in the vault.',
   login: 'Common login of all nodes',
   user: 'User',
-  userHint: 'root, or a user who may become root',
+  userHint: 'root, or a user with sudo or su access',
   auth: 'Log in with',
   auths: { password: 'password', key: 'key', agent: 'SSH agent', 'keyboard-interactive': 'one-time code' },
   password: 'Password',
@@ -27,7 +27,7 @@ const en = {
   bastionLoginHint: 'For bastions such as JumpServer, which log in to the host themselves. Otherwise leave it empty.',
   port: 'Port',
   table: 'Nodes',
-  grid: 'Nodes: a table like a spreadsheet. Arrow keys move, Enter or F2 edits, Ctrl+V pastes, Ctrl+D fills down, Ctrl+Z undoes.',
+  grid: 'Nodes, editable like a spreadsheet. Arrow keys move, Enter or F2 edits, Ctrl+V pastes, Ctrl+D fills down, Ctrl+Z undoes.',
   columns: {
     name: 'Name',
     address: 'Address',
@@ -58,7 +58,7 @@ const en = {
   template: 'Download a template for the customer (.xlsx)',
   importTitle: 'Import nodes',
   importLead:
-    'A table (Excel, CSV), ranges such as 10.0.0.11-13, an Ansible inventory (kubespray, kubeasz, k3s), the configuration of KubeKey, k0sctl, RKE, sealos or kubeadm, an SSH configuration or a hosts file. Passwords found in it go into the vault.',
+    'A table (Excel, CSV), ranges such as 10.0.0.11-13, an Ansible inventory (kubespray, kubeasz, k3s), the configuration of KubeKey, k0sctl, RKE, sealos or kubeadm, an SSH configuration or a hosts file. Passwords in it are stored in the vault.',
   importLabel: 'The list',
   importEncoding: 'Decoded as GB18030: check that the names are correct.',
   importKind: (what: string) => `This is ${what}.`,
@@ -66,19 +66,19 @@ const en = {
   importAssumed: 'Inferred values: check them',
   importSkipped: 'Not imported, and why',
   importSubmit: (n: number) => (n === 0 ? 'Import the settings' : n === 1 ? 'Add 1 node' : `Add ${n} nodes`),
-  importSecrets: (n: number) => (n === 1 ? '1 secret goes into the vault' : `${n} secrets go into the vault`),
+  importSecrets: (n: number) => (n === 1 ? '1 secret will be stored in the vault' : `${n} secrets will be stored in the vault`),
   importCluster: 'Also use the cluster settings in the list',
   quorum: (masters: number, tolerated: number) =>
     masters === 0
       ? 'No master yet: choose 1, 3 or 5 nodes'
-      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'survives no failure' : tolerated === 1 ? 'survives the loss of one' : `survives the loss of ${tolerated}`}`,
+      : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'cannot tolerate a failure' : tolerated === 1 ? 'tolerates 1 failure' : `tolerates ${tolerated} failures`}`,
   // appended to `quorum` if the number of masters is even
-  quorumEven: (masters: number) => `, as with ${masters - 1}`,
+  quorumEven: (masters: number) => `, the same as ${masters - 1}`,
   connect: 'Connect',
   connectAgain: 'Connect again',
   states: {
     connecting: 'connecting',
-    prompting: 'waiting for you',
+    prompting: 'waiting for input',
     connected: 'probing',
     probed: 'ready',
     failed: 'failed',
@@ -89,7 +89,7 @@ const en = {
   noNodeSelected: 'Select a row to see the details of its node',
   ownAccess: 'This node has its own login',
   notTried: 'not tried',
-  refusedElsewhere: 'Another host refused the login',
+  refusedElsewhere: 'Another host rejected the login',
   neverTried: 'Not connected yet',
   os: 'System',
   kernel: 'Kernel',

@@ -26,9 +26,9 @@ export const operationDialogMessages = dictionary({
     activities: {
       reach: 'Connecting to the hosts',
       survey: 'Checking the cluster',
-      check: 'Checking',
+      check: 'Running preflight checks',
       plan: 'Planning',
-      compare: 'Comparing',
+      compare: 'Comparing the plan with the hosts',
     },
     steps: 'Steps',
     stepCount: (total: number, upToDate: number) =>
@@ -51,7 +51,7 @@ export const operationDialogMessages = dictionary({
     servicesInvalid: 'Write each as namespace/name.',
   },
   zh: {
-    activities: { reach: '正在连接主机', survey: '正在查看集群', check: '正在检查', plan: '正在制定计划', compare: '正在比对' },
+    activities: { reach: '正在连接主机', survey: '正在查看集群', check: '正在预检', plan: '正在制定计划', compare: '正在比对' },
     steps: '将要执行',
     stepCount: (total, upToDate) => `共 ${total} 个步骤${upToDate === 0 ? '' : `（${upToDate} 个无需更改）`}`,
     details: '详情与路径',

@@ -6,14 +6,14 @@ export const questionMessages = dictionary({
     moreHosts: (n: number) => (n === 1 ? 'One more host is connecting…' : `${n} more hosts are connecting…`),
     trustTitle: (n: number) => (n === 1 ? 'Is this the right host?' : `Are these the right ${n} hosts?`),
     trustLead:
-      'This is the first connection. Compare the fingerprint with that on the host’s own console (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`). After you accept it, a different key will be refused.',
+      'This is the first connection. Compare the fingerprint with the one on the host’s console (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`). After you accept it, a different key is rejected.',
     host: 'Host',
     address: 'Address',
     fingerprint: 'Fingerprint',
     accept: 'Accept',
     acceptAll: (n: number) => `Accept all ${n}`,
     decline: 'Decline',
-    promptsTitle: (host: string) => `Question from ${host}`,
+    promptsTitle: (host: string) => `Login prompt from ${host}`,
     answer: 'Answer',
   },
   zh: {

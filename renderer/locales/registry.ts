@@ -6,8 +6,8 @@ export const registryMessages = dictionary({
   en: {
     registry: 'Image registry',
     none: 'None',
-    aboutNone: 'The nodes do not need one: they get every image from the bundle.',
-    removesEarlier: 'The masters have a registry now. The next deployment removes it with its images.',
+    aboutNone: 'A registry is optional: the nodes get every image from the bundle.',
+    removesEarlier: 'The masters currently run a registry. Applying this removes it and its images.',
     practice: ({ address, project, user, password }: PracticeRegistry) =>
       `Practice mode has one registry: ${address}, plain HTTP, project ${project}, robot account ${user} with the password ${password}. Practice hosts cannot reach any other address.`,
     address: 'Address',
@@ -24,11 +24,12 @@ export const registryMessages = dictionary({
     ca: 'Certificate of its CA (PEM)',
     caFile: 'Certificate from a file…',
     tokenHost: 'Token service',
-    tokenHostHint: 'Only if another host issues its tokens, as with GitLab. That host gets the login.',
+    tokenHostHint: 'Only if another host issues its tokens, as with GitLab. That host receives the credentials.',
     plainHttp:
       'Anybody on the network can read the password, and read or replace the images. Choose this only if the registry has no TLS.',
     user: 'Robot account',
-    userHint: 'Such as robot$barque; empty if no login is needed. It needs permission to pull, and to push for the check',
+    userHint:
+      'Such as robot$barque; empty if no login is needed. It needs permission to pull, and to push for the preflight check',
     passwordMissing: 'The password of the robot account is missing',
   },
   zh: {

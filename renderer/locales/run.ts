@@ -20,7 +20,7 @@ const en = {
     'Barque exited during this run. Finished steps are kept. When you resume, interrupted steps are checked on their hosts, and only what is missing is done.',
   cancelledLead: 'Finished steps are kept. When you resume, the hosts are checked again, and only what is missing is done.',
   olderRunNotice: (at: string) => `This run started at ${at}. There is a later run.`,
-  toHistory: 'To the history',
+  toHistory: 'Go to the history',
   skip: 'Skip this step…',
   skipTitle: (step: string, host: string) => `Continue without “${step}” on ${host}?`,
   skipLead:
@@ -33,7 +33,7 @@ const en = {
   lead: 'The run continues without this window: you can close it and come back.',
   noRun: 'Nothing has been deployed yet',
   noRunLead: 'Review what will be done, and confirm it.',
-  toConfirm: 'To the confirmation',
+  toConfirm: 'Go to the confirmation',
   steps: (done: string, total: string) => `${done} of ${total} steps`,
   elapsed: (duration: string) => `${duration} so far`,
   took: (duration: string) => `took ${duration}`,

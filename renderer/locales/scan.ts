@@ -6,8 +6,9 @@ export const scanPanelMessages = dictionary({
     title: 'Security scan',
     scan: 'Scan now',
     lead: (benchmark: string) =>
-      `Compares the nodes with the ${benchmark}, and tries which TLS versions and ciphers they accept. Nothing is changed. The report has the latest result.`,
-    practice: 'Practice nodes have only a few of these settings and no TLS listeners, so more differs than in a real cluster.',
+      `Compares the nodes with the ${benchmark}, and tests which TLS versions and ciphers they accept. Nothing is changed. The report has the latest result.`,
+    practice:
+      'Practice nodes simulate only some of these settings and have no TLS listeners, so the result differs from a real cluster’s.',
     counts: (recommended: number, all: number) => `${recommended} of ${all} settings, counted on each node, are as recommended.`,
     differing: 'Settings that differ from the benchmark',
     headers: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
@@ -15,7 +16,7 @@ export const scanPanelMessages = dictionary({
       reached === 0
         ? 'No TLS listener was reached, so none was tested.'
         : `${reached} of ${all} TLS listeners were reached; ${outdated} accept outdated protocols or ciphers.`,
-    listeners: 'TLS listeners to look at',
+    listeners: 'TLS listeners that need attention',
     listenerHeaders: ['Host', 'Listener', 'Found'],
     notReached: 'unreachable',
     accepts: (outdated: string) => `also accepts ${outdated}`,

@@ -61,7 +61,7 @@ const en = {
   lead: 'The state of the cluster, polled from its hosts every few seconds while this page is open. Polling is read-only.',
   notYet: 'Nothing has been deployed yet',
   notYetLead: 'The status appears here after a deployment was started.',
-  toDeploy: 'To the deployment',
+  toDeploy: 'Go to the deployment',
   toRun: 'Open the run',
   runInProgress: 'A run of this cluster is in progress, so its status is changing.',
   state: 'State',

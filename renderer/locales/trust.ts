@@ -3,28 +3,27 @@ import { dictionary } from './dictionary.ts';
 const en = {
   signature: 'Signature',
   unsigned: 'Not signed',
-  unsignedLead:
-    'It is impossible to verify who made this bundle. That is a blocker for the deployment, which somebody has to accept under their name.',
+  unsignedLead: 'The bundle’s origin cannot be verified. This blocks the deployment until an operator accepts the risk by name.',
   practice: 'A practice bundle needs no signature.',
   trusted: 'trusted',
   untrusted: 'not trusted',
-  untrustedLead: 'The signature is valid, but you do not trust this key yet. Until you do, that is a blocker for the deployment.',
-  trustedLead: 'The list of the bundle’s files was signed with a key that you trust. Every file is compared with that list.',
+  untrustedLead: 'The signature is valid, but you do not trust this key yet. This blocks the deployment until you do.',
+  trustedLead: 'The bundle’s manifest is signed with a trusted key. Every file is verified against it.',
   trust: 'Trust this key…',
   trustTitle: 'Trust this key?',
   trustTitleLead:
-    'This computer will accept every bundle that is signed with this key. Compare the key with the one that the maker of the bundle tells you in another way, such as by phone or with their .pub file.',
-  compared: 'I have compared every character: this is the key of the maker of our bundles.',
+    'This computer will accept every bundle that is signed with this key. Verify the key with the bundle’s publisher through another channel, such as by phone or with their .pub file.',
+  compared: 'I have compared every character: this is the key of our bundles’ publisher.',
   trustNow: 'Trust',
   manage: 'Trusted keys…',
 
   keys: 'Trusted keys',
   keysLead: (file: string) => `This computer accepts bundles that are signed with one of these keys. The list is in ${file}.`,
   none: 'No key yet',
-  noneLead: 'On the computer at the site, add the .pub file of the maker of your bundles.',
+  noneLead: 'On the computer at the site, add the .pub file of your bundles’ publisher.',
   add: 'Add a key…',
   choose: 'Public key (.pub)',
-  remove: (key: string) => `No longer trust ${key}`,
+  remove: (key: string) => `Stop trusting ${key}`,
 };
 
 /** Signatures of bundles, and the keys that the operator trusts. */

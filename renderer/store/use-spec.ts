@@ -37,7 +37,7 @@ export interface PreflightResult {
   readonly uncheckedHosts: readonly string[];
   /** The unchecked hosts that the deployment needs: all of them, or only the joining ones for an existing cluster. */
   readonly uncheckedRequiredHosts: readonly string[];
-  /** Computed lazily for the *Checks* page: the sidebar does not need them, and must not delay a frame. */
+  /** Computed lazily for the *Preflight checks* page: the sidebar does not need them, and must not delay a frame. */
   readonly details: () => PreflightDetails;
 }
 

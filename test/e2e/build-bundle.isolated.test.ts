@@ -46,7 +46,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
         faults.push(...(await findSeriousA11yViolations(page)).map((fault) => `${screen}: ${fault}`));
       };
       await page.getByRole('link', { name: /Make a bundle/ }).click();
-      await page.getByText('Enter the file to write.').waitFor();
+      await page.getByText('Enter the output file.').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('latest');
       await page.getByText('A version such as 1.36').waitFor();
       await page.getByRole('textbox', { name: 'Mirrors' }).fill('somewhere');

@@ -13,7 +13,7 @@ describe.skipIf(browser === undefined)('the Checks page (needs chromium)', () =>
     try {
       await startPracticeCluster(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
       await openChecks(page);
-      await page.getByText('Not tried yet', { exact: true }).waitFor();
+      await page.getByText('Not tested yet', { exact: true }).waitFor();
       await page.getByRole('button', { name: 'Test connectivity' }).click();
       await captureScreen(page, 'connections', '.connection-matrix');
       await expect.poll(() => page.getByRole('img', { name: 'all reachable' }).count()).toBe(5 * 4);

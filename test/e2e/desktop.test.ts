@@ -173,7 +173,7 @@ else
           await dialog.getByLabel('Repeat the passphrase').fill(passphrase);
           await dialog.getByRole('button').last().click();
           await press(vault, /^Let this computer unlock it too/);
-          await vault.getByRole('button', { name: /^No longer let this computer/ }).waitFor();
+          await vault.getByRole('button', { name: /^Stop unlocking it/ }).waitFor();
 
           // a new start, without typing anything
           await window.kill();
@@ -195,7 +195,7 @@ else
           window = await open('keyring', service.env);
           vault = await openVault(window);
           await press(vault, /^Unlock with this computer/);
-          await press(vault, /^No longer let this computer/);
+          await press(vault, /^Stop unlocking it/);
           await vault.getByRole('button', { name: /^Let this computer unlock it too/ }).waitFor();
           await press(vault, /^Lock$/);
           await expectLocked(vault);

@@ -60,7 +60,7 @@ describe.skipIf(browser === undefined)(
       await checkScreen('operation-repair', plannedSteps);
       await button('Repair').click();
       await page.getByRole('heading', { level: 1, name: 'The cluster is healthy' }).waitFor();
-      await page.getByRole('link', { name: 'To the overview' }).click();
+      await page.getByRole('link', { name: 'Go to the overview' }).click();
       await waitForVerdict('.ok', 'healthy');
     });
 

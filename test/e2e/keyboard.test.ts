@@ -123,7 +123,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
       await page.keyboard.press('Enter');
       await page.getByRole('region', { name: /^(master|worker)-\d/ }).waitFor();
 
-      const handOver = page.getByRole('link', { name: 'To the hand-over' });
+      const handOver = page.getByRole('link', { name: 'Go to the hand-over' });
       await handOver.waitFor({ timeout: 3 * minute });
       await page
         .getByRole('status')

@@ -31,7 +31,7 @@ test.skipIf(browser === undefined)(
 
       await button('Change the addresses').click();
       await page.getByRole('heading', { level: 1, name: 'Cluster moved' }).waitFor();
-      await page.getByRole('link', { name: 'To the overview' }).click();
+      await page.getByRole('link', { name: 'Go to the overview' }).click();
       await page.locator('.seen-state .said .chip.ok').getByText('healthy', { exact: true }).waitFor();
       await expect.poll(() => page.locator('.main').innerText()).not.toContain('10.90.');
 

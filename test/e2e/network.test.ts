@@ -12,26 +12,26 @@ type InvalidInput = readonly [field: string, typed: string, english: string, chi
 
 const formatErrors: readonly InvalidInput[] = [
   ['endpoint.address', '１０．９０．０．１１：６４４３', 'Leave out “:6443”', '请去掉“:6443”'],
-  ['endpoint.name', 'API.corp', 'No capital letters', '不能使用大写字母'],
+  ['endpoint.name', 'API.corp', 'Use lowercase letters', '不能使用大写字母'],
   ['endpoint.port', '0', 'from 1 to 65535', '1 到 65535'],
-  ['network.podSubnet', '10.244.1.5/16', 'The network of this address is 10.244.0.0/16', '该地址所在的网段是 10.244.0.0/16'],
+  ['network.podSubnet', '10.244.1.5/16', 'the network is 10.244.0.0/16', '该地址所在的网段是 10.244.0.0/16'],
   ['network.serviceSubnet', 'fd00::/108', 'IPv6 is not supported', '不支持 IPv6'],
-  ['storage.root', 'data', 'beginning with /', '以 / 开头'],
+  ['storage.root', 'data', 'an absolute path', '以 / 开头'],
   ['time.servers', 'ntp.corp，10.0.0.300', '“10.0.0.300”: An IPv4 address has four', '“10.0.0.300”：IPv4 地址由四个'],
-  ['extraSans', '*.corp', '“*.corp”: A name may have', '“*.corp”：名称'],
+  ['extraSans', '*.corp', '“*.corp”: A name may contain', '“*.corp”：名称'],
   ['certificates.leaves', '-5', 'from 1 to 36500', '1 到 36500'],
   ['network.nodePorts', '32767-30000', 'The smaller number comes first', '从小到大'],
-  ['network.dnsDomain', 'a_b', 'A name may have', '名称只能包含'],
+  ['network.dnsDomain', 'a_b', 'A name may contain', '名称只能包含'],
 ];
 const conflicts: readonly InvalidInput[] = [
-  ['endpoint.address', '10.90.0.11', 'A node has this address', '该地址属于某个节点'],
-  ['endpoint.port', '３０００１', 'Port 30001 of the API is in the range of NodePorts', 'API 端口 30001 位于 NodePort'],
+  ['endpoint.address', '10.90.0.11', 'A node uses this address', '该地址属于某个节点'],
+  ['endpoint.port', '３０００１', 'The API port 30001 is in the NodePort range', 'API 端口 30001 位于 NodePort'],
   ['network.podSubnet', '10.96.0.0/16', 'overlap', '重叠'],
   ['storage.root', '/', 'not the root of the file system', '不能使用根目录'],
 ];
 const subnetErrors: readonly InvalidInput[] = [
   ['endpoint.address', '192.168.77.5', 'is not in the subnet of the host', '不在该主机网卡所在的网络'],
-  ['network.podSubnet', '10.90.0.0/16', 'is in this network', '位于该网段内'],
+  ['network.podSubnet', '10.90.0.0/16', 'is in this CIDR', '位于该网段内'],
 ];
 const validInputs: readonly (readonly [field: string, typed: string])[] = [
   ['endpoint.address', '１０．９０．０．１０'],

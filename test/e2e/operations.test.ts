@@ -92,7 +92,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     expect(clicksToBackup).toBe(2);
     await page.getByText(/^\d.* encrypted, passed a test restore\. Saved in .*backups.\d{8}-/).waitFor();
     await checkScreen(page, 'result-backup', '.banner.ok');
-    await expect.poll(() => primaryAction(page).innerText()).toBe('To the backups');
+    await expect.poll(() => primaryAction(page).innerText()).toBe('Go to the backups');
     await expectSuccess(page, 'Backup made', 'Backup', 'healthy');
 
     await openPage(page, 'Backups');
@@ -138,7 +138,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await click(page, 'Delete this cluster…');
     await confirmOperation(page, 'Delete cluster', 'practice');
     await waitForHeading(page, 'Cluster deleted');
-    await page.getByRole('link', { name: 'To the backups' }).click();
+    await page.getByRole('link', { name: 'Go to the backups' }).click();
     await page.getByText('former cluster').nth(1).waitFor();
     await checkScreen(page, 'backups-deleted', 'tbody tr');
     await openPage(page, 'History');

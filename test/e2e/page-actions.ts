@@ -126,7 +126,7 @@ export async function confirmDeployment(page: Page, onScreen: ScreenVisitor = sk
 
 /** Waits until the cluster is finished, and opens the handover. */
 export async function finishDeployment(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'To the hand-over' }).click({ timeout: runTimeoutMs });
+  await page.getByRole('link', { name: 'Go to the hand-over' }).click({ timeout: runTimeoutMs });
   await page.locator('.report').waitFor();
 }
 
@@ -159,7 +159,7 @@ export async function visitAllScreens(window: OpenWindow, practice: Practice, on
   const report = await saved(() => page.getByRole('button', { name: 'Save as Markdown' }).click());
   expect(report.name).toMatch(/-report\.md$/);
   expect(report.content.toString('utf8')).toContain('master-1');
-  await page.getByRole('link', { name: 'To the overview' }).click();
+  await page.getByRole('link', { name: 'Go to the overview' }).click();
   await onScreen('status', '.gauges');
   for (const [link, screen, readySelector] of [
     ['Backups', 'backups', '.blank strong'],

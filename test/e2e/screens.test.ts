@@ -210,7 +210,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await open({ page: 'welcome' });
     await page.getByText('Barque 0.1.0').waitFor();
     await page.getByPlaceholder('prod').fill('demo');
-    await page.getByText('There is a cluster with this name already').waitFor();
+    await page.getByText('A cluster with this name already exists').waitFor();
   });
 
   test('a failed drill shows its cause and is saved as a report; its run has a line for each fault', async () => {
@@ -321,7 +321,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
 
   test('before the deployment, the CNI is visible and marked immutable, and hardening can be selected', async () => {
     await open({ page: 'cluster', dir: undeployed, step: 'network' });
-    const networks = page.getByRole('region', { name: 'Networks of the cluster' });
+    const networks = page.getByRole('region', { name: 'Cluster networking' });
     await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
     await expect.poll(() => networks.locator('label[data-tag=immutable]').count()).toBe(3);
     const address = page.locator('[data-field="endpoint.address"]');

@@ -43,7 +43,7 @@ describe.skipIf(browser === undefined)('the vault of a simulated cluster (needs 
         await dialog.getByText(/at least \d+ characters/i).waitFor();
         await dialog.getByLabel('New passphrase').fill(passphrase);
         await dialog.getByLabel('Repeat the passphrase').fill(wrongPassphrase);
-        await dialog.getByText('The passphrases differ').waitFor();
+        await dialog.getByText('The passphrases do not match').waitFor();
         await submitDialog(page, { 'Repeat the passphrase': passphrase });
         await press(/^Lock$/);
         await vault.getByText('encrypted and locked').waitFor();

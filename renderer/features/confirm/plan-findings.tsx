@@ -15,7 +15,7 @@ interface Props {
 }
 
 /**
- * The preflight findings that came up during planning. Blockers can be accepted here, as on the *Checks* page. Probing the hosts
+ * The preflight findings that came up during planning. Blockers can be accepted here, as on the *Preflight checks* page. Probing the hosts
  * again (`survey`) is done by planning again.
  */
 export function PlanFindings({ findings, onReplan }: Props) {
@@ -37,7 +37,7 @@ export function PlanFindings({ findings, onReplan }: Props) {
 
 const findingKey = ({ check, problem: { code, host } }: Finding): string => JSON.stringify([check, code, host]);
 
-/** The findings that the page *Checks* has not shown. */
+/** The findings that the page *Preflight checks* has not shown. */
 export function NewFindings({ spec, findings, onReplan }: Props & { readonly spec: ClusterSpec }) {
   const store = useClusterStore();
   const alreadyShown = new Set(runPreflightChecks(spec, store.getState()).findings.map(findingKey));

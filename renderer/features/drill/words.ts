@@ -12,7 +12,7 @@ export const drillPageMessages = dictionary({
     save: 'Save the report',
     saveJson: 'Save as JSON',
     toRun: 'Show the run',
-    toReport: 'To the report',
+    toReport: 'Go to the report',
   },
   zh: {
     lead: '验证集群能够承受 master 故障：逐个注入故障，并测量每次中断。',

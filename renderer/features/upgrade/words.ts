@@ -8,7 +8,7 @@ export const upgradePageMessages = dictionary({
     supportEnded: (version: string, until: string) =>
       `Upstream support for Kubernetes ${version} ended on ${until}. It gets no security fixes.`,
     bundle: 'Bundle of the new version',
-    bundleHint: 'Build it with “Upgrade from” set to the present version.',
+    bundleHint: 'Build it with “Upgrade from” set to the current version.',
   },
   zh: {
     versions: '当前版本',

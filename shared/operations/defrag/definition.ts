@@ -32,13 +32,12 @@ export const defragOperation = clusterOperation(defragRequest, {
     en: {
       buttonLabel: 'Defragment…',
       title: () => 'Defragment etcd',
-      description: () =>
-        'Discards earlier revisions and reclaims their space, one member at a time. Then the NOSPACE alarm is disarmed, and the cluster is tested. No object is deleted.',
+      description: () => 'Compacts etcd, defragments one member at a time, and disarms the NOSPACE alarm.',
     },
     zh: {
       buttonLabel: '整理碎片…',
       title: () => '整理 etcd 碎片',
-      description: () => '丢弃历史版本，并逐个成员回收其占用的空间。随后解除 NOSPACE 告警并验证集群。不会删除任何对象。',
+      description: () => '压缩 etcd 的历史版本，逐个成员整理碎片，并解除 NOSPACE 告警。',
     },
   },
 });

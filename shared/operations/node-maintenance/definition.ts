@@ -7,7 +7,7 @@ const en = {
   cordon: ['Cordon', 'No new pods are scheduled on the node. Running pods stay.'],
   drain: [
     'Drain',
-    'Cordons the node and evicts its pods, as their disruption budgets allow. It stays cordoned until you uncordon it.',
+    'Cordons the node and evicts its pods, respecting PodDisruptionBudgets. It stays cordoned until you uncordon it.',
   ],
   uncordon: ['Uncordon', 'Pods are scheduled on the node again. Evicted pods do not move back automatically.'],
 } as const;

@@ -60,9 +60,9 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
         gone === 'replaced' ? `Replace the host of ${nodes.join(', ')}` : `Remove ${nodes.join(', ')} from the cluster`,
       description: ({ gone }) =>
         gone === 'replaced'
-          ? 'The lost node is removed from the cluster. Then the new host is checked, and joins with the same roles, settings and login.'
+          ? 'Checks the new host, removes the lost node, and joins the new host with the same roles, settings and login.'
           : gone === true
-            ? 'Its host is considered lost: its pods are abandoned, the node is removed from the cluster, and nothing is cleaned on the host.'
+            ? 'The host is treated as permanently lost: the node is deleted without a drain, and the host is not cleaned.'
             : 'The node is drained and removed, and its host is cleaned.',
     },
     zh: {
@@ -71,9 +71,9 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
       title: ({ nodes, gone }) => (gone === 'replaced' ? `替换 ${nodes.join('、')} 的主机` : `将 ${nodes.join('、')} 移出集群`),
       description: ({ gone }) =>
         gone === 'replaced'
-          ? '先将失效的节点移出集群，随后对新主机进行预检，并以相同的角色、配置和登录方式加入。'
+          ? '先对新主机进行预检，再移除失效的节点，并让新主机以相同的角色、配置和登录方式加入。'
           : gone === true
-            ? '该主机视为已失效：放弃其上运行的内容，从集群中移除该节点，不清理主机。'
+            ? '该主机视为永久失效：不经排空直接删除节点，也不清理主机。'
             : '先将其上的 Pod 迁移到其他节点，然后清理主机，并从集群中移除该节点。',
     },
   },

@@ -35,13 +35,13 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   },
   dialog: {
     fields: [
-      { name: 'powerOff', label: { en: 'Also power off the hosts, a minute afterwards', zh: '停机完成一分钟后关闭主机电源' } },
+      { name: 'powerOff', label: { en: 'Also power off the hosts, one minute later', zh: '停机完成一分钟后关闭主机电源' } },
     ],
     en: {
       buttonLabel: 'Shut down…',
       title: () => 'Shut down the cluster',
       description: () =>
-        'Stops all pods, then the control plane, then etcd. A backup is made first. Nothing moves to other nodes, and everything starts again with the hosts.',
+        'Stops all pods, then the control plane, then etcd. etcd is backed up first. No pod is rescheduled, and the cluster starts again when the hosts boot.',
     },
     zh: {
       buttonLabel: '停机…',

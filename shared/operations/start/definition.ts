@@ -18,7 +18,7 @@ export const startOperation = clusterOperation(startRequest, {
     en: {
       buttonLabel: 'Start…',
       title: () => 'Start the cluster',
-      description: () => 'Switch the hosts on first. Their services are started, and the whole cluster is tested.',
+      description: () => 'Power on the hosts first. Barque starts their services and checks the cluster’s health.',
     },
     zh: {
       buttonLabel: '启动…',

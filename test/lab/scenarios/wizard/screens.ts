@@ -89,7 +89,7 @@ export async function reloadDuringRun(page: Page): Promise<void> {
 
 /** Follows the run to its end. @throws with the problems on the screen */
 export async function waitForDeployment(page: Page, minutes: number): Promise<void> {
-  const handOver = page.getByRole('link', { name: 'To the hand-over' });
+  const handOver = page.getByRole('link', { name: 'Go to the hand-over' });
   const problemCard = page.getByRole('alert').getByRole('article');
   await handOver
     .or(problemCard)
