@@ -177,6 +177,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.locator('.matrix .cell.changed').first().waitFor();
     await api['runs.cancel']({ dir, run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' }, signal);
     await waitForHeading(page, 'Upgrade cancelled');
+    await page.getByText(/^Kubernetes: the target is 1\.37\.3\. Next: master-1 to 1\.3\d/).waitFor();
     await openOverview(page);
     await click(page, 'Resume the upgrade…');
     await page.getByLabel('Maintenance window ends at').fill('25:00');
@@ -197,6 +198,8 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     expect((await saveChangeRequest(/Word/)).name).toBe('practice-upgrade.docx');
     await page.getByPlaceholder("Cluster's name").focus();
     await confirmOperation(page, 'Upgrade', 'practice');
+    await page.getByText('The masters run Kubernetes 1.37.3.').waitFor();
+    await checkScreen(page, 'result-upgrade', '.matrix');
     await expectSuccess(page, 'Cluster upgraded', 'Upgrade', 'healthy');
     await page.locator('.gauges').getByText('Kubernetes 1.37.3').waitFor();
 

@@ -5,6 +5,7 @@ import { lazyScreen } from '../../components/lazy-screen.tsx';
 import { backUpRun } from '../backup/run.tsx';
 import { drillRun } from '../drill/run.tsx';
 import { repairRun } from '../repair/run.tsx';
+import { upgradeRun } from '../upgrade/run.ts';
 import { verifyRun, VerifyPanel } from '../verify/verify-panel.tsx';
 import type { Dialogs, RunExtension } from './extensions.ts';
 
@@ -32,5 +33,6 @@ export const runExtensions: Readonly<Partial<Record<RunOperation, RunExtension>>
   'back-up': backUpRun,
   drill: drillRun,
   repair: repairRun,
+  upgrade: upgradeRun,
   verify: verifyRun,
 };

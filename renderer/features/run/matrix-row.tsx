@@ -68,6 +68,8 @@ export const MatrixRow = memo(function MatrixRow(row: MatrixRowProps) {
         if (counts === undefined || total === 0)
           return <span key={phase} role="gridcell" className="cell none" data-at={position} tabIndex={tabIndex} aria-label="–" />;
         const status = summarizeStatus(counts);
+        // in a rolling update every master is partly done, but only one is being changed
+        const isIdle = status === 'running' && counts.running === 0;
         const done = counts.satisfied + counts.changed;
         const started = cells[column]?.startedAt;
         const caption =
@@ -80,13 +82,13 @@ export const MatrixRow = memo(function MatrixRow(row: MatrixRowProps) {
           <span
             key={phase}
             role="gridcell"
-            className={`cell ${status}`}
+            className={`cell ${status}${isIdle ? ' idle' : ''}`}
             data-at={position}
             tabIndex={tabIndex}
             aria-selected={phase === selectedPhase}
             aria-label={`${messages.cell(host, phaseLabels[phase][language], messages.status[status], done, total)} ${caption}`}
           >
-            {icons[status]} {caption}
+            {isIdle ? '' : icons[status]} {caption}
           </span>
         );
       })}
