@@ -45,8 +45,8 @@ async function openDeployedCluster(masters: number, workers: number): Promise<Ui
 async function confirmOperation(page: Page, button: string, confirmation?: string): Promise<void> {
   const dialog = page.getByRole('dialog');
   await page.locator(plannedSteps).waitFor();
-  expect(await dialog.locator('.stack > :first-child dt').allInnerTexts()).toEqual(['Lost', 'Kept', 'Duration']);
-  expect(await dialog.innerText()).not.toMatch(/\/etc\/|\w@\d/);
+  await expect.poll(() => dialog.locator('.stack > :first-child dt').allInnerTexts()).toEqual(['Lost', 'Kept', 'Duration']);
+  await expect.poll(() => dialog.innerText()).not.toMatch(/\/etc\/|\w@\d/);
   // so that typing it takes no click
   const name = dialog.getByPlaceholder(/'s name$/);
   if (confirmation !== undefined) await name.and(page.locator(':focus')).waitFor();
@@ -237,10 +237,25 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await click(page, 'Discard');
     await bar.waitFor({ state: 'detached' });
 
+    await openPage(page, 'Settings');
+    await checkScreen(page, 'settings-deployed', '.pending-bar, .panel');
+    await page.getByText('Strict', { exact: true }).click();
+    await bar.getByRole('link', { name: 'Review' }).click();
+    await page
+      .locator('.impact')
+      .getByText(/The API is unavailable while .* The kubelet restarts on/)
+      .waitFor();
+    await checkScreen(page, 'review-hardening', '.impact');
+    await page.locator('.actions').getByRole('button', { name: 'Discard…' }).click();
+    await click(page, 'Discard');
+    await openOverview(page);
+
     await schedule();
+    await page.getByRole('checkbox', { name: /^Ingress controller/ }).check();
+    await page.getByRole('checkbox', { name: /Local Path Provisioner/ }).check();
     await bar.getByRole('link', { name: 'Review' }).click();
     const requested = page.getByRole('table', { name: 'Requested changes' }).locator('tbody tr').first();
-    await expect.poll(() => requested.innerText()).toMatch(/back up etcd\t.+\tevery 2 hours/);
+    await page.getByRole('row', { name: /back up etcd .+ every 2 hours/ }).waitFor();
     await checkScreen(page, 'review-setting', '.planned');
     await click(page, 'Apply');
     await expectSuccess(page, 'Settings applied', 'Reconfiguration', 'healthy');
@@ -254,7 +269,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await trustHost(page);
     await expect.poll(() => requested.innerText()).toMatch(/^Add worker-2\t–\tworker · 10\.90\.0\.101/);
     await checkScreen(page, 'review-add', '.planned');
-    expect(await page.locator('section:has(> .planned) h2').first().innerText()).toBe('worker-2');
+    await expect.poll(() => page.locator('section:has(> .planned) h2').first().innerText()).toBe('worker-2');
     await page.getByText('kubectl will show other names: worker-2 → spare-1').waitFor();
     await page.getByText('Preflight checks', { exact: true }).waitFor();
     await click(page, 'Apply');

@@ -312,6 +312,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await help.getByRole('searchbox').fill('disk full');
     await help.locator('.entries summary', { hasText: 'resource.disk-full' }).waitFor();
     await captureScreen(page, 'help-search', '.help-panel .entries');
+    await captureScreen(page, 'help-search', '.help-panel .entries');
     await help.getByRole('link', { name: /^A disk is full/ }).click();
     await page.locator('.chapter :focus', { hasText: 'A disk is full' }).waitFor();
     expect(page.url()).toMatch(/backups$/);
@@ -328,9 +329,8 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await address.fill('10.0.0.5');
     await page.getByText('If a VIP cannot move').waitFor();
     await page.getByRole('radio', { name: 'A load balancer on every node' }).check();
-    expect([await address.inputValue(), await address.getAttribute('aria-invalid')]).not.toContainEqual(
-      expect.stringMatching(/^(10|true)/),
-    );
+    await expect.poll(() => address.inputValue()).toBe('');
+    await page.locator('[data-field="endpoint.address"]:not([aria-invalid=true])').waitFor();
     await page.getByRole('radio', { name: 'A VIP (Keepalived)' }).check();
     await expect.poll(() => address.inputValue()).toBe('10.0.0.5');
     await page.getByText('Strict', { exact: true }).click();
@@ -340,7 +340,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
   test('immutable fields of a deployed cluster are marked', async () => {
     await open({ page: 'cluster', dir, step: 'network' });
     await page.locator('[data-field="network.podSubnet"].fixed').waitFor();
-    expect(await page.locator('.screen .panel h2').first().innerText()).toBe('Scheduled backups');
+    await expect.poll(() => page.locator('.screen .panel h2').first().innerText()).toBe('Scheduled backups');
     expect(await page.locator('[data-field="network.nodePorts"]').getAttribute('class')).not.toContain('fixed');
   });
 });
