@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { StepKind } from '../plan/step-kind.ts';
-import { saveBackup } from '../plan/steps/backup.ts';
 import * as core from '../plan/steps/core.ts';
 import { drain } from '../plan/steps/node-lifecycle.ts';
 import * as settings from '../plan/steps/settings.ts';
@@ -19,7 +18,15 @@ const on = (kind: StepKind, ...nodes: string[]): PlanFacts['steps'] =>
   }));
 
 function impactOf(request: AnyRequest, steps: PlanFacts['steps'] = [], facts: Partial<PlanFacts> = {}): Impact {
-  const plan = { steps, masters: ['m1', 'm2', 'm3'], isNewCluster: false, isApiUp: true, typicalSeconds: 30, ...facts };
+  const plan = {
+    steps,
+    masters: ['m1', 'm2', 'm3'],
+    takesBackup: false,
+    isNewCluster: false,
+    isApiUp: true,
+    typicalSeconds: 30,
+    ...facts,
+  };
   const impact = operationOf(request).impact?.(request, plan);
   if (impact === undefined) throw new Error(`${request.operation} declares no impact`);
   return impact;
@@ -76,7 +83,7 @@ test('an upgrade of a single master warns that the API is unavailable, and count
 });
 
 test('a reset promises a new backup only if its plan takes one', () => {
-  const kept = (steps: PlanFacts['steps']) => impactOf({ operation: 'reset' }, steps).kept.en;
-  expect(kept(on(saveBackup, 'm1'))).toContain('a new one that is taken first');
-  expect(kept([])).toContain('no new one is taken');
+  const kept = (takesBackup: boolean) => impactOf({ operation: 'reset' }, [], { takesBackup }).kept.en;
+  expect(kept(true)).toContain('a new one that is taken first');
+  expect(kept(false)).toContain('no new one is taken');
 });

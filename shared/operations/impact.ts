@@ -32,6 +32,8 @@ export interface PlanFacts {
   readonly steps: readonly Pick<Step, 'id' | 'title' | 'phase' | 'host' | 'risk'>[];
   /** The names of the masters that the run reaches. */
   readonly masters: readonly string[];
+  /** Whether the run backs up etcd. Those steps change nothing, so they are not in `steps`. */
+  readonly takesBackup: boolean;
   /** Whether the run creates the cluster. */
   readonly isNewCluster: boolean;
   /** Whether the Kubernetes API serves requests now. */

@@ -73,7 +73,10 @@ test('each operation prints its plan summary and its result', async () => {
     code: exit.refused,
     printed: expect.stringContaining('reset.not-named') as string,
   });
-  expect((await barque('reset', '--all', '--confirm', 'practice')).code).toBe(exit.success);
+  expect(await barque('reset', '--all', '--confirm', 'practice')).toMatchObject({
+    code: exit.success,
+    printed: expect.stringMatching(/^Kept: .* a new one that is taken first/m) as string,
+  });
 });
 
 test('a shutdown in a terminal starts only after the cluster’s name, or with --yes', async () => {

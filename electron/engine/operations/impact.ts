@@ -3,6 +3,7 @@ import { states } from '../../../shared/operations/operation.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { estimateDuration, typicalMs } from '../../../shared/operations/time-left.ts';
 import { criticalPathMs } from '../../../shared/plan/plan.ts';
+import { saveBackup } from '../../../shared/plan/steps/backup.ts';
 import { type Deployment, isSatisfied, listChangingSteps } from './deployment.ts';
 
 /** Asks an operation for the impact of its plan. @returns undefined if there is nothing to do */
@@ -14,6 +15,7 @@ export function describeImpact(request: AnyRequest, deployment: Deployment): Imp
   return operationOf(request).impact?.(request, {
     steps: listChangingSteps(deployment),
     masters: site.masters.map(({ name }) => name),
+    takesBackup: [...pending].some(({ title }) => title === saveBackup.title),
     isNewCluster: site.scope.kind === 'create',
     isApiUp: state.kind === states.running || state.kind === states.degraded,
     // with many hosts, the limits on concurrency take longer than the longest chain

@@ -1,5 +1,4 @@
-import { saveBackup } from '../../plan/steps/backup.ts';
-import { type DescribeImpact, nameNodes, sentences, targetsOf } from '../impact.ts';
+import { type DescribeImpact, nameNodes, sentences } from '../impact.ts';
 import type { ResetRequest } from './request.ts';
 
 export const resetImpact: DescribeImpact<ResetRequest> = ({ nodes }, plan) => {
@@ -22,7 +21,7 @@ export const resetImpact: DescribeImpact<ResetRequest> = ({ nodes }, plan) => {
       zh: '整个集群：所有 Kubernetes 对象、etcd 数据，以及各节点上的容器和镜像。',
     },
     kept: sentences(
-      targetsOf(plan, saveBackup).length > 0
+      plan.takesBackup
         ? {
             en: 'The backups in the workspace, with a new one that is taken first.',
             zh: '工作区中的备份，包括开始前新做的一份。',

@@ -1,5 +1,4 @@
-import { saveBackup } from '../../plan/steps/backup.ts';
-import { type DescribeImpact, sentences, targetsOf } from '../impact.ts';
+import { type DescribeImpact, sentences } from '../impact.ts';
 
 export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
   lost: {
@@ -8,7 +7,7 @@ export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
   },
   kept: sentences(
     { en: 'The data in persistent volumes.', zh: '持久卷中的数据。' },
-    targetsOf(plan, saveBackup).length > 0 && {
+    plan.takesBackup && {
       en: 'The current state is backed up first.',
       zh: '开始前会先备份当前状态。',
     },

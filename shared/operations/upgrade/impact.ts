@@ -1,4 +1,3 @@
-import { saveBackup } from '../../plan/steps/backup.ts';
 import { drain } from '../../plan/steps/node-lifecycle.ts';
 import {
   type DescribeImpact,
@@ -21,7 +20,7 @@ export const upgradeImpact: DescribeImpact<UpgradeRequest> = (request, plan) => 
     lost: sentences(drained.length > 0 && lostByDrain(request), request.discardEdits === true && manualEditsLost),
     kept: sentences(
       everythingKept,
-      targetsOf(plan, saveBackup).length > 0 && {
+      plan.takesBackup && {
         en: 'etcd is backed up before each version.',
         zh: '每个版本升级前都会备份 etcd。',
       },
