@@ -312,7 +312,6 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await help.getByRole('searchbox').fill('disk full');
     await help.locator('.entries summary', { hasText: 'resource.disk-full' }).waitFor();
     await captureScreen(page, 'help-search', '.help-panel .entries');
-    await captureScreen(page, 'help-search', '.help-panel .entries');
     await help.getByRole('link', { name: /^A disk is full/ }).click();
     await page.locator('.chapter :focus', { hasText: 'A disk is full' }).waitFor();
     expect(page.url()).toMatch(/backups$/);

@@ -107,10 +107,11 @@ export const removeNodeProblems = {
   // a lost host is not cleaned, and may boot again
   'leave.comes-back': kind<Record<string, never>>({
     retry: false,
+    isNotice: true,
     en: () => ({
-      what: 'The host will not be cleaned up. If it ever boots again, its services will try to rejoin the cluster',
-      found: 'a host that cannot be reached',
-      expected: 'a host that stays off',
+      what: 'The host will not be cleaned up',
+      found: 'It is unreachable, so Kubernetes stays installed on it',
+      expected: 'If it boots again, its services will try to rejoin the cluster',
       remedies: [
         'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
         {
@@ -120,9 +121,9 @@ export const removeNodeProblems = {
       ],
     }),
     zh: () => ({
-      what: '该主机不会被清理。如果它再次启动，其上的程序会尝试加入集群',
-      found: '无法访问的主机',
-      expected: '主机保持关机',
+      what: '该主机不会被清理',
+      found: '主机无法访问，其上的 Kubernetes 会原样保留',
+      expected: '如果它再次启动，其上的服务会尝试重新加入集群',
       remedies: [
         '请确认主机已关机：如果它仍在运行，其 Pod 的存储卷可能被同时写入',
         {

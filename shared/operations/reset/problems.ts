@@ -103,16 +103,17 @@ export const resetProblems = {
   }),
   'clean.keeps-backups': kind<{ path: string }>({
     retry: false,
+    isNotice: true,
     en: (p) => ({
       what: 'The scheduled backups are kept on the host',
-      found: `they will be moved to ${p.path}`,
-      expected: 'etcd snapshots, which are unencrypted and contain the cluster’s Secrets',
+      found: `They will be moved to ${p.path}`,
+      expected: 'They are unencrypted etcd snapshots, and contain the cluster’s Secrets',
       remedies: ['Copy them to a safe place or delete them before the host is reused'],
     }),
     zh: (p) => ({
       what: '定时备份会保留在主机上',
       found: `将移动到 ${p.path}`,
-      expected: '未加密的 etcd 快照，其中包含集群的 Secret',
+      expected: '它们是未加密的 etcd 快照，其中包含集群的 Secret',
       remedies: ['主机另作他用之前，请将其复制到安全位置或删除'],
     }),
   }),
