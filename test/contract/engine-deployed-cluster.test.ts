@@ -70,7 +70,22 @@ test('a CIS scan reports deviations from the benchmark, and is saved for the rep
   const found = [];
   for await (const item of engine.api['status.scan']({ dir }, noAbort)) if (item.type === 'scan') found.push(...item.differing);
   expect(found.find(({ id }) => id === '1.2.1')?.hosts).toEqual(['master-1', 'master-2', 'master-3']);
+  // kubeadm's defaults: RBAC, client certificates, and no anonymous access to the kubelet
+  expect(found.filter(({ id }) => ['1.2.7', '1.2.8', '1.2.25', '4.2.1'].includes(id))).toEqual([]);
   expect(groupDeviations((await readScan(dir))?.items ?? [])).toEqual(found);
+});
+
+test('the report has the time zone of its reader', async () => {
+  const { report } = await engine.api['handOver.summary']({ dir, utcOffset: 345 }, noAbort);
+  expect(report).toContain('UTC+05:45');
+});
+
+test('a reboot whose maintenance window has ended drains no node', async () => {
+  const order = { operation: 'reboot', ordered: '20260201-000000' } as const;
+  const { run } = await engine.api['operations.begin']({ dir, order, until: 1 }, noAbort);
+  const { problems, steps } = (await followToEnd(engine.api, dir, run)).state;
+  expect(problems.map(({ code }) => code)).toEqual(['run.window-over']);
+  expect([...steps].filter(({ title, status }) => title === 'drain' && status === 'changed')).toEqual([]);
 });
 
 test('a lost workspace is recovered over SSH from one master', async () => {

@@ -6,6 +6,7 @@ import { reduce } from '../../../../shared/operations/run/reduce.ts';
 import { initialRunState } from '../../../../shared/operations/run/state.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { diffAgainstEmptyHosts, samplePlan } from '../../../../shared/reports/runbook/plan.fixture.ts';
+import { changeRequestDocument } from './change-request.ts';
 import { changeSheet, deliveryDocument } from './delivery.ts';
 import { paragraph, wordPackage } from './word-package.ts';
 import { wordTemplate } from './word-templates.ts';
@@ -171,6 +172,21 @@ test('the acceptance document marks a skipped test as not tested, with who skipp
   const text = extractText(deliveryDocument({ ...report, runs, testRecords }, 'en'));
   for (const expected of ['skipped: not tested', 'ops@laptop', 'Not verified: every node is Ready.'])
     expect(text).toContain(expected);
+});
+
+test('the change request of an operation has its impact, window, rollback and approvers, and keeps markup as text', () => {
+  const same = (text: string) => ({ en: text, zh: text });
+  const document = changeRequestDocument(
+    {
+      ...{ operation: 'upgrade', cluster: 'demo', practice: false, windowEnd: '05:30', notes: [same('<b>&')], warnings: [] },
+      impact: { kept: same('All.'), seconds: 600, rollback: same('Restore the backup.') },
+      steps: [{ id: 'upgrade-etcd/m1@3.7.0', title: 'upgrade-etcd', risk: 'irreversible', satisfied: false }],
+    },
+    'en',
+  );
+  expect(extractText(document)).toMatch(
+    /Lost: Nothing[^]*About 10 minutes[^]*<b>&[^]*End: 05:30[^]*Rollback\nRestore the backup[^]*m1 \(3\.7\.0\)[^]*Approved by/,
+  );
 });
 
 test.each(['en', 'zh'] as const)('the change request (%s) has a section for each host', (language) => {
