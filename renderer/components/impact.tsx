@@ -1,4 +1,5 @@
 import { TextInput } from '@mantine/core';
+import { useEffect, useRef } from 'react';
 import { type Impact, impactRows, type NameGuard } from '../../shared/operations/impact.ts';
 import { useLanguage, useMessages } from '../locales/language.tsx';
 import { operationDialogMessages } from '../locales/operations.ts';
@@ -27,12 +28,18 @@ interface GuardProps {
 /** The field in a dialog's action bar in which a risky run is confirmed by name. */
 export function GuardInput({ guard: { prompt, isNode }, value, onChange, takesFocus = false }: GuardProps) {
   const messages = useMessages(operationDialogMessages);
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    // `autoFocus` would scroll the impact out of view
+    if (takesFocus) input.current?.focus({ preventScroll: true });
+  }, [takesFocus]);
   return (
     <TextInput
       className="whole-line"
       label={prompt}
       placeholder={isNode ? messages.typeNode : messages.typeName}
-      {...(takesFocus && { autoFocus: true, 'data-autofocus': true })}
+      ref={input}
+      data-autofocus={takesFocus || undefined}
       value={value}
       onChange={(event) => onChange(event.currentTarget.value)}
     />

@@ -27,7 +27,7 @@ export const phaseLabels = {
   maintenance: {
     en: 'node maintenance',
     zh: '节点维护',
-    headings: { en: ['Nodes', 'Node maintenance'], zh: ['维护', '节点维护'] },
+    headings: { en: ['Nodes', 'Nodes'], zh: ['维护', '节点维护'] },
   },
   drill: {
     en: 'failover drill',

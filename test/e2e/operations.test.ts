@@ -171,6 +171,11 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
       await openPage(page, 'Upgrade');
       await click(page, 'Plan the upgrade…');
       await page.getByText('Kubernetes: 1.34.4 → 1.35.12 → 1.36.8 → 1.37.3').waitFor();
+      await page.getByPlaceholder("Cluster's name").and(page.locator(':focus')).waitFor();
+      await page.keyboard.type('p');
+      // the dialog is longer than the window, and its first lines stay in view
+      await expect.poll(() => page.evaluate("document.querySelector('[role=dialog]').scrollTop")).toBe(0);
+      await checkScreen(page, 'operation-upgrade-plan', '.impact');
       await confirmOperation(page, 'Upgrade', 'practice');
     });
     expect(clicksToUpgrade).toBe(3);
@@ -198,7 +203,8 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     expect((await saveChangeRequest(/Word/)).name).toBe('practice-upgrade.docx');
     await page.getByPlaceholder("Cluster's name").focus();
     await confirmOperation(page, 'Upgrade', 'practice');
-    await page.getByText('The masters run Kubernetes 1.37.3.').waitFor();
+    await waitForHeading(page, 'Cluster upgraded');
+    await page.getByText('Kubernetes is at 1.37.3 on all masters.').waitFor();
     await checkScreen(page, 'result-upgrade', '.matrix');
     await expectSuccess(page, 'Cluster upgraded', 'Upgrade', 'healthy');
     await page.locator('.gauges').getByText('Kubernetes 1.37.3').waitFor();

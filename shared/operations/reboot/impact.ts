@@ -13,7 +13,7 @@ export const rebootImpact: DescribeImpact<RebootRequest> = (request, plan) => {
     kept: everythingKept,
     interrupted: sentences(
       drains
-        ? { en: `Pods are evicted from ${en}, one node at a time.`, zh: `${zh}逐个排空，其上的 Pod 会被驱逐。` }
+        ? { en: `Pods are evicted from ${en}.`, zh: `${zh}上的 Pod 会被驱逐。` }
         : { en: `The pods on ${en} are down while their host reboots.`, zh: `${zh}重启期间，其上的 Pod 不可用。` },
       stopsApi && { en: 'The API is unavailable while a master reboots.', zh: 'master 重启期间 API 不可用。' },
       { en: 'The estimate assumes that a host boots in a minute.', zh: '用时按每台主机 1 分钟启动估算。' },
