@@ -89,11 +89,18 @@ export const reconfigureEndpoint = (site: Site, masters: readonly SiteNode[], ne
 export const network = (site: Site): StepDraft[] => resolveNetwork(site.spec.network.plugin).steps(componentContext(site));
 
 /** Phase 13: the add-ons. */
-export const addOnSteps = (site: Site): StepDraft[] => [
+export const addOnSteps = (site: Site): StepDraft[] => [...systemAddOns(site), ...applications(site)];
+
+/** The same steps, for planning what waits for them. Unlike an application's resources, they can be listed without a bundle. */
+export const addOnStepOutlines = (site: Site): Omit<StepDraft, 'resources'>[] => [
+  ...systemAddOns(site),
+  ...(hasApplications(site.spec) ? [applicationsStep(site)] : []),
+];
+
+const systemAddOns = (site: Site): StepDraft[] => [
   ...Object.values(addOns).flatMap(({ plan }) => plan(componentContext(site)).map((draft) => afterSystemPods(site, draft))),
   ...resolveRegistry(site.spec.registry).steps(componentContext(site)),
   ...roles(site),
-  ...applications(site),
 ];
 
 /**
@@ -101,7 +108,7 @@ export const addOnSteps = (site: Site): StepDraft[] => [
  * with applications: those wait for the Helm add-on, and the system pods may need one of the applications.
  */
 const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
-  site.scope.kind === 'create' && applications(site).length === 0
+  site.scope.kind === 'create' && !hasApplications(site.spec)
     ? { ...draft, needs: [...(draft.needs ?? []), stepId(systemPodsReady, site.first)] }
     : draft;
 
@@ -125,16 +132,25 @@ function runtimeClasses({ runtime }: Site['spec']): Resource[] {
     : [{ kind: 'manifest', path: `${layout.manifests}/runtime-classes.yaml`, content: yaml(...objects) }];
 }
 
+const hasApplications = (spec: Site['spec']): boolean => spec.applications.length + runtimeClasses(spec).length > 0;
+
+const applicationsStep = ({ first: firstMaster }: Site): Omit<StepDraft, 'resources'> => ({
+  phase: 'add-ons',
+  kind: core.applications,
+  node: firstMaster,
+  needs: [stepId(nodesReady, firstMaster), stepId(addOns.helm.step, firstMaster)],
+});
+
 /** Installs all applications in one step, because each may depend on the previous ones. */
-function applications({ spec, bundle, first: firstMaster }: Site): StepDraft[] {
+function applications(site: Site): StepDraft[] {
+  const { spec, bundle } = site;
   const resources = [
     ...runtimeClasses(spec),
     ...spec.applications.flatMap((application) => resolveApplication(application).resources({ bundle })),
   ];
-  const needs = [stepId(nodesReady, firstMaster), stepId(addOns.helm.step, firstMaster)];
-  return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: firstMaster, needs, resources }];
+  return hasApplications(spec) ? [{ ...applicationsStep(site), resources }] : [];
 }
 
 /** The ids of these steps, for steps that wait for them. */
-export const stepIds = (drafts: readonly StepDraft[]): StepId[] =>
+export const stepIds = (drafts: readonly Omit<StepDraft, 'resources'>[]): StepId[] =>
   drafts.map(({ kind, node, target = node }) => stepId(kind, target));

@@ -5,7 +5,7 @@ import { legacyKeyBackups } from '../../model/key-files.ts';
 import { layout } from '../../model/layout.ts';
 import type { Site } from '../../cluster/site.ts';
 import { removeRenewalTimer } from './auto-renewal.ts';
-import { addOnSteps, stepIds } from './components.ts';
+import { addOnStepOutlines, stepIds } from './components.ts';
 import { restoreOtherCnis } from './other-cni.ts';
 import { removeScheduledBackup } from './scheduled-backup.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -22,7 +22,7 @@ export const removeBlobStores = [`${layout.state}/blobs`, layout.programStore].m
 export function handoverSteps(site: Site): StepDraft[] {
   const { spec, first: firstMaster, nodes, cluster, scope } = site;
   // add-on binaries are transferred through the host's blob store
-  const addOns = addOnSteps(site);
+  const addOns = addOnStepOutlines(site);
   const registryLeftovers = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
   const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
   const systemPodsCheck = stepId(healthChecks.systemPodsReady, firstMaster);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import { clusterSpec } from '../../spec/cluster-spec.ts';
 import { removeNodes } from './remove-node.ts';
 import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
@@ -33,4 +34,12 @@ test('removing the last worker gives a warning', () => {
   const warningsFor = (workers: number) => plan({}, buildTestSpec({ workers })).warnings;
   expect(warningsFor(1)).toMatchObject([{ code: 'leave.last-worker' }]);
   expect(warningsFor(2)).toEqual([]);
+});
+
+test.each([
+  ['an add-on', { applications: [{ kind: 'local-path' }] }],
+  ['a CNI plugin', { network: { plugin: { kind: 'calico' } } }],
+])('a node is removed without a bundle, although %s has its manifest there', (_, settings) => {
+  const { refused, steps } = plan({}, clusterSpec.parse({ ...buildTestSpec(), ...settings }));
+  expect([refused, steps.length > 0]).toEqual([[], true]);
 });
