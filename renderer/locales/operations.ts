@@ -31,8 +31,8 @@ export const operationDialogMessages = dictionary({
       compare: 'Comparing the plan with the hosts',
     },
     steps: 'Steps',
-    stepCount: (total: number, upToDate: number) =>
-      `${total} ${total === 1 ? 'step' : 'steps'}${upToDate === 0 ? '' : ` (${upToDate} already up to date)`}`,
+    stepCount: (total: number) => (total === 1 ? '1 step' : `${total} steps`),
+    unlistedSteps: (count: number) => `Not listed: ${count} with nothing to change at present. The run checks them again.`,
     details: 'Details and paths',
     windowEnd: 'Maintenance window ends at',
     windowEndHint: 'Then no further node is started',
@@ -53,7 +53,8 @@ export const operationDialogMessages = dictionary({
   zh: {
     activities: { reach: '正在连接主机', survey: '正在查看集群', check: '正在预检', plan: '正在制定计划', compare: '正在比对' },
     steps: '将要执行',
-    stepCount: (total, upToDate) => `共 ${total} 个步骤${upToDate === 0 ? '' : `（${upToDate} 个无需更改）`}`,
+    stepCount: (total) => `共 ${total} 个步骤`,
+    unlistedSteps: (count) => `另有 ${count} 个步骤目前无需更改，未列出；执行时会再次检查。`,
     details: '详情与路径',
     windowEnd: '维护窗口结束时间',
     windowEndHint: '此后不再开始处理新的节点',

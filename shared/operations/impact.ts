@@ -32,7 +32,7 @@ export interface PlanFacts {
   readonly steps: readonly Pick<Step, 'id' | 'title' | 'phase' | 'host' | 'risk'>[];
   /** The names of the masters that the run reaches. */
   readonly masters: readonly string[];
-  /** Whether the run backs up etcd. Those steps change nothing, so they are not in `steps`. */
+  /** Whether the run backs up etcd. `steps` does not tell: saving a snapshot has no diff before the snapshot exists. */
   readonly takesBackup: boolean;
   /** Whether the run creates the cluster. */
   readonly isNewCluster: boolean;

@@ -15,7 +15,7 @@ export function describeImpact(request: AnyRequest, deployment: Deployment): Imp
   return operationOf(request).impact?.(request, {
     steps: listChangingSteps(deployment),
     masters: site.masters.map(({ name }) => name),
-    takesBackup: [...pending].some(({ title }) => title === saveBackup.title),
+    takesBackup: plan.steps.some(({ title }) => title === saveBackup.title),
     isNewCluster: site.scope.kind === 'create',
     isApiUp: state.kind === states.running || state.kind === states.degraded,
     // with many hosts, the limits on concurrency take longer than the longest chain

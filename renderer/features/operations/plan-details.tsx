@@ -74,7 +74,7 @@ export function Steps({ steps, total = steps.length }: { readonly steps: Operati
   });
   if (steps.length === 0) return <p role="status">{messages.nothing}</p>;
   return (
-    <Fold summary={messages.stepCount(total, total - steps.length)} className="folded-steps">
+    <Fold summary={messages.stepCount(total)} className="folded-steps">
       {filter}
       <ol aria-label={messages.steps}>
         {visibleRows.map((step) => (
@@ -85,6 +85,7 @@ export function Steps({ steps, total = steps.length }: { readonly steps: Operati
         ))}
       </ol>
       {showMore}
+      {total > steps.length && <p className="quiet">{messages.unlistedSteps(total - steps.length)}</p>}
     </Fold>
   );
 }

@@ -185,7 +185,7 @@ test('the change request of an operation has its impact, window, rollback and ap
     'en',
   );
   expect(extractText(document)).toMatch(
-    /Lost: Nothing[^]*About 10 minutes[^]*<b>&[^]*End: 05:30[^]*Rollback\nRestore the backup[^]*m1 \(3\.7\.0\)[^]*Approved by/,
+    /Lost: Nothing[^]*About 10 minutes[^]*&#60;b&#62;&#38;[^]*End: 05:30[^]*Rollback\nRestore the backup[^]*m1 \(3\.7\.0\)[^]*Approved by/,
   );
 });
 
