@@ -120,7 +120,7 @@ test('`barque move` reads a list from Windows, shows its plan, and is resumed af
   master.writeFile(kept, data);
   expect(await barque('resume')).toMatchObject({
     code: exit.success,
-    printed: expect.stringContaining('The cluster runs at its new addresses') as string,
+    printed: expect.stringContaining('The cluster is running at its new addresses') as string,
   });
   expect((await barque('status')).printed).not.toContain('10.90.');
 });

@@ -25,7 +25,7 @@ export const extendCaOperation = clusterOperation(extendCaRequest, {
     en: {
       buttonLabel: 'Extend the CAs…',
       title: () => 'Extend the CAs',
-      description: () => 'Signs the CAs again with the same keys and a later expiry, and renews all other certificates.',
+      description: () => 'Re-signs the CA certificates with the same keys and a later expiry, and renews all other certificates.',
     },
     zh: {
       buttonLabel: '延长 CA 有效期…',
@@ -51,7 +51,7 @@ export const phaseTexts: Readonly<Record<RotationPhase, Readonly<Record<Language
     en: {
       action: 'Trust new CAs',
       result: 'Old and new CAs are trusted',
-      next: 'Restart your pods that use the Kubernetes API, and hand out new kubeconfigs. Then switch to the new CAs.',
+      next: 'Restart your pods that use the Kubernetes API, and distribute new kubeconfigs. Then switch to the new CAs.',
     },
     zh: {
       action: '信任新 CA',
@@ -75,7 +75,7 @@ export const phaseTexts: Readonly<Record<RotationPhase, Readonly<Record<Language
     en: {
       action: 'Drop the old CAs',
       result: 'CAs rotated',
-      next: 'Old certificates and tokens are refused. Pods keep trusting the old CA until they restart.',
+      next: 'Old certificates and tokens are now rejected. Pods keep trusting the old CA until they restart.',
     },
     zh: { action: '移除旧 CA', result: 'CA 轮换完成', next: '旧证书和旧令牌已失效。Pod 在重启之前仍会信任旧 CA。' },
   },
@@ -91,7 +91,7 @@ export const phaseTexts: Readonly<Record<RotationPhase, Readonly<Record<Language
     en: {
       action: 'Undo the rotation',
       result: 'CA rotation undone',
-      next: 'Kubeconfigs that were issued during the rotation are refused.',
+      next: 'Kubeconfigs that were issued during the rotation are now rejected.',
     },
     zh: { action: '撤销轮换', result: 'CA 轮换已撤销', next: '轮换期间签发的 kubeconfig 已失效。' },
   },

@@ -107,7 +107,7 @@ const losses: Readonly<Record<CaPhase, LocalizedText>> = {
   },
   trust: { en: 'Lost: nothing. All credentials keep working.', zh: '丢失：无。所有凭据继续有效。' },
   switch: {
-    en: 'Lost: clients that know only the old CA can no longer connect: earlier kubeconfigs, and pods that were not restarted.',
+    en: 'Lost: clients that trust only the old CA can no longer connect, such as earlier kubeconfigs and pods that were not restarted.',
     zh: '丢失：只信任旧 CA 的客户端将无法连接，包括此前的 kubeconfig 和未重启的 Pod。',
   },
   drop: {

@@ -9,9 +9,9 @@ export const caChangeProblems = {
     retry: false,
     en: (p) => ({
       what: `A CA ${p.phase === 'extend' ? 'extension' : 'rotation'} is in progress`,
-      found: `the phase ${p.phase} ${p.state === 'paused' ? 'has finished' : 'has not finished'}`,
+      found: `the “${p.phase}” phase ${p.state === 'paused' ? 'has finished' : 'has not finished'}`,
       expected: 'the same CAs on all nodes and in the workspace',
-      remedies: [{ cli: `Continue with ${p.next.map(command).join(', or ')}`, ui: 'Continue it on the page “Certificates”' }],
+      remedies: [{ cli: `Continue with ${p.next.map(command).join(', or ')}`, ui: 'Continue it on the “Certificates” page' }],
     }),
     zh: (p) => ({
       what: `CA ${p.phase === 'extend' ? '延期' : '轮换'}正在进行`,
@@ -24,9 +24,9 @@ export const caChangeProblems = {
     retry: false,
     en: () => ({
       what: 'No CA rotation is in progress',
-      found: 'none in this workspace',
-      expected: 'a rotation that has begun',
-      remedies: [{ cli: `Begin one with ${command('trust')}`, ui: 'Begin one on the page “Certificates”' }],
+      found: 'no rotation recorded in this workspace',
+      expected: 'a rotation that has been started',
+      remedies: [{ cli: `Start one with ${command('trust')}`, ui: 'Start one on the “Certificates” page' }],
     }),
     zh: () => ({
       what: '没有正在进行的 CA 轮换',
@@ -38,14 +38,14 @@ export const caChangeProblems = {
   'ca.rotation-elsewhere': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'Another workspace has begun a CA rotation',
-      found: 'two Kubernetes CAs, and the key of only one',
-      expected: 'one CA',
+      what: 'A CA rotation was started from another workspace',
+      found: 'the cluster trusts two Kubernetes CAs, but this workspace has the key of only one',
+      expected: 'a single CA',
       remedies: [
         'Finish or undo the rotation in that workspace',
         {
-          cli: `If that workspace is lost, run barque workspace recover, and begin again with ${command('trust')}`,
-          ui: 'If that workspace is lost, recover it from the masters, and begin the rotation again',
+          cli: `If that workspace is lost, run barque workspace recover, and start again with ${command('trust')}`,
+          ui: 'If that workspace is lost, recover it from the masters, and start the rotation again',
         },
       ],
     }),
@@ -65,14 +65,14 @@ export const caChangeProblems = {
   'ca.not-extendable': kind<{ current: string; limit: string; limitedBy: 'parent' | 'validity' }>({
     retry: false,
     en: (p) => ({
-      what: 'The CAs cannot get a later expiry',
+      what: 'The CAs’ validity cannot be extended',
       found: `they expire on ${p.current}, and new certificates would expire on ${p.limit}`,
-      expected: 'a later date',
+      expected: 'a later expiry date',
       remedies: [
         p.limitedBy === 'parent'
           ? {
-              cli: 'Have the company’s CA renewed with the same key. Put its certificate into certificates.parent in a copy of the spec, and give that copy to this command only, with -f',
-              ui: 'Have the company’s CA renewed with the same key, and extend the CAs on the command line',
+              cli: 'Have the corporate CA renewed with the same key. Put its certificate in certificates.parent in a copy of the spec, and pass that copy to this command only, with -f',
+              ui: 'Have the corporate CA renewed with the same key, and extend the CAs on the command line',
             }
           : 'Check the clock of this machine, and certificates.validity.authorities in the spec',
       ],
@@ -95,10 +95,13 @@ export const caChangeProblems = {
     retry: false,
     en: () => ({
       what: 'This workspace lacks the key of the old etcd CA',
-      found: 'only its certificate, as after a recovery from the masters',
-      expected: 'the key, to sign with it',
+      found: 'only the CA’s certificate, as in a workspace that was recovered from the masters',
+      expected: 'the CA’s private key, to sign certificates',
       remedies: [
-        { cli: 'Rotate the CAs to new keys: barque certs rotate-ca trust, switch and drop', ui: 'Rotate the CAs to new keys' },
+        {
+          cli: 'Rotate the CAs to new keys: run barque certs rotate-ca with trust, then switch, then drop',
+          ui: 'Rotate the CAs to new keys',
+        },
       ],
     }),
     zh: () => ({
@@ -113,9 +116,9 @@ export const caChangeProblems = {
   'ca.unmanaged-nodes': kind<{ nodes: readonly string[]; phase: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Nodes that joined without Barque do not get the new CA',
+      what: 'Nodes that joined without Barque will not receive the new CA',
       found: list(p.nodes),
-      expected: `only nodes that Barque manages; others lose the API ${p.phase === 'extend' ? 'at the old expiry' : 'at the switch'}`,
+      expected: `only nodes that Barque manages; others lose access to the API ${p.phase === 'extend' ? 'when the old CA expires' : 'in the switch phase'}`,
       remedies:
         p.phase === 'extend'
           ? ['After the extension, drain and reset these nodes, and join them again']
@@ -141,8 +144,8 @@ export const caChangeProblems = {
     retry: false,
     en: () => ({
       what: 'This worker is unreachable, and keeps the old CA certificate',
-      found: 'no connection',
-      expected: 'a reachable host; it loses the API at the old expiry',
+      found: 'no SSH connection',
+      expected: 'a reachable host; otherwise it loses access to the API when the old CA expires',
       remedies: [{ cli: `When it is back, run ${command('extend')} again`, ui: 'When it is back, extend the CAs again' }],
     }),
     zh: () => ({
@@ -155,11 +158,11 @@ export const caChangeProblems = {
   'ca.pods-not-restarted': kind<{ names: readonly string[]; count: number }>({
     retry: false,
     en: (p) => ({
-      what: 'These pods mount a service account token, and may know only the old CA',
+      what: 'These pods mount a service account token, and may trust only the old CA',
       found: shown(p),
       expected: 'a restart of each pod that uses the Kubernetes API, since most programs read the CA only once',
       remedies: [
-        'Restart them before the switch, for example with kubectl rollout restart',
+        'Restart them before the switch phase, for example with kubectl rollout restart',
         'Pods that do not use the API need no restart',
       ],
     }),
@@ -175,8 +178,8 @@ export const caChangeProblems = {
     en: (p) => ({
       what: 'These Secrets hold long-lived tokens, which stop working if the old key signed them',
       found: shown(p),
-      expected: 'tokens that were issued after the switch',
-      remedies: ['Delete each Secret and create it again without data, then give the new token to its users'],
+      expected: 'tokens that were issued after the switch phase',
+      remedies: ['Delete each Secret and recreate it without data, then give the new token to its users'],
     }),
     zh: (p) => ({
       what: '以下 Secret 含有长期令牌；由旧密钥签发的令牌将失效',
@@ -188,9 +191,9 @@ export const caChangeProblems = {
   'ca.old-kubeconfigs': kind<{ users: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'These users have only a kubeconfig of the old CA',
+      what: 'These users only have kubeconfigs signed by the old CA',
       found: list(p.users),
-      expected: 'a kubeconfig that was issued during the rotation; earlier ones stop working at the switch',
+      expected: 'a kubeconfig that was issued during the rotation; earlier ones stop working in the switch phase',
       remedies: [{ cli: 'Issue new ones with barque kubeconfig', ui: 'Issue new ones on the command line' }],
     }),
     zh: (p) => ({

@@ -2,13 +2,13 @@ import type { StepKind } from '../../plan/step-kind.ts';
 
 export const updateControlPlane: StepKind = {
   title: 'ca-control-plane',
-  label: { en: 'install the CAs and restart the control plane', zh: '安装 CA 并重启控制平面' },
+  label: { en: 'install the CA certificates and restart the control plane', zh: '安装 CA 并重启控制平面' },
   typicalMs: 20_000,
 };
 
 export const updateKubelet: StepKind = {
   title: 'ca-kubelet',
-  label: { en: 'install the CA and restart the kubelet', zh: '安装 CA 并重启 kubelet' },
+  label: { en: 'install the CA certificate and restart the kubelet', zh: '安装 CA 并重启 kubelet' },
   typicalMs: 3000,
 };
 

@@ -17,13 +17,13 @@ export const moveOperation = engineOperation(moveRequest, {
     result: {
       next: 'overview',
       note: {
-        en: 'Hand out the kubeconfig again, and make a backup.',
+        en: 'Distribute the new kubeconfig, and take a backup.',
         zh: '请重新分发 kubeconfig，并备份集群。',
       },
     },
   },
   successMessage: (_, { exports }) => ({
-    en: `The cluster runs at its new addresses. Hand out the kubeconfigs in ${exports} again, and make a backup.`,
+    en: `The cluster is running at its new addresses. Distribute the new kubeconfigs in ${exports}, and take a backup.`,
     zh: `集群已在新 IP 上运行。请重新分发 ${exports} 中的 kubeconfig，并备份集群。`,
   }),
 });

@@ -9,13 +9,13 @@ export const moveImpact: DescribeImpact<MoveRequest> = ({ strategy }, { typicalS
     ? {
         ...{ kept: everythingKept, seconds },
         interrupted: {
-          en: 'The containers restart on the workers that the earlier move skipped.',
+          en: 'The containers restart on the workers that the earlier address change skipped.',
           zh: '上次更换 IP 时被跳过的 worker 上的容器会重启。',
         },
       }
     : {
         lost: {
-          en: 'The old addresses. Kubeconfigs that name them stop working.',
+          en: 'The old addresses. Kubeconfigs that point to them stop working.',
           zh: '原有 IP。使用原有 IP 的 kubeconfig 将无法连接。',
         },
         kept: sentences(everythingKept, {
@@ -23,7 +23,7 @@ export const moveImpact: DescribeImpact<MoveRequest> = ({ strategy }, { typicalS
           zh: 'etcd 已确认的全部写入、CA 和备份。',
         }),
         interrupted: {
-          en: 'All containers and the API are down until the move ends.',
+          en: 'All containers and the API are down until the address change is complete.',
           zh: '更换完成之前，所有容器和 API 均不可用。',
         },
         seconds,
@@ -36,7 +36,7 @@ export const moveNodesImpact: DescribeImpact<MoveNodesRequest> = (request, plan)
   return {
     lost: sentences(
       nodes.length > 0 && {
-        en: 'The old addresses, also for NodePort Services.',
+        en: 'The old addresses, including access to NodePort Services through them.',
         zh: '原有 IP，包括通过这些 IP 访问的 NodePort Service。',
       },
       drains && lostByDrain(request),
@@ -50,7 +50,7 @@ export const moveNodesImpact: DescribeImpact<MoveNodesRequest> = (request, plan)
     ),
     seconds: plan.typicalSeconds,
     rollback: {
-      en: 'Give the hosts their old addresses, and move the nodes again.',
+      en: 'Restore the hosts’ old addresses, and change the nodes’ addresses back in Barque.',
       zh: '为主机恢复原有 IP，然后再次更换节点 IP。',
     },
     risk: nodes.length > 1 ? 'outage' : undefined,
@@ -69,7 +69,7 @@ export const changeEndpointImpact: DescribeImpact<ChangeEndpointRequest> = ({ en
     kept: everythingKept,
     interrupted: sentences(
       targetsOf(plan, endpointSteps.switchNode).length > 0 && {
-        en: 'The kubelets, kube-proxy and the CNI restart, one node after another.',
+        en: 'The kubelets, kube-proxy and the CNI restart, one node at a time.',
         zh: 'kubelet、kube-proxy 和 CNI 逐个节点重启。',
       },
       podsKeepRunning,

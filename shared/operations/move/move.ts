@@ -358,7 +358,7 @@ function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState |
     zh: '使用主机网络的 Pod 会被重建。Pod 网络恢复之前，准入 Webhook 会跳过节点、Endpoints 和系统命名空间。',
   };
   const oldData = {
-    en: `The old etcd data stays in ${kept} until you delete it.`,
+    en: `The old etcd data is kept in ${kept} until you delete it.`,
     zh: `原有 etcd 数据保留在 ${kept}，需要时请自行删除。`,
   };
   return [...addresses, webhooks, ...(etcd?.isRebuilt ? [oldData] : [])];

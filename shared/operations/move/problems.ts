@@ -2,36 +2,36 @@ import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 const listFaults = {
   'not-an-address': {
-    en: ['something that is not an IPv4 address', 'Write four numbers without leading zeros, and no port'],
+    en: ['a value that is not an IPv4 address', 'Use four numbers without leading zeros, and no port'],
     zh: ['不是有效的 IPv4 地址', '请写四段数字，不带前导零和端口'],
   },
   'no-address': {
     en: ['a node without an address', 'Add its new address, or delete the line'],
     zh: ['节点没有对应的 IP', '补上新 IP，或删除该行'],
   },
-  'several-nodes': { en: ['several nodes', 'Write one node per line'], zh: ['包含多个节点', '每行只写一个节点'] },
+  'several-nodes': { en: ['several nodes on one line', 'Write one node per line'], zh: ['包含多个节点', '每行只写一个节点'] },
   'many-addresses': {
     en: ['more than two addresses for a node', 'Delete the other columns, such as the netmask and the gateway'],
     zh: ['一个节点对应的 IP 多于两个', '删除子网掩码、网关等其他列'],
   },
   'unknown-node': {
-    en: ['an address, but the name of no node', 'Use the name in the spec or the host name, or give the address alone'],
+    en: ['an address with an unknown node name', 'Use the node’s name in the spec or its host name, or give only the address'],
     zh: ['有 IP，但名称不是任何节点', '使用配置中的节点名称或主机名，或者只写 IP'],
   },
   'unknown-old-address': {
-    en: ['an old address that the node or the cluster does not have', 'Write the old address first, and then the new one'],
+    en: ['an old address that does not belong to the node or the cluster', 'Write the old address first, and then the new one'],
     zh: ['原 IP 不属于该节点或本集群', '先写原 IP，再写新 IP'],
   },
   'listed-twice': {
-    en: ['a second new address', 'Keep one line for it'],
+    en: ['a second new address for the same node or endpoint', 'Keep only one line for it'],
     zh: ['重复指定了不同的新 IP', '只保留一行'],
   },
   'one-prefix': {
-    en: ['a network without exactly one other', 'Write the old and the new network, without host bits'],
+    en: ['an incomplete or ambiguous pair of subnets', 'Write the old and the new CIDR, without host bits'],
     zh: ['网段没有成对出现', '写出原网段和新网段，主机位为零'],
   },
   'prefix-too-small': {
-    en: ['a new network that is too small for this address', 'List the nodes one by one'],
+    en: ['a new subnet that is too small for this address', 'List the nodes one by one'],
     zh: ['新网段容纳不下该 IP', '请逐个列出节点'],
   },
   empty: { en: ['no address', 'Write one node per line'], zh: ['没有 IP', '每行写一个节点'] },
@@ -49,19 +49,19 @@ export type ListFault = keyof typeof listFaults;
 
 const unsupported = {
   'endpoint-hosts': {
-    en: ['LVS directors, whose addresses Barque cannot change', 'Give the hosts their old addresses again'],
+    en: ['LVS directors, whose addresses Barque cannot change', 'Restore the hosts’ old addresses'],
     zh: ['使用 LVS 调度器，Barque 无法更换其 IP', '为各主机恢复原有 IP'],
   },
   'no-vip': {
-    en: ['a new endpoint address, but every node has its own load balancer', 'Leave the endpoint as it is'],
+    en: ['a new endpoint address, but every node has its own load balancer', 'Leave the endpoint unchanged'],
     zh: ['指定了新的 API 地址，但集群使用节点本地负载均衡', '不要更改 API 地址'],
   },
   'old-endpoint': {
-    en: ['the Keepalived pod of Barque’s first release', 'Upgrade the cluster at its old addresses first'],
+    en: ['a Keepalived pod deployed by Barque’s first release', 'Upgrade the cluster at its old addresses first'],
     zh: ['Keepalived Pod 来自 Barque 的第一个版本', '先在原有 IP 上升级集群'],
   },
   'no-record': {
-    en: ['a workspace without the record of a finished deployment', 'Apply the spec at the old addresses first'],
+    en: ['a workspace with no record of a completed deployment', 'Apply the spec at the old addresses first'],
     zh: ['工作区没有已完成部署的记录', '先在原有 IP 上应用配置'],
   },
   'joining-master': {
@@ -75,7 +75,7 @@ const unsupported = {
 } as const;
 
 const moveAgain = {
-  en: { cli: 'run barque move again', ui: 'choose “Change addresses…” on the overview again' },
+  en: { cli: 'run barque move again', ui: 'click “Change addresses…” on the “Overview” page again' },
   zh: { cli: '再次执行 barque move', ui: '在概览中再次点击“更换 IP…”' },
 };
 
@@ -84,7 +84,7 @@ export const moveProblems = {
   'move.list': kind<{ line: number; fault: ListFault; found: string }>({
     retry: false,
     en: (p) => ({
-      what: p.line === 0 ? 'The new addresses cannot be read' : `Line ${p.line} of the new addresses cannot be read`,
+      what: p.line === 0 ? 'The list of new addresses cannot be parsed' : `Line ${p.line} of the address list cannot be parsed`,
       found: `${listFaults[p.fault].en[0]}${p.found && `: ${p.found}`}`,
       expected: 'on each line `m1 10.78.0.11`, `10.77.0.11 10.78.0.11`, `10.77.0.0/24=10.78.0.0/24`, or one address',
       remedies: [listFaults[p.fault].en[1]],
@@ -99,11 +99,11 @@ export const moveProblems = {
   'move.nothing': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'There is nothing to move',
-      found: 'the node addresses and the endpoint that the cluster has already',
+      what: 'No address would change',
+      found: 'the same node addresses and endpoint that the cluster already has',
       expected: 'at least one new address',
       remedies: [
-        { cli: 'Give the new addresses with a list, --prefix, --vip or -f', ui: 'Enter the new addresses' },
+        { cli: 'Pass the new addresses as a list, --prefix, --vip or -f', ui: 'Enter the new addresses' },
         'On a line with two addresses, write the old one first',
         'If only the SSH addresses have changed, edit them in the spec',
       ],
@@ -137,7 +137,7 @@ export const moveProblems = {
   'move.unsupported': kind<{ reason: keyof typeof unsupported }>({
     retry: false,
     en: (p) => ({
-      what: 'Barque cannot move this cluster',
+      what: 'Barque cannot change this cluster’s addresses',
       found: unsupported[p.reason].en[0],
       expected: 'a cluster whose addresses can all be changed',
       remedies: [unsupported[p.reason].en[1]],
@@ -152,11 +152,11 @@ export const moveProblems = {
   'move.still-running': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The cluster still runs at its old addresses',
+      what: 'The cluster is still running at its old addresses',
       found: 'etcd has a quorum',
-      expected: 'a cluster that is down: this move would stop every container',
+      expected: 'a cluster that is shut down, because this address change stops every container',
       remedies: [
-        'To keep the cluster running, change the endpoint alone, or workers and at most one of three or more masters',
+        'To keep the cluster running, change either the endpoint only, or workers and at most one master (out of three or more)',
         {
           cli: 'Or run barque shutdown, give the hosts their new addresses, and run barque move again',
           ui: 'Or shut the cluster down, give the hosts their new addresses, and change the addresses again',
@@ -166,7 +166,7 @@ export const moveProblems = {
     }),
     zh: () => ({
       what: '集群仍在原有 IP 上运行',
-      found: 'etcd 仍满足法定人数',
+      found: 'etcd 仍满足多数派',
       expected: '集群已停止：此次更换会停止所有容器',
       remedies: [
         '如需保持集群运行，请单独更换 API 地址，或只更换 worker 和至多一台 master（需有三台或更多 master）',
@@ -178,12 +178,12 @@ export const moveProblems = {
   'move.wrong-host': kind<{ address: string; node: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Another node of the cluster has this address',
-      found: `the host key of ${p.node} at ${p.address}`,
-      expected: 'the host key of this node',
+      what: 'This address belongs to another node of the cluster',
+      found: `the SSH host key of ${p.node} at ${p.address}`,
+      expected: 'this node’s SSH host key',
       remedies: [
         `List ${p.address} for ${p.node}`,
-        'Or list the addresses without names: Barque finds each node by its host key',
+        'Or list the addresses without names: Barque identifies each node by its SSH host key',
       ],
     }),
     zh: (p) => ({
@@ -198,18 +198,18 @@ export const moveProblems = {
     en: (p) => ({
       what: `The host at ${p.address} is not recognised as a node of the cluster`,
       found: {
-        key: 'no trusted host key of a node, and no known node with this address',
-        marker: 'no marker of this cluster on its disk',
-        'shared-key': 'a host key that several nodes have',
+        key: 'an SSH host key that matches no node, and an address that no node has',
+        marker: 'the host lacks this cluster’s ID',
+        'shared-key': 'an SSH host key that several nodes share',
       }[p.by],
-      expected: 'the host key, the marker and the machine ID of one node',
+      expected: 'the SSH host key, cluster ID and machine ID of exactly one node',
       remedies:
         p.by === 'shared-key'
           ? ['Write the name of the node before each address']
           : [
               'Check the address',
               'If the node has new host keys, remove the key of its old address from the workspace, and list it by name',
-              'If a worker was reinstalled, switch it off, move the cluster without it, and then replace it',
+              'If a worker was reinstalled, power it off, change the addresses without it, and then replace it',
             ],
     }),
     zh: (p) => ({
@@ -233,10 +233,10 @@ export const moveProblems = {
   'move.master-missing': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'A move needs every master',
-      found: 'no connection to this one',
-      expected: 'all masters at their new addresses',
-      remedies: ['Switch it on, and check its new address. A node that is not listed keeps its address'],
+      what: 'Changing the addresses requires every master',
+      found: 'no SSH connection to this master',
+      expected: 'all masters reachable at their new addresses',
+      remedies: ['Power it on, and check its new address. A node that is not listed keeps its address'],
     }),
     zh: () => ({
       what: '更换 IP 需要所有 master 在线',
@@ -250,10 +250,10 @@ export const moveProblems = {
     en: (p) => ({
       what: 'Workers are unreachable',
       found: `no connection to ${list(p.nodes)}`,
-      expected: 'all nodes at their new addresses',
+      expected: 'all nodes reachable at their new addresses',
       remedies: [
-        'Switch them on, and check their new addresses',
-        { cli: 'Or move the cluster without them: barque move --skip-unreachable', ui: 'Or continue without them' },
+        'Power them on, and check their new addresses',
+        { cli: 'Or continue without them: barque move --skip-unreachable', ui: 'Or continue without them' },
       ],
     }),
     zh: (p) => ({
@@ -267,7 +267,7 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'This worker is unreachable, and is not moved',
+      what: 'This worker is unreachable, so its address is not updated',
       found: 'It stays NotReady.',
       expected: 'Its pods are evicted five minutes after the cluster has started.',
       remedies: [{ cli: `When it is back, ${moveAgain.en.cli}`, ui: `When it is back, ${moveAgain.en.ui}` }],
@@ -284,7 +284,7 @@ export const moveProblems = {
     en: (p) => ({
       what: 'A file that holds the node’s address is missing or damaged',
       found: `no usable ${p.path}`,
-      expected: 'the file as kubeadm or Barque wrote it',
+      expected: 'the file unchanged since kubeadm or Barque wrote it',
       remedies: ['Restore it from the copy in /var/lib/barque/baseline.json on the same host'],
     }),
     zh: (p) => ({
@@ -297,10 +297,10 @@ export const moveProblems = {
   'move.unfinished': kind<{ addresses: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'An unfinished move has given etcd other addresses',
+      what: 'An incomplete address change has already assigned different addresses to etcd',
       found: `members at ${list(p.addresses)}`,
-      expected: 'the same addresses for the masters until that move has finished',
-      remedies: ['Give the masters these addresses, finish the move, and then move the cluster again'],
+      expected: 'no further change to the masters’ addresses until that one is complete',
+      remedies: ['Give the masters these addresses, finish that address change, and then start a new one'],
     }),
     zh: (p) => ({
       what: '未完成的 IP 更换已为 etcd 设置了其他地址',
@@ -312,12 +312,12 @@ export const moveProblems = {
   'move.no-majority': kind<{ hosts: readonly string[]; masters: number }>({
     retry: true,
     en: (p) => ({
-      what: 'Too few etcd members could be read',
+      what: 'Snapshots could be taken from too few etcd members',
       found: `no snapshot from ${list(p.hosts)}`,
       expected: `snapshots from a majority of the ${p.masters} members, which together have every acknowledged write`,
       remedies: [
-        'Remove the cause that the output shows, and resume. The old data is unchanged, in barque-before-* in etcd’s directory',
-        'If the data is lost, restore a backup, and then finish the move',
+        'Fix the error shown in the output, and resume. The old data is unchanged, in barque-before-* in etcd’s directory',
+        'If the data is lost, restore a backup, and then finish the address change',
       ],
     }),
     zh: (p) => ({
@@ -334,9 +334,9 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: 'The load balancer must know the new addresses',
+      what: 'The load balancer must be updated with the new addresses',
       found: `Barque does not manage ${p.address}.`,
-      expected: 'The move waits until an API server answers through it.',
+      expected: 'The run waits until an API server responds through it.',
       remedies: [`Set its backends to ${list(p.masters)}`],
     }),
     zh: (p) => ({
@@ -350,10 +350,10 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'The pod network is your own manifest',
+      what: 'The CNI comes from a custom manifest',
       found: 'Barque does not change its objects.',
-      expected: 'If they name the old endpoint, its pods do not start, and the move stops at its health checks.',
-      remedies: ['Then change those objects with kubectl, and resume'],
+      expected: 'If they refer to the old endpoint, the CNI pods will not start, and the run will stop at its health checks.',
+      remedies: ['In that case, update those objects with kubectl, and resume'],
     }),
     zh: () => ({
       what: 'Pod 网络使用的是自定义清单',
@@ -366,10 +366,10 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: 'Other settings of the spec name the old network',
+      what: 'Other settings in the spec refer to the old subnet',
       found: `${list(p.settings, '; ')}.`,
-      expected: 'A move changes only the addresses of the nodes and the endpoint.',
-      remedies: ['Change these settings after the move, and apply the spec'],
+      expected: 'Only the addresses of the nodes and the endpoint are changed.',
+      remedies: ['Change these settings afterwards, and apply the spec'],
     }),
     zh: (p) => ({
       what: '配置中的其他设置仍使用原网段',
@@ -382,7 +382,7 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: 'Objects in the cluster still name the old network',
+      what: 'Objects in the cluster still refer to the old subnet',
       found: `${list(p.objects, '; ')}.`,
       expected: `Barque has not changed them. ${p.path} lists all ${p.count}. Secrets were not searched.`,
       remedies: ['Change them with kubectl, or with the tool that created them'],
@@ -398,7 +398,7 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: 'Nodes that joined without Barque were not moved',
+      what: 'Nodes that joined without Barque were not updated',
       found: `${list(p.nodes)}.`,
       expected: 'Their kubelets still have the old addresses, and may no longer reach the API.',
       remedies: ['Delete these nodes with kubectl, reset them, and join them again'],
@@ -415,8 +415,8 @@ export const moveProblems = {
     isNotice: true,
     en: () => ({
       what: 'Not all objects could be searched for old addresses',
-      found: 'The API did not list some types.',
-      expected: 'The move is complete all the same.',
+      found: 'The API server could not list some resource types.',
+      expected: 'The address change is complete regardless.',
       remedies: ['Check load balancer pools, NFS volumes, external IPs and network policies yourself'],
     }),
     zh: () => ({

@@ -10,7 +10,7 @@ export const stopApiServer: StepKind = {
 };
 export const recoverEtcd: StepKind = {
   title: 'recover-etcd',
-  label: { en: 'take a snapshot of the etcd member, with its whole log', zh: '生成包含完整日志的 etcd 成员快照' },
+  label: { en: 'snapshot the etcd member, including its write-ahead log', zh: '生成包含完整日志的 etcd 成员快照' },
 };
 export const startApiServer: StepKind = {
   title: 'start-api',

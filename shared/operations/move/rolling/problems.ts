@@ -1,29 +1,35 @@
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 
 const moveAgain = {
-  en: { cli: 'Then run barque move again, without addresses', ui: 'Then choose “Change addresses…” again, and enter no address' },
+  en: {
+    cli: 'Then run barque move again, without addresses',
+    ui: 'Then click “Change addresses…” again, and leave the addresses empty',
+  },
   zh: { cli: '然后再次执行 barque move，不指定 IP', ui: '然后再次选择“更换 IP…”，不填写 IP' },
 };
 
 const endpointObstacles = {
   port: {
-    en: ['another port', 'Keep the port. An external load balancer can replace a VIP, or be replaced by one, only on port 6443'],
+    en: [
+      'a different port',
+      'Keep the port. An external load balancer can replace a VIP, or be replaced by one, only on port 6443',
+    ],
     zh: ['端口不同', '请保持端口不变。只有使用 6443 端口时，已有负载均衡与虚拟 IP 才能互换'],
   },
   'same-address': {
-    en: ['another kind of endpoint at the same address', 'Choose a new address: both endpoints run during the change'],
+    en: ['a different endpoint kind at the same address', 'Choose a new address: both endpoints run during the change'],
     zh: ['API 地址类型不同，但地址相同', '请使用新地址：更换期间新旧两个 API 地址同时运行'],
   },
   'no-address': {
-    en: ['a kind of endpoint without a valid address', 'Also give the new VIP, or the address of the load balancer'],
+    en: ['an endpoint kind without a valid address', 'Also give the new VIP, or the address of the load balancer'],
     zh: ['指定了 API 地址类型，但没有有效的地址', '请同时提供新的虚拟 IP 或负载均衡的地址'],
   },
   'with-nodes': {
-    en: ['another kind of endpoint, and new node addresses', 'Change one first, and then the other'],
+    en: ['both a different endpoint kind and new node addresses', 'Change one first, and then the other'],
     zh: ['同时更换 API 地址类型和节点 IP', '请分两次更换'],
   },
   'no-bundle': {
-    en: ['no bundle, but the new endpoint needs a container image', 'Give the bundle that the cluster runs, with --bundle'],
+    en: ['no bundle, but the new endpoint needs a container image', 'Pass the cluster’s current bundle with --bundle'],
     zh: ['未提供离线包，而新的 API 地址需要容器镜像', '请用 --bundle 指定集群当前使用的离线包'],
   },
   'unmanaged-nodes': {
@@ -43,7 +49,7 @@ export const rollingMoveProblems = {
     en: (p) => ({
       what: 'Barque cannot change to this endpoint',
       found: endpointObstacles[p.reason].en[0],
-      expected: 'an endpoint that can run beside the current one',
+      expected: 'an endpoint that can run alongside the current one',
       remedies: [endpointObstacles[p.reason].en[1]],
     }),
     zh: (p) => ({
@@ -56,9 +62,9 @@ export const rollingMoveProblems = {
   'move.in-progress': kind<{ changes: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'An earlier move is not finished',
+      what: 'An earlier address change is incomplete',
       found: list(p.changes),
-      expected: 'one move at a time',
+      expected: 'one address change at a time',
       remedies: [{ cli: 'Finish it: run barque move without addresses', ui: 'Finish it: leave the addresses empty' }],
     }),
     zh: (p) => ({
@@ -75,7 +81,7 @@ export const rollingMoveProblems = {
       found: 'no SSH connection, a node that is not Ready, or a control plane component that is down',
       expected:
         p.needs === 'masters'
-          ? 'healthy other masters: they keep the quorum while a master moves'
+          ? 'all other masters healthy, to keep quorum while one master’s address changes'
           : 'all nodes Ready: each must switch to the new endpoint',
       remedies: ['Bring the node back, or remove it from the cluster'],
     }),
@@ -84,7 +90,7 @@ export const rollingMoveProblems = {
       found: 'SSH 无法连接、节点未就绪，或控制平面组件已停止',
       expected:
         p.needs === 'masters'
-          ? '其他 master 均正常：更换 master IP 期间由它们维持法定人数'
+          ? '其他 master 均正常：更换 master IP 期间由它们维持多数派'
           : '所有节点就绪：每个节点都需切换到新的 API 地址',
       remedies: ['恢复该节点，或将其移出集群'],
     }),
@@ -97,7 +103,7 @@ export const rollingMoveProblems = {
       found: `It may use ${p.address} as the source address of its connections.`,
       expected:
         p.role === 'master'
-          ? 'etcd and the firewalls accept both addresses until the move is finished. Until then, apply, upgrade and certificate renewal are refused.'
+          ? 'etcd and the firewalls accept both addresses until the address change is complete. Until then, apply, upgrade and certificate renewal are refused.'
           : 'The firewalls accept both addresses until the next apply.',
       remedies: [`After this run, remove ${p.address} from the host`, ...(p.role === 'master' ? [moveAgain.en] : [])],
     }),
@@ -131,9 +137,9 @@ export const rollingMoveProblems = {
     retry: false,
     isNotice: true,
     en: (p) => ({
-      what: 'Barque does not switch nodes that joined without it',
+      what: 'Nodes that joined without Barque are not switched to the new endpoint',
       found: `The kubelets on ${list(p.nodes)} may use the old endpoint.`,
-      expected: 'Without it they become NotReady, and their pods are evicted five minutes later.',
+      expected: 'Without that endpoint they become NotReady, and their pods are evicted five minutes later.',
       remedies: [
         { cli: 'Keep the old endpoint for now, with --keep-old-endpoint', ui: 'Keep the old endpoint for now' },
         `On those nodes, set \`server: ${p.url}\` in /etc/kubernetes/kubelet.conf, and restart the kubelet`,

@@ -9,7 +9,7 @@ export const nodeSteps = {
 };
 
 export const endpointSteps = {
-  prepare: kind('prepare-endpoint', 'add the new endpoint to certificates and host files', '将新的 API 地址加入证书和主机文件'),
+  prepare: kind('prepare-endpoint', 'add the new endpoint to certificates and hosts files', '将新的 API 地址加入证书和主机文件'),
   start: kind('start-endpoint', 'start the new endpoint', '启动新的 API 地址'),
   check: kind('check-endpoint', 'check that the new endpoint is reachable', '检查新的 API 地址可以访问'),
   switchNode: kind('switch-endpoint', 'switch the kubelet to the new endpoint', '将 kubelet 切换到新的 API 地址', 5000),
