@@ -2,24 +2,24 @@ import type { Purpose } from '../../shared/cluster/certificates/purpose.ts';
 import { dictionary } from './dictionary.ts';
 
 const en = {
-  'etcd-authority': 'etcd’s CA',
-  'kubernetes-authority': 'Kubernetes’ CA',
-  'front-proxy-authority': 'front proxy’s CA',
-  'etcd-server': 'etcd, as a server',
-  'etcd-peer': 'etcd, among its members',
-  'etcd-healthcheck': 'health check of etcd',
-  'apiserver-etcd-client': 'API server to etcd',
-  'apiserver-kubelet-client': 'API server to kubelets',
+  'etcd-authority': 'etcd CA',
+  'kubernetes-authority': 'Kubernetes CA',
+  'front-proxy-authority': 'front proxy CA',
+  'etcd-server': 'etcd server',
+  'etcd-peer': 'etcd peer',
+  'etcd-healthcheck': 'etcd health check client',
+  'apiserver-etcd-client': 'API server client for etcd',
+  'apiserver-kubelet-client': 'API server client for kubelets',
   apiserver: 'API server',
   'front-proxy-client': 'front proxy',
-  'kubelet-server': 'kubelet, as a server',
+  'kubelet-server': 'kubelet server',
   kubelet: 'kubelet',
   'controller-manager': 'controller manager',
   scheduler: 'scheduler',
   registry: 'image registry',
   user: 'a user',
   admin: 'administrator',
-  join: 'joining the cluster',
+  join: 'node join',
 } satisfies Record<Purpose, string>;
 
 /** What the certificates of a cluster are for. */

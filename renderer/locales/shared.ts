@@ -14,7 +14,7 @@ export const commonMessages = dictionary({
     compareKeys: 'Compare the keys…',
     keyChanged: (host: string) => `The host key of ${host} has changed`,
     keyChangedLead:
-      'A reinstalled host has a new key. But the key also differs if another machine answers instead, which would then receive the password. On the host’s own console, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` prints its key (or use another ssh_host_*_key.pub).',
+      'A reinstalled host has a new key. But a changed key can also mean that another machine is impersonating the host, and would receive the password. On the host’s own console, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` prints its key (or use another ssh_host_*_key.pub).',
     keyBefore: 'Before',
     keyNow: 'Now',
     keyCompared: 'I have compared them: the host’s console shows the key under “Now”',
@@ -46,12 +46,12 @@ export const commonMessages = dictionary({
     supportLead:
       'One file of at most 20 MB with the latest runs, the state of the cluster, and the facts and logs of its hosts. Passwords, keys and tokens are redacted. Review the file before you share it.',
     hideAddresses: 'Hide addresses',
-    hideAddressesHint: 'Each address is replaced by a number. Names of hosts stay.',
+    hideAddressesHint: 'Each address is replaced with a number. Host names are kept.',
     supportMissingHosts: (hosts: number) =>
       hosts === 1
-        ? 'One host did not answer; its logs are not included.'
-        : `${hosts} hosts did not answer; their logs are not included.`,
-    createSupportBundle: 'Make the file',
+        ? 'One host did not respond; its logs are not included.'
+        : `${hosts} hosts did not respond; their logs are not included.`,
+    createSupportBundle: 'Create the support bundle',
     noMatch: 'Nothing matches',
   },
   zh: {

@@ -93,7 +93,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await page.getByText(/^\d.* encrypted, passed a test restore\. Saved in .*backups.\d{8}-/).waitFor();
     await checkScreen(page, 'result-backup', '.banner.ok');
     await expect.poll(() => primaryAction(page).innerText()).toBe('Go to the backups');
-    await expectSuccess(page, 'Backup made', 'Backup', 'healthy');
+    await expectSuccess(page, 'Backup completed', 'Backup', 'healthy');
 
     await openPage(page, 'Backups');
     await checkScreen(page, 'backups-saved', 'tbody tr');

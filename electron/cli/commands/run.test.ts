@@ -61,7 +61,7 @@ test('`barque verify` reads the bundle path and the accepted findings from the d
 
 test('each operation prints its plan summary and its result', async () => {
   expect((await barque('apply', '-b', practice.hosts.bundle)).printed).toMatch(
-    /steps on 1 hosts make changes[^]*passed all tests/,
+    /steps on 1 hosts make changes[^]*passed all health checks/,
   );
   expect((await barque('certs', 'renew', '--only', 'etcd')).printed).toMatch(
     /new certificates on 1 nodes[^]*are renewed and in use/,

@@ -4,7 +4,7 @@ export const verifyPanelMessages = dictionary({
   en: {
     title: 'Verification',
     start: 'Verify now',
-    lead: 'Runs every test on the nodes: DNS, services, pods on all nodes, etcd, certificates. Nothing is changed; test pods are removed again.',
+    lead: 'Runs all health checks: DNS, Services, pods on every node, etcd and certificates. The test pods are deleted afterwards; nothing else is changed.',
   },
   zh: {
     title: '验证',

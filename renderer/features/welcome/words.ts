@@ -4,27 +4,27 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const startMessages = dictionary({
   en: {
     practiceTitle: 'Practice mode',
-    practiceLead: 'Simulated servers inside this program. You see every screen of a deployment, and can inject faults.',
+    practiceLead: 'Simulated servers let you go through every screen of a deployment, and inject faults.',
     masters: 'Masters',
-    mastersHint: '3 masters survive the loss of one, 5 the loss of two',
+    mastersHint: '3 masters tolerate one failure; 5 tolerate two',
     workers: 'Workers',
     speed: 'Speed',
-    speeds: { '1': 'As long as a real cluster takes', '10': 'Ten times as fast', '50': 'Fifty times as fast' },
+    speeds: { '1': 'Real time', '10': 'Ten times as fast', '50': 'Fifty times as fast' },
     durationHint: 'It takes a few minutes.',
     openTitle: 'Open a cluster',
-    openIntro: 'Each cluster has a folder, its workspace, with the settings, the certificates and all runs.',
+    openIntro: 'Each cluster has a workspace: a folder with its settings, certificates and run history.',
     openWays: [
       [
-        'If somebody gave you the cluster',
+        'If the cluster was handed over to you',
         'Copy its whole folder to this computer, and choose it above. If its vault has a passphrase, you need that too.',
       ],
       [
         'If the folder is lost',
-        'Begin a new cluster on the first page, and enter one master on the “Nodes” page. “Recover the workspace…” then makes it anew from what the masters know.',
+        'Start a new cluster on the start page, and enter one master on the “Nodes” page. “Recover the workspace…” then rebuilds it from the data on the masters.',
       ],
     ],
     openDo: 'Open',
-    openFolder: 'Folder of the cluster',
+    openFolder: 'Workspace folder',
   },
   zh: {
     practiceTitle: '演练模式',

@@ -6,7 +6,7 @@ import { applyImpact } from './impact.ts';
 
 /** The success message of a deployment in which no step was skipped. `exports` is the directory of the exported files. */
 export const deployedAndVerifiedMessage = (exports: string): LocalizedText => ({
-  en: `The cluster is deployed and passed all tests. Kubeconfig, certificates and configuration are in ${exports}`,
+  en: `The cluster is deployed and passed all health checks. Kubeconfig, certificates and configuration are in ${exports}`,
   zh: `集群已建成并通过验证。kubeconfig、证书与配置文件位于 ${exports}`,
 });
 

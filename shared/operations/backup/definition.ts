@@ -16,7 +16,7 @@ export const backUpOperation = clusterOperation(backUpRequest, {
     seconds: typicalSeconds,
   }),
   titles: {
-    en: { name: 'Backup', running: 'Backing up', success: 'Backup made', failed: 'The backup stopped' },
+    en: { name: 'Backup', running: 'Backing up', success: 'Backup completed', failed: 'The backup stopped' },
     zh: { name: '备份', running: '正在备份', success: '备份完成', failed: '备份已停止' },
   },
   display: { result: { next: 'backups' } },

@@ -28,7 +28,7 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   display: {
     result: {
       note: {
-        en: 'The hosts can be switched off. The cluster starts with them, or with “Start…” on the overview.',
+        en: 'The hosts can now be powered off. The cluster starts when they boot, or with “Start…” on the “Overview” page.',
         zh: '现在可以关闭主机电源。主机开机后集群会自动启动，也可以在概览中点击“启动…”。',
       },
     },

@@ -11,7 +11,7 @@ export const startOperation = clusterOperation(startRequest, {
   steps: [startNode],
   impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),
   titles: {
-    en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The start stopped' },
+    en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The cluster did not start' },
     zh: { name: '启动', running: '正在启动集群', success: '集群已启动', failed: '启动未完成' },
   },
   dialog: {
