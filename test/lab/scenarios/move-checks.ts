@@ -25,7 +25,8 @@ export async function deploySiteWorkloads(stage: Stage, deployed: Cluster) {
   const expected = { nodes: deployed.nodes.map(({ name }) => name), cordoned: [cordonedBySite(site)], isDrained: false };
   const settle = () => site.eventually('all workloads are Ready', 240, () => checkNodesAndPods(site, expected));
   const readIdentities = async () =>
-    (await site.kubectl('get', 'namespaces,nodes,pv', '-o', 'jsonpath={.items[*].metadata.uid} {.items[*].spec.podCIDR}')) +
+    (await site.kubectl('get', 'namespace', 'kube-system', '-o', 'jsonpath={.metadata.uid}')) +
+    (await site.kubectl('get', 'nodes,pv', '-o', 'jsonpath={.items[*].metadata.uid} {.items[*].spec.podCIDR}')) +
     (await site.kubectl('get', 'validatingwebhookconfigurations', '-o', 'jsonpath={.items[*].webhooks}'));
   const before = await step('deploy the site’s workloads and manual edits', async () => {
     await deployWorkloads(site);
