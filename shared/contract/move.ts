@@ -20,7 +20,7 @@ export const move = {
       list: z.string().max(limits.listCharacters),
       /** The endpoint's new address; empty if it stays, or follows from the list. */
       vip: z.string().max(300),
-      /** Another kind of endpoint. Its image comes from the bundle in the draft. */
+      /** Another kind of endpoint. Its image comes from the bundle that the cluster runs. */
       endpointKind: z.enum(endpointChoices.map(({ id }) => id)).optional(),
       keepOldEndpoint: z.boolean().optional(),
       losePods: z.boolean().optional(),

@@ -14,7 +14,7 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { observeCluster } from '../../cluster/observe.ts';
 import { type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
-import { listPastRuns } from '../../workspace/journal/run-request.ts';
+import { latestDeployRequest, listPastRuns } from '../../workspace/journal/run-request.ts';
 import { hasChangedHosts } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { expectMovedKeys } from './host-keys.ts';
@@ -51,7 +51,7 @@ export async function rollingRequest(
   const changeEndpoint = async (endpoint: ChangeEndpointRequest['endpoint'], at = ordered): Promise<ChangeEndpointRequest> => {
     const request = { operation: 'change-endpoint', ordered: at, hosts, endpoint, discardEdits, keepOldEndpoint } as const;
     if (endpoint.from.kind === endpoint.to.kind || componentImages(endpoint.to.kind).length === 0) return request;
-    const { bundle = '', accepted = [] } = (await workspace.readDraft().catch(() => undefined)) ?? {};
+    const { bundle = '', accepted = [] } = (await latestDeployRequest(workspace)) ?? {};
     const earlier = unfinished && 'bundle' in unfinished ? unfinished.bundle : undefined;
     const path = givenBundle ?? earlier ?? bundle;
     if (path === '') throw new ProblemError(problem('move.endpoint-unsupported', { reason: 'no-bundle' }));
