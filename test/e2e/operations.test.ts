@@ -176,6 +176,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
       // the dialog is longer than the window, and its first lines stay in view
       await expect.poll(() => page.evaluate("document.querySelector('[role=dialog]').scrollTop")).toBe(0);
       await checkScreen(page, 'operation-upgrade-plan', '.impact');
+      await page.getByPlaceholder("Cluster's name").focus();
       await confirmOperation(page, 'Upgrade', 'practice');
     });
     expect(clicksToUpgrade).toBe(3);
