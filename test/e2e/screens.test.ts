@@ -81,11 +81,11 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       await open({ page: 'cluster', dir });
       await page.getByRole('button', { name: 'Repair…' }).click();
       const dialog = page.getByRole('dialog');
-      const keptEdits = dialog.getByRole('list', { name: 'Manual edits, which stay' }).getByRole('listitem');
+      const keptEdits = dialog.getByRole('list', { name: 'Manual edits that are kept' }).getByRole('listitem');
       await expect.poll(() => keptEdits.locator('.added').innerText()).toContain('--profiling=<b>true</b>');
       expect([await keptEdits.count(), await dialog.getByRole('button', { name: 'Repair' }).isDisabled()]).toEqual([1, true]);
       await dialog.getByLabel('Discard manual edits').check();
-      await dialog.getByRole('list', { name: 'Manual edits, which will be discarded' }).waitFor();
+      await dialog.getByRole('list', { name: 'Manual edits that will be discarded' }).waitFor();
       expect(await dialog.getByRole('button', { name: 'Repair and discard the edits' }).isEnabled()).toBe(true);
       await captureScreen(page, 'repair-edit', '.diff', 'stage');
       await dialog.getByRole('button', { name: 'Cancel' }).click();
