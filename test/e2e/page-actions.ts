@@ -108,7 +108,7 @@ export async function selectOption(page: Page, list: string, option: string): Pr
 export async function openChecks(page: Page, onScreen: ScreenVisitor = skipScreen): Promise<void> {
   await page.getByRole('link', { name: 'Checks' }).click();
   await page.getByText('No problems found').waitFor();
-  await page.getByRole('row', { name: /^Signature of the bundle not applicable/ }).waitFor();
+  await page.getByRole('row', { name: /signature.* not applicable/i }).waitFor();
   await onScreen('checks', '.counts');
 }
 
