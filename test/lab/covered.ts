@@ -44,6 +44,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...shared('catalog/releases.json', 'templates', 'components/network/flannel', 'components/runtime', 'components/hardening'),
   ],
   manifests: shared('catalog/releases.json', 'components', 'cluster/health/pod-network.ts', 'templates/cluster-settings.ts'),
+  windows: ['build/executable.ts', 'electron/web', ...shared('model/text/shell-quoting.ts'), ...engine('util', 'workspace')],
   wizard: ['renderer', ...engine('api')],
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   applications: [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],

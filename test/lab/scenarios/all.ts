@@ -62,6 +62,7 @@ import { tenYears } from './ten-years.ts';
 import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
 import { versions } from './versions.ts';
 import { readme, selinux } from './vm/vm.ts';
+import { windows } from './windows/windows.ts';
 import { wizard } from './wizard/wizard.ts';
 
 const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => distinct.map((one) => [one]);
@@ -70,7 +71,7 @@ const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => di
 const listed: Areas<SharingScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests, deployEqualsRelease)],
-  'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite),
+  'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
   'bundles and applications': each(bundle, registry, applications, addOns),
   'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),
   UI: each(wizard),

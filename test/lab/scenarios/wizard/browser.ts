@@ -21,10 +21,16 @@ export interface OpenWizard {
 /**
  * The web server in the lab's network, with a browser there, because that network has its own loopback.
  * @param directory an empty directory for the operator
+ * @param startServer by default, the built program's `barque web`
  * @throws if the server does not start, with its output
  */
-export async function openWizard({ lab, signal }: Stage, browser: string, directory: string): Promise<OpenWizard> {
-  const host = await startHost(lab, directory, signal);
+export async function openWizard(
+  { lab, signal }: Stage,
+  browser: string,
+  directory: string,
+  startServer = () => startHost(lab, directory, signal),
+): Promise<OpenWizard> {
+  const host = await startServer();
   try {
     const opened = await chromium.launch({
       executablePath: await writeBrowserWrapper(lab, browser, directory),
