@@ -17,7 +17,19 @@ import type { StepDraft } from './step.ts';
  */
 export function packages(site: Site): StepDraft[] {
   const after = afterPrepare(site);
-  return site.nodes.flatMap((node) => [runtime, kubernetes].map((toStep) => ({ ...toStep(site, node), needs: after(node) })));
+  return site.nodes.flatMap((node) =>
+    [runtime, kubernetesWithKubeconfig].map((toStep) => ({ ...toStep(site, node), needs: after(node) })),
+  );
+}
+
+/**
+ * Lets root on a joining master run kubectl. As a link, it follows admin.conf through renewals and moves. Nothing checks or repairs
+ * it later, so masters that joined without it stay as they are.
+ */
+function kubernetesWithKubeconfig(site: Site, node: SiteNode): StepDraft {
+  const step = kubernetes(site, node);
+  const link = { kind: 'link', path: '/root/.kube/config', to: layout.adminConf, unlessPresent: true } as const;
+  return node.master ? { ...step, resources: [...step.resources, link] } : step;
 }
 
 export function runtime(site: Site, node: SiteNode): StepDraft {
