@@ -58,7 +58,7 @@ export function estimateTimeLeft(state: RunState, now: number): number | undefin
       actualMs += elapsed(step, now);
     }
     if (step.status !== 'waiting' && step.status !== 'running') continue;
-    pending.push({ phase: step.phase, host: step.host, ms: remainingMs(step, state.speed, now) });
+    pending.push({ phase: step.phase, host: step.runsOn ?? step.host, ms: remainingMs(step, state.speed, now) });
   }
   if (pending.length === 0 || expectedMs === 0) return undefined;
   const weight = priorWeightMs / state.speed;

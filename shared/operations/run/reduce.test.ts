@@ -237,3 +237,9 @@ it('adds clean-up steps to a run without changing the state of its other steps',
   });
   expect(joined).toEqual(planned);
 });
+
+it('shows a step on the node that it concerns, also in a stage of an upgrade', () => {
+  const drain = { id: 'drain/w1@1.35.12', phase: 'workers', title: 'drain', host: 'm1' } as const;
+  const state = reduce(initialRunState, { at: 0, type: 'run-started', run: 'r1', cluster: 'c1', steps: [drain] });
+  expect([state.hosts, stepOf(state, drain.id)]).toMatchObject([['w1'], { host: 'w1', runsOn: 'm1' }]);
+});

@@ -10,6 +10,10 @@ export type StepStatus = 'waiting' | 'running' | Outcome;
 
 /** The state of a step. Times are in ms since the epoch. */
 export interface StepState extends StepSummary {
+  /** The node that the step concerns. */
+  readonly host: string;
+  /** The master that runs the step, if that is not `host`. */
+  readonly runsOn?: string | undefined;
   readonly status: StepStatus;
   readonly startedAt?: number | undefined;
   readonly finishedAt?: number | undefined;
