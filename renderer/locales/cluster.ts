@@ -54,7 +54,6 @@ const en = {
   confirmErase: 'Erase',
 
   timeLeft: 'Time left',
-  count: 'Number',
   purpose: 'Purpose',
   notify: 'Notifications',
   webhook: 'Webhook',
@@ -66,8 +65,6 @@ const en = {
   webhookRemove: 'Remove',
   webhookSent: 'Sent',
   onNodes: 'Certificates on the nodes',
-  onNodesLead: '“Check now” reads the certificates from every node, and changes nothing.',
-  check: 'Check now',
   checkAgain: 'Check again',
   checking: 'Reading the certificates…',
   path: 'Certificate',
@@ -140,7 +137,6 @@ export const clusterMessages = dictionary({
     confirmErase: '擦除',
 
     timeLeft: '剩余时间',
-    count: '数量',
     purpose: '用途',
     notify: '通知',
     webhook: 'Webhook',
@@ -151,8 +147,6 @@ export const clusterMessages = dictionary({
     webhookRemove: '删除',
     webhookSent: '已发送',
     onNodes: '节点上的证书',
-    onNodesLead: '“查看”会查询每个节点上现有的证书，不做任何更改。',
-    check: '查看',
     checkAgain: '重新检查',
     checking: '正在查询节点…',
     path: '证书',

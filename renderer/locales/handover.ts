@@ -15,7 +15,6 @@ const en = {
   host: 'Host',
   validUntil: 'Valid until',
   days: (n: number) => (n < 0 ? 'expired' : n === 1 ? '1 day left' : `${n} days left`),
-  authority: 'CA',
   exportTitle: 'Export',
   exportLead:
     'One zip file with the report, certificates, configuration files and journals. The kubeconfig is included only together with the private keys.',
@@ -92,7 +91,6 @@ export const handoverMessages = dictionary({
     host: '主机',
     validUntil: '有效期至',
     days: (n) => (n < 0 ? '已过期' : `剩余 ${n} 天`),
-    authority: 'CA',
     exportTitle: '导出',
     exportLead: '一个 zip 文件，包含报告、证书、全部配置文件和运行日志；kubeconfig 仅在带私钥时包含。',
     keys: '包含私钥',

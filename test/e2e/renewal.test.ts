@@ -16,7 +16,6 @@ const nestedScrollBarsScript = `[...document.querySelectorAll('.panel *')].filte
 
 /** Reads the certificates from the nodes. */
 async function readCertificates(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
   await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor(restartTimeout);
 }
 
@@ -56,7 +55,7 @@ describe.skipIf(browser === undefined)('renewing certificates on simulated hosts
         // the changes on the first master are completed before the cancellation takes effect
         await page.getByRole('button', { name: 'Pause', exact: true }).click();
         await page.getByText('Paused: running steps finish').waitFor(restartTimeout);
-        await captureScreen(page, 'renewing', '.matrix');
+        await captureScreen(page, 'renewing', '.run-view');
         await button(page, 'Cancel the run').click();
         await dialog.getByRole('button', { name: 'Cancel the run' }).click();
         await page.getByRole('heading', { name: 'Renewal cancelled' }).waitFor(restartTimeout);
@@ -67,13 +66,12 @@ describe.skipIf(browser === undefined)('renewing certificates on simulated hosts
         await page.locator('.header a.name').click();
         await page.locator('.banner.warn', { hasText: 'Renewal cancelled' }).waitFor(restartTimeout);
         await openPage(page, 'Certificates');
-        await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
         await page.getByText('is not finished').waitFor(restartTimeout);
         await captureScreen(page, 'renewal-unfinished', '.banner.warn');
         await button(page, 'Resume the renewal').click();
         await dialog.getByRole('button', { name: 'Resume the renewal' }).click();
         await page.getByRole('heading', { name: 'Certificates renewed' }).waitFor(restartTimeout);
-        await captureScreen(page, 'renewed', '.matrix');
+        await captureScreen(page, 'renewed', '.run-view');
         await openPage(page, 'Certificates');
         await readCertificates(page);
         await page.getByText('is not finished').waitFor({ state: 'detached' });

@@ -1,50 +1,36 @@
-import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { groupByExpiry } from '../../../shared/cluster/certificates/expiry-groups.ts';
 import { findCertificatePurpose } from '../../../shared/cluster/certificates/purpose.ts';
 import type { CertificateSummary } from '../../../shared/contract/handover.ts';
-import { CertificatesTable, expiryWarningDays } from '../../components/handover-tables.tsx';
+import { expiryWarningDays } from '../../components/handover-tables.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
 import { clusterMessages } from '../../locales/cluster.ts';
 import { formatDay, daysUntil } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { purposeMessages } from '../../locales/purposes.ts';
-import { commonMessages } from '../../locales/shared.ts';
 
 /** How many expiry dates are listed; the whole table has the others. */
 const maxDates = 3;
 
-/** When the certificates of a cluster expire and what they are for, one line for each date, with a button for the whole table. */
+/** When the certificates of a cluster expire and what they are for, one line for each date. */
 export function CertificateExpirySummary({ certificates }: { readonly certificates: readonly CertificateSummary[] }) {
   const messages = useMessages(handoverMessages);
-  const common = useMessages(commonMessages);
   const clusterLabels = useMessages(clusterMessages);
   const purposeLabels = useMessages(purposeMessages);
   const language = useLanguage();
   const [now] = useState(() => Date.now());
-  const [showAll, setShowAll] = useState(false);
-  if (showAll) return <CertificatesTable certificates={certificates} limit={certificates.length} />;
   const purposeLabel = (name: string) => {
     const purpose = findCertificatePurpose(name);
     return purpose === undefined ? name : purposeLabels[purpose];
   };
   return (
-    <Panel
-      title={messages.certificates}
-      headerExtra={
-        <Button size="xs" variant="default" onClick={() => setShowAll(true)}>
-          {common.showAll(certificates.length)}
-        </Button>
-      }
-      flush
-    >
+    <Panel title={messages.certificates} flush>
       <table className="plain">
         <thead>
           <tr>
             <th>{messages.validUntil}</th>
             <th aria-label={clusterLabels.timeLeft} />
-            <th className="right whole">{clusterLabels.count}</th>
             <th>{clusterLabels.purpose}</th>
           </tr>
         </thead>
@@ -61,7 +47,6 @@ export function CertificateExpirySummary({ certificates }: { readonly certificat
                       {messages.days(daysLeft)}
                     </span>
                   </td>
-                  <td className="right number">{certificates.length}</td>
                   <td>{[...new Set(certificates.map(({ name }) => purposeLabel(name)))].join(' · ')}</td>
                 </tr>
               );

@@ -2,7 +2,7 @@ import { Button, Checkbox } from '@mantine/core';
 import { useState } from 'react';
 import { needsAttention } from '../../../shared/cluster/certificates/inventory.ts';
 import type { Output } from '../../../shared/contract/engine-api.ts';
-import { useAction } from '../../api/use-action.ts';
+import { useStream } from '../../api/use-stream.ts';
 import { CertificatePurpose } from '../../components/certificate-purpose.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
@@ -20,7 +20,7 @@ type CertificateListing = Extract<Output<'certificates.list'>, { type: 'certific
 /** The default of `barque certs list --within`. */
 const warningDays = 30;
 
-/** The certificates on the nodes, which are read on request, and the button to renew them. */
+/** The certificates on the nodes, which are read when the page opens, and the button to renew them. */
 export function CertificatesPanel({
   dir,
   onLoaded,
@@ -36,22 +36,27 @@ export function CertificatesPanel({
   const language = useLanguage();
   const store = useClusterStore();
   const [listing, setListing] = useState<CertificateListing | undefined>(undefined);
-  const load = useAction(async (engine, signal) => {
-    for await (const item of engine['certificates.list']({ dir }, signal)) {
-      if (item.type === 'question') store.getState().showQuestion(item.question);
-      else {
-        setListing(item);
-        onLoaded(item.unfinished !== undefined);
+  const [attempt, setAttempt] = useState(0);
+  const stream = useStream(
+    `${dir} ${attempt}`,
+    (engine, signal) => engine['certificates.list']({ dir }, signal),
+    (item) => {
+      if (item.type === 'question') {
+        store.getState().showQuestion(item.question);
+        return;
       }
-    }
-  });
+      setListing(item);
+      onLoaded(item.unfinished !== undefined);
+    },
+  );
+  const reload = () => setAttempt(attempt + 1);
   return (
     <Panel
       title={messages.onNodes}
       headerExtra={
         <span className="buttons">
-          <Button size="xs" variant="default" loading={load.busy} onClick={() => load.run()}>
-            {listing === undefined ? messages.check : messages.checkAgain}
+          <Button size="xs" variant="default" loading={stream.state === 'open'} onClick={reload}>
+            {messages.checkAgain}
           </Button>
           {listing?.unfinished === undefined && renew !== undefined && (
             <Button size="xs" variant="default" onClick={renew}>
@@ -62,20 +67,20 @@ export function CertificatesPanel({
       }
       flush={listing !== undefined}
     >
-      {listing === undefined &&
-        (load.busy ? <Loading label={messages.checking} /> : <p className="quiet">{messages.onNodesLead}</p>)}
-      <ProblemList problems={[...load.problems, ...(listing?.unreachable ?? [])]} />
+      {listing === undefined && stream.state === 'open' && <Loading label={messages.checking} />}
+      {stream.state === 'failed' && <ProblemList problems={stream.problems} retry={reload} />}
+      <ProblemList problems={listing?.unreachable ?? []} />
       {listing?.unfinished !== undefined && (
         <div className="banner warn" role="status">
           {messages.unfinished(formatDayAndTime(listing.unfinished, language))}
         </div>
       )}
-      {listing !== undefined && <NodeCertificates certificates={listing.certificates} />}
+      {listing !== undefined && <NodeCertificates {...listing} />}
     </Panel>
   );
 }
 
-function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificates'>) {
+function NodeCertificates({ certificates, unreachable }: CertificateListing) {
   const messages = useMessages(clusterMessages);
   const handoverLabels = useMessages(handoverMessages);
   const language = useLanguage();
@@ -86,7 +91,7 @@ function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificat
   return (
     <>
       <div className="buttons note">
-        <span className={`chip ${flagged.length > 0 ? 'warn' : 'ok'}`} role="status">
+        <span className={`chip ${flagged.length > 0 ? 'warn' : unreachable.length > 0 ? '' : 'ok'}`} role="status">
           {flagged.length > 0 ? messages.attention(flagged.length) : messages.noProblems}
         </span>
         {flagged.length > 0 && (

@@ -19,7 +19,9 @@ export function Certificates() {
   const openDialog = useOpenDialog();
   // an unfinished renewal has to be completed before anything else
   const [isResume, setIsResume] = useState(false);
-  const [summaryQuery, refetch] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir }, signal));
+  const [summaryQuery, refetch] = useCall(dir, (engine, signal) =>
+    engine['handOver.summary']({ dir, withoutReport: true }, signal),
+  );
   const [vault] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   const areKeysErased = vault.state === 'answered' && vault.answer.erased !== undefined;
   const renew = openDialog && (() => openDialog({ operation: 'renew', isResume }));

@@ -110,7 +110,6 @@ export async function exportAll(page: Page): Promise<string> {
 /** Reads the certificates from every node: nothing is wrong. */
 export async function checkCertificatesScreen(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Certificates', exact: true }).click();
-  await page.getByRole('button', { name: 'Check now', exact: true }).click();
   await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor();
 }
 
@@ -118,7 +117,7 @@ export async function checkCertificatesScreen(page: Page): Promise<void> {
 export async function renewAll(page: Page, minutes: number): Promise<void> {
   await page.getByRole('button', { name: 'Renew now…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Renew', exact: true }).click();
-  await page.locator('.matrix').waitFor();
+  await page.locator('.run-view').waitFor();
   await waitForHeadline(page, 'Certificates renewed', minutes);
 }
 
