@@ -1,6 +1,9 @@
 import { z } from 'zod';
 import { buildSummary } from '../../shared/bundle/build-summary.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
+import { failures, podSummary, unboundClaim } from '../../shared/cluster/diagnostics/failures.ts';
+import { containerName } from '../../shared/cluster/diagnostics/log-source.ts';
+import { lastKnownHealth, savedBackup } from '../../shared/contract/clusters.ts';
 import { finding, plannedStep } from '../../shared/contract/plans.ts';
 import { publicKey } from '../../shared/contract/scalars.ts';
 import { bundleManifest } from '../../shared/model/bundle.ts';
@@ -14,6 +17,7 @@ const count = z.int().min(0);
 const bytes = count.describe('in bytes');
 const timestamp = z.string().describe('ISO 8601');
 const path = z.string();
+const cause = z.string().optional().describe('the id of its known cause');
 const signers = z.array(publicKey).describe('the public keys that signed it');
 
 /**
@@ -87,6 +91,33 @@ export const jsonLines = {
     ),
   }),
   status: statusLine,
+  clusters: z.strictObject({
+    type: z.literal('clusters'),
+    clusters: z.array(
+      z.strictObject({
+        name: z.string(),
+        workspace: path,
+        practice: z.boolean().describe('whether its hosts are simulated'),
+        deployed: z.boolean(),
+        condition: z.string().optional().describe('what an operation left behind, such as `shut-down`'),
+        health: lastKnownHealth.optional().describe('absent if it was never checked from this workspace'),
+      }),
+    ),
+  }),
+  failures: failures.extend({
+    type: z.literal('failures'),
+    pods: z.array(podSummary.extend({ cause })).describe('pods that are neither ready nor completed'),
+    claims: z.array(unboundClaim.extend({ cause })).describe('PersistentVolumeClaims that are not bound'),
+  }),
+  log: z.strictObject({ type: z.literal('log'), node: z.string(), line: z.string() }),
+  logs: z.strictObject({
+    type: z.literal('logs'),
+    node: z.string(),
+    services: z.array(z.string()),
+    containers: z.array(containerName),
+  }),
+  backups: z.strictObject({ type: z.literal('backups'), backups: z.array(savedBackup).describe('the newest first') }),
+  'backup-deleted': z.strictObject({ type: z.literal('backup-deleted'), name: z.string() }),
   scan: scan.extend({ type: z.literal('scan') }),
   inventory: inventory.extend({ type: z.literal('inventory') }),
   doctor: z.strictObject({

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { emptyHost, buildEtcdMember, buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
 import { lvsSpec, runningDirector } from '../../test/fixtures/directors.ts';
 import { buildStatusWithHealth } from '../../test/fixtures/health.ts';
@@ -30,7 +30,7 @@ test('shows the state of the cluster, and the skipped steps of its deployment', 
     '  m3  healthy',
   ])
     expect(text).toContain(`\n${line}`);
-  expect(text).toMatch(/^VIP\n {2}10\.0\.0\.5 {2}m1$/m);
+  expect(text).toMatch(/^VIP\n {2}ADDRESS {2}HELD BY\n {2}10\.0\.0\.5 {2}m1$/m);
   expect(text).toMatch(/^ {2}helm\/m2 {2}Helm will not be installed on this master/m);
 });
 
@@ -77,4 +77,12 @@ test('lists load balancer hosts with the labels of their endpoint kind', () => {
   expect(formatStatus(status, 'en').replace(/ {2,}/g, '  ')).toContain(
     'LVS directors\n  lvs-10-0-0-3  forwards to m1, m3\n  lvs-10-0-0-4  unknown: host unreachable\n',
   );
+});
+
+test('has column headings, and prints times in the local zone', () => {
+  vi.stubEnv('TZ', 'Asia/Shanghai');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const text = renderStatus({});
+  expect(text).toContain('hosts\n  NAME  ADDRESS  SSH  MEMBERSHIP  DISK\n');
+  expect(text).toMatch(/checked at \d{4}-\d\d-\d\d \d\d:\d\d UTC\+08:00$/m);
 });

@@ -15,7 +15,8 @@ import type { Language } from '../../shared/model/language.ts';
 import { stepTitleFromId } from '../../shared/operations/run/skipping.ts';
 import { skipConsequence } from '../../shared/operations/step-kinds.ts';
 import { formatBinarySize, formatSize } from '../../shared/model/text/size.ts';
-import { padTo } from './columns.ts';
+import { formatTable, padTo } from './columns.ts';
+import { formatTime } from './local-time.ts';
 import { declarationOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
 const messages = {
@@ -23,6 +24,16 @@ const messages = {
     state: 'cluster',
     checkedAt: (time: string) => `checked at ${time}`,
     hosts: 'hosts',
+    columns: {
+      hosts: ['NAME', 'ADDRESS', 'SSH', 'MEMBERSHIP', 'DISK'],
+      nodes: ['NAME', 'STATUS', 'VERSION', 'SCHEDULING'],
+      etcd: ['HOST', 'STATUS', 'VERSION', 'ROLE'],
+      databases: ['HOST', 'SIZE', 'LIVE DATA'],
+      apiServers: ['HOST', 'STATUS'],
+      vip: ['ADDRESS', 'HELD BY'],
+      disks: ['HOST', 'SPACE'],
+      expires: ['EXPIRES', 'CERTIFICATE', 'HOST'],
+    },
     reachable: 'reachable',
     unreachable: 'UNREACHABLE',
     // the keys of `hostMembership`, `etcdMemberStates` and `apiServerStates` are the states in `barque status --json`
@@ -76,6 +87,16 @@ const messages = {
     state: '集群',
     checkedAt: (time: string) => `查看时间 ${time}`,
     hosts: '主机',
+    columns: {
+      hosts: ['名称', '地址', 'SSH', '归属', '磁盘'],
+      nodes: ['名称', '状态', '版本', '调度'],
+      etcd: ['主机', '状态', '版本', '角色'],
+      databases: ['主机', '大小', '有效数据'],
+      apiServers: ['主机', '状态'],
+      vip: ['地址', '持有者'],
+      disks: ['主机', '空间'],
+      expires: ['到期日', '证书', '主机'],
+    },
     reachable: '可达',
     unreachable: '不可达',
     hostMembership: { here: '属于本集群', elsewhere: '属于另一个集群', nowhere: '不属于任何集群', unknown: '' },
@@ -134,7 +155,12 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       .map((cell) => padTo(cell, 26))
       .join(' ')
       .trimEnd()}`;
-  const backupTimeCells = (time: number) => [new Date(time).toISOString(), msg.ago(Math.floor((at - time) / 3_600_000))];
+  const table = (columns: keyof typeof msg.columns, rows: readonly (readonly string[])[]) =>
+    formatTable([msg.columns[columns], ...rows])
+      .trimEnd()
+      .split('\n')
+      .map((line) => `  ${line}`);
+  const backupTimeCells = (time: number) => [formatTime(time), msg.ago(Math.floor((at - time) / 3_600_000))];
   const scheduledRows = ({ latest, overdue, unknown: unreadableMasters = [] }: NonNullable<ClusterStatus['scheduled']>) => [
     ...(latest === undefined && unreadableMasters.length > 0
       ? []
@@ -149,31 +175,48 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     const size = formatBinarySize(dbSize);
     const usage =
       quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, formatBinarySize(quota), Math.floor((100 * dbSize) / quota));
-    return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse)))];
+    return [[host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse))]];
   });
+  const disks = etcdDisks.map(({ host, free, size }) => [host, msg.free(formatSize(free), formatSize(size))]);
   // `said`: the output of the hosts that explains an abnormal state
   const hostOutput = 'said' in state ? state.said : [];
   const formatDisk = ({ usage }: HostStatus): string =>
     usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
   return [
     msg.state,
-    row(clusterStateLabels[language][stateKey] ?? stateKey, msg.checkedAt(new Date(at).toISOString())),
+    row(clusterStateLabels[language][stateKey] ?? stateKey, msg.checkedAt(formatTime(at))),
     ...hostOutput.map((line) => `    ${line}`),
     ...(health ? formatHealthAnswers(health, language) : []),
     msg.hosts,
-    ...hosts.map((h) =>
-      row(h.name, h.address, h.reached ? msg.reachable : msg.unreachable, msg.hostMembership[h.belongs], formatDisk(h)),
+    ...table(
+      'hosts',
+      hosts.map((h) => [
+        h.name,
+        h.address,
+        h.reached ? msg.reachable : msg.unreachable,
+        msg.hostMembership[h.belongs],
+        formatDisk(h),
+      ]),
     ),
     msg.nodes,
-    ...(nodes?.map((n) => row(n.name, n.ready ? msg.ready : msg.notReady, n.version, n.cordoned ? msg.cordoned : '')) ?? [
-      row(msg.noApiServer),
-    ]),
+    ...(nodes
+      ? table(
+          'nodes',
+          nodes.map((n) => [n.name, n.ready ? msg.ready : msg.notReady, n.version, n.cordoned ? msg.cordoned : '']),
+        )
+      : [row(msg.noApiServer)]),
     msg.etcd,
-    ...etcd.map((member) => row(member.host, formatMemberState(member), ...memberDetails(member, msg.leader))),
-    ...(databases.length === 0 ? [] : [msg.databases, ...databases]),
+    ...table(
+      'etcd',
+      etcd.map((member) => [member.host, formatMemberState(member), ...memberDetails(member, msg.leader)]),
+    ),
+    ...(databases.length === 0 ? [] : [msg.databases, ...table('databases', databases)]),
     msg.apiServers,
-    ...apiServers.map((api) => row(api.host, msg.apiServerStates[api.state])),
-    ...(vip === undefined ? [] : [msg.vip, row(vip.address, vip.holders.join(', ') || msg.noHolder)]),
+    ...table(
+      'apiServers',
+      apiServers.map((api) => [api.host, msg.apiServerStates[api.state]]),
+    ),
+    ...(vip === undefined ? [] : [msg.vip, ...table('vip', [[vip.address, vip.holders.join(', ') || msg.noHolder]])]),
     // endpoint hosts are dedicated load balancers, which are not nodes
     ...endpointHostStatuses(status).flatMap((one, index) => {
       const { plural, status: describeHost } = declarationOfHost(one.host).labels;
@@ -182,9 +225,10 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     ...(lastBackupAt === undefined ? [] : [msg.backup, row(...backupTimeCells(lastBackupAt))]),
     ...(scheduled === undefined ? [] : [msg.scheduled, ...scheduledRows(scheduled)]),
     ...(tolerated === undefined ? [] : [msg.quorum, row(formatFailureTolerance(tolerated, language))]),
-    ...(etcdDisks.length === 0 ? [] : [msg.disks]),
-    ...etcdDisks.map(({ host, free, size }) => row(host, msg.free(formatSize(free), formatSize(size)))),
-    ...(expires === undefined ? [] : [msg.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),
+    ...(disks.length === 0 ? [] : [msg.disks, ...table('disks', disks)]),
+    ...(expires === undefined
+      ? []
+      : [msg.expires, ...table('expires', [[formatTime(Date.parse(expires.until)), expires.certificate, expires.host ?? '']])]),
     ...(support === undefined
       ? []
       : [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]),

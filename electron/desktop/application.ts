@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, Menu, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
 import type { Settings } from '../../shared/contract/application.ts';
 import { rendererFiles } from '../engine/api/renderer-files.ts';
-import { resolveFolders } from '../engine/api/folders.ts';
+import { resolveFolders } from '../engine/use-cases/folders.ts';
 import { programFolder } from '../runtime/program-files.ts';
 import { EngineProcess } from './engine-process.ts';
 import { restrictSession } from './ui-protocol.ts';
@@ -22,7 +22,7 @@ Menu.setApplicationMenu(null);
 
 /** Reads the settings that the engine process writes. The reader is loaded lazily, because it would delay the window. */
 async function readSettings(): Promise<Settings> {
-  const { ApplicationFile } = await import('../engine/api/application-file.ts');
+  const { ApplicationFile } = await import('../engine/use-cases/application-file.ts');
   return new ApplicationFile(config).settings();
 }
 

@@ -3,7 +3,7 @@ import type { MessagePortMain } from 'electron';
 import manifest from '../../package.json' with { type: 'json' };
 import type { Port } from '../../shared/contract/wire.ts';
 import { openEngine } from '../engine/api/engine.ts';
-import { resolveFolders } from '../engine/api/folders.ts';
+import { resolveFolders } from '../engine/use-cases/folders.ts';
 import { serve } from '../engine/api/serve.ts';
 import { letHeapGrow } from '../runtime/heap.ts';
 import { type FromEngineProcess, toEngine } from './engine-messages.ts';

@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openEngine } from '../engine/api/engine.ts';
-import { resolveFolders } from '../engine/api/folders.ts';
+import { resolveFolders } from '../engine/use-cases/folders.ts';
 import { makeDirectory, writeDurably } from '../engine/util/durable-file.ts';
 import { serveWeb, type WebOptions } from './server.ts';
 

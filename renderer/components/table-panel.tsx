@@ -43,7 +43,7 @@ export function TablePanel<Row>({
               typeof header === 'string' ? (
                 <th key={i}>{header}</th>
               ) : (
-                <th key={i} className="right">
+                <th key={i} className="right whole">
                   {header.right}
                 </th>
               ),

@@ -123,13 +123,6 @@ const en = {
     namespace: 'Namespace',
     restarts: 'Restarts',
     events: 'Events',
-    noEvents: 'No recent events. Kubernetes keeps them for an hour by default.',
-    lastSeen: 'Last seen',
-    reason: 'Reason',
-    count: 'Count',
-    logs: (lines: number) => `Logs: the last ${lines} lines`,
-    service: 'Service',
-    noLines: 'This log is empty.',
   },
   backups: {
     lead: 'Encrypted snapshots of etcd. They do not contain the data in volumes.',
@@ -145,7 +138,6 @@ const en = {
     testRestore: 'Test restore',
     passed: 'passed',
     untested: 'not run',
-    folder: 'Folder',
     fromPreviousCluster: 'former cluster',
     action: 'Action',
     rollBack: {
@@ -291,13 +283,6 @@ export const consoleMessages = dictionary({
       namespace: '命名空间',
       restarts: '重启次数',
       events: '事件',
-      noEvents: '近期没有事件。Kubernetes 默认保留一小时。',
-      lastSeen: '最近发生',
-      reason: '原因',
-      count: '次数',
-      logs: (lines) => `日志：最后 ${lines} 行`,
-      service: '服务',
-      noLines: '该日志为空。',
     },
     backups: {
       lead: '加密的 etcd 快照，不包含存储卷中的数据。',
@@ -313,7 +298,6 @@ export const consoleMessages = dictionary({
       testRestore: '恢复测试',
       passed: '已通过',
       untested: '未执行',
-      folder: '文件夹',
       fromPreviousCluster: '原集群',
       action: '操作',
       rollBack: {

@@ -18,6 +18,8 @@ export interface ConsolePage {
 
 const pages = {
   'node-status': { title: { en: 'Nodes', zh: '节点' }, help: ['tasks', 'add-a-node'], showsStatus: true },
+  diagnostics: { title: { en: 'Diagnostics', zh: '诊断' }, help: ['tasks', 'find-out-why-a-pod-fails'], showsStatus: true },
+  logs: { title: { en: 'Logs', zh: '日志' }, help: ['tasks', 'read-logs'], showsStatus: true },
   backups: { title: { en: 'Backups', zh: '备份' }, help: ['tasks', 'back-up-and-restore-etcd'], showsStatus: true },
   certificates: { title: { en: 'Certificates', zh: '证书' }, help: ['tasks', 'renew-certificates-also-expired-ones'] },
   upgrade: upgradePage,

@@ -42,6 +42,8 @@ export type Route =
       readonly field?: string | undefined;
       /** The name of the node that `field` belongs to, or whose details are shown. */
       readonly node?: string | undefined;
+      /** The pod that is shown, as NAMESPACE/NAME. */
+      readonly pod?: string | undefined;
       /** The id of an earlier run. */
       readonly run?: string | undefined;
     };
@@ -59,7 +61,9 @@ export function parseRoute(hash: string): Route {
   if (decoded === '') return welcomeRoute;
   if (last === 'runs' && /^[\w-]{1,64}$/.test(id)) return { page: 'cluster', dir: decoded, run: id };
   const step = screenNames.find((name) => name === last);
-  if (step === 'node-status') return { page: 'cluster', dir: decoded, step, ...(decode(id) !== '' && { node: decode(id) }) };
+  if (step === 'diagnostics')
+    return { page: 'cluster', dir: decoded, step, ...(podName.test(decode(id)) && { pod: decode(id) }) };
+  if (isNodePage(step)) return { page: 'cluster', dir: decoded, step, ...(decode(id) !== '' && { node: decode(id) }) };
   const field = step !== undefined && /^[\w.-]{1,64}$/.test(id) ? id : undefined;
   const node = field === undefined ? '' : decode(nodeSegment);
   return { page: 'cluster', dir: decoded, step, field, ...(node !== '' && { node }) };
@@ -70,11 +74,14 @@ export function routeToHash(route: Route): string {
   if (route.page === 'welcome') return route.bundle === undefined ? '#/' : `#/with/${encodeURIComponent(route.bundle)}`;
   if ('chapter' in route) return `#/handbook/${route.chapter}${route.section === undefined ? '' : `/${route.section}`}`;
   if (route.page !== 'cluster') return `#/${route.page}`;
-  const { dir, step, field, node, run } = route;
-  const target = (step === 'node-status' ? [node] : field === undefined ? [] : [field, node]).flatMap((part) => part ?? []);
+  const { dir, step, field, node, pod, run } = route;
+  const target = (isNodePage(step) ? [node] : field === undefined ? [pod] : [field, node]).flatMap((part) => part ?? []);
   const rest = run !== undefined ? ['runs', run] : step === undefined ? [] : [step, ...target];
   return `#/${['cluster', dir, ...rest].map(encodeURIComponent).join('/')}`;
 }
+
+const isNodePage = (step: ScreenName | undefined): boolean => step === 'node-status' || step === 'logs';
+const podName = /^[a-z0-9][a-z0-9.-]{0,252}\/[a-z0-9][a-z0-9.-]{0,252}$/;
 
 const parseSection = (text: string): number | string | undefined =>
   /^\d{1,3}$/.test(text) ? Number(text) : /^[a-z][a-z-]{0,63}$/.test(text) ? text : undefined;

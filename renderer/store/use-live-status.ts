@@ -111,4 +111,5 @@ const subscribeToVisibility = (listener: () => void): (() => void) => {
 };
 
 /** Whether the page can be seen: it is neither minimised nor behind another tab. */
-const useVisible = (): boolean => useSyncExternalStore(subscribeToVisibility, () => document.visibilityState === 'visible');
+export const useVisible = (): boolean =>
+  useSyncExternalStore(subscribeToVisibility, () => document.visibilityState === 'visible');

@@ -13,8 +13,8 @@ export interface RecognisedCause {
 }
 
 /** The known causes in a log, each once with its latest line. Root causes come first. */
-export const findCauses = (lines: readonly string[]): RecognisedCause[] =>
-  knownCauses.flatMap((cause) => {
+export const findCauses = (lines: readonly string[], causes = knownCauses): RecognisedCause[] =>
+  causes.flatMap((cause) => {
     const line = lines.findLast((one) => matchCause(cause, one) !== null);
     if (line === undefined) return [];
     // an expression may have alternatives with their own groups; only the groups of one alternative have values

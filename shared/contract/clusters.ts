@@ -4,7 +4,8 @@ import { draft } from '../spec/draft/draft.ts';
 import { digest } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { runOperation } from '../operations/requests.ts';
-import { call } from './define.ts';
+import { backupName } from '../cluster/backups/backup.ts';
+import { call, stream } from './define.ts';
 import { nothing, path, runOutcome } from './scalars.ts';
 import { clusterCondition } from '../cluster/condition.ts';
 import { healthReport } from '../cluster/health-report.ts';
@@ -29,6 +30,11 @@ export const lastCheck = z.strictObject({
 });
 export type LastCheck = z.infer<typeof lastCheck>;
 
+export const lastKnownHealth = lastCheck.extend({
+  isBeforeRun: z.boolean().describe('whether a run came after the check, so that it may be outdated'),
+  supportEnds: z.string().optional().describe('the last day of upstream support for `version`'),
+});
+
 export const clusterSummary = z.strictObject({
   /** The workspace's directory, which identifies the cluster in every other call. */
   dir: path,
@@ -47,7 +53,7 @@ export const clusterSummary = z.strictObject({
   stands: z.boolean(),
   condition: clusterCondition.optional(),
   /** Absent if the cluster was never checked from this workspace. Stale if a run came after it (`isBeforeRun`). */
-  health: lastCheck.extend({ isBeforeRun: z.boolean() }).optional(),
+  health: lastKnownHealth.optional(),
   /** Whether the masters of the deployed cluster run an image registry. */
   ownRegistry: z.literal(true).optional(),
   /** The latest run; `paused` if it is running but starts no new steps. */
@@ -74,7 +80,7 @@ export type ClusterSummary = z.infer<typeof clusterSummary>;
 const unusableCluster = z.strictObject({ dir: path, problems: z.array(problem).min(1) });
 export type UnusableCluster = z.infer<typeof unusableCluster>;
 
-const savedBackup = z.strictObject({
+export const savedBackup = z.strictObject({
   name: z.string(),
   at: z.number().describe('milliseconds since the epoch'),
   path: z.string().describe('the directory of the backup'),
@@ -82,6 +88,7 @@ const savedBackup = z.strictObject({
   kubernetes: z.string(),
   nodes: z.int(),
   tested: z.boolean().describe('whether its test restore succeeded'),
+  operation: z.string().optional().describe('the operation whose run saved it; absent if an earlier release did'),
   former: z.boolean().describe('whether it is from an earlier cluster of this workspace, since deleted or re-created'),
 });
 export type SavedBackup = z.infer<typeof savedBackup>;
@@ -130,6 +137,10 @@ export const clusters = {
   'clusters.discard': call(z.strictObject({ dir: path }), draft),
   /** The backups in the workspace, newest first. Contacts no host. */
   'backups.list': call(z.strictObject({ dir: path }), z.array(savedBackup)),
+  /** A backup's folder as a tar archive, in chunks that are each base64. The snapshot stays encrypted. */
+  'backups.read': stream(z.strictObject({ dir: path, name: backupName }), z.strictObject({ content: z.string() })),
+  /** Deletes a backup from the workspace. Its key stays in the vault. */
+  'backups.delete': call(z.strictObject({ dir: path, name: backupName }), nothing),
 
   /** The names of the secrets in the vault, never their values. */
   'secrets.names': call(z.strictObject({ dir: path }), z.array(z.string())),

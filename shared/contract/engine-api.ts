@@ -4,6 +4,7 @@ import { bundles } from './bundles.ts';
 import { certificates } from './certificates.ts';
 import { clusters } from './clusters.ts';
 import type { Call, Stream } from './define.ts';
+import { diagnostics } from './diagnostics.ts';
 import { documents } from './documents.ts';
 import { handOver } from './handover.ts';
 import { hosts } from './hosts.ts';
@@ -35,6 +36,7 @@ export const contract = {
   ...runs,
   ...handOver,
   ...status,
+  ...diagnostics,
   ...certificates,
   ...operations,
   ...repair,

@@ -6,6 +6,7 @@ import { certificateProblems } from '../cluster/certificates/problems.ts';
 import { checkProblems } from '../preflight/problems/all.ts';
 import { clusterProblems } from '../cluster/problems/cluster.ts';
 import { membershipProblems } from '../cluster/problems/membership.ts';
+import { diagnosticsProblems, diagnosticsSamples } from '../cluster/diagnostics/problems.ts';
 import { doctorProblems } from './doctor.ts';
 import { engineProblems } from './engine.ts';
 import { documentProblems } from './documents.ts';
@@ -59,6 +60,7 @@ export const catalog = {
   ...checkProblems,
   ...clusterProblems,
   ...membershipProblems,
+  ...diagnosticsProblems,
   ...doctorProblems,
   ...engineProblems,
   ...documentProblems,
@@ -97,6 +99,7 @@ export const catalog = {
 export const featureSamples = {
   ...backupSamples,
   ...caChangeSamples,
+  ...diagnosticsSamples,
   ...drillSamples,
   ...moveSamples,
   ...rollingMoveSamples,

@@ -188,3 +188,15 @@ export async function captureScreen(page: Page, name: string, readySelector: str
   }
   expect(layoutProblems).toEqual([]);
 }
+
+/** Checks the current screen's layout at a laptop's 1366×768, and takes a screenshot in each language. */
+export async function captureLaptopScreen(page: Page, name: string, readySelector: string): Promise<void> {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const language of ['zh', 'en'] as const) {
+    await page.locator('.header label', { hasText: languageNames[language] }).dispatchEvent('click');
+    await page.locator(`html[lang^=${language}]`).waitFor();
+    await page.locator(readySelector).first().waitFor();
+    await page.screenshot({ path: join(screenshotDir, 'laptop', `${name}-${language}.png`), animations: 'disabled' });
+    expect.soft(await findLayoutProblems(page), `${name}-${language}`).toEqual([]);
+  }
+}

@@ -173,7 +173,7 @@ export async function visitAllScreens(window: OpenWindow, practice: Practice, on
     await onScreen(screen, readySelector);
   }
   await page.getByRole('link', { name: 'master-1' }).click();
-  await onScreen('node', '.column:has(.service-log):has([aria-label=Conditions], [aria-label=节点状况])');
+  await onScreen('node', '.column:has([aria-label=Conditions], [aria-label=节点状况])');
 }
 
 /** Opens a page of the console from the sidebar. */

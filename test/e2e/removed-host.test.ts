@@ -24,7 +24,7 @@ describe.skipIf(browser === undefined)('a host that comes back after its node wa
           .getByRole('dialog')
           .getByRole('button', { name: /^(Remove node|Clean host)$/ })
           .click();
-        await page.locator('.matrix').waitFor();
+        await page.locator('.run-view').waitFor();
         await expectSuccess({ run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' });
       };
       const draft = await api['clusters.draft']({ dir }, signal);

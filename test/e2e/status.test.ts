@@ -98,6 +98,7 @@ describe.skipIf(browser === undefined)('the status of a simulated cluster in the
         await expect
           .poll(() => page.getByRole('table', { name: 'Control plane' }).getByRole('cell', { name: 'leader' }).count())
           .toBe(1);
+        await page.getByRole('switch', { name: 'etcd details' }).check();
         await row(page, 'Control plane', 'master-1')
           .getByText(/^\d+\.\d+ MiB$/)
           .first()

@@ -13,7 +13,7 @@ import { parseSpec } from '../../shared/spec/parse.ts';
 import type { Engine } from '../../renderer/api/engine.tsx';
 import { buildTestBundle, clusterUid, buildHostFacts, buildTestSpec, buildTestPlan } from '../fixtures/site.ts';
 import { nothingMade } from './bundle-builds.ts';
-import { mockClusterStatus, nodeDetails, repairPlan, savedBackups } from './mock-status.ts';
+import { mockClusterStatus, mockFailures, mockPod, nodeDetails, repairPlan, savedBackups } from './mock-status.ts';
 import { sleep, MockRun } from './mock-run.ts';
 import { failedDrill } from '../fixtures/drill.ts';
 import { releasedKindName } from '../../shared/plan/resources/released-names.ts';
@@ -171,6 +171,25 @@ export function createMockEngine(options: MockEngineOptions): Engine {
     'status.log': async function* () {
       yield await Promise.resolve({ type: 'log' as const, lines: ['Started kubelet.service'] });
     },
+    'backups.read': async function* () {
+      yield await Promise.resolve({ content: '' });
+    },
+    'backups.delete': emptyResponse,
+    'diagnostics.failures': async function* () {
+      yield await Promise.resolve({ type: 'failures' as const, failures: mockFailures() });
+    },
+    'diagnostics.pod': async function* () {
+      yield await Promise.resolve({ type: 'pod' as const, pod: mockPod });
+    },
+    'diagnostics.practise': emptyResponse,
+    'logs.containers': async function* () {
+      yield await Promise.resolve({ type: 'containers' as const, containers: [] });
+    },
+    'logs.read': async function* () {
+      yield await Promise.resolve({ type: 'lines' as const, lines: ['Started kubelet.service'] });
+    },
+    'terminal.command': () => Promise.resolve({ command: 'ssh -p 22 -l root -- 10.0.0.11', canOpen: false }),
+    'terminal.open': () => Promise.resolve({ opened: false }),
     'operations.replace': async ({ dir }) => Promise.resolve(startRun(dir)),
     'operations.rollBack': async function* ({ dir }) {
       yield await Promise.resolve({ type: 'started' as const, ...startRun(dir) });

@@ -1,3 +1,4 @@
+import type { Failures, PodDetails } from '../../shared/cluster/diagnostics/failures.ts';
 import type { HealthFinding } from '../../shared/cluster/health-report.ts';
 import type { ClusterStatus } from '../../shared/cluster/status.ts';
 import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
@@ -107,3 +108,21 @@ export const nodeDetails: NodeDetails = {
     { at: parseBackupTime('20261122-093005'), isWarning: true, reason: 'Rebooted', message: 'Node has been rebooted', count: 1 },
   ],
 };
+
+const longName = 'monitoring-kube-prometheus-stack-operator-7d9f8b6c5d';
+const unknownFailure = `FailedMount: MountVolume.SetUp failed for volume "data": ${'<b>rpc-error</b>/'.repeat(20)}`;
+const mockEvent = { namespace: 'shop', kind: 'Pod', name: `${longName}-0`, isWarning: true, reason: 'FailedMount', count: 7 };
+
+export const mockPod: PodDetails = {
+  ...{ namespace: 'shop', name: `${longName}-0`, node: 'm1', isReady: false, status: 'Init:CrashLoopBackOff', restarts: 12 },
+  evidence: [unknownFailure],
+  containers: [{ name: 'web', image: 'example.com/shop/web:1.0', isReady: false, status: 'Running', restarts: 12 }],
+  events: [{ ...mockEvent, message: unknownFailure }],
+};
+
+/** More failing pods than are listed, with long names and messages. */
+export function mockFailures(): Failures {
+  const { containers: _, events, ...pod } = mockPod;
+  const pods = Array.from({ length: 200 }, (__, index) => ({ ...pod, name: `${longName}-${index}` }));
+  return { at: Date.now(), counts: { allPods: 900, pods: 260, claims: 0, warnings: 1 }, pods, claims: [], warnings: events };
+}

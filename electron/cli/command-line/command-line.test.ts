@@ -171,3 +171,17 @@ printf '%s\\n' "\${COMPREPLY[@]}"`;
     expect(out.split('\n').filter((line) => line !== '')).toEqual(offered);
   });
 });
+
+test('`version` prints the version', () => {
+  expect(outputFor('en', 'version')).toBe(outputFor('en', '--version'));
+});
+
+test('`backup` is a command and has subcommands; a misspelt one takes no backup', () => {
+  expect(outputFor('en', 'backup', '-w', 'prod')).toBe('(backup is run)\n');
+  expect(parseTestArguments('-w', 'prod', 'backup', 'delete', 'x', '--yes')).toMatchObject({
+    workspace: 'prod',
+    operand: 'x',
+    yes: true,
+  });
+  expect(outputFor('en', 'backup', 'lsit', '-w', 'prod')).toContain('Usage: barque backup');
+});

@@ -36,17 +36,21 @@ function buildContexts(definitions: readonly CommandDefinition[]): CompletionCon
     .filter(({ commandName }) => !commandName.includes(' '))
     .map(({ commandName, about }) => ({ word: commandName, about }));
   const globalOptions = [...help, ...listChoices('version', options.version), ...listChoices('lang', options.lang)];
+  const subcommandsOf = (word: string): Choice[] =>
+    definitions
+      .filter(({ commandName }) => commandName.startsWith(`${word} `))
+      .map(({ commandName, about }) => ({ word: commandName.slice(word.length + 1), about }));
   return [
     { commandName: '', choices: [...topLevel, ...groups, helpCommand, ...globalOptions], operand: undefined },
-    ...groups.map(({ word }): CompletionContext => {
-      const subcommands = definitions.filter(({ commandName }) => commandName.startsWith(`${word} `));
-      const choices = subcommands.map(({ commandName, about }) => ({ word: commandName.slice(word.length + 1), about }));
-      return { commandName: word, choices: [...choices, ...help], operand: undefined };
-    }),
+    ...groups.map(({ word }): CompletionContext => ({
+      commandName: word,
+      choices: [...subcommandsOf(word), ...help],
+      operand: undefined,
+    })),
     ...definitions.map((definition): CompletionContext => {
       const { commandName, about, operand } = definition;
       const completes = operand?.completes;
-      const fixed = typeof completes === 'object' ? completes.map((word) => ({ word, about })) : [];
+      const fixed = typeof completes === 'object' ? completes.map((word) => ({ word, about })) : subcommandsOf(commandName);
       return {
         commandName,
         choices: [...fixed, ...listCommandOptions(definition).flatMap((one) => listChoices(one.name, one)), ...help],

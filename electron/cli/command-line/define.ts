@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { parseArguments } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
 import type { CommandDefinition } from './definition.ts';
@@ -26,6 +27,12 @@ export const toWorkbook: OptionDefinition & { readonly name: string } = {
 /** Defines a command whose implementation is loaded lazily: loading all of them would take longer than many commands run. */
 export const define = (definition: Omit<CommandDefinition, 'run'>, load: () => Promise<Command>): CommandDefinition => ({
   ...definition,
-  run: async ({ operands, values }, console, signal) =>
-    (await load())({ arguments: parseArguments(operands[0], values), console, signal }),
+  run: async ({ operands, values }, console, signal) => {
+    const args = parseArguments(operands[0], values);
+    // with a spec file, -w may name a workspace that is to be created
+    const name = args.file === undefined && definition.oneOf?.includes('workspace') === true ? args.workspace : undefined;
+    const isMissing = name !== undefined && !existsSync(name);
+    const dir = isMissing ? await (await import('../commands/list.ts')).resolveWorkspaceName(name, console) : args.workspace;
+    return (await load())({ arguments: { ...args, workspace: dir }, console, signal });
+  },
 });

@@ -2,6 +2,7 @@ import { bundleDefinitions } from './bundle-definitions.ts';
 import { shells } from './completion.ts';
 import { define, hosts as hostOptions, toDirectory, toWorkbook, workspace as workspaceOptions } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
+import { backupDefinitions, diagnosticsDefinitions } from './inspection-definitions.ts';
 import { caDefinitions, certsRenew, operationDefinitions } from './operation-definitions.ts';
 import { options } from './options.ts';
 import { workspaceDefinitions } from './workspace-definitions.ts';
@@ -163,6 +164,7 @@ export const definitions: readonly CommandDefinition[] = [
     },
     async () => (await import('../commands/status.ts')).status,
   ),
+  ...diagnosticsDefinitions,
   define(
     {
       commandName: 'scan',
@@ -178,6 +180,7 @@ export const definitions: readonly CommandDefinition[] = [
     async () => (await import('../commands/scan.ts')).scan,
   ),
   ...operationDefinitions,
+  ...backupDefinitions,
   define(
     {
       commandName: 'probe',

@@ -10,7 +10,13 @@ export const helpSections: readonly { readonly heading: LocalizedText; readonly 
   { heading: { en: 'Deploy and change:', zh: '部署与变更：' }, commands: ['plan', 'apply', 'resume', 'verify', 'export'] },
   {
     heading: { en: 'Operate:', zh: '日常运维：' },
-    commands: ['status', ...new Set(operationDefinitions.map(({ commandName }) => commandName.replace(/ .*/, '')))],
+    commands: [
+      'list',
+      'status',
+      'diagnose',
+      'logs',
+      ...new Set(operationDefinitions.map(({ commandName }) => commandName.replace(/ .*/, ''))),
+    ],
   },
   {
     heading: { en: 'Security and access:', zh: '安全与访问：' },

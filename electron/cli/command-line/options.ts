@@ -320,6 +320,20 @@ export const options = define({
     about: { en: 'also power off the hosts, a minute after completion', zh: '同时关闭主机电源：停机完成一分钟后关机' },
   },
   all: { about: { en: 'reset all hosts; this deletes the cluster', zh: '全部主机：整个集群将不复存在' } },
+  container: {
+    short: 'c',
+    value: name,
+    about: { en: 'the container, if the pod has several', zh: '容器名称（Pod 有多个容器时）' },
+  },
+  previous: { short: 'p', about: { en: 'the log of the container before the newest one', zh: '显示上一个容器的日志' } },
+  follow: { about: { en: 'keep printing new lines until interrupted', zh: '持续输出新的日志，直到被中断' } },
+  tail: {
+    value: 'N',
+    about: {
+      en: 'how many of the last lines to print (default 200, at most 10000)',
+      zh: '输出最后多少行（默认 200，最多 10000）',
+    },
+  },
   // bundle
   out: { short: 'o', value: file, completes: 'file', about: { en: 'the file to write', zh: '要写入的文件' } },
   key: { value: file, completes: 'file', about: { en: 'sign with this key', zh: '用此密钥签名' } },

@@ -71,10 +71,11 @@ const isCommand = (word: string | undefined): boolean =>
   definitions.some(({ commandName }) => commandName.split(' ')[0] === word);
 
 /**
- * Turns `help COMMAND` into `COMMAND --help`. For an unknown command the help option is removed, so that commander reports the
+ * Turns `version` into `--version`, and `help COMMAND` into `COMMAND --help`. For an unknown command the help option is removed, so that commander reports the
  * command and suggests another. `bundle` without a command prints its help, as in the first release.
  */
 function normalizeHelp(argv: readonly string[]): readonly string[] {
+  if (argv[0] === 'version') return ['--version', ...argv.slice(1)];
   const words = argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv;
   const [first = '-', second = '-'] = words;
   if (first === 'bundle' && second.startsWith('-')) return [first, '--help'];
@@ -141,7 +142,7 @@ const listSubcommands = (word: string): string[] =>
   definitions.flatMap((one) => (one.commandName.startsWith(`${word} `) ? [one.commandName.slice(word.length + 1)] : []));
 
 const findDefinition = (words: readonly string[]): CommandDefinition | undefined =>
-  definitions.find((one) => [1, 2].some((length) => one.commandName === words.slice(0, length).join(' ')));
+  [2, 1].flatMap((length) => definitions.filter((one) => one.commandName === words.slice(0, length).join(' ')))[0];
 
 const localize = (text: LocalizedText | string, language: Language): string => (typeof text === 'string' ? text : text[language]);
 
@@ -201,7 +202,8 @@ export function buildProgram(language: Language, onParsed: (parsed: ParsedComman
     const [first = '', second] = definition.commandName.split(' ');
     let parent = root;
     if (second !== undefined) {
-      const known = group.get(first);
+      // a command may have subcommands too
+      const known = group.get(first) ?? root.commands.find((one) => one.name() === first);
       parent = known ?? configureHelp(root.command(first), language);
       if (!known) {
         parent

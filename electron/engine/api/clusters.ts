@@ -1,5 +1,5 @@
 import type { clusters, ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
-import type { Calls } from '../../../shared/contract/engine-api.ts';
+import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { Draft } from '../../../shared/spec/draft/draft.ts';
 import { newDraft } from '../../../shared/spec/draft/new-draft.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
@@ -7,13 +7,13 @@ import { createDraftWorkspace, currentDraft } from '../use-cases/drafts.ts';
 import { protectVault, secretNames, setSecret } from '../use-cases/vault.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { clusterSummary } from './run-history.ts';
+import { clusterSummary } from '../use-cases/run-history.ts';
 import type { EngineState } from './engine-state.ts';
 import { discardPending, listPendingChanges } from '../use-cases/pending.ts';
-import { listBackupSummaries } from '../workspace/backups/backups.ts';
+import { deleteBackup, listBackupSummaries, readBackupArchive } from '../use-cases/backups.ts';
 
 /** API handlers for clusters and their workspaces (local directories). The application file stores the list of recent ones. */
-export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof clusters> => {
+export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof clusters> => {
   const { file: applicationFile, clusters: workspaces, runs } = engine;
   return {
     'clusters.list': async () => {
@@ -46,6 +46,14 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
     'clusters.pending': async ({ dir }) => listPendingChanges(await workspaces.get(dir)),
     'clusters.discard': async ({ dir }) => discardPending(await workspaces.get(dir)),
     'backups.list': async ({ dir }) => listBackupSummaries(await workspaces.get(dir)),
+    'backups.read': async function* ({ dir, name }, signal) {
+      for await (const bytes of readBackupArchive(await workspaces.get(dir), name, signal))
+        yield { content: bytes.toString('base64') };
+    },
+    'backups.delete': async ({ dir, name }) => {
+      await deleteBackup(await workspaces.get(dir), name);
+      return {};
+    },
     'secrets.names': async ({ dir }) => secretNames(await workspaces.get(dir)),
     'secrets.set': async ({ dir, name, value }) => {
       await setSecret(await workspaces.get(dir), name, value);

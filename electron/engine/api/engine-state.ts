@@ -1,5 +1,6 @@
+import type { HostConnections } from '../cluster/observer.ts';
 import type { KeyProtector } from '../secrets/vault.ts';
-import type { ApplicationFile } from './application-file.ts';
+import type { ApplicationFile } from '../use-cases/application-file.ts';
 import type { PracticeHostsRegistry } from './practice-hosts.ts';
 import type { LiveRuns } from './live-runs.ts';
 import type { OpenClusters } from './open-clusters.ts';
@@ -29,6 +30,8 @@ export interface EngineState extends EngineOptions {
   readonly practiceHosts: PracticeHostsRegistry;
   /** The latest plan preview (dry run) of each workspace. A cancelled preview may still be closing its connections. */
   readonly previews: Map<string, Promise<unknown>>;
+  /** The connections of each workspace whose status is being polled. */
+  readonly observers: Map<string, HostConnections>;
   /** Clean-up functions that run when the engine closes. */
   readonly cleanups: (() => Promise<void>)[];
 }

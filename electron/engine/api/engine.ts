@@ -1,9 +1,10 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
-import { ApplicationFile } from './application-file.ts';
+import { ApplicationFile } from '../use-cases/application-file.ts';
 import { applicationCalls } from './application.ts';
 import { bundleCalls } from './bundles.ts';
 import { certificateCalls } from './certificates.ts';
 import { clusterCalls } from './clusters.ts';
+import { diagnosticsCalls } from './diagnostics.ts';
 import { documentCalls } from './documents.ts';
 import { handOverCalls } from './hand-over.ts';
 import { PracticeHostsRegistry } from './practice-hosts.ts';
@@ -47,6 +48,7 @@ export function openEngine(options: EngineOptions): Engine {
     runs,
     practiceHosts,
     previews: new Map(),
+    observers: new Map(),
     cleanups: [() => practiceHosts.close()],
   };
   return {
@@ -61,6 +63,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...runCalls(engine),
       ...handOverCalls(engine),
       ...statusCalls(engine),
+      ...diagnosticsCalls(engine),
       ...certificateCalls(engine),
       ...operationCalls(engine),
       ...repairCalls(engine),

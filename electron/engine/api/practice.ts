@@ -5,7 +5,7 @@ import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import { newDraft } from '../../../shared/spec/draft/new-draft.ts';
 import { createCluster } from './clusters.ts';
 import type { EngineState } from './engine-state.ts';
-import { clusterSummary } from './run-history.ts';
+import { clusterSummary } from '../use-cases/run-history.ts';
 
 /** The engine calls of practice mode, which runs against simulated hosts. */
 export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof practice> => {

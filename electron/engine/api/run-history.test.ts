@@ -8,7 +8,7 @@ import { openJournal } from '../workspace/journal/journal.ts';
 import { startPractice } from '../simulator/practice.fixture.ts';
 import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { LiveRuns } from './live-runs.ts';
-import { clusterSummary } from './run-history.ts';
+import { clusterSummary } from '../use-cases/run-history.ts';
 
 let home: string;
 let workspace: Workspace;

@@ -13,7 +13,7 @@ import { beginRun } from './begin-run.ts';
 import { requireBundlePath } from './bundle-path.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRun } from './live-run.ts';
-import { runHistory } from './run-history.ts';
+import { runHistory } from '../use-cases/run-history.ts';
 import { listPreviouslyFinishedSteps, addFinishedSteps } from '../workspace/journal/earlier-attempts.ts';
 
 /** How many log indexes are cached. The index of a journal with millions of lines takes a few MB; users view one or two runs. */

@@ -24,8 +24,13 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
           connectOptions,
           () => engine.runs.find(workspace.dir) !== undefined,
         );
+        engine.observers.set(dir, observer);
         return {
           ...observer,
+          close: () => {
+            if (engine.observers.get(dir) === observer) engine.observers.delete(dir);
+            return observer.close();
+          },
           poll: async (abort) => {
             const current = await observer.poll(abort);
             await saveLastCheck(workspace, current);

@@ -9,6 +9,11 @@ import { queryClusterStatus } from './status.ts';
 import type { ClusterObserver } from './watch.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
+export interface HostConnections {
+  /** The open connection to a host, if there is one. */
+  readonly connectionTo: (host: string) => Node | undefined;
+}
+
 /**
  * Creates an observer for the hosts of the latest deployment; each poll reads the spec again. A host is connected on its first
  * poll and stays connected.
@@ -18,7 +23,7 @@ export async function createClusterObserver(
   workspace: Workspace,
   connectOptions: ConnectOptions,
   isBusy: () => boolean,
-): Promise<ClusterObserver> {
+): Promise<ClusterObserver & HostConnections> {
   const { open, reconnect, close } = createHostConnector(parseSpecOrThrow(await readCurrentSpec(workspace)), connectOptions);
   const nodes = new Map<string, Node>();
   let unreachable: readonly Problem[] = [];
@@ -48,6 +53,7 @@ export async function createClusterObserver(
       }
       return queryClusterStatus(workspace, spec, { nodes, unreachable, reconnect, close }, signal);
     },
+    connectionTo: (host) => nodes.get(host),
     retryHosts: forget,
     isBusy,
     close,

@@ -119,7 +119,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     return { ...storedPki, secrets: { ...storedPki.secrets, ...trust?.secrets } };
   };
   const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
-  const snapshotStore = createSnapshotStore(workspace, cluster, fleet.nodes);
+  const snapshotStore = createSnapshotStore(workspace, cluster, fleet.nodes, request.operation);
   const contextOf = createContextFactory({ fleet, bundle }, site.cluster, { pki }, snapshotStore);
   stage('compare');
   const diffSteps = (steps: readonly StepDraft[]) =>

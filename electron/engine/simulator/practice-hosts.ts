@@ -8,6 +8,7 @@ import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec
 import { concurrently } from '../util/concurrently.ts';
 import type { Transport } from '../ssh/transport.ts';
 import { type Clock, fastClock } from './machine/clock.ts';
+import { setFailingWorkloads } from './kubernetes/failures.ts';
 import { PracticeCluster } from './cluster/cluster.ts';
 import { type FaultInjector, createFaultInjector } from './fault-injector.ts';
 import { Machine } from './machine/machine.ts';
@@ -87,6 +88,8 @@ export interface PracticeHosts {
     addresses: ReadonlyMap<string, string>,
     options?: { readonly keepsOthersRunning?: boolean },
   ) => Promise<void>;
+  /** Creates or deletes workloads that fail in common ways. */
+  readonly setFailingWorkloads: (isPresent: boolean) => void;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
@@ -218,6 +221,7 @@ async function launchHosts(
       const toBoot = affected.filter(({ machine }) => !machine.faults.has('power-off'));
       await Promise.all(toBoot.map(({ machine }) => injectorFor(machine.config.name).start()));
     },
+    setFailingWorkloads: (isPresent) => setFailingWorkloads(cluster, isPresent),
     onHost: injectorFor,
     transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),
     close: async () => {

@@ -20,6 +20,12 @@ export interface ConnectDeps extends LoginDeps {
   readonly bastions: Bastions;
 }
 
+/** The name under which a bastion logs `user` in to the host at `address`. */
+export function bastionLoginName(pattern: string, bastion: Pick<Bastion, 'user'>, user: string, address: string): string {
+  const parts: Readonly<Record<string, string>> = { bastion: bastion.user, user, host: address };
+  return pattern.replace(/\{(\w+)\}/g, (_, part: string) => parts[part] ?? '');
+}
+
 /**
  * Logs in to a bastion that takes the host from the login name, such as JumpServer. Each host gets its own connection to the
  * bastion; all share its host key and account.
@@ -32,8 +38,7 @@ async function logInByHostName(
   signal: AbortSignal,
 ): Promise<Connection> {
   const to = { name, address: bastion.address, port: bastion.port };
-  const parts: Readonly<Record<string, string>> = { bastion: bastion.user, user: access.user, host: address };
-  const user = pattern.replace(/\{(\w+)\}/g, (_, part: string) => parts[part] ?? '');
+  const user = bastionLoginName(pattern, bastion, access.user, address);
   const method = await readLoginMethod(bastion.auth, deps.secrets, name);
   const open = () => deps.bastions.dial(bastion.via, to, deps, signal);
   const login = { host: name, use: 'bastion', user, account: bastion.user, method } as const;

@@ -15,6 +15,7 @@ import { withFleet } from '../hosts/fleet.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { readRecord } from '../workspace/record.ts';
+import { requireNode } from './diagnostics.ts';
 import type { ClusterAccess } from './session.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
@@ -29,10 +30,7 @@ function runOnHost(
   signal: AbortSignal,
 ): Promise<(CommandResult & { readonly program: string })[]> {
   const { workspace, spec, connectOptions, maskSecrets } = access;
-  const nodes = spec.nodes.filter(({ name }) => name === host);
-  // an unknown node has the same problem code as in a node removal
-  if (nodes.length === 0)
-    throw new ProblemError(problem('leave.unknown', { node: host, nodes: spec.nodes.map(({ name }) => name) }));
+  const nodes = [requireNode(spec, host)];
   return withVault(workspace, access, () =>
     withFleet({ ...spec, nodes }, connectOptions, signal, async (fleet) => {
       throwAll(fleet.unreachable);

@@ -2,10 +2,13 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { releases } from '../../../shared/catalog/releases.ts';
+import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import { latestBackupTime, type ClusterStatus, findUpstreamSupport } from '../../../shared/cluster/status.ts';
 import { type ClusterSummary, type LastCheck, lastCheck } from '../../../shared/contract/clusters.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
+import { listBackupSummaries } from './backups/backups.ts';
 import type { Workspace } from './workspace.ts';
 
 const schema = 'barque-health/v1';
@@ -31,8 +34,13 @@ async function hasRunSince(workspace: Workspace, at: number): Promise<boolean> {
 /** The result of the last health check; undefined if there was none. Contacts no host. */
 export async function readLastCheck(workspace: Workspace): Promise<ClusterSummary['health']> {
   const check = await read(workspace);
-  // `isBeforeRun`: a run was active after the check, so the result may be outdated
-  return check && { ...check, isBeforeRun: await hasRunSince(workspace, check.at) };
+  if (check === undefined) return undefined;
+  const isBeforeRun = await hasRunSince(workspace, check.at);
+  // that run may have taken a backup; a damaged one must not hide the cluster
+  const backups = isBeforeRun ? await listBackupSummaries(workspace).catch(() => []) : [];
+  const backedUp = Math.max(check.backedUp ?? 0, backups.find(({ former }) => !former)?.at ?? 0);
+  const supportEnds = releases.find(({ minor }) => minor === minorOf(check.version ?? ''))?.endOfLife;
+  return { ...check, isBeforeRun, ...(backedUp > 0 && { backedUp }), ...(supportEnds !== undefined && { supportEnds }) };
 }
 
 /** Stores the result of a health check for the list of clusters. Never fails: a read-only workspace has a status too. */

@@ -1,7 +1,9 @@
 import { Button } from '@mantine/core';
+import { useState } from 'react';
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import type { SavedBackup } from '../../../shared/contract/clusters.ts';
+import { describeBackupReason } from '../../../shared/operations/backup-reason.ts';
 import { isAllowedInState } from '../../../shared/operations/requests.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Panel } from '../../components/panel.tsx';
@@ -18,6 +20,8 @@ import { statusPageMessages } from '../../locales/status.ts';
 import { routeToHash } from '../../router/route.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
+import { DeleteBackup, DownloadBackup } from './backup-dialogs.tsx';
+import { pageMessages } from './words.ts';
 import { OperationButton } from './operation-button.tsx';
 import { StatusLabel } from './status-label.tsx';
 
@@ -51,7 +55,11 @@ export function Backups() {
       {clusterExists ? <Schedule scheduled={status?.scheduled} /> : <p className="banner">{messages.deployFirst}</p>}
       <QueryResult query={backups} onRetry={refetch}>
         {(saved) =>
-          saved.length === 0 ? <EmptyState title={messages.none} /> : <BackupTable backups={saved} mayRestore={clusterExists} />
+          saved.length === 0 ? (
+            <EmptyState title={messages.none} />
+          ) : (
+            <BackupTable backups={saved} mayRestore={clusterExists} onDeleted={refetch} />
+          )
         }
       </QueryResult>
     </Screen>
@@ -106,7 +114,17 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
   );
 }
 
-function BackupTable({ backups, mayRestore }: { readonly backups: readonly SavedBackup[]; readonly mayRestore: boolean }) {
+function BackupTable({
+  backups,
+  mayRestore,
+  onDeleted,
+}: {
+  readonly backups: readonly SavedBackup[];
+  readonly mayRestore: boolean;
+  readonly onDeleted: () => void;
+}) {
+  const labels = useMessages(pageMessages).backups;
+  const [dialog, setDialog] = useState<{ readonly action: 'download' | 'delete'; readonly backup: SavedBackup }>();
   const messages = useMessages(consoleMessages).backups;
   const language = useLanguage();
   const cluster = useCluster(({ summary }) => summary.name);
@@ -115,62 +133,97 @@ function BackupTable({ backups, mayRestore }: { readonly backups: readonly Saved
   const currentMinor = minorOf(useDraft((draft) => draft.kubernetes));
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   const isOlderMinor = (version: string): boolean => minorOf(version) < currentMinor;
-  const hasActions = mayRestore || backups.some(({ kubernetes }) => isOlderMinor(kubernetes));
   return (
-    <TablePanel
-      title={messages.saved}
-      headers={[
-        messages.createdAt,
-        'Kubernetes',
-        { right: messages.nodes },
-        { right: messages.size },
-        messages.testRestore,
-        messages.folder,
-        ...(hasActions ? [{ right: messages.action }] : []),
-      ]}
-      rows={backups}
-      getSearchText={({ at, name }) => `${formatTimestamp(at)} ${name}`}
-    >
-      {({ name, at: createdAt, kubernetes, nodes, size, tested: passedTestRestore, former: isFromDeletedCluster, path }) => (
-        <tr key={name}>
-          <td className="number">
-            {formatTimestamp(createdAt)} {isFromDeletedCluster && <span className="chip">{messages.fromPreviousCluster}</span>}
-            <div className="quiet">{formatTimeAgo(Date.now() - createdAt, language)}</div>
-          </td>
-          <td className="mono">{kubernetes}</td>
-          <td className="right number">{nodes}</td>
-          <td className="right number">{formatByteSize(size, language)}</td>
-          <td>
-            <StatusLabel tone={passedTestRestore ? '' : 'warn'}>
-              {passedTestRestore ? messages.passed : messages.untested}
-            </StatusLabel>
-          </td>
-          <td className="mono whole" title={path}>
-            backups/{name}
-          </td>
-          {hasActions && (
-            <td className="right">
-              {mayRestore && !isOlderMinor(kubernetes) && (
-                <OperationButton
-                  label={`${restoreLabel} ${formatTimestamp(createdAt)}`}
-                  buildRequest={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
-                >
-                  {restoreLabel}
-                </OperationButton>
-              )}{' '}
-              {(isOlderMinor(kubernetes) || (isInUpgrade && minorOf(kubernetes) === currentMinor)) && (
-                <OperationButton
-                  variant="outline"
-                  label={`${messages.rollBack.openDialogButton} ${formatTimestamp(createdAt)}`}
-                  buildRequest={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
-                >
-                  {messages.rollBack.openDialogButton}
-                </OperationButton>
-              )}
-            </td>
-          )}
-        </tr>
+    <>
+      <TablePanel
+        title={messages.saved}
+        headers={[
+          messages.createdAt,
+          labels.reason,
+          'Kubernetes',
+          { right: messages.nodes },
+          { right: messages.size },
+          messages.testRestore,
+          { right: messages.action },
+        ]}
+        rows={backups}
+        getSearchText={(backup) => `${formatTimestamp(backup.at)} ${backup.name} ${describeBackupReason(backup, language)}`}
+      >
+        {(backup) => {
+          const {
+            name,
+            at: createdAt,
+            kubernetes,
+            nodes,
+            size,
+            tested: passedTestRestore,
+            former: isFromDeletedCluster,
+            path,
+          } = backup;
+          return (
+            <tr key={name}>
+              <td className="number">
+                {formatTimestamp(createdAt)}{' '}
+                {isFromDeletedCluster && <span className="chip">{messages.fromPreviousCluster}</span>}
+                <div className="quiet">{formatTimeAgo(Date.now() - createdAt, language)}</div>
+              </td>
+              <td>
+                {describeBackupReason(backup, language)}
+                <div className="quiet mono whole" title={path}>
+                  backups/{name}
+                </div>
+              </td>
+              <td className="mono">{kubernetes}</td>
+              <td className="right number">{nodes}</td>
+              <td className="right number">{formatByteSize(size, language)}</td>
+              <td>
+                <StatusLabel tone={passedTestRestore ? '' : 'warn'}>
+                  {passedTestRestore ? messages.passed : messages.untested}
+                </StatusLabel>
+              </td>
+              <td className="right">
+                {mayRestore && !isOlderMinor(kubernetes) && (
+                  <OperationButton
+                    label={`${restoreLabel} ${formatTimestamp(createdAt)}`}
+                    buildRequest={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
+                  >
+                    {restoreLabel}
+                  </OperationButton>
+                )}{' '}
+                {(isOlderMinor(kubernetes) || (isInUpgrade && minorOf(kubernetes) === currentMinor)) && (
+                  <OperationButton
+                    variant="outline"
+                    label={`${messages.rollBack.openDialogButton} ${formatTimestamp(createdAt)}`}
+                    buildRequest={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
+                  >
+                    {messages.rollBack.openDialogButton}
+                  </OperationButton>
+                )}{' '}
+                {(['download', 'delete'] as const).map((action) => (
+                  <Button
+                    key={action}
+                    size="xs"
+                    variant="subtle"
+                    aria-label={`${labels[action].open} ${formatTimestamp(createdAt)}`}
+                    onClick={() => setDialog({ action, backup })}
+                  >
+                    {labels[action].open}
+                  </Button>
+                ))}
+              </td>
+            </tr>
+          );
+        }}
+      </TablePanel>
+      {dialog?.action === 'download' && <DownloadBackup backup={dialog.backup} close={() => setDialog(undefined)} />}
+      {dialog?.action === 'delete' && (
+        <DeleteBackup
+          backup={dialog.backup}
+          isNewest={dialog.backup.name === backups[0]?.name}
+          onDeleted={onDeleted}
+          close={() => setDialog(undefined)}
+        />
       )}
-    </TablePanel>
+    </>
   );
 }

@@ -1,3 +1,5 @@
+import { Switch } from '@mantine/core';
+import { useState } from 'react';
 import {
   alarmsOf,
   type ClusterStatus,
@@ -15,6 +17,7 @@ import { statusPageMessages } from '../../locales/status.ts';
 import { OperationButton } from './operation-button.tsx';
 import { StatusLabel } from './status-label.tsx';
 import { isExpectedToRun } from './tones.ts';
+import { pageMessages } from './words.ts';
 import { declarationOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The state of each master's API server and etcd member, the VIP's holder, and any endpoint hosts (dedicated load balancers). */
@@ -23,6 +26,8 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const language = useLanguage();
   const defragLabel = operationButtonLabel('defrag', language);
   const { etcd, apiServers, vip, state } = status;
+  const { etcdDetails } = useMessages(pageMessages);
+  const [showsDetails, setShowsDetails] = useState(false);
   const shouldBeRunning = isExpectedToRun(status);
   const toneFor = (isGood: boolean, reportedState: string) =>
     isGood || !shouldBeRunning ? '' : reportedState === 'unknown' ? 'warn' : 'bad';
@@ -30,11 +35,19 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
     <TablePanel
       title={messages.controlPlane}
       headerExtra={
-        isAllowedInState(state.kind, 'defrag') && (
-          <OperationButton buildRequest={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>
-            {defragLabel}
-          </OperationButton>
-        )
+        <>
+          <Switch
+            size="xs"
+            label={etcdDetails}
+            checked={showsDetails}
+            onChange={(event) => setShowsDetails(event.currentTarget.checked)}
+          />
+          {isAllowedInState(state.kind, 'defrag') && (
+            <OperationButton buildRequest={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>
+              {defragLabel}
+            </OperationButton>
+          )}
+        </>
       }
       intro={
         vip !== undefined && (
@@ -57,11 +70,15 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
         messages.apiServer,
         'etcd',
         messages.role,
-        messages.version,
-        { right: messages.size },
-        { right: messages.inUse },
-        { right: messages.quota },
-        { right: messages.revision },
+        ...(showsDetails
+          ? [
+              messages.version,
+              { right: messages.size },
+              { right: messages.inUse },
+              { right: messages.quota },
+              { right: messages.revision },
+            ]
+          : []),
       ]}
       rows={etcd}
     >
@@ -79,7 +96,8 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
                 {alarmsOf(member).length > 0 ? messages.alarm(alarmsOf(member).join(', ')) : messages.members[member.state]}
               </StatusLabel>
             </td>
-            <MemberCells member={member} />
+            <td>{'version' in member ? (member.leads ? messages.leader : '') : '–'}</td>
+            {showsDetails && <MemberCells member={member} />}
           </tr>
         );
       }}
@@ -105,7 +123,7 @@ function VipHolder({
   );
 }
 
-/** The table cells with an etcd member's role, version, database size, quota and revision. */
+/** The table cells with an etcd member's version, database size, quota and revision. */
 function MemberCells({ member }: { readonly member: MemberStatus }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
@@ -113,17 +131,15 @@ function MemberCells({ member }: { readonly member: MemberStatus }) {
     return (
       <>
         <td>–</td>
-        <td>–</td>
         <td className="right">–</td>
         <td className="right">–</td>
         <td className="right">–</td>
         <td className="right">–</td>
       </>
     );
-  const { dbSize, dbSizeInUse, quota, leads: isLeader } = member;
+  const { dbSize, dbSizeInUse, quota } = member;
   return (
     <>
-      <td>{isLeader ? messages.leader : ''}</td>
       <td className="mono long">{member.version}</td>
       <td className="right number">{formatMebibytes(dbSize, language)}</td>
       <td className="right number">{dbSizeInUse === undefined ? '–' : formatMebibytes(dbSizeInUse, language)}</td>

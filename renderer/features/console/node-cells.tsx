@@ -13,6 +13,7 @@ export function NodeStateLabel({ row: { state, isCordoned, findings } }: { reado
   const messages = useMessages(consoleMessages).nodes;
   return (
     <>
+      {state === 'ready' && findings === undefined && <span className="ready-dot" />}
       <StatusLabel tone={nodeTones[state]}>{messages.states[state]}</StatusLabel>{' '}
       {isCordoned && <StatusLabel tone="warn">{messages.cordoned}</StatusLabel>}{' '}
       {findings && <StatusLabel tone={severityTones[findings.severity]}>{messages.findings(findings.count)}</StatusLabel>}

@@ -4,7 +4,6 @@ import type { NodeDetails } from '../../../shared/cluster/node-details.ts';
 import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
 import { useStream } from '../../api/use-stream.ts';
 import { ClusterOverview } from '../../components/handover-tables.tsx';
-import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { EmptyState, Loading } from '../../components/states.tsx';
@@ -13,24 +12,29 @@ import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
 import { consoleMessages } from '../../locales/console.ts';
 import { formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
-import { operationButtonLabel, operationDialogMessages } from '../../locales/operations.ts';
-import { useClusterStore } from '../../store/use-cluster.tsx';
+import { routeToHash } from '../../router/route.ts';
+import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { Findings } from './findings.tsx';
 import { OperationButton } from './operation-button.tsx';
 import { StatusLabel } from './status-label.tsx';
 import { CpuLoad, NodeStateLabel, ResourceUsage } from './node-cells.tsx';
 import { type NodeRow, buildNodeRows } from './node-rows.ts';
-import { ServiceLogs } from './service-logs.tsx';
+import { useNodeActions } from './node-actions.ts';
+import { pageMessages } from './words.ts';
+import { Events } from '../diagnostics/events.tsx';
+import { FailingPods, PodLink } from '../diagnostics/failing-pods.tsx';
+import { TerminalButton } from '../diagnostics/terminal-button.tsx';
+import { useFailures } from '../diagnostics/use-failures.ts';
 import { WithStatus } from './with-status.tsx';
 
-/** The node details page: status, conditions, pods, events, logs and actions. */
+/** The node details page: status, conditions, pods, events and actions. */
 export function NodePage({ name }: { readonly name: string }) {
   const messages = useMessages(consoleMessages).nodes;
   const status = useLiveStatus().snapshot?.status;
   const row = status && buildNodeRows(status).find((one) => one.name === name);
   return (
-    <Screen title={name} headerExtra={row && isWorking(status.state) && <NodeActions row={row} />}>
+    <Screen title={name} headerExtra={row && <NodeActions row={row} isApiUp={isWorking(status.state)} />}>
       <WithStatus>
         {(currentStatus) =>
           row ? <NodeOverview row={row} status={currentStatus} /> : <EmptyState title={messages.noSuchNode} />
@@ -40,33 +44,28 @@ export function NodePage({ name }: { readonly name: string }) {
   );
 }
 
-function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: { readonly row: NodeRow }) {
-  const messages = useMessages(consoleMessages).nodes;
-  const { replace } = useMessages(operationDialogMessages);
-  const language = useLanguage();
-  const nodes = [name];
-  // the node was already removed, or has not started to join
-  if (hostname === undefined) return null;
+function NodeActions({ row, isApiUp }: { readonly row: NodeRow; readonly isApiUp: boolean }) {
+  const actions = useNodeActions(isApiUp ? [row] : []);
+  const { logs } = useMessages(pageMessages);
+  const dir = useCluster(({ summary }) => summary.dir);
   return (
     <span className="buttons">
-      {isLost ? (
-        <OperationButton buildRequest={() => ({ operation: 'replace', node: name })}>{replace}</OperationButton>
-      ) : (
-        <>
-          {([isCordoned ? 'uncordon' : 'cordon', 'drain'] as const).map((action) => (
-            <OperationButton key={action} buildRequest={() => ({ operation: 'node-maintenance', action, nodes })}>
-              {messages[action]}
-            </OperationButton>
-          ))}
-          <OperationButton buildRequest={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes })}>
-            {operationButtonLabel('reboot', language)}
-          </OperationButton>
-        </>
+      {row.reached && (
+        <Button
+          size="xs"
+          variant="default"
+          component="a"
+          href={routeToHash({ page: 'cluster', dir, step: 'logs', node: row.name })}
+        >
+          {logs}
+        </Button>
       )}
-      {/* 'leave' removes the node; with `gone`, its unreachable host is not cleaned, as the dialog explains */}
-      <OperationButton variant="outline" buildRequest={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
-        {operationButtonLabel('leave', language)}
-      </OperationButton>
+      <TerminalButton node={row.name} />
+      {actions.map(({ label, isDestructive, buildRequest }) => (
+        <OperationButton key={label} variant={isDestructive ? 'outline' : 'default'} buildRequest={buildRequest}>
+          {label}
+        </OperationButton>
+      ))}
     </span>
   );
 }
@@ -74,7 +73,8 @@ function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: {
 function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status: ClusterStatus }) {
   const messages = useMessages(consoleMessages).nodes;
   const { refresh, isLoading } = useLiveStatus();
-  const { name, hostname, address, nodeAddress = address, roles = [], version, usage, reached } = row;
+  const { name, hostname, address, nodeAddress = address, roles = [], version, usage } = row;
+  const failingPods = useFailures(status).failures?.pods.filter(({ node }) => node === (hostname ?? name)) ?? [];
   const healthyMaster = status.apiServers.find(({ state }) => state === 'answers')?.host;
   return (
     <>
@@ -92,12 +92,12 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
       />
       <Findings findings={status.health?.findings.filter(({ problem }) => problem.host === name) ?? []} />
       <UnreachableHosts problems={status.problems.filter(({ host }) => host === name)} onRetry={refresh} isRetrying={isLoading} />
+      {failingPods.length > 0 && <FailingPods pods={failingPods} count={failingPods.length} status={status} />}
       {healthyMaster === undefined || version === undefined ? (
         <p className="quiet">{healthyMaster === undefined ? messages.noApi : messages.noObject}</p>
       ) : (
         <KubernetesDetails node={name} via={healthyMaster} state={`${row.state} ${String(row.isCordoned)}`} />
       )}
-      {reached && <ServiceLogs node={name} isMaster={roles.includes('master')} />}
     </>
   );
 }
@@ -153,7 +153,9 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
       >
         {({ name, namespace, state: phase, ready, restarts }, index) => (
           <tr key={index}>
-            <td className="mono long">{name}</td>
+            <td className="mono long">
+              <PodLink namespace={namespace} name={name} />
+            </td>
             <td className="mono">{namespace}</td>
             <td>
               <StatusLabel tone={ready || phase === 'Succeeded' ? '' : 'bad'}>
@@ -164,28 +166,7 @@ function KubernetesDetails({ node, via, state }: { readonly node: string; readon
           </tr>
         )}
       </TablePanel>
-      {events.length === 0 ? (
-        <Panel title={messages.events}>
-          <p className="quiet">{messages.noEvents}</p>
-        </Panel>
-      ) : (
-        <TablePanel
-          title={messages.events}
-          headers={[messages.lastSeen, messages.reason, messages.message, { right: messages.count }]}
-          rows={events}
-        >
-          {({ at, isWarning, reason, message, count }, index) => (
-            <tr key={index}>
-              <td className="number">{at === undefined ? '–' : formatDayAndTime(at, language)}</td>
-              <td>
-                <StatusLabel tone={isWarning ? 'warn' : ''}>{reason}</StatusLabel>
-              </td>
-              <td className="long rest">{message}</td>
-              <td className="right number">{count}</td>
-            </tr>
-          )}
-        </TablePanel>
-      )}
+      <Events title={messages.events} events={events} />
     </>
   );
 }

@@ -1,4 +1,6 @@
-import { memo, useMemo } from 'react';
+import { Button, Menu } from '@mantine/core';
+import { memo, useMemo, useState } from 'react';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
 import { Screen } from '../../components/screen.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
@@ -7,9 +9,11 @@ import { useMessages } from '../../locales/language.tsx';
 import { consolePages } from '../../router/console-pages.ts';
 import { routeToHash } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
-import { useCluster } from '../../store/use-cluster.tsx';
+import { useCluster, useOpenDialog } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { OperationButton } from './operation-button.tsx';
+import { useNodeActions } from './node-actions.ts';
+import { pageMessages } from './words.ts';
 import { CpuLoad, NodeStateLabel, ResourceUsage } from './node-cells.tsx';
 import { type NodeRow, buildNodeRows, nodeTones } from './node-rows.ts';
 import { NodePage } from './node.tsx';
@@ -50,6 +54,11 @@ function Table({ status }: { readonly status: ClusterStatus }) {
   const messages = useMessages(consoleMessages).nodes;
   const dir = useCluster(({ summary }) => summary.dir);
   const rows = useMemo(() => buildNodeRows(status), [status]);
+  const { selection } = useMessages(pageMessages);
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
+  const selectedRows = rows.filter(({ name }) => selected.has(name));
+  const isApiUp = isWorking(status.state);
+  const actions = useNodeActions(isApiUp ? selectedRows : []);
   // nodes that were joined manually: Barque has no login for them
   const unmanagedNodes = useMemo(() => {
     const managedNames = new Set(status.hosts.map(({ name, hostname = name }) => hostname));
@@ -60,6 +69,21 @@ function Table({ status }: { readonly status: ClusterStatus }) {
       <div className="live-nodes">
         <TablePanel
           title={messages.all}
+          headerExtra={
+            selectedRows.length > 0 ? (
+              <>
+                <span role="status">{selection.count(selectedRows.length)}</span>
+                {actions.map(({ label, isDestructive, buildRequest }) => (
+                  <OperationButton key={label} variant={isDestructive ? 'outline' : 'default'} buildRequest={buildRequest}>
+                    {label}
+                  </OperationButton>
+                ))}
+                <Button size="xs" variant="subtle" onClick={() => setSelected(new Set())}>
+                  {selection.clear}
+                </Button>
+              </>
+            ) : undefined
+          }
           headers={[
             messages.name,
             messages.state,
@@ -69,6 +93,7 @@ function Table({ status }: { readonly status: ClusterStatus }) {
             messages.cpu,
             messages.memory,
             messages.disk,
+            { right: selection.actions },
           ]}
           rows={rows}
           getSearchText={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
@@ -78,7 +103,9 @@ function Table({ status }: { readonly status: ClusterStatus }) {
             ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned) + (findings ? 2 : 0)
           }
         >
-          {(row) => <Row key={row.name} dir={dir} row={row} />}
+          {(row) => (
+            <Row key={row.name} dir={dir} row={row} isApiUp={isApiUp} isSelected={selected.has(row.name)} select={setSelected} />
+          )}
         </TablePanel>
       </div>
       {unmanagedNodes.length > 0 && (
@@ -88,12 +115,70 @@ function Table({ status }: { readonly status: ClusterStatus }) {
   );
 }
 
+interface RowProps {
+  readonly dir: string;
+  readonly row: NodeRow;
+  readonly isApiUp: boolean;
+  readonly isSelected: boolean;
+  readonly select: (change: (selected: ReadonlySet<string>) => ReadonlySet<string>) => void;
+}
+
+/** The menu of a row. Until it is first opened it is only a button, because there may be hundreds. */
+function RowMenu({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isApiUp'>) {
+  const { selection } = useMessages(pageMessages);
+  const [isMounted, setIsMounted] = useState(false);
+  const button = (
+    <button
+      type="button"
+      className="row-menu"
+      aria-label={selection.actionsOf(row.name)}
+      aria-haspopup="menu"
+      onClick={() => setIsMounted(true)}
+    >
+      …
+    </button>
+  );
+  if (!isMounted) return button;
+  return (
+    <Menu defaultOpened position="bottom-end">
+      <Menu.Target>{button}</Menu.Target>
+      <Menu.Dropdown>
+        <RowMenuItems dir={dir} row={row} isApiUp={isApiUp} />
+      </Menu.Dropdown>
+    </Menu>
+  );
+}
+
+function RowMenuItems({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isApiUp'>) {
+  const { logs } = useMessages(pageMessages);
+  const openDialog = useOpenDialog();
+  return (
+    <>
+      <Menu.Item component="a" href={routeToHash({ page: 'cluster', dir, step: 'logs', node: row.name })}>
+        {logs}
+      </Menu.Item>
+      {useNodeActions(isApiUp ? [row] : []).map(({ label, buildRequest }) => (
+        <Menu.Item key={label} disabled={!openDialog} onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}>
+          {label}
+        </Menu.Item>
+      ))}
+    </>
+  );
+}
+
 const Row = memo(
-  function Row({ dir, row }: { readonly dir: string; readonly row: NodeRow }) {
+  function Row({ dir, row, isApiUp, isSelected, select }: RowProps) {
+    const { selection } = useMessages(pageMessages);
     const { name, hostname = name, address, nodeAddress = address, roles = [], version = '–', usage } = row;
     return (
       <tr className="node-row">
         <td className="mono long">
+          <input
+            type="checkbox"
+            aria-label={selection.select(name)}
+            checked={isSelected}
+            onChange={() => select((names) => new Set(isSelected ? [...names].filter((one) => one !== name) : [...names, name]))}
+          />
           <a href={routeToHash({ page: 'cluster', dir, step: 'node-status', node: name })}>{name}</a>
           {hostname !== name && <div className="quiet">{hostname}</div>}
         </td>
@@ -111,6 +196,9 @@ const Row = memo(
         </td>
         <td>
           <ResourceUsage usage={usage} resource="disk" />
+        </td>
+        <td className="right">
+          <RowMenu dir={dir} row={row} isApiUp={isApiUp} />
         </td>
       </tr>
     );

@@ -22,6 +22,8 @@ import { bundleStep, routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { hasDeploymentStarted } from '../../store/cluster.ts';
+import { TerminalButton } from '../diagnostics/terminal-button.tsx';
+import { WorkloadBanner } from '../diagnostics/workload-banner.tsx';
 import { overviewPanels } from '../operations/registry.ts';
 import { runResultDisplay } from '../operations/run-display.ts';
 import { ControlPlane } from './control-plane.tsx';
@@ -89,6 +91,7 @@ export function Overview() {
               <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
                 {consoleLabels.add.openDialogButton}
               </OperationButton>
+              <TerminalButton />
               {/* not while the cluster is healthy; unreachable hosts may take long to give any status */}
               {(status === undefined || !isHealthy(status)) && (
                 <OperationButton buildRequest={() => ({ operation: 'move' })}>{consoleLabels.move}</OperationButton>
@@ -154,6 +157,7 @@ function StatusPanels({ status }: { readonly status: ClusterStatus }) {
   const findings = (!isShutDown || found.length > 0) && <Findings findings={found} />;
   return (
     <>
+      {isExpectedToRun(status) && <WorkloadBanner status={status} />}
       {!isHealthy(status) && findings}
       {kind !== 'absent' && <Gauges status={status} />}
       {isHealthy(status) && findings}

@@ -36,7 +36,7 @@ export function CellPanel({
   const language = useLanguage();
   const state = useThrottledRun(store);
   const steps = stepsOf(state, cell.phase, cell.host);
-  const [selectedId, setSelectedId] = useState<string | undefined>(undefined);
+  const [selectedId, setSelectedId] = useState(cell.id);
   const [maximised, setMaximised] = useState(false);
   const selectedStep = steps.find(({ id }) => id === selectedId) ?? defaultStep(steps);
   const panelRef = useRef<HTMLElement>(null);

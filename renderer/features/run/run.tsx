@@ -27,6 +27,7 @@ import { RunProblems } from './run-problems.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { RunTimeline } from './run-timeline.tsx';
 import { RunningNow } from './running-now.tsx';
+import { StepList } from './step-list.tsx';
 import { TimeLimits } from './time-limits.tsx';
 import { useNow } from '../../components/use-now.ts';
 import { useWakeLock } from './use-wake-lock.ts';
@@ -47,6 +48,8 @@ import { hostStates } from './host-states.ts';
  * height.
  */
 const maxHostsForStackedLayout = 12;
+/** An operation with at most this many steps opens as a list: its matrix would have only a few cells. */
+const maxStepsForList = 20;
 
 /**
  * The page of a run (one execution of a plan): its progress, the host-by-phase matrix, running steps and what they wait for,
@@ -88,7 +91,8 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const { skipBackup } = useMessages(operationDialogMessages);
   const { disconnected: lostTitle } = useMessages(shellMessages);
   const [filter, setFilter] = useState('');
-  const [view, setView] = useState<'matrix' | 'drawing' | 'timeline'>('matrix');
+  const [chosenView, setView] = useState<'list' | 'matrix' | 'drawing' | 'timeline' | undefined>(undefined);
+  const view = chosenView ?? (operation !== 'deploy' && stepCount <= maxStepsForList ? 'list' : 'matrix');
   const isOver = stream.state === 'ended';
   const isEngineLost = isDisconnected(stream);
   const unfinished = status === 'running' || status === 'not-started';
@@ -162,7 +166,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const panel =
     selected !== undefined ? (
       <CellPanel
-        key={`${selected.host} ${selected.phase}`}
+        key={`${selected.host} ${selected.phase} ${selected.id ?? ''}`}
         dir={dir}
         store={runStore}
         cell={selected}
@@ -240,7 +244,8 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
                 value={view}
                 onChange={setView}
                 data={[
-                  { value: 'matrix', label: messages.stepsView },
+                  { value: 'list', label: messages.stepsView },
+                  { value: 'matrix', label: messages.matrixView },
                   { value: 'drawing', label: messages.topologyView },
                   { value: 'timeline', label: messages.timelineView },
                 ]}
@@ -249,6 +254,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
             {view === 'matrix' && (
               <Matrix store={runStore} filter={filter} now={now} selected={selected} select={setUserSelection} />
             )}
+            {view === 'list' && <StepList store={runStore} now={now} isOver={!isActive} select={setUserSelection} />}
             {view === 'drawing' && <RunTopology store={runStore} />}
             {view === 'timeline' && <RunTimeline store={runStore} now={now} isOver={!isActive} />}
           </div>

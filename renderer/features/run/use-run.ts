@@ -145,4 +145,6 @@ class EventQueue {
 export interface SelectedCell {
   readonly host: string;
   readonly phase: Phase;
+  /** The step to show, if one was chosen. */
+  readonly id?: string;
 }

@@ -54,6 +54,8 @@ export const backup = z.strictObject({
     keys: z.int().min(0).optional(),
   }),
   snapshot: z.strictObject({ digest, size: z.int().min(1) }),
+  /** The operation whose run saved it; absent before v3. */
+  operation: z.string().max(100).optional(),
   /** Whether a test restore succeeded; absent if the host had no etcdutl. */
   tested: z.boolean().optional(),
   encryption: z
@@ -88,6 +90,9 @@ export function inferBackupVersion({ schema, name, kubernetes = [], record }: Ba
 
 /** Whether a backup was taken by the timer on a master. Such names have no milliseconds. */
 export const isScheduled = (name: string): boolean => !/-\d{3}$/.test(name);
+
+/** The largest backup that the UI downloads, in bytes: a browser keeps it in memory. */
+export const maxDownloadBytes = 256e6;
 
 /** The timeout for processing a snapshot, in seconds. It assumes 2 MB/s, which a slow disk may give a lowest-priority process. */
 export const snapshotTimeoutSeconds = (size: number, baseSeconds: number): number => baseSeconds + Math.ceil(size / 2_000_000);

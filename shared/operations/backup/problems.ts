@@ -209,9 +209,42 @@ export const backupProblems = {
       remedies: ['检查工作区所在的磁盘后重新备份'],
     }),
   }),
+  'backup.being-restored': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The backup ${p.name} cannot be deleted`,
+      found: 'an unfinished restore from it',
+      expected: 'no run that needs it',
+      remedies: ['Finish the restore, or restore another backup'],
+    }),
+    zh: (p) => ({
+      what: `不能删除备份 ${p.name}`,
+      found: '从该备份的恢复尚未完成',
+      expected: '没有运行需要该备份',
+      remedies: ['先完成这次恢复，或从其他备份恢复'],
+    }),
+  }),
+  // see `inferBackupVersion`
+  'backup.needed-by-later': kind<{ name: string; later: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `The backup ${p.name} cannot be deleted yet`,
+      found: `the Kubernetes version of ${p.later}, from the same upgrade, is derived from it`,
+      expected: 'no backup that needs it',
+      remedies: [`Delete ${p.later} first`],
+    }),
+    zh: (p) => ({
+      what: `暂时不能删除备份 ${p.name}`,
+      found: `同一次升级产生的备份 ${p.later} 依靠它确定 Kubernetes 版本`,
+      expected: '没有其他备份依赖它',
+      remedies: [`先删除 ${p.later}`],
+    }),
+  }),
 };
 
 export const backupSamples: SamplesOf<typeof backupProblems> = {
+  'backup.being-restored': [{ name: '20260131-093005-250' }],
+  'backup.needed-by-later': [{ name: '20260131-093005-250', later: '20260131-093005-251' }],
   'backup.no-member': [{}],
   'backup.none-scheduled': [{}],
   'backup.scheduled-old': [{ name: '20260131-060005', hours: 2160, interval: 6 }],

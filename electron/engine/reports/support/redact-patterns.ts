@@ -22,6 +22,19 @@ const secretPatterns: readonly (readonly [pattern: RegExp, by: string])[] = [
 export const redactSecretLike: Mask = (text) =>
   secretPatterns.reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text);
 
+/** Returns a function that masks the lines of a private key in a log, where each has a prefix. It must get the lines in order. */
+export function createKeyLineMask(): Mask {
+  let isInKey = false;
+  return (line) => {
+    const wasInKey = isInKey;
+    const [, marker] = /-----(BEGIN|END) [A-Z0-9 ]{0,30}PRIVATE KEY-----\s*$/.exec(line.slice(-80)) ?? [];
+    if (marker !== undefined) isInKey = marker === 'BEGIN';
+    if (marker !== undefined || !wasInKey) return line;
+    const start = line.trimEnd().lastIndexOf(' ') + 1;
+    return /^[A-Za-z0-9+/=]+\s*$/.test(line.slice(start)) ? `${line.slice(0, start)}${masked}` : line;
+  };
+}
+
 /** In JSON an address may follow `\n`. */
 const addressPattern =
   /(?:(?<![\w.])|(?<=\\[nrt]))(?!127\.|0\.0\.0\.0)(?:\d{1,3}\.){3}\d{1,3}(?![\w.]*\d\.)|(?<![\w:.])(?:[0-9a-f]{1,4}:){1,7}(?::[0-9a-f]{1,4}){1,7}(?![\w:])|(?<![\w:.])(?:[0-9a-f]{2,4}:){5,7}[0-9a-f]{2,4}(?![\w:])/gi;

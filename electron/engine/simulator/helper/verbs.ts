@@ -1,4 +1,5 @@
 import { layout } from '../../../../shared/model/layout.ts';
+import { readLogFile } from '../host/logs.ts';
 import { gunzipSync } from 'node:zlib';
 import { durations } from '../machine/durations.ts';
 import { printFacts } from './facts.ts';
@@ -58,7 +59,8 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
       return { output: formatPaths(machine, args) };
     case 'read': {
       const [path = '', length = '', offset = ''] = args;
-      const entry = files.at(path, true);
+      const log = readLogFile(helper, path);
+      const entry = log ? { type: 'file' as const, content: log } : files.at(path, true);
       if (!entry) return { status: 4 };
       if (entry.type !== 'file') return { status: 1, errors: `head: error reading '${path}': Is a directory\n` };
       return { output: entry.content.subarray(Number(offset), Number(offset) + Number(length)) };

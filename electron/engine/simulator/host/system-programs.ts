@@ -1,4 +1,5 @@
 import { filePrograms } from './file-programs.ts';
+import { printJournal, printLogFiles } from './logs.ts';
 import { sh } from './shell.ts';
 import {
   listStaticPodNames,
@@ -159,6 +160,7 @@ function printContainerNames({ argv, machine, print }: Call): number {
 const find: Program = (call) => {
   const { argv, machine, print } = call;
   if (argv.includes('-newer')) return findNewer(call);
+  if (argv.includes('*.log') && argv.includes('-printf')) return printLogFiles(call);
   if (argv.includes('tail')) return printPodLog(call);
   if (argv.some((word) => word.includes('sandbox'))) return printContainerNames(call);
   if (argv.includes('grep')) {
@@ -228,8 +230,9 @@ const sed: Program = ({ argv, machine, print, printError }) => {
   return 0;
 };
 
-/** `journalctl --unit UNIT ...`: prints why the unit failed. The journal of a healthy unit is empty. */
-const journalctl: Program = ({ argv, machine, cluster, print }) => {
+/** `journalctl --unit UNIT ...`: prints why the unit failed. With a cursor, also when it was started or stopped. */
+const journalctl: Program = (call) => {
+  const { argv, machine, cluster, print } = call;
   const failure =
     argv.includes(layout.etcdUnit) && machine.unit(layout.etcdUnit)?.active !== 'inactive'
       ? findEtcdFailure(cluster, machine)
@@ -237,11 +240,11 @@ const journalctl: Program = ({ argv, machine, cluster, print }) => {
   if (failure !== undefined)
     machine.journals.set(layout.etcdUnit, `{"level":"fatal","msg":"discovery failed","error":"${failure}"}\n`);
   const fails = argv.includes(layout.kubeletUnit) && machine.faults.has('join-fails');
-  print(
-    fails
-      ? 'E0000 00:00:00.000000 run.go:72] "command failed" err="failed to run Kubelet: misconfiguration: kubelet cgroup driver: \\"cgroupfs\\" is different from the runtime\'s: \\"systemd\\""\n'
-      : (machine.journals.get(argv[argv.indexOf('--unit') + 1] ?? '') ?? '-- No entries --\n'),
-  );
+  const reason = fails
+    ? 'E0000 00:00:00.000000 run.go:72] "command failed" err="failed to run Kubelet: misconfiguration: kubelet cgroup driver: \\"cgroupfs\\" is different from the runtime\'s: \\"systemd\\""\n'
+    : machine.journals.get(argv[argv.indexOf('--unit') + 1] ?? '');
+  if (argv.includes('--show-cursor')) return printJournal(call, reason ?? '');
+  print(reason ?? '-- No entries --\n');
   return 0;
 };
 

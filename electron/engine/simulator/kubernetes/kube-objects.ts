@@ -2,8 +2,9 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { practiceKernel } from '../../../../shared/bundle/practice/practice.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { StoredObject, KubeNode, KubeObject } from '../cluster/kube-store.ts';
+import { renderFailureStatus } from './failures.ts';
 import type { KubeView } from './kube-view.ts';
-import { listDaemonSetPods, disruptionsAllowed, isCordoned, isReady, type Pod, hasPassed } from './pods.ts';
+import { containerNameOf, listDaemonSetPods, disruptionsAllowed, isCordoned, isReady, type Pod, hasPassed } from './pods.ts';
 import { kubeletVersion } from '../machine/versions.ts';
 
 const condition = (type: string, isTrue: boolean) => ({ type, status: isTrue ? 'True' : 'False' });
@@ -119,11 +120,13 @@ export function renderPod(cluster: PracticeCluster, pod: Pod): KubeObject & { re
       ...{ ownerReferences: [{ kind: pod.owner, name: pod.ownerName, controller: true }] },
     },
     spec: { ...pod.spec, nodeName: pod.node },
-    status: {
-      phase: ready ? 'Running' : 'Pending',
-      conditions: [condition('Ready', ready)],
-      ...(pod.container && { containerStatuses: [containerStatus(pod.container, ready)] }),
-    },
+    status: pod.failure
+      ? renderFailureStatus(pod, pod.failure)
+      : {
+          phase: ready ? 'Running' : 'Pending',
+          conditions: [condition('Ready', ready)],
+          ...(pod.container && { containerStatuses: [{ name: containerNameOf(pod), ...containerStatus(pod.container, ready) }] }),
+        },
   };
 }
 

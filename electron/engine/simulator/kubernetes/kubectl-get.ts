@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { KubeObject } from '../cluster/kube-store.ts';
+import { listEvents, renderClaim } from './failures.ts';
 import { renderBudget, renderDaemonSet, renderLease, renderNode, renderObject, renderPod } from './kube-objects.ts';
 import type { KubeView } from './kube-view.ts';
 import { listPods } from './pods.ts';
@@ -26,6 +27,8 @@ export const kinds: Readonly<Record<string, string>> = {
   deploy: 'Deployment',
   statefulsets: 'StatefulSet',
   persistentvolumes: 'PersistentVolume',
+  persistentvolumeclaims: 'PersistentVolumeClaim',
+  events: 'Event',
   secret: 'Secret',
   secrets: 'Secret',
   service: 'Service',
@@ -79,6 +82,9 @@ function listUnsorted(view: KubeView, kind: string, namespace: string | undefine
     return listPods(view)
       .filter((pod) => namespace === undefined || pod.namespace === namespace)
       .map((pod) => renderPod(view.cluster, pod));
+  if (kind === 'Event')
+    return listEvents(view).filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace);
+  if (kind === 'PersistentVolumeClaim') return view.etcd.store.list(kind, namespace).map(renderClaim);
   if (kind === 'PodDisruptionBudget') return view.etcd.store.list(kind, namespace).map(renderBudget);
   if (kind === 'DaemonSet') return view.etcd.store.list(kind, namespace).map((stored) => renderDaemonSet(view, stored));
   return view.etcd.store.list(kind, clusterWide.includes(kind) ? undefined : namespace).map(renderObject);

@@ -10,6 +10,13 @@ import { findServingEtcd } from '../etcd/members.ts';
 import type { KubeView } from './kube-view.ts';
 import type { Machine } from '../machine/machine.ts';
 
+/** Why a pod never becomes Ready: its image is missing, its container crashes, or its claim is not bound. */
+export interface PodFailure {
+  readonly kind: 'image' | 'crash' | 'claim';
+  readonly container: string;
+  readonly image: string;
+}
+
 /** A simulated pod. `readyAt` is when it becomes Ready on the simulated clock; undefined while a prerequisite is missing. */
 export interface Pod {
   readonly namespace: string;
@@ -20,6 +27,7 @@ export interface Pod {
   readonly owner: 'Node' | 'DaemonSet' | 'ReplicaSet' | 'StatefulSet';
   readonly ownerName: string;
   readonly readyAt: number | undefined;
+  readonly failure?: PodFailure | undefined;
   /** Whether a disruption budget refuses its eviction. */
   readonly isEvictionBlocked?: boolean;
   /** The part of its spec that the drain preflight reads. */
@@ -35,6 +43,7 @@ const workload = z.object({
     spec: z.object({
       containers: z.array(
         z.object({
+          name: z.string().default('main'),
           image: z.string(),
           imagePullPolicy: z.string().optional(),
           command: z.array(z.string()).optional(),
@@ -43,7 +52,14 @@ const workload = z.object({
       ),
       nodeSelector: z.record(z.string(), z.string()).optional(),
       tolerations: z.array(z.object({ key: z.string().optional(), effect: z.string().optional() })).default([]),
-      volumes: z.array(z.object({ hostPath: z.object({ path: z.string() }).optional() })).default([]),
+      volumes: z
+        .array(
+          z.object({
+            hostPath: z.object({ path: z.string() }).optional(),
+            persistentVolumeClaim: z.object({ claimName: z.string() }).optional(),
+          }),
+        )
+        .default([]),
       affinity: z
         .object({
           nodeAffinity: z.object({
@@ -214,10 +230,33 @@ const hasImages = (view: KubeView, node: KubeNode, stored: StoredObject): boolea
     ({ image, imagePullPolicy }) => imagePullPolicy !== 'Never' || view.findMachine(node)?.images.has(image),
   );
 
-/** When a replica that starts at `time` becomes Ready; never if its command is `false`. */
+/** Why a replica on this node fails. A container crashes if its command is `false`. */
+function findFailure(view: KubeView, node: KubeNode | undefined, stored: StoredObject): PodFailure | undefined {
+  const { containers = [], volumes = [] } = parseWorkload(stored)?.template.spec ?? {};
+  const { name: container = '', image = '' } = containers[0] ?? {};
+  const isUnbound = ({ persistentVolumeClaim: claim }: (typeof volumes)[number]): boolean => {
+    const found = claim && view.etcd.store.object('PersistentVolumeClaim', stored.object.metadata.namespace, claim.claimName);
+    return found !== undefined && !isBound(found);
+  };
+  if (volumes.some(isUnbound)) return { kind: 'claim', container, image };
+  if (node === undefined) return undefined;
+  if (!hasImages(view, node, stored)) return { kind: 'image', container, image };
+  return containers.some(({ command }) => command?.[0] === 'false') ? { kind: 'crash', container, image } : undefined;
+}
+
+const boundClaim = z.object({ volumeName: z.string() });
+
+/** The simulator has no provisioner: a claim is bound only if it names its volume. */
+export const isBound = ({ object }: StoredObject): boolean => boundClaim.safeParse(object.spec).success;
+
+/** The name of a pod's container: that of its component or its workload. */
+export const containerNameOf = ({ failure, labels, ownerName }: Pod): string =>
+  failure?.container ?? labels['component'] ?? labels['k8s-app'] ?? ownerName;
+
+/** When a replica that starts at `time` becomes Ready. */
 function replicaReadyAt(view: KubeView, node: KubeNode, stored: StoredObject, time: number | undefined): number | undefined {
   const containers = parseWorkload(stored)?.template.spec.containers ?? [];
-  if (!hasImages(view, node, stored) || containers.some(({ command }) => command?.[0] === 'false')) return undefined;
+  if (findFailure(view, node, stored)) return undefined;
   const delay = Math.max(0, ...containers.map(({ readinessProbe }) => readinessProbe?.initialDelaySeconds ?? 0));
   return after(latest(stored.since, time), durations.coredns + 1000 * delay);
 }
@@ -251,17 +290,23 @@ function listDeploymentPods(view: KubeView, nodes: readonly KubeNode[], stored: 
   return Array.from({ length: readReplicas(stored) }, (_, replica) => {
     // CoreDNS has an anti-affinity
     const { node, at } = ready[isDns ? replica % ready.length : 0] ?? {};
+    const failure = findFailure(view, node, stored);
     const evicted = tolerates ? node?.drained?.at : undefined;
     return {
       namespace: metadata.namespace ?? 'default',
       name: `${metadata.name}-${hash}-${suffix(`${metadata.name} ${replica}${evicted ?? ''}`)}`,
-      node: node?.name ?? '',
+      node: failure?.kind === 'claim' ? '' : (node?.name ?? ''),
+      failure,
       labels: { ...labels, 'pod-template-hash': hash },
       owner: 'ReplicaSet',
       ownerName: `${metadata.name}-${hash}`,
       readyAt: node && replicaReadyAt(view, node, stored, latest(at, evicted ?? 0)),
       isEvictionBlocked: isBlocked,
-      spec: spec && { containers: spec.containers, nodeSelector: spec.nodeSelector },
+      spec: spec && {
+        containers: spec.containers,
+        nodeSelector: spec.nodeSelector,
+        ...(failure?.kind === 'claim' && { volumes: spec.volumes }),
+      },
     };
   });
 }

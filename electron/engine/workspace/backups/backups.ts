@@ -20,7 +20,9 @@ import { readRecord } from '../record.ts';
 export const backupFolder = ({ dir }: Pick<Workspace, 'dir'>, name: string): string =>
   join(dir, 'backups', backupName.parse(name));
 
-const metadataFile = 'backup.json';
+/** The files in the folder of a backup. */
+export const backupFiles = { snapshot: 'snapshot.sealed', metadata: 'backup.json' } as const;
+const metadataFile = backupFiles.metadata;
 
 /** Reads a finished backup; undefined if there is none of that name. @throws {ProblemError} `workspace.*` */
 export const readBackup = (workspace: Pick<Workspace, 'dir'>, name: string): Promise<Backup | undefined> =>
@@ -51,6 +53,7 @@ export async function listBackupSummaries(workspace: Pick<Workspace, 'dir'>): Pr
     kubernetes: inferBackupVersion(one, all),
     nodes: one.record.nodes.length,
     tested: one.tested === true,
+    ...(one.operation !== undefined && { operation: one.operation }),
     // whether the backup predates the recreation of the cluster
     former: record === undefined || isFromPreviousCluster(one.kubeSystem, record),
   }));
@@ -67,7 +70,7 @@ export const snapshotFile = (
   key: Uint8Array,
   snapshot: Backup['snapshot'],
 ): SealedFile => ({
-  path: join(backupFolder(workspace, name), 'snapshot.sealed'),
+  path: join(backupFolder(workspace, name), backupFiles.snapshot),
   key,
   ...snapshot,
 });

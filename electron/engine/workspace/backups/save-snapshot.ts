@@ -39,11 +39,13 @@ export type SnapshotStore = (...args: [...Parameters<SaveSnapshot>, tested?: fal
  * Copies etcd snapshots from the cluster's hosts into the workspace.
  * @param existingCluster the deployed cluster, as observed at the start of the operation
  * @param nodes the connected hosts, for querying the masters' versions
+ * @param operation the operation that takes the backups
  */
 export function createSnapshotStore(
   workspace: Workspace,
   existingCluster: ObservedCluster,
   nodes: ReadonlyMap<string, Node> = new Map(),
+  operation?: string,
 ): SnapshotStore {
   /** The final names of labelled backups by planned name, so that a transfer resumes under the same name after a lost connection. */
   const names = new Map<string, string>();
@@ -63,12 +65,12 @@ export function createSnapshotStore(
     const etcd = { version: member?.version ?? '', revision: member?.revision ?? '0' };
     const { kubernetes } = source;
     const origin = { cluster, record, etcd, kubernetes, secretsKey, tested, ...(kubeSystem !== undefined && { kubeSystem }) };
-    return saveSnapshot(workspace, node, backup, origin, signal, progress);
+    return saveSnapshot(workspace, node, backup, { ...origin, operation }, signal, progress);
   };
 }
 
 /** What is known before a snapshot is read: which cluster it belongs to, and what etcd reported about itself. */
-type SnapshotOrigin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record' | 'kubernetes'> & {
+type SnapshotOrigin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record' | 'kubernetes' | 'operation'> & {
   readonly etcd: Pick<Backup['etcd'], 'version' | 'revision'>;
   readonly secretsKey: string | undefined;
   readonly tested: false | undefined;
@@ -116,6 +118,7 @@ async function saveSnapshot(
       ...{ cluster: origin.cluster, record: origin.record },
       ...(origin.kubeSystem !== undefined && { kubeSystem: origin.kubeSystem }),
       ...(origin.kubernetes && { kubernetes: origin.kubernetes }),
+      ...(origin.operation !== undefined && { operation: origin.operation }),
       ...(snapshotInfo && { tested: testRestore?.type === 'directory' }),
       ...(origin.tested === false && { tested: false }),
       encryption: { keys, ...(origin.secretsKey !== undefined && { fingerprint: origin.secretsKey }) },

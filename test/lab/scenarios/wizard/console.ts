@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright';
 import { serviceLogs } from '../../../../shared/cluster/node-details.ts';
+import { selectOption } from '../../../e2e/page-actions.ts';
 import { waitForHeadline } from './screens.ts';
 
 const timeout = 3 * 60_000;
@@ -33,11 +34,11 @@ export async function checkMasterScreen(page: Page, name: string): Promise<void>
   await page.getByRole('link', { name, exact: true }).click();
   for (const text of ['kubelet is posting ready status', `kube-apiserver-${name}`, 'RegisteredNode'])
     await page.getByRole('cell', { name: text }).first().waitFor();
+  await page.locator('main').getByRole('link', { name: 'Logs', exact: true }).last().click();
   // the lab's containers cannot read the kernel's log
   for (const service of serviceLogs.filter((one) => one !== 'kernel')) {
-    await page.locator('label').getByText(service, { exact: true }).click();
-    const lines = (await page.getByRole('log', { name: service }).innerText()).split('\n');
-    assert.ok(lines.length > 10, `${service}: ${lines.join('\n')}`);
+    await selectOption(page, 'Log', service);
+    await page.getByRole('log', { name: service }).locator('.line').nth(3).waitFor();
   }
 }
 

@@ -9,10 +9,14 @@ import { hasResetCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import type { LiveRuns } from './live-runs.ts';
-import { buildRunName } from '../../../shared/operations/requests.ts';
+import { type AnyRequest, buildRunName } from '../../../shared/operations/requests.ts';
 import { readLastCheck } from '../workspace/last-check.ts';
 import { readClusterCondition } from '../workspace/condition.ts';
+
+/** The runs that this process is executing. */
+interface LiveRuns {
+  readonly find: (dir: string, run: string) => { readonly request: AnyRequest; readonly paused: boolean } | undefined;
+}
 
 /** A summary of a run; undefined if it ended before its first event. */
 async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Promise<RunSummary | undefined> {

@@ -1,0 +1,63 @@
+import { backupName } from '../../../shared/cluster/backups/backup.ts';
+import { formatSize } from '../../../shared/model/text/size.ts';
+import { describeBackupReason } from '../../../shared/operations/backup-reason.ts';
+import { deleteBackup, listBackupSummaries, requireDeletableBackup } from '../../engine/use-cases/backups.ts';
+import { invalidValueError, missingArgumentError } from '../arguments.ts';
+import { formatTable } from '../columns.ts';
+import { exit } from '../exit.ts';
+import { jsonLine } from '../json-lines.ts';
+import { formatTime } from '../local-time.ts';
+import { loadWorkspaceFromArgs } from '../session.ts';
+import type { Command } from './command.ts';
+
+const messages = {
+  en: {
+    columns: ['NAME', 'CREATED', 'REASON', 'KUBERNETES', 'NODES', 'SIZE', 'TEST RESTORE'],
+    none: 'This workspace has no backup.',
+    passed: 'passed',
+    untested: 'not run',
+    former: (name: string) => `${name} (former cluster)`,
+    confirm: (name: string) => `Delete the backup ${name}? The cluster can no longer be restored to it.`,
+    deleted: (name: string) => `The backup ${name} was deleted.`,
+  },
+  zh: {
+    columns: ['名称', '时间', '原因', 'KUBERNETES', '节点数', '大小', '恢复测试'],
+    none: '此工作区中没有备份。',
+    passed: '已通过',
+    untested: '未执行',
+    former: (name: string) => `${name}（原集群）`,
+    confirm: (name: string) => `删除备份 ${name}？之后无法再将集群恢复到该备份。`,
+    deleted: (name: string) => `已删除备份 ${name}。`,
+  },
+};
+
+/** `barque backup list`: the backups in the workspace, newest first. Contacts no host. */
+export const backupList: Command = async ({ arguments: args, console }) => {
+  const msg = messages[console.language];
+  const backups = await listBackupSummaries(await loadWorkspaceFromArgs(args));
+  const rows = backups.map((backup) => [
+    backup.former ? msg.former(backup.name) : backup.name,
+    formatTime(backup.at),
+    describeBackupReason(backup, console.language),
+    ...[backup.kubernetes, `${backup.nodes}`, formatSize(backup.size), backup.tested ? msg.passed : msg.untested],
+  ]);
+  if (args.json) console.print(jsonLine({ type: 'backups', backups }));
+  else if (backups.length === 0) console.note(msg.none);
+  else console.print(formatTable([msg.columns, ...rows]));
+  return exit.success;
+};
+
+/** `barque backup delete BACKUP`. */
+export const backupDelete: Command = async ({ arguments: args, console, signal }) => {
+  const msg = messages[console.language];
+  const name = args.operand ?? '';
+  if (!backupName.safeParse(name).success)
+    throw invalidValueError(name, { en: 'a name that `barque backup list` shows', zh: '`barque backup list` 列出的名称' });
+  const workspace = await loadWorkspaceFromArgs(args);
+  await requireDeletableBackup(workspace, name);
+  if (!args.yes && !console.interactive) throw missingArgumentError('--yes');
+  if (!args.yes && !(await console.confirm(msg.confirm(name), signal))) return exit.cancelled;
+  await deleteBackup(workspace, name);
+  console.print(args.json ? jsonLine({ type: 'backup-deleted', name }) : `${msg.deleted(name)}\n`);
+  return exit.success;
+};

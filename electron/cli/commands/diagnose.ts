@@ -1,0 +1,94 @@
+import { findWorkloadCause } from '../../../shared/causes/workloads.ts';
+import { objectName } from '../../../shared/cluster/diagnostics/failures.ts';
+import { listServices, logLimits, type LogSource } from '../../../shared/cluster/diagnostics/log-source.ts';
+import { serviceLogs } from '../../../shared/cluster/node-details.ts';
+import {
+  listLoggedContainers,
+  locatePodLog,
+  openDiagnostics,
+  readFailures,
+  readLog,
+} from '../../engine/use-cases/diagnostics.ts';
+import { type Arguments, invalidValueError, missingArgumentError, UsageError } from '../arguments.ts';
+import { formatTable } from '../columns.ts';
+import { exit } from '../exit.ts';
+import { formatFailures } from '../failures-text.ts';
+import { jsonLine } from '../json-lines.ts';
+import { openSession } from '../session.ts';
+import type { Command } from './command.ts';
+
+/** `barque diagnose`: lists what is failing in all namespaces. Exits with 1 if a pod is not ready or a claim is not bound. */
+export const diagnose: Command = async ({ arguments: args, console, signal }) => {
+  const found = await readFailures(await openDiagnostics(await openSession(args, console, false, signal)), undefined, signal);
+  const withCause = <T extends { readonly evidence: readonly string[] }>(object: T) => {
+    const cause = findWorkloadCause(object.evidence)?.cause.id;
+    return { ...object, ...(cause !== undefined && { cause }) };
+  };
+  if (args.json)
+    console.print(jsonLine({ type: 'failures', ...found, pods: found.pods.map(withCause), claims: found.claims.map(withCause) }));
+  else console.print(formatFailures(found, console.language));
+  return found.counts.pods + found.counts.claims === 0 ? exit.success : exit.failed;
+};
+
+const defaultTail = 200;
+
+function parseTail(text = `${defaultTail}`): number {
+  if (/^[1-9]\d{0,5}$/.test(text) && Number(text) <= logLimits.lines) return Number(text);
+  const expected = { en: `a whole number from 1 to ${logLimits.lines}`, zh: `1 到 ${logLimits.lines} 的整数` };
+  throw invalidValueError(`--tail ${text}`, expected);
+}
+
+const isName = (text: string): boolean => objectName.safeParse(text).success;
+
+/** What the arguments of `logs` ask for: the logs that a node has, a service's log, or a pod's. @throws {UsageError} */
+export function parseLogArguments({ operand, node: nodes, container, previous }: Arguments) {
+  const [node] = nodes;
+  if (nodes.length > 1) throw new UsageError({ en: '--node may be given only once', zh: '--node 只能指定一次' });
+  const service = serviceLogs.find((one) => one === operand);
+  if (operand === undefined || service !== undefined) {
+    if (node === undefined) throw missingArgumentError('--node NODE', '--node 节点');
+    if (container !== undefined || previous)
+      throw new UsageError({
+        en: '--container and --previous need NAMESPACE/POD',
+        zh: '--container 和 --previous 需要指定 命名空间/POD',
+      });
+    return { node, service };
+  }
+  const [namespace = '', pod = '', ...more] = operand.split('/');
+  if (!isName(namespace) || !isName(pod) || more.length > 0)
+    throw invalidValueError(operand, {
+      en: `NAMESPACE/POD, or one of ${serviceLogs.join(', ')}`,
+      zh: `命名空间/POD，或 ${serviceLogs.join('、')} 之一`,
+    });
+  if (container !== undefined && !isName(container))
+    throw invalidValueError(`--container ${container}`, { en: 'the name of a container', zh: '容器名称' });
+  return { node, namespace, pod, container };
+}
+
+/** `barque logs [LOG]`: prints a service's or a pod's log from its node; without LOG, lists the logs of a node. */
+export const logs: Command = async ({ arguments: args, console, signal }) => {
+  const [wanted, tail] = [parseLogArguments(args), parseTail(args.tail)];
+  const access = await openDiagnostics(await openSession(args, console, false, signal));
+  const print = async (node: string, source: LogSource) => {
+    const onLines = (lines: readonly string[]) =>
+      console.print(lines.map((line) => (args.json ? jsonLine({ type: 'log', node, line }) : `${line}\n`)).join(''));
+    await readLog(access, { node, source, tail, follow: args.follow }, onLines, signal);
+    return exit.success;
+  };
+  if (wanted.pod !== undefined) {
+    const { node, name } = await locatePodLog(access, wanted, signal);
+    return print(node, { ...name, previous: args.previous });
+  }
+  const { node, service } = wanted;
+  if (service !== undefined) return print(node, { service });
+  const containers = await listLoggedContainers(access, node, signal);
+  const isMaster = access.spec.nodes.some(({ name, roles }) => name === node && roles.includes('master'));
+  const services = listServices(isMaster);
+  const heading = { en: ['LOG', 'CONTAINER'], zh: ['日志', '容器'] }[console.language];
+  const rows = [
+    ...services.map((one) => [one]),
+    ...containers.map(({ namespace, pod, container }) => [`${namespace}/${pod}`, container]),
+  ];
+  console.print(args.json ? jsonLine({ type: 'logs', node, services, containers }) : formatTable([heading, ...rows]));
+  return exit.success;
+};

@@ -1,0 +1,89 @@
+import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
+import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
+import { healthLabels } from '../../../shared/health/problems/labels.ts';
+import type { Language } from '../../../shared/model/language.ts';
+import { resolveFolders } from '../../engine/use-cases/folders.ts';
+import { findWorkspacesByName, listKnownClusters, type SearchPlaces } from '../../engine/use-cases/known-clusters.ts';
+import { UsageError } from '../arguments.ts';
+import { formatTable } from '../columns.ts';
+import type { Console } from '../console.ts';
+import { exit } from '../exit.ts';
+import { jsonLine } from '../json-lines.ts';
+import { formatAge } from '../local-time.ts';
+import type { Command } from './command.ts';
+
+const messages = {
+  en: {
+    columns: ['NAME', 'LAST HEALTH', 'CHECKED', 'VERSION', 'SUPPORT ENDS', 'READY', 'BACKUP', 'CERTIFICATES', 'WORKSPACE'],
+    none: 'No cluster is in the application’s list, and no workspace is in this directory.',
+    notDeployed: 'not deployed',
+    unknown: 'unknown',
+    practice: (name: string) => `${name} (practice)`,
+    ago: (age: string) => `${age} ago`,
+    beforeRun: ', before the latest run',
+    daysLeft: (days: number) => (days < 0 ? 'EXPIRED' : `${days}d left`),
+    using: (name: string, dir: string) => `${name}: using the workspace ${dir}`,
+  },
+  zh: {
+    columns: ['名称', '最近的健康状况', '检查时间', '版本', '支持截止', '就绪', '备份', '证书', '工作区'],
+    none: '应用的列表中没有集群，当前目录中也没有工作区。',
+    notDeployed: '尚未部署',
+    unknown: '未知',
+    practice: (name: string) => `${name}（演练）`,
+    ago: (age: string) => `${age} 前`,
+    beforeRun: '，早于最近一次运行',
+    daysLeft: (days: number) => (days < 0 ? '已过期' : `剩余 ${days} 天`),
+    using: (name: string, dir: string) => `${name}：使用工作区 ${dir}`,
+  },
+};
+
+const searchPlaces = (): SearchPlaces => ({ config: resolveFolders(process.env).config, directory: process.cwd() });
+
+/** Formats the clusters as a table. A dash is a value that is not known. */
+export function formatClusters(clusters: readonly ClusterSummary[], now: number, language: Language): string {
+  const msg = messages[language];
+  const rows = clusters.map(({ name, practice, dir, stands: isDeployed, condition, health }) => {
+    const { version = '-', supportEnds = '-', nodes, backedUp, expires } = health ?? {};
+    const verdict = health ? healthLabels[language].verdicts[health.verdict] : isDeployed ? msg.unknown : msg.notDeployed;
+    return [
+      practice ? msg.practice(name) : name,
+      (condition && clusterStateLabels[language][condition.kind]) ?? verdict,
+      health ? `${msg.ago(formatAge(now - health.at))}${health.isBeforeRun ? msg.beforeRun : ''}` : '-',
+      ...[version, supportEnds, nodes ? `${nodes.ready}/${nodes.all}` : '-'],
+      backedUp === undefined ? '-' : msg.ago(formatAge(now - backedUp)),
+      expires === undefined ? '-' : msg.daysLeft(Math.floor((Date.parse(expires) - now) / 86_400_000)),
+      dir,
+    ];
+  });
+  return formatTable([msg.columns, ...rows]);
+}
+
+/** `barque list`: the known clusters with their last known health. Contacts no host. */
+export const list: Command = async ({ arguments: args, console }) => {
+  const { clusters, unusable } = await listKnownClusters(searchPlaces());
+  if (args.json) {
+    const lines = clusters.map(({ name, dir, practice, stands, condition, health }) => ({
+      ...{ name, workspace: dir, practice, deployed: stands },
+      ...(condition && { condition: condition.kind }),
+      ...(health && { health }),
+    }));
+    console.print(jsonLine({ type: 'clusters', clusters: lines }));
+  } else if (clusters.length === 0) console.note(messages[console.language].none);
+  else console.print(formatClusters(clusters, Date.now(), console.language));
+  console.problems(unusable.flatMap(({ problems }) => problems));
+  return exit.success;
+};
+
+/** Resolves the value of `-w`, which may be the name of a known cluster. @throws {UsageError} if several have that name */
+export async function resolveWorkspaceName(name: string, console: Console, places = searchPlaces()): Promise<string> {
+  const [dir, ...others] = await findWorkspacesByName(name, places);
+  if (dir === undefined) return name;
+  const all = [dir, ...others].map((one) => `\n  ${one}`).join('');
+  if (others.length > 0)
+    throw new UsageError({
+      en: `several clusters are named ${name}; give -w one of these workspaces:${all}`,
+      zh: `有多个集群名为 ${name}，请用 -w 指定以下工作区之一：${all}`,
+    });
+  console.note(messages[console.language].using(name, dir));
+  return dir;
+}

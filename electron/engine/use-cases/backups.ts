@@ -1,0 +1,67 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Backup, inferBackupVersion } from '../../../shared/cluster/backups/backup.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { unusablePathError } from '../util/durable-file.ts';
+import { openRegularFile } from '../util/owned-file.ts';
+import { type TarEntry, tarStream } from '../util/tar.ts';
+import { backupFiles, backupFolder, listBackups } from '../workspace/backups/backups.ts';
+import { listPastRuns } from '../workspace/journal/run-request.ts';
+import { takeLease } from '../workspace/lease.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+export { listBackupSummaries } from '../workspace/backups/backups.ts';
+
+function requireBackup(backups: readonly Backup[], name: string): void {
+  const known = backups.map((backup) => backup.name);
+  if (!known.includes(name)) throw new ProblemError(problem('restore.unknown-backup', { name, known }));
+}
+
+/** @throws {ProblemError} `restore.unknown-backup`, `backup.being-restored`, `backup.needed-by-later` */
+export async function requireDeletableBackup(workspace: Workspace, name: string): Promise<void> {
+  const backups = await listBackups(workspace);
+  requireBackup(backups, name);
+  const { value: latest } = await listPastRuns(workspace).next();
+  if (latest && latest.outcome !== 'success' && 'backup' in latest.request && latest.request.backup === name)
+    throw new ProblemError(problem('backup.being-restored', { name }));
+  const others = backups.filter((backup) => backup.name !== name);
+  const later = others.findLast((backup) => inferBackupVersion(backup, others) !== inferBackupVersion(backup, backups));
+  if (later) throw new ProblemError(problem('backup.needed-by-later', { name, later: later.name }));
+}
+
+/**
+ * Deletes a backup from the workspace. Its key stays in the vault, so that a downloaded copy can still be restored.
+ * @throws {ProblemError} `workspace.held` during a run, and those of `requireDeletableBackup`
+ */
+export async function deleteBackup(workspace: Workspace, name: string): Promise<void> {
+  const folder = backupFolder(workspace, name);
+  const lease = await takeLease(workspace.dir, 'backup delete');
+  try {
+    await requireDeletableBackup(workspace, name);
+    // the metadata first: without it, what an interruption leaves is no backup
+    for (const path of [join(folder, backupFiles.metadata), folder])
+      await rm(path, { recursive: true }).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
+  } finally {
+    await lease.release();
+  }
+}
+
+/** A backup's folder as a tar archive. The snapshot stays encrypted. @throws {ProblemError} `restore.unknown-backup`, `workspace.*` */
+export async function* readBackupArchive(workspace: Workspace, name: string, signal: AbortSignal): AsyncGenerator<Buffer, void> {
+  requireBackup(await listBackups(workspace), name);
+  const opened: NonNullable<Awaited<ReturnType<typeof openRegularFile>>>[] = [];
+  try {
+    const entries: TarEntry[] = [];
+    for (const file of Object.values(backupFiles)) {
+      const path = join(backupFolder(workspace, name), file);
+      const handle = await openRegularFile(path);
+      if (handle === undefined) throw new ProblemError(problem('workspace.unusable', { path, reason: 'ENOENT' }));
+      opened.push(handle);
+      const open = () => handle.createReadStream({ highWaterMark: 192 * 1024, signal });
+      entries.push({ name: `${name}/${file}`, size: (await handle.stat()).size, mode: 0o600, open });
+    }
+    yield* tarStream(entries);
+  } finally {
+    await Promise.allSettled(opened.map((handle) => handle.close()));
+  }
+}

@@ -1,0 +1,63 @@
+import { dictionary } from '../../locales/dictionary.ts';
+
+const en = {
+  logs: 'Logs',
+  etcdDetails: 'etcd details',
+  selection: {
+    select: (node: string) => `Select ${node}`,
+    count: (n: number) => `${n} selected`,
+    clear: 'Clear',
+    actions: 'Actions',
+    actionsOf: (node: string) => `Actions for ${node}`,
+  },
+  backups: {
+    reason: 'Reason',
+    download: {
+      open: 'Download…',
+      title: (time: string) => `Download the backup of ${time}`,
+      submit: 'Download',
+      encrypted: 'The copy stays encrypted. Its key is in this workspace’s vault, so keep a copy of the vault too.',
+      toRestore: 'To restore from it, unpack it into the folder `backups` of this workspace.',
+      tooLarge: 'This backup is too large for a download. Copy its folder instead:',
+    },
+    delete: {
+      open: 'Delete…',
+      title: (time: string) => `Delete the backup of ${time}?`,
+      submit: 'Delete',
+      isNewest: 'This is the newest backup in the workspace.',
+    },
+  },
+};
+
+/** The texts of the console's pages that are not in the first load. */
+export const pageMessages = dictionary({
+  en,
+  zh: {
+    logs: '日志',
+    etcdDetails: 'etcd 详情',
+    selection: {
+      select: (node) => `选择 ${node}`,
+      count: (n) => `已选 ${n} 个`,
+      clear: '取消选择',
+      actions: '操作',
+      actionsOf: (node) => `${node} 的操作`,
+    },
+    backups: {
+      reason: '备份原因',
+      download: {
+        open: '下载…',
+        title: (time) => `下载 ${time} 的备份`,
+        submit: '下载',
+        encrypted: '下载的副本仍是加密的。密钥在此工作区的凭据库中，请同时保存凭据库的副本。',
+        toRestore: '如需用它恢复，请将其解压到此工作区的 `backups` 文件夹。',
+        tooLarge: '该备份过大，无法下载。请直接复制其文件夹：',
+      },
+      delete: {
+        open: '删除…',
+        title: (time) => `删除 ${time} 的备份？`,
+        submit: '删除',
+        isNewest: '这是工作区中最新的备份。',
+      },
+    },
+  },
+});
