@@ -76,7 +76,7 @@ describe.skipIf(browser === undefined)(
       await checkScreen('health-nodes', '.node-row');
       await goToWelcome();
       await waitForChip('.clusters', '.bad', 'unhealthy');
-      await expect.poll(() => page.locator('.clusters').innerText()).toMatch(/checked \d/);
+      await expect.poll(() => page.locator('.clusters').innerText()).toMatch(/checked \d+ \w+ ago/);
       await checkScreen('welcome-health', '.clusters');
 
       await ui.api['repair.begin']({ dir, discardEdits: false }, signal);

@@ -6,10 +6,12 @@ import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { StageChips } from '../../components/stage-chips.tsx';
 import { QueryResult, EmptyState } from '../../components/states.tsx';
-import { formatDay, formatDayAndTime } from '../../locales/format.ts';
+import { useNow } from '../../components/use-now.ts';
+import { formatDayAndTime, formatTimeAgo } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
 import { bundleStep, routeToHash, type Route } from '../../router/route.ts';
+import { type Figure, fleetFigures } from './fleet-figures.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** Returns the route at which the operator continues with a cluster. */
@@ -97,8 +99,11 @@ function Unfinished({ cluster, isPrimary }: { readonly cluster: ClusterSummary; 
 function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly onChanged: () => void }) {
   const messages = useMessages(welcomeMessages);
   const language = useLanguage();
+  const now = useNow(list.some(({ health }) => health !== undefined));
   const [forget, problems] = useForget(onChanged);
-  const { visibleRows, filter, showMore } = useLongList(list, { limit: list.length });
+  const { visibleRows, filter, showMore } = useLongList(list, {
+    urgency: ({ health }) => ['at-risk', 'failing'].indexOf(health?.verdict ?? '') + 1,
+  });
   return (
     <>
       {filter && <div className="note">{filter}</div>}
@@ -129,10 +134,14 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
               <td>
                 <StageChips cluster={cluster} />
                 {cluster.health && (
-                  <div className="quiet checked-at">{messages.checked(formatDayAndTime(cluster.health.at, language))}</div>
+                  <div className="quiet checked-at" title={formatDayAndTime(cluster.health.at, language)}>
+                    {messages.checked(formatTimeAgo(now - cluster.health.at, language), cluster.health.isBeforeRun)}
+                  </div>
                 )}
               </td>
-              <HealthCells health={cluster.health} />
+              {fleetFigures(cluster, now, language).map((figure, index) => (
+                <FigureCell key={index} {...figure} />
+              ))}
               <ForgetCell name={cluster.name} forget={() => forget(cluster.dir)} />
             </tr>
           ))}
@@ -144,19 +153,9 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
   );
 }
 
-/** The table cells with the results of the last health check. */
-function HealthCells({ health }: Pick<ClusterSummary, 'health'>) {
-  const language = useLanguage();
-  const { version, nodes, backedUp: lastBackupAt, expires: nextExpiry } = health ?? {};
-  const cells = [
-    version,
-    nodes && `${nodes.ready} / ${nodes.all}`,
-    lastBackupAt && formatDay(lastBackupAt, language),
-    nextExpiry && formatDay(nextExpiry, language),
-  ];
-  return cells.map((text, index) => (
-    <td key={index} className="number">
-      {text ?? '–'}
-    </td>
-  ));
-}
+const FigureCell = ({ text, tone, note }: Figure) => (
+  <td className="number">
+    <span className={tone === undefined ? undefined : tone === 'quiet' ? tone : `chip ${tone}`}>{text}</span>
+    {note !== undefined && <div className="quiet checked-at">{note}</div>}
+  </td>
+);

@@ -36,9 +36,13 @@ export function Welcome() {
     ['handbook', messages.handbook, messages.handbookLead],
     ['troubleshooting', messages.troubleshooting, messages.troubleshootingLead],
   ];
+  // whoever has a deployed cluster comes back for it
+  const hasFleet = clusters.state === 'answered' && clusters.answer.some(({ stands: isDeployed }) => isDeployed);
+  const list = <RecentClusters clusters={clusters} refetch={refetch} />;
   return (
     <Screen title={messages.title} lead={messages.lead}>
       <UnfinishedClusters clusters={unfinished} />
+      {hasFleet && list}
       <div className="choices">
         <NewCluster
           title={messages.deploy}
@@ -66,7 +70,7 @@ export function Welcome() {
           </a>
         ))}
       </nav>
-      <RecentClusters clusters={clusters} refetch={refetch} />
+      {!hasFleet && list}
       {listing.state === 'answered' && <UnusableClusters list={listing.answer.unusable} onChanged={refetch} />}
       {info.state === 'answered' && (
         <small className="quiet">
