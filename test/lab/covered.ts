@@ -45,6 +45,11 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   ],
   manifests: shared('catalog/releases.json', 'components', 'cluster/health/pod-network.ts', 'templates/cluster-settings.ts'),
   windows: ['build/executable.ts', 'electron/web', ...shared('model/text/shell-quoting.ts'), ...engine('util', 'workspace')],
+  diagnostics: [
+    'renderer/features/diagnostics',
+    ...shared('cluster/diagnostics', 'causes/workloads.ts'),
+    ...engine('cluster/logs.ts', 'use-cases/diagnostics.ts'),
+  ],
   wizard: ['renderer', ...engine('api')],
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   applications: [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],

@@ -63,6 +63,7 @@ import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtc
 import { versions } from './versions.ts';
 import { readme, selinux } from './vm/vm.ts';
 import { windows } from './windows/windows.ts';
+import { diagnostics } from './wizard/diagnostics.ts';
 import { wizard } from './wizard/wizard.ts';
 
 const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => distinct.map((one) => [one]);
@@ -81,7 +82,7 @@ const listed: Areas<SharingScenario> = {
     ...each(scheduledBackup, allHostsLost, etcdFull, largeBackup, dataGuards, recover),
   ],
   failover: [drills, endpoints, ...each(drillDefects, drillKilled, nodeLocal)],
-  'health and repair': [healthFaults, ...each(healthPredictions, healthApply, healthReleased)],
+  'health and repair': [healthFaults, ...each(diagnostics, healthPredictions, healthApply, healthReleased)],
   security: [[firewall, firewallStacked], ...each(secrets, hostile, hardening)],
   'adding and removing nodes': [[members, membersStacked], ...each(addWorkers, removeWorker, reset, neighbours)],
   'changing a cluster': each(reconfigure, applyGuards, clusterStates),
