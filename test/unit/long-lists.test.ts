@@ -20,7 +20,6 @@ const shortLists: Readonly<Record<string, string>> = {
   'renderer/features/run/run.tsx': 'the probes of a run: the API, DNS and twenty Services at most',
   'renderer/features/run/running-now.tsx': 'the steps that run concurrently',
   'renderer/features/build-bundle/download-settings.tsx': 'the parts of one line',
-  'renderer/features/move/move-dialog.tsx': 'what is lost, kept and interrupted, and twenty addresses at most',
   'renderer/features/survey/newest-kubernetes.tsx': 'the reasons for one version',
   'renderer/components/trusted-keys.tsx': 'the trusted signers of bundles',
   'renderer/components/engine-lost.tsx': 'a few instructions',
