@@ -33,7 +33,7 @@ export const lifeScenarios: readonly Scenario[] = lifeVariants.map(({ name, etcd
   const common = { minutes: masters === 1 ? 90 : 150, isCached: hasKits(from) };
   return {
     name: `life-${name}`,
-    shows: `a year in the life of a cluster in use: ${operations} seeded operations, a move and both CA changes, with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
+    shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
     ...common,
     run: (stage) => runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? labStory(seed, masters)),
     parts: [
