@@ -13,9 +13,9 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { autoRenewal } from '../../templates/auto-renewal.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import { certificatePair } from '../planner/certificates.ts';
+import { trustAnchorPath } from '../planner/component-context.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { leafCertificateFiles } from '../planner/leaf-files.ts';
-import { podsCaPath } from '../planner/publish-ca.ts';
 import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
 import { nodeCertificates, type RestartSite, staticPods } from '../planner/restart.ts';
 import { controlPlanePods, kubeletResources, registryResources } from '../renew/resources.ts';
@@ -72,7 +72,7 @@ export function controlPlaneFiles({ site: { spec }, phase, leaves }: PhaseContex
   return [
     ...(trustsBoth(phase) ? [certificateFile(signerPath(layout), signingCertificate)] : []),
     ...certificatePair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
-    ...(spec.certificates.parent ? [certificateFile(podsCaPath(spec, layout), kubernetesAnchor)] : []),
+    ...(spec.certificates.parent ? [certificateFile(trustAnchorPath(spec), kubernetesAnchor)] : []),
     ...certificatePair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
     ...certificatePair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
     ...nodeCertificates(leaves, node, 'apiserver', 'front-proxy', 'kubeconfigs').flatMap(leafCertificateFiles),

@@ -3,6 +3,11 @@ import { resolveHardening } from '../../components/chosen.ts';
 import type { ComponentContext } from '../../components/component.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { archOf } from '../../bundle/resources.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+
+/** The self-signed CA certificate on a master. The controller manager publishes it to pods. */
+export const trustAnchorPath = ({ certificates }: ClusterSpec): string =>
+  certificates.parent ? layout.kubernetesAnchor : `${layout.kubernetesPki}/ca.crt`;
 
 /** Narrows a site (spec, host facts and bundle) to what components, such as the CNI or Keepalived, plan with. */
 export const componentContext = ({
@@ -30,6 +35,6 @@ export const componentContext = ({
   arch: archOf(first),
   endpoint: spec.endpoint,
   podSubnet: spec.network.podSubnet,
-  trustAnchor: spec.certificates.parent ? layout.kubernetesAnchor : `${layout.kubernetesPki}/ca.crt`,
+  trustAnchor: trustAnchorPath(spec),
   merge: spec.merge,
 });

@@ -1,18 +1,15 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { resolveNetwork } from '../../components/chosen.ts';
 import { certificate, document } from '../../model/content.ts';
-import { type HostLayout, kubectl } from '../../model/host-layout.ts';
+import { kubectl } from '../../model/host-layout.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
 import { publishCa } from '../../plan/steps/renewal.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { endpointUrl } from '../../spec/resolve.ts';
+import { trustAnchorPath } from './component-context.ts';
 import { healthCheck } from './restart.ts';
 import type { StepDraft } from './step.ts';
-
-/** The file on a master that the controller manager publishes to pods. */
-export const podsCaPath = ({ certificates }: ClusterSpec, { kubernetesPki }: HostLayout): string =>
-  `${kubernetesPki}/${certificates.parent ? 'ca-self-signed' : 'ca'}.crt`;
 
 const annotation = 'barque/ca-published';
 
@@ -71,7 +68,7 @@ data:
         timeoutSeconds: 60,
         undo: 'none-needed',
       },
-      healthCheck({ name: 'ca-published', path: podsCaPath(spec, layout), namespaces }, 180),
+      healthCheck({ name: 'ca-published', path: trustAnchorPath(spec), namespaces }, 180),
     ],
   };
 }

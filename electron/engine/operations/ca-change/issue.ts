@@ -1,4 +1,3 @@
-import { X509Certificate } from 'node:crypto';
 import { type CaPhase, trustsBoth } from '../../../../shared/cluster/certificates/ca-change.ts';
 import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { kubernetesAnchor } from '../../../../shared/model/pki-names.ts';
@@ -8,8 +7,8 @@ import { type Generations, signingGeneration, withSigner } from '../../cluster/m
 import { authorityNames, createAuthorities, validateAuthorityKeys } from '../../secrets/pki/authorities.ts';
 import { type Authority, extendAuthority, selfSigned } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
-import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { describeCertificate, issuerText, subjectText } from '../../secrets/pki/inspect.ts';
+import { type ClusterPki, requireSameParent } from '../../secrets/pki/cluster-pki.ts';
+import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 
 const caRoles = ['etcd', 'kubernetes', 'front-proxy'] as const;
@@ -60,16 +59,11 @@ export function extendGeneration(
 ): ClusterPki {
   const { certificates, secrets } = signingGeneration(pki);
   validateAuthorityKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
+  requireSameParent((role) => certificates[authorityNames[role].certificate] ?? '', parent?.certificate);
   const validity = validFor(spec.certificates.validity.authorities * DAY, now);
   const extended = caRoles.map((role) => {
     const names = authorityNames[role];
     const authority = { certificate: certificates[names.certificate] ?? '', key: secrets[names.key] ?? '' };
-    const current = new X509Certificate(authority.certificate);
-    const issuer = parent ? new X509Certificate(parent.certificate) : current;
-    if (!current.checkIssued(issuer) || !current.verify(issuer.publicKey)) {
-      const params = { authority: names.certificate, issuer: issuerText(current), wanted: parent ? subjectText(issuer) : '' };
-      throw new ProblemError(problem('pki.parent-changed', params));
-    }
     const certificate = extendAuthority(authority, validity, parent);
     const [before, after] = [describeCertificate(authority.certificate).notAfter, describeCertificate(certificate).notAfter];
     if (after < before || (parent && after <= before && !isResumed)) {

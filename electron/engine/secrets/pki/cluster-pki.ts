@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { X509Certificate } from 'node:crypto';
-import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
+import type { Leaf, Signer } from '../../../../shared/cluster/certificates/leaves.ts';
 import type { WantedLeaf } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import {
@@ -79,7 +79,7 @@ export async function ensurePki(
 
   const { policy = defaultPolicy, parent } = desired;
   const saved = loadAuthorities(stored, clock);
-  if (saved) requireSameParent(saved, parent?.certificate);
+  if (saved) requireSameParent((role) => saved[role].certificate, parent?.certificate);
   const authorities = saved ?? (await createAuthorities(clock, policy, await parent?.read()));
   for (const role of ['etcd', 'kubernetes', 'front-proxy', 'serviceAccount'] as const) {
     store(authorityNames[role], authorities[role]);
@@ -128,11 +128,14 @@ function withLifetime({ identity, ...leaf }: WantedLeaf, { validity }: Policy): 
   return { ...leaf, identity: { ...identity, lifetime, margin: isReissuedOnlyAfterExpiry ? 0 : renewBeforeMs } };
 }
 
-/** The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed. */
-function requireSameParent(authorities: Authorities, parentPem: string | undefined): void {
+/**
+ * The parent of existing CAs must stay the same, by name and key; its certificate may have been renewed.
+ * @throws {ProblemError} `pki.parent-changed`
+ */
+export function requireSameParent(certificateOf: (role: Signer) => string, parentPem: string | undefined): void {
   const parent = parentPem === undefined ? undefined : parseParentCaCertificate(parentPem);
   for (const role of ['etcd', 'kubernetes', 'front-proxy'] as const) {
-    const clusterCa = new X509Certificate(authorities[role].certificate);
+    const clusterCa = new X509Certificate(certificateOf(role));
     const issuer = parent ?? clusterCa;
     if (clusterCa.checkIssued(issuer) && clusterCa.verify(issuer.publicKey)) continue;
     const found = { authority: authorityNames[role].certificate, issuer: issuerText(clusterCa) };
