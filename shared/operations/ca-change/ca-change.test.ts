@@ -5,6 +5,7 @@ import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
 import type { ObservedCluster } from '../operation.ts';
 import { buildPlan } from '../planner/plan.ts';
+import { planWith } from '../queries.fixture.ts';
 import { type CaState, caChangePlanner } from './ca-change.ts';
 
 const requestedAt = '20270101-000000';
@@ -75,6 +76,26 @@ describe('the preflight of a CA change', () => {
   it('names long-lived tokens before the drop', () => {
     expect(plan('drop', cluster, {}, { secrets: 'ci/deployer\n' }).warnings).toMatchObject([
       { code: 'ca.token-secrets', params: { names: ['ci/deployer'] } },
+    ]);
+  });
+
+  it.each([
+    ['switch', 'pods'],
+    ['drop', 'secrets'],
+  ] as const)('says before the %s that the %s are unknown if the query fails, or cannot be made', (phase, objects) => {
+    const request = { operation: 'rotate-ca', phase, requestedAt } as const;
+    const unknown = [{ code: 'ca.not-listed', params: { objects } }];
+    const warnings = (caState: CaState, status: number) =>
+      planWith(caChangePlanner({ trustedAt: 0, ...caState }), cluster, request, () => ({ status, output: '' })).warnings;
+    expect(warnings({}, 0)).toEqual([]);
+    expect(warnings({}, 1)).toMatchObject(unknown);
+    expect(warnings({ isExpired: true }, 0)).toMatchObject(unknown);
+  });
+
+  it('says that nodes which joined without Barque are unknown while no API server answers', () => {
+    const hosts = cluster.observed.hosts.map((host) => ({ ...host, api: undefined }));
+    expect(plan('extend', { ...cluster, observed: { ...cluster.observed, hosts } }, { isExpired: true }).warnings).toMatchObject([
+      { code: 'ca.not-listed', params: { objects: 'nodes' } },
     ]);
   });
 

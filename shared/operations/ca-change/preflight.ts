@@ -5,9 +5,10 @@ import { kubectl } from '../../model/host-layout.ts';
 import type { LocalizedText } from '../../model/language.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
+import { listKubeNodes } from '../planner/drain.ts';
 import { apiOutageWarnings } from '../planner/rolling-update.ts';
 import { systemWorkloads } from '../planner/verify.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 import { unmanagedNodes } from '../upgrade/preflight.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
 
@@ -54,6 +55,21 @@ function listPodsStartedBefore({ spec, first }: ObservedCluster, output: string,
   });
 }
 
+const listed = (code: 'ca.pods-not-restarted' | 'ca.token-secrets', names: readonly string[]): Problem[] =>
+  names.length === 0 ? [] : [problem(code, { names: names.slice(0, maxNames), count: names.length })];
+
+/** @param trustedAt undefined if no pod is known to have got the new CA */
+const checkPods = (cluster: ObservedCluster, { status, output }: HostQueryResult, trustedAt = Infinity): Problem[] =>
+  status === 0
+    ? listed('ca.pods-not-restarted', listPodsStartedBefore(cluster, output, trustedAt))
+    : [problem('ca.not-listed', { objects: 'pods' })];
+
+function checkTokenSecrets({ status, output }: HostQueryResult): Problem[] {
+  if (status !== 0) return [problem('ca.not-listed', { objects: 'secrets' })];
+  const names = [...output.matchAll(objectLine)].map(([, name = '']) => name);
+  return listed('ca.token-secrets', names);
+}
+
 interface Conditions {
   readonly isAllAtOnce: boolean;
   readonly isResumed?: boolean;
@@ -80,10 +96,6 @@ export function checkCaChange(
   const unmanaged = unmanagedNodes(cluster).map(({ name }) => name);
   const unmanagedProblems = unmanaged.length === 0 ? [] : [problem('ca.unmanaged-nodes', { nodes: unmanaged, phase })];
   const allowsUnmanaged = !('phase' in request) || request.allowUnmanaged === true || isResumed || phase === 'undo';
-  const pods = trustedAt === undefined ? [] : listPodsStartedBefore(cluster, answerTo(podsQuery(cluster)).output, trustedAt);
-  const secrets = [...answerTo(tokenSecretsQuery(cluster)).output.matchAll(objectLine)].map(([, name = '']) => name);
-  const listed = (code: 'ca.pods-not-restarted' | 'ca.token-secrets', names: readonly string[]): Problem[] =>
-    names.length === 0 ? [] : [problem(code, { names: names.slice(0, maxNames), count: names.length })];
   return {
     refused: [
       ...wiped.map((host) => problem('cluster.emptied', {}, { host })),
@@ -94,8 +106,9 @@ export function checkCaChange(
       ...(isAllAtOnce ? [] : apiOutageWarnings(cluster)),
       ...unreachable.filter(mayBeSkipped).map(({ name: host }) => problem('ca.node-skipped', {}, { host })),
       ...(allowsUnmanaged && phase !== 'undo' ? unmanagedProblems : []),
-      ...listed('ca.pods-not-restarted', pods),
-      ...listed('ca.token-secrets', secrets),
+      ...(phase === 'undo' || listKubeNodes(cluster).length > 0 ? [] : [problem('ca.not-listed', { objects: 'nodes' })]),
+      ...(phase === 'switch' ? checkPods(cluster, answerTo(podsQuery(cluster)), trustedAt) : []),
+      ...(phase === 'drop' ? checkTokenSecrets(answerTo(tokenSecretsQuery(cluster))) : []),
     ],
   };
 }

@@ -4,6 +4,22 @@ const command = (phase: string): string => (phase === 'extend' ? 'barque certs e
 const shown = ({ names, count }: { names: readonly string[]; count: number }, separator?: string): string =>
   `${list(names, separator)}${count > names.length ? ` … (${count})` : ''}`;
 
+/** What is unknown if a type of object cannot be listed, and what to do about it. */
+const unlisted = {
+  nodes: {
+    en: ['whether nodes have joined without Barque', 'Afterwards, reset such nodes and join them again'],
+    zh: ['是否有未通过 Barque 加入的节点', '完成之后，请重置此类节点并重新加入集群'],
+  },
+  pods: {
+    en: ['which pods know only the old CA', 'Restart every pod that uses the Kubernetes API and is older than the rotation'],
+    zh: ['哪些 Pod 只信任旧 CA', '请重启所有访问 Kubernetes API、且在轮换之前启动的 Pod'],
+  },
+  secrets: {
+    en: ['which Secrets hold long-lived tokens', 'Recreate the Secrets of type kubernetes.io/service-account-token'],
+    zh: ['哪些 Secret 含有长期令牌', '请重新创建类型为 kubernetes.io/service-account-token 的 Secret'],
+  },
+} as const;
+
 export const caChangeProblems = {
   'ca.change-unfinished': kind<{ phase: string; state: 'paused' | 'unfinished'; next: readonly string[] }>({
     retry: false,
@@ -188,6 +204,21 @@ export const caChangeProblems = {
       remedies: ['请删除各 Secret，以空数据重新创建，再将新令牌交给使用方'],
     }),
   }),
+  'ca.not-listed': kind<{ objects: keyof typeof unlisted }>({
+    retry: true,
+    en: (p) => ({
+      what: `It is unknown ${unlisted[p.objects].en[0]}`,
+      found: `no list of ${p.objects} from the API`,
+      expected: 'an answer from the API server',
+      remedies: [unlisted[p.objects].en[1]],
+    }),
+    zh: (p) => ({
+      what: `无法确定${unlisted[p.objects].zh[0]}`,
+      found: `未能从 API 获取 ${p.objects} 列表`,
+      expected: 'API 服务器正常应答',
+      remedies: [unlisted[p.objects].zh[1]],
+    }),
+  }),
   'ca.old-kubeconfigs': kind<{ users: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -224,5 +255,6 @@ export const caChangeSamples: SamplesOf<typeof caChangeProblems> = {
   'ca.node-skipped': [{}],
   'ca.pods-not-restarted': [{ names: ['shop/operator-7d4b9-x2k8p'], count: 1 }],
   'ca.token-secrets': [{ names: ['ci/deployer-token'], count: 1 }],
+  'ca.not-listed': [{ objects: 'pods' }, { objects: 'secrets' }, { objects: 'nodes' }],
   'ca.old-kubeconfigs': [{ users: ['alice'] }],
 };
