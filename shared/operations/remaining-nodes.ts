@@ -96,10 +96,8 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
     needs,
     resources: [
       ...stepsListingNodes(site, removesMasters)
-        .filter((draft) => draft.node === node)
-        .flatMap(({ membership }) => membership.resources)
-        // there is no bundle, and the running pods already have their images
-        .filter(({ kind }) => kind !== 'images'),
+        .filter((draft) => draft.node === node && draft.membership.needsBundle !== true)
+        .flatMap(({ membership }) => membership.resources),
       ...trustSteps.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),
       ...(removesMasters && spec.time.source === 'first-master' && firstMaster.facts.present.includes(chronyd)
         ? time.resources(spec.time, componentContext(site), node)
@@ -109,6 +107,10 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
   const all = [...steps, ...(removesMasters ? updateEndpointHosts(site, needs) : [])];
   return [...all, ...healthChecksAfter(site, all)];
 }
+
+/** The steps that a removal leaves to the next apply, because they replace a pod with one of the bundle. */
+export const listStepsNeedingBundle = (site: Site, removesMasters: boolean): StepDraft[] =>
+  stepsListingNodes(site, removesMasters).filter(({ membership }) => membership.needsBundle);
 
 /** The ids of the steps that unreachable nodes have missed. The next apply runs them. */
 export function listStepsMissedByUnreachableNodes(site: Site, removesMasters: boolean): StepId[] {

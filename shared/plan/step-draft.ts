@@ -37,6 +37,8 @@ export interface MembershipResources {
   readonly resources: readonly Resource[];
   /** Whether a joining node runs this step only after all existing nodes have been updated to include it. */
   readonly existingNodesFirst?: true;
+  /** Whether the resources name images of the bundle, so that only an apply can reconcile them. */
+  readonly needsBundle?: true;
 }
 
 /** The id of a step: its kind and its node. It is the same in every plan for the same cluster. */

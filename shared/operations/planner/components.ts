@@ -46,7 +46,7 @@ export function endpoint(site: Site): StepDraft[] {
       ...draft,
       membership: {
         dependsOn: 'masters',
-        resources: canReload ? peers(context, node) : restartResources,
+        ...(canReload ? { resources: peers(context, node) } : { resources: restartResources, needsBundle: true }),
         existingNodesFirst: true,
       },
     };

@@ -17,6 +17,22 @@ export const removeNodeProblems = {
       remedies: ['请使用配置中的节点名'],
     }),
   }),
+  'leave.endpoint-not-updated': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'Keepalived on this master keeps the removed master as a peer',
+      found: 'It is not running, or is too old to reload its configuration.',
+      expected: 'Replacing its pod needs the bundle.',
+      remedies: [{ cli: 'Run barque apply after the removal', ui: 'Apply the spec after the removal' }],
+    }),
+    zh: () => ({
+      what: '此 master 上的 Keepalived 仍会把被移除的 master 当作对端',
+      found: '它没有运行，或版本过旧，无法重新加载配置。',
+      expected: '替换其 Pod 需要离线包。',
+      remedies: [{ cli: '请在移除之后执行 barque apply', ui: '请在移除之后重新应用配置' }],
+    }),
+  }),
   'leave.last-worker': kind<Record<string, never>>({
     retry: false,
     isNotice: true,
@@ -243,6 +259,7 @@ export const removeNodeProblems = {
 
 export const removeNodeSamples: SamplesOf<typeof removeNodeProblems> = {
   'leave.unknown': [{ node: 'w9', nodes: ['m1', 'w1'] }],
+  'leave.endpoint-not-updated': [{}],
   'leave.last-worker': [{}],
   'leave.unreached': [{}],
   'leave.answers': [{}],

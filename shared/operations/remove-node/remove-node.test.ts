@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { buildEtcdMember } from '../../../test/fixtures/cluster.ts';
 import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
@@ -42,4 +43,30 @@ test.each([
 ])('a node is removed without a bundle, although %s has its manifest there', (_, settings) => {
   const { refused, steps } = plan({}, clusterSpec.parse({ ...buildTestSpec(), ...settings }));
   expect([refused, steps.length > 0]).toEqual([[], true]);
+});
+
+test('removing a master leaves a Keepalived that cannot reload to the next apply, since its pod needs an image of the bundle', () => {
+  const canReload = { present: ['/run/barque/keepalived/revision'] };
+  const etcd = { ...buildEtcdMember('m1', []), members: undefined };
+  const cluster = buildFoundCluster(
+    buildTestSpec(),
+    { m1: { etcd }, m2: { etcd }, m3: { etcd } },
+    { m1: canReload, m2: { present: [] }, m3: canReload },
+  );
+  const { refused, steps, warnings, recordOnSuccess } = planWith(
+    removeNodes,
+    cluster,
+    { operation: 'leave', nodes: ['m3'] },
+    () => empty,
+  );
+  const keepalivedFiles = (host: string) =>
+    steps
+      .flatMap(({ node, resources }) => (node.name === host ? resources : []))
+      .flatMap((resource) => (resource.kind === 'file' && resource.path.includes('keepalived') ? [resource.path] : []));
+  expect(refused).toEqual([]);
+  expect(JSON.stringify(steps.map(({ resources }) => resources))).not.toContain(':none');
+  expect(keepalivedFiles('m1')).toContain('/etc/barque/keepalived/keepalived.conf');
+  expect(keepalivedFiles('m2')).toEqual([]);
+  expect(warnings.filter(({ code }) => code === 'leave.endpoint-not-updated')).toMatchObject([{ host: 'm2' }]);
+  expect(recordOnSuccess(cluster.record)?.left).toEqual(['endpoint/m2']);
 });

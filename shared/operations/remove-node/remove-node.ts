@@ -12,7 +12,12 @@ import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { cleanHostSteps } from '../clean-host.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
-import { updateRemainingNodes, listStepsMissedByUnreachableNodes, remainingSite } from '../remaining-nodes.ts';
+import {
+  updateRemainingNodes,
+  listStepsMissedByUnreachableNodes,
+  listStepsNeedingBundle,
+  remainingSite,
+} from '../remaining-nodes.ts';
 import { deleteNodeCommand, deleteNodePodsCommand } from '../delete-node.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
@@ -49,6 +54,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
     };
     const drainFindings = checkDrain(firstMaster, nodes, getQueryResult, options);
     const unready = findUnreadyPods(cluster, getQueryResult, false);
+    const deferred = site ? listStepsNeedingBundle(site, masters.length > 0) : [];
     const blockers = [
       ...checkRemovable(cluster, request),
       ...(masters.length > 0 ? checkQuorumAfterRemoval(cluster, request) : []),
@@ -64,6 +70,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
         ...(areHostsLost(request) ? [] : [...notReadyNodeProblems(cluster, nodes), ...unready.warnings]),
         ...(removesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
         ...masters.flatMap((node) => loadBalancerWarnings(cluster, node)),
+        ...deferred.map(({ node }) => problem('leave.endpoint-not-updated', {}, { host: node.name })),
         ...(areHostsLost(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
       steps: site === undefined || blockers.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
@@ -71,9 +78,9 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       recordOnSuccess: (record) => {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(lostAddresses && { gone: [...lostAddresses] }) };
         const { left: pendingSteps = [] } = updated;
-        return site
-          ? { ...updated, left: [...new Set([...pendingSteps, ...listStepsMissedByUnreachableNodes(site, masters.length > 0)])] }
-          : updated;
+        if (!site) return updated;
+        const missed = listStepsMissedByUnreachableNodes(site, masters.length > 0);
+        return { ...updated, left: [...new Set([...pendingSteps, ...missed, ...stepIds(deferred)])] };
       },
     };
   },
