@@ -64,6 +64,8 @@ export interface Site extends SurveyedSite {
    * The namespaces with pods that violate the `baseline` Pod Security level, if an existing cluster switches to strict hardening.
    */
   readonly baselineViolations?: BaselineViolations | undefined;
+  /** The ids of the steps that earlier runs have skipped or deferred. */
+  readonly skippedSteps?: readonly string[] | undefined;
   /** The specs that were fully or partly applied before. */
   readonly previousSpecs: readonly ClusterSpec[];
   /** For a cluster that is being recreated, the specs of the workspace's backups: a restore needs their settings. */
@@ -157,6 +159,7 @@ export function assembleSite(
     scope,
     previousSpecs: listRecordedSpecs(record),
     gone: record?.gone,
+    skippedSteps: record?.left,
     unreachable,
   };
 }

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { Content, DeferredValue } from '../../model/content.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { LocalizedText } from '../../plan/step-kind.ts';
+import type { LocalizedText, StepKind } from '../../plan/step-kind.ts';
 import type { Choice, ComponentNode, ComponentContext, StepPlanner, Port } from '../component.ts';
 
 /** How a node's container runtime reaches a registry that it tries before the one in the image's name. */
@@ -36,6 +36,8 @@ export interface RegistryPart {
   readonly tls?: {
     readonly certificate: string;
     readonly key: string;
+    /** The step that installs it on a master. The operator may have skipped it. */
+    readonly installStep: StepKind;
     /** Makes the registry use a renewed certificate, and verifies that it does. */
     readonly afterRenewal: (node: ComponentNode) => readonly Resource[];
   };

@@ -184,9 +184,6 @@ export function planOwnFiles(
 
   /** All files of a node that is stopped. */
   const all = (node: SiteNode, leaves: readonly Leaf[]): Resource[] => {
-    const hasRegistry = resolveRegistry(spec.registry)
-      .steps(context)
-      .some(({ kind }) => !skippedSteps.includes(stepId(kind, node)));
     const own = leaves.filter(({ on, group }) => on?.host === node.name && group !== 'registry');
     const client = kubeletClientCertPath(layout);
     return [
@@ -200,7 +197,7 @@ export function planOwnFiles(
       ...settings(node),
       ...nodeLists(node),
       ...(node.master ? (endpoint.vipRelease?.undo ?? []) : []),
-      ...(hasRegistry ? registryResources(site, node, leaves) : []),
+      ...registryResources(site, node, leaves),
     ];
   };
   return { all, nodeLists, settings };

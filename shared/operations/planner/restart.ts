@@ -8,7 +8,7 @@ import { etcdClientPki, etcdService, etcdServerFiles } from './etcd.ts';
 import { apiServerServes, etcdServes } from './served-certificates.ts';
 
 /** The input for planning a restart. A restart installs nothing, so it needs no bundle. */
-export type RestartSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable'>;
+export type RestartSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'skippedSteps'>;
 
 export const nodeCertificates = (leaves: readonly Leaf[], node: SiteNode, ...groups: LeafGroup[]): Leaf[] =>
   leaves.filter((leaf) => leaf.on?.host === node.name && groups.includes(leaf.group));

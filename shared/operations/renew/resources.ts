@@ -3,6 +3,7 @@ import { kubeletClientCertPath, type Leaf } from '../../cluster/certificates/lea
 import { resolveRegistry } from '../../components/chosen.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import { stepId } from '../../plan/step-draft.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { kubeletHealthProbe } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
@@ -59,9 +60,12 @@ export function apiServerResources(site: RestartSite, node: SiteNode, leaves: re
   ];
 }
 
-export function registryResources({ spec }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
+/** A master whose registry was skipped gets only the files, so that an apply later starts it with a valid certificate. */
+export function registryResources({ spec, skippedSteps = [] }: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
   const files = nodeCertificates(leaves, node, 'registry').flatMap(leafCertificateFiles);
-  return files.length === 0 ? [] : [...files, ...(resolveRegistry(spec.registry).tls?.afterRenewal(node) ?? [])];
+  const { tls } = resolveRegistry(spec.registry);
+  if (files.length === 0 || !tls) return [];
+  return [...files, ...(skippedSteps.includes(stepId(tls.installStep, node)) ? [] : tls.afterRenewal(node))];
 }
 
 /** The kubelet renews its client certificate itself, but late, and never its serving certificate. Both are replaced here. */

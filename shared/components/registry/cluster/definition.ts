@@ -121,6 +121,7 @@ export const cluster = registry({
     },
     tls: {
       ...registryTlsPaths,
+      installStep,
       // nodes use another master's registry while this one restarts
       afterRenewal: (node) => [service(port, node), registryHealthCheck(port, node, '')],
     },
