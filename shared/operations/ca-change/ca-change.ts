@@ -170,7 +170,7 @@ function restartAgents(context: PhaseContext, node: SiteNode, requestedAt: strin
   ];
 }
 
-const restartAgentsAtOnce = (context: PhaseContext, requestedAt: string): StepDraft[] =>
+export const restartAgentsAtOnce = (context: PhaseContext, requestedAt: string): StepDraft[] =>
   context.site.nodes.map((node) => ({
     phase: 'network',
     kind: kinds.restartNodeAgents,

@@ -79,14 +79,21 @@ export function controlPlaneFiles({ site: { spec }, phase, leaves }: PhaseContex
   ];
 }
 
+/** The CA that a worker's kubelet trusts, and the one that containerd verifies the registry with. */
+export function nodeCaFiles({ spec }: RestartSite, { master, layout }: SiteNode): FileResource[] {
+  const { certificate: kubernetesCa } = pkiNames.kubernetesAuthority;
+  return [
+    ...(master ? [] : [certificateFile(caPath(layout), spec.certificates.parent ? kubernetesAnchor : kubernetesCa)]),
+    ...(resolveRegistry(spec.registry).tls ? [certificateFile(authorityFile, kubernetesCa)] : []),
+  ];
+}
+
 /** Gives the kubelet and containerd the CA and the kubelet its certificates, and restarts it. */
 export function kubeletUpdate({ site, leaves }: PhaseContext, node: SiteNode): Resource[] {
   const { spec } = site;
   const { layout } = node;
-  const { certificate: kubernetesCa } = pkiNames.kubernetesAuthority;
   return [
-    ...(node.master ? [] : [certificateFile(caPath(layout), spec.certificates.parent ? kubernetesAnchor : kubernetesCa)]),
-    ...(resolveRegistry(spec.registry).tls ? [certificateFile(authorityFile, kubernetesCa)] : []),
+    ...nodeCaFiles(site, node),
     // kubeadm's own kubelet.conf embeds the CA; this one refers to ca.crt
     { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
     ...kubeletResources(site, node, leaves).map((resource) =>

@@ -394,6 +394,22 @@ export const moveProblems = {
       remedies: ['用 kubectl 或创建它们的工具进行修改'],
     }),
   }),
+  'move.extends-cas': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'The move also extends the CAs',
+      found: 'A CA had expired, or its extension had not finished.',
+      expected: 'The CAs keep their keys. Your pods start with the old CA certificate, and kubeconfigs hold it too.',
+      remedies: ['After the move, restart your pods that use the Kubernetes API, and issue new kubeconfigs'],
+    }),
+    zh: () => ({
+      what: '更换 IP 时一并延长 CA 有效期',
+      found: '有 CA 已过期，或其延期尚未完成。',
+      expected: 'CA 保留原有密钥。业务 Pod 启动时读取的仍是原 CA 证书，kubeconfig 中也是如此。',
+      remedies: ['更换完成后，请重启访问 Kubernetes API 的业务 Pod，并重新签发 kubeconfig'],
+    }),
+  }),
   'move.unmanaged-nodes': kind<{ nodes: readonly string[] }>({
     retry: false,
     isNotice: true,
@@ -454,6 +470,7 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.old-objects': [
     { objects: ['PersistentVolume data: 10.77.0.40'], count: 1, path: 'prod.barque/exports/old-addresses.txt' },
   ],
+  'move.extends-cas': [{}],
   'move.unmanaged-nodes': [{ nodes: ['gpu-1'] }],
   'move.search-incomplete': [{}],
 };

@@ -8,11 +8,11 @@ import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { collectCertificateInventory } from '../../cluster/certificates/inventory.ts';
-import { loadCertificates, loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { loadCertificates } from '../../cluster/material/cluster-material.ts';
 import { writeUserKubeconfig } from '../../cluster/user-kubeconfig.ts';
-import { extendAuthority } from '../../secrets/pki/authority.ts';
 import { DAY } from '../../secrets/pki/certificate.ts';
 import { splitPem } from '../../secrets/pki/inspect.ts';
+import { setCaExpiry } from '../../simulator/ca-expiry.fixture.ts';
 import { runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
 import type { OperateOptions, Practice } from '../../simulator/practice.fixture.ts';
 import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
@@ -86,21 +86,6 @@ async function expectSettled(): Promise<void> {
   expect((await practice.deploy({ spec })).changes).toBe(0);
 }
 
-/** Gives the workspace and the hosts CAs that expire at this time. */
-async function setCaExpiry(notAfter: Date): Promise<void> {
-  const stored = (await loadClusterPki(practice.workspace)) ?? expect.unreachable();
-  const certificates = { ...stored.certificates };
-  for (const { certificate: name, key } of [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority]) {
-    const certificate = certificates[name] ?? '';
-    const changed = extendAuthority({ certificate, key: stored.secrets[key] ?? '' }, { notBefore: new Date(0), notAfter });
-    certificates[name] = changed;
-    for (const host of hosts)
-      for (const path of [`${pki}/ca.crt`, `${pki}/front-proxy-ca.crt`, `${pki}/etcd/ca.crt`, `${layout.etcdPki}/ca.crt`])
-        if (read(host, path) === certificate) practice.onHost(host).writeFile(path, changed);
-  }
-  await saveClusterPki(practice.workspace, { ...stored, certificates }, stored);
-}
-
 describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
   it('a rotation keeps all nodes trusting each other at every interruption, and leaves nothing of the old CAs', async () => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
@@ -127,7 +112,7 @@ describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
     const old = read('master-1', `${pki}/apiserver.crt`);
     for (const host of hosts) practice.onHost(host).cutPower();
     for (const host of hosts) practice.onHost(host).expireCertificates();
-    await setCaExpiry(new Date(Date.now() - DAY));
+    await setCaExpiry(practice, new Date(Date.now() - DAY));
     for (const host of hosts) await practice.onHost(host).start();
     expect(await collectProblemCodes(practice.renew({ spec }))).toEqual(['pki.authority-out-of-date']);
     expect((await extend(cancelAt('ca-kubelet'))).outcome).toBe('cancelled');
@@ -140,7 +125,7 @@ describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
 describe('an extension', () => {
   it('is what status advises before the CAs expire, and skips an unreachable worker with a warning', async () => {
     ({ practice, spec } = await savedCluster(3, 1));
-    await setCaExpiry(new Date(Date.now() + 5 * DAY));
+    await setCaExpiry(practice, new Date(Date.now() + 5 * DAY));
     const expiring = async () =>
       (await practice.readStatus(spec)).health?.findings.flatMap(({ problem }) =>
         problem.code === 'health.authority-expiring' ? [problem.host] : [],

@@ -9,7 +9,10 @@ import { type Authority, extendAuthority, selfSigned } from '../../secrets/pki/a
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
 import { type ClusterPki, requireSameParent } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { parseParentCaCertificate } from '../../secrets/pki/parent.ts';
+import { readParent } from '../../cluster/material/cluster-material.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
+import type { PrepareContext } from '../prepared-run.ts';
 
 const caRoles = ['etcd', 'kubernetes', 'front-proxy'] as const;
 
@@ -29,11 +32,7 @@ function withAnchor(generation: ClusterPki, parent: Authority | undefined): Clus
 }
 
 /** New CAs and service account keys. */
-export async function createGeneration(
-  { certificates }: ClusterSpec,
-  parent: Authority | undefined,
-  now: Date,
-): Promise<ClusterPki> {
+async function createGeneration({ certificates }: ClusterSpec, parent: Authority | undefined, now: Date): Promise<ClusterPki> {
   const authorities = await createAuthorities(now, certificates, parent);
   const pairs = ([...caRoles, 'serviceAccount'] as const).map((role) => [authorityNames[role], authorities[role]] as const);
   return withAnchor(
@@ -50,7 +49,7 @@ export async function createGeneration(
  * @param isResumed an interrupted attempt may have stored some of them, so the expiry need not be later
  * @throws {ProblemError} `pki.authority-unusable`, `pki.parent-changed`, `ca.not-extendable`
  */
-export function extendGeneration(
+function extendGeneration(
   pki: ClusterPki,
   spec: ClusterSpec,
   parent: Authority | undefined,
@@ -73,6 +72,26 @@ export function extendGeneration(
     return [names.certificate, certificate] as const;
   });
   return withAnchor({ certificates: { ...certificates, ...Object.fromEntries(extended) }, secrets }, parent);
+}
+
+/** The CAs before and after an extension or a rotation. @param spec the applied one */
+export async function createGenerations(
+  stored: ClusterPki,
+  spec: ClusterSpec,
+  { spec: wanted, connectOptions }: Pick<PrepareContext, 'spec' | 'connectOptions'>,
+  phase: CaPhase,
+  isResumed: boolean,
+  now: Date,
+): Promise<Generations> {
+  // the operator's spec may have a renewed certificate of the same company CA; the recorded one never changes
+  const [recorded, given] = [spec.certificates.parent, wanted.certificates.parent];
+  const publicKey = ({ certificate }: { readonly certificate: string }) => parseParentCaCertificate(certificate).publicKey;
+  const parentSpec = recorded && given && publicKey(recorded).equals(publicKey(given)) ? given : recorded;
+  const parent = parentSpec && (await readParent(parentSpec, connectOptions.secrets, now));
+  return {
+    old: signingGeneration(stored),
+    new: phase === 'extend' ? extendGeneration(stored, spec, parent, now, isResumed) : await createGeneration(spec, parent, now),
+  };
 }
 
 /** Whether the new CAs sign the nodes' certificates in a phase. */

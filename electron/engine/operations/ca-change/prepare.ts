@@ -10,12 +10,11 @@ import { type CaChangeRequest, phaseOf } from '../../../../shared/operations/ca-
 import { clusterOperationOf } from '../../../../shared/operations/requests.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { type Generations, loadGenerations, signingGeneration } from '../../cluster/material/ca-generations.ts';
-import { loadClusterPki, readParent, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { type Generations, loadGenerations } from '../../cluster/material/ca-generations.ts';
+import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { hasValidCertificates } from '../../cluster/material/reissue.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { splitPem } from '../../secrets/pki/inspect.ts';
-import { parseParentCaCertificate } from '../../secrets/pki/parent.ts';
 import {
   type CaChangeRecord,
   deleteCaChange,
@@ -29,9 +28,9 @@ import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { prepareClusterOperation } from '../cluster-operation.ts';
 import { writeHandoverFiles } from '../handover.ts';
-import type { Prepare, PrepareContext } from '../prepared-run.ts';
+import type { Prepare } from '../prepared-run.ts';
 import { refuseRenamedHosts, refuseWrongClock } from '../renew/renew.ts';
-import { createGeneration, extendGeneration, hasExpiredCa, issueForPhase, signsWithNew } from './issue.ts';
+import { createGenerations, hasExpiredCa, issueForPhase, signsWithNew } from './issue.ts';
 
 const { kubernetesAuthority, etcdAuthority } = pkiNames;
 
@@ -64,7 +63,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     refuseRenamedHosts({ site });
     refuseWrongClock(site.nodes.map(({ facts }) => facts));
     if (!(change?.phase === phase && change.isIssued && hasValidCertificates(stored, leaves, now))) {
-      const generations = begun ?? (await createGenerations(stored, site, context, phase, isResumed, now));
+      const generations = begun ?? (await createGenerations(stored, site.spec, context, phase, isResumed, now));
       issued = { generations, pki: await issueForPhase(stored, { spec: site.spec, phase, leaves }, generations, now, signal) };
     }
     const { certificates, secrets } = issued?.pki ?? stored;
@@ -122,25 +121,6 @@ function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, is
   const isRescue = isExpired && change?.rotation !== undefined && change.phase !== 'drop' && phase === 'switch';
   if (nextPhases(change).includes(phase) || isRescue) return;
   throw new ProblemError(change ? unfinishedCaChange(change) : problem('ca.no-rotation', {}));
-}
-
-async function createGenerations(
-  stored: ClusterPki,
-  { spec }: Site,
-  { spec: wanted, connectOptions }: PrepareContext,
-  phase: CaPhase,
-  isResumed: boolean,
-  now: Date,
-): Promise<Generations> {
-  // the operator's spec may have a renewed certificate of the same company CA; the recorded one never changes
-  const [recorded, given] = [spec.certificates.parent, wanted.certificates.parent];
-  const publicKey = ({ certificate }: { readonly certificate: string }) => parseParentCaCertificate(certificate).publicKey;
-  const parentSpec = recorded && given && publicKey(recorded).equals(publicKey(given)) ? given : recorded;
-  const parent = parentSpec && (await readParent(parentSpec, connectOptions.secrets, now));
-  return {
-    old: signingGeneration(stored),
-    new: phase === 'extend' ? extendGeneration(stored, spec, parent, now, isResumed) : await createGeneration(spec, parent, now),
-  };
 }
 
 /** Stores a phase's certificates. Its state comes first, because that keeps an apply from installing them on all masters at once. */

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -5,6 +6,7 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { caPaths, setCaExpiry } from '../../simulator/ca-expiry.fixture.ts';
 import { createSentinel, kubectl, readClusterView } from '../../simulator/cluster-view.fixture.ts';
 import { listInterruptedSteps, runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
 import { type OperateOptions, type Practice, startPractice } from '../../simulator/practice.fixture.ts';
@@ -141,6 +143,68 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd', (topol
         'restart-kubelet/worker-1',
       ]),
     );
+    await expectMoved(before);
+  });
+});
+
+describe('with expired CAs', () => {
+  const listCas = () =>
+    practice.hosts.all.flatMap(({ name }) =>
+      caPaths.flatMap((path) => practice.onHost(name).readFile(path) ?? []).map((pem) => new X509Certificate(pem)),
+    );
+  const listKeys = () => listCas().map(({ publicKey }) => publicKey.export({ type: 'spki', format: 'pem' }));
+  const countExpired = () => listCas().filter(({ validTo }) => Date.parse(validTo) < Date.now()).length;
+  const extended = { outcome: 'success', problems: [{ code: 'move.extends-cas' }] };
+
+  async function expireAndRelocate(): Promise<void> {
+    for (const { name } of practice.hosts.all) practice.onHost(name).expireCertificates();
+    await setCaExpiry(practice, new Date(Date.now() - 60_000));
+    await relocate();
+  }
+
+  it('extends them with the same keys and publishes them, though it is interrupted after every step', async () => {
+    await start({ topology: 'stacked' });
+    const [before, keys] = [await readClusterView(practice, 'master-2'), listKeys()];
+    await expireAndRelocate();
+    const interruptions = await runWithInterruptions(async (options) => {
+      const end = await move({ prefixes }, options);
+      return { ...end, problems: end.problems.filter(({ code }) => code !== 'move.extends-cas') };
+    });
+    expect(listInterruptedSteps(interruptions)).toEqual(expect.arrayContaining(['publish-ca/master-1', 'ca-node/worker-1']));
+    expect([countExpired(), listKeys()]).toEqual([0, keys]);
+    const ca = Buffer.from(practice.onHost('master-1').readFile(`${layout.kubernetesPki}/ca.crt`) ?? '').toString('base64');
+    expect(await readSystemObjects()).toContain(ca);
+    expect(await readFile(join(practice.workspace.exports, 'admin.conf'), 'utf8')).toContain(ca);
+    await expectMoved(before);
+  });
+
+  it('gives them to a skipped worker when that is moved later', async () => {
+    await start();
+    const before = await readClusterView(practice, 'master-2');
+    await expireAndRelocate();
+    practice.onHost('worker-2').cutPower();
+    expect(await move({ prefixes, skipUnreachable: true })).toMatchObject(extended);
+    expect(countExpired()).toBe(1);
+    await practice.onHost('worker-2').start();
+    expect(await move({})).toMatchObject(success);
+    expect(countExpired()).toBe(0);
+    await expectMoved(before);
+  });
+
+  it('finishes an extension that was interrupted at the old addresses', async () => {
+    await start();
+    const before = await readClusterView(practice, 'master-2');
+    await setCaExpiry(practice, new Date(Date.now() - 60_000));
+    const abort = new AbortController();
+    const observer: OperateOptions['observer'] = ({ type }) => {
+      if (type === 'step-started') abort.abort();
+    };
+    const request = { operation: 'extend-ca', requestedAt: '20270101-000000' } as const;
+    const cancelled = await practice.operate(request, { spec: await currentSpec(), signal: abort.signal, observer });
+    expect([cancelled.outcome, countExpired() > 0]).toEqual(['cancelled', true]);
+    await relocate();
+    expect(await move()).toMatchObject(extended);
+    expect(countExpired()).toBe(0);
     await expectMoved(before);
   });
 });

@@ -7,6 +7,7 @@ import { editedFiles } from '../../../../shared/health/drift.ts';
 import { listTrackedResources } from '../../../../shared/health/tracked.ts';
 import type { Observed } from '../../../../shared/model/observed.ts';
 import { moveOperation } from '../../../../shared/operations/move/definition.ts';
+import { withCaExtension, withCaFiles } from '../../../../shared/operations/move/extend-cas.ts';
 import { listMovedLeaves, move } from '../../../../shared/operations/move/move.ts';
 import { listEditedInPlace } from '../../../../shared/operations/move/node-files.ts';
 import { findOldAddresses, listOldSettings } from '../../../../shared/operations/move/old-addresses.ts';
@@ -26,6 +27,7 @@ import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
 import { checkCurrentHealth, healthCheckTimeoutSeconds } from '../../reports/export/current-health.ts';
 import { concurrently } from '../../util/concurrently.ts';
+import { deleteCaChange } from '../../workspace/ca-change.ts';
 import { readRecord } from '../../workspace/record.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
@@ -38,6 +40,7 @@ import type { Prepare } from '../prepared-run.ts';
 import { hasValidCertificates, reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
 import { copyNewestSnapshot } from './copy-snapshot.ts';
+import { prepareCaExtension } from './extend-cas.ts';
 import { expectMovedKeys, explainHostKey, moveHostKeys } from './host-keys.ts';
 import { findUnmanagedNodes, searchOldAddresses } from './search.ts';
 import { saveMovedSpec, updateExports } from './workspace.ts';
@@ -72,11 +75,13 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   stage('survey'); // probes the hosts
   const renewedAt = parseBackupTime(request.ordered);
   const leaves = listMovedLeaves({ spec, nodes: listNamedNodes(spec, record) }, record, request);
-  const isIssued = hasBegun && stored.renewedAt === renewedAt && hasValidCertificates(storedPki, leaves, new Date());
+  const caExtension = await prepareCaExtension(storedPki, spec, request, context);
+  const isIssued =
+    !caExtension?.extended && hasBegun && stored.renewedAt === renewedAt && hasValidCertificates(storedPki, leaves, new Date());
   // keys take seconds to generate, and so does waiting for an etcd that is down
   const [{ facts, observed }, pki] = await Promise.all([
     observeForPreflight(spec, fleet, signal),
-    isIssued ? storedPki : reissueLeafCertificates(storedPki, spec, leaves, new Date(), signal),
+    isIssued ? storedPki : reissueLeafCertificates(caExtension?.extended ?? storedPki, spec, leaves, new Date(), signal),
   ]);
 
   stage('check');
@@ -95,7 +100,10 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   // a cluster that runs at its old addresses also fails the checks of the new ones
   checkState(observed);
   throwAll(planned.refused);
-  const plan = buildPlan(site, planned.steps);
+  // a skipped worker may have missed an extension
+  const steps = request.strategy === 'catch-up' ? withCaFiles(site, planned.steps) : planned.steps;
+  const plan = buildPlan(site, caExtension ? withCaExtension(site, steps, leaves, request.ordered) : steps);
+  const caNotices = caExtension ? [problem('move.extends-cas', {})] : [];
   const deferred = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets } };
   const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: () => deferred });
 
@@ -105,7 +113,12 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   if (!request.discardEdits && !hasBegun) throwAll(edits);
   const old = findOldAddresses(site, request);
   const settings = old ? listOldSettings(spec, old) : [];
-  const warnings = [...planned.warnings, ...edits, ...(settings.length > 0 ? [problem('move.old-settings', { settings })] : [])];
+  const warnings = [
+    ...planned.warnings,
+    ...caNotices,
+    ...edits,
+    ...(settings.length > 0 ? [problem('move.old-settings', { settings })] : []),
+  ];
   const atFirstStep = { ...(planned.recordAtStart?.(record) ?? record), renewedAt };
 
   const deployment: Deployment = {
@@ -119,7 +132,8 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     begin: async () => {
       await moveHostKeys(workspace.knownHosts, request.hosts);
       await saveMovedSpec(workspace, spec, request.hosts, spec.endpoint);
-      await saveClusterPki(workspace, pki, storedPki);
+      const saveCertificates = () => saveClusterPki(workspace, pki, storedPki);
+      await (caExtension ? caExtension.begin(saveCertificates) : saveCertificates());
       return atFirstStep;
     },
     extension: {
@@ -136,6 +150,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
       const master = fleet.nodes.get(site.first.name);
       if (!master) return [];
       const notices = [
+        ...caNotices,
         ...(request.strategy === 'all-at-once' ? await findUnmanagedNodes(master, record, abort) : []),
         ...(old ? await searchOldAddresses(workspace, master, old, abort) : []),
       ];
@@ -154,6 +169,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     notes,
     summary: (language) => [...notes.map((note) => note[language]), changeSummary(listChangingSteps(deployment), language)],
     afterSuccess: async () => {
+      if (caExtension) await deleteCaChange(workspace);
       const status = (abort: AbortSignal) => queryClusterStatus(workspace, spec, fleet, abort);
       const timeoutSeconds = healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor);
       const health = await checkCurrentHealth(workspace, { status, mask: context.maskSecrets, timeoutSeconds }, signal);
