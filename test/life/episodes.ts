@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
+import { nodeAddressOf } from '../../electron/engine/cluster/record.ts';
+import { layout } from '../../shared/model/layout.ts';
 import type { Problem, ProblemCode } from '../../shared/problems/problem.ts';
 import type { BarqueResult } from '../lab/scenarios/barque.ts';
 import { cordonedBySite, customizeHosts } from './workloads.ts';
@@ -38,10 +40,12 @@ const resetExpectedWrites = (life: Life, backup: string): void =>
 /** The backups from before the upgrade. */
 const backupsBeforeUpgrade = new WeakMap<Life, readonly string[]>();
 
-/** Checks that Barque has named the worker that joined without it. Its advice is to join that worker again. */
-function expectSpareNamed({ site, operator }: Life, problems: readonly Problem[], code: ProblemCode): void {
-  assert.deepEqual(problems.find((one) => one.code === code)?.params['nodes'], [site.spare], JSON.stringify(problems));
+/** Returns the problem in which Barque names the worker that joined without it. */
+function expectSpareNamed({ site, operator }: Life, problems: readonly Problem[], code: ProblemCode): Problem {
+  const found = problems.find((one) => one.code === code) ?? assert.fail(`no ${code} in ${JSON.stringify(problems)}`);
+  assert.deepEqual(found.params['nodes'], [site.spare]);
   operator.note(`advice ${code}`);
+  return found;
 }
 
 const noticesOf = ({ events }: BarqueResult): Problem[] =>
@@ -62,6 +66,28 @@ async function restartListedPods(life: Life): Promise<void> {
   }
   assert.deepEqual(await listPods(), [], 'restarted pods are still listed');
 }
+
+/** A free address in the same network: the sites use none that ends above 100. */
+const otherAddress = (address: string): string => address.replace(/\d+$/, (host) => String((Number(host) + 100) % 200));
+
+/** Moves one node while the cluster runs. A worker has both addresses at first, so that it can be drained. */
+const moveNode =
+  (role: 'master' | 'worker'): RunEpisode =>
+  async (life, { pick, disruptions: [disruption] }) => {
+    const { operator, site } = life;
+    const node = choose(role === 'master' ? life.masters : site.workers, pick);
+    const from = nodeAddressOf((await operator.spec()).nodes.find(({ name }) => name === node) ?? assert.fail(node));
+    await site.readdress(node, otherAddress(from), role === 'worker');
+    operator.note('new address', `${node} ${otherAddress(from)}`);
+    const args = ['move', await operator.writeAddressList(`${node} ${otherAddress(from)}\n`)];
+    await operator.prepareDrain(args);
+    const done = async (ended: BarqueResult) => {
+      if (!noticesOf(ended).some(({ code }) => code === 'move.remove-old-address')) return;
+      operator.note('advice move.remove-old-address');
+      await site.removeAddress(node, from);
+    };
+    await life.operate({ args, disruption, spares: [node], done });
+  };
 
 export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
   backup: singleCommand(() => ['backup']),
@@ -187,6 +213,24 @@ export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
       await life.rejoinSpare();
     };
     await life.operate({ args: ['move', '--prefix', prefix], disruption, stopsWorkloads: true, done });
+  },
+
+  'move worker': moveNode('worker'),
+  'move master': moveNode('master'),
+
+  'move vip': async (life, { disruptions: [first, second] }) => {
+    const { operator, site } = life;
+    const vip = otherAddress((await operator.spec()).endpoint.address);
+    const switchClients = async (ended: BarqueResult) => {
+      life.hasTwoEndpoints = true;
+      await site.handOutKubeconfig();
+      const { url } = expectSpareNamed(life, noticesOf(ended), 'move.unmanaged-kubelets').params;
+      const kubeconfig = (await site.readFile(site.spare, layout.kubeletConf)) ?? assert.fail('no kubelet.conf');
+      await site.writeFile(site.spare, layout.kubeletConf, kubeconfig.replace(/server: \S+/, `server: ${z.string().parse(url)}`));
+      await site.systemctl(site.spare, 'restart', layout.kubeletUnit);
+    };
+    await life.operate({ args: ['move', '--vip', vip, '--keep-old-endpoint'], disruption: first, done: switchClients });
+    await life.operate({ args: ['move'], disruption: second, done: () => void (life.hasTwoEndpoints = false) });
   },
 
   'extend-ca': async (life, { disruptions: [disruption] }) => {

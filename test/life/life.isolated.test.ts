@@ -43,13 +43,13 @@ vi.mock('../../electron/engine/simulator/saved/autosave.ts', async (original) =>
 
 const mastersOf = (seed: number): number => (seed % 7 === 0 ? 1 : 3);
 
-/** BARQUE_LAB_CASES chooses the episodes, as in the lab. Otherwise two of three stories have a rare one. */
+/** BARQUE_LAB_CASES chooses the episodes, as in the lab. Otherwise two of three stories have a move of all nodes or a CA change. */
 function storyOf(seed: number): Episode[] {
   const chosen = process.env['BARQUE_LAB_CASES'];
   if (chosen !== undefined) return parseStory(chosen, seed);
   return generateStory(seed, {
     ...{ operations: 3, masters: mastersOf(seed), upgrades: seed % 10 === 5, goesBack: seed % 50 === 5 },
-    adds: rareKinds.filter((_, at) => seed % 3 !== 0 && at === Math.floor(seed / 3) % rareKinds.length),
+    adds: rareKinds.filter((_, at) => seed % 3 !== 0 && at === Math.floor(seed / 3) % 3),
     ...{ without: 'drill', disruptionEvery: 2 },
   });
 }

@@ -31,6 +31,8 @@ export class Life {
   /** The node that Barque has cordoned on request. */
   maintenance: { readonly node: string; readonly isDrained: boolean } | undefined;
   isShutDown = false;
+  /** Whether the old endpoint still runs beside the new one, which status reports as an unfinished move. */
+  hasTwoEndpoints = false;
   operations = 0;
   /** For each backup, the writes that were acknowledged before the operation that made it. */
   readonly backups = new Map<string, readonly string[]>();
@@ -148,7 +150,10 @@ export class Life {
     await this.waitUntilSettled();
     const isHealthy = async () => {
       const health = await site.health();
-      assert.deepEqual([health.verdict, listFaults(health).map(formatFinding)], ['healthy', []]);
+      const faults = listFaults(health);
+      if (this.hasTwoEndpoints)
+        assert.deepEqual([...new Set(faults.map(({ problem }) => problem.code))], ['health.move-unfinished']);
+      else assert.deepEqual([health.verdict, faults.map(formatFinding)], ['healthy', []]);
     };
     const isAccepted = async () => {
       const ended = await site.barque(['restore', this.newestBackup, '--dry-run']).ended;

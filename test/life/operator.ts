@@ -58,6 +58,13 @@ export class Operator {
     return ['-f', path];
   }
 
+  /** Writes the list of addresses for a move. @returns its path */
+  async writeAddressList(text: string): Promise<string> {
+    const path = `${this.site.workspace}.txt`;
+    await writeFile(path, text);
+    return path;
+  }
+
   /** Dry-runs a command that drains, and follows its advice about images. */
   async prepareDrain(args: Args): Promise<void> {
     const { site } = this;

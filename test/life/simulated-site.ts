@@ -133,6 +133,8 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
       }),
     systemctl: async (host, verb, unit) => {
       const { stopUnit, disableUnit, startUnit } = practice.onHost(host);
+      // its kubelet has no unit file, and reads its kubeconfig for each request
+      if (host === 'worker-3') return;
       if (verb === 'restart') await startUnit(unit);
       else (verb === 'stop' ? stopUnit : disableUnit)(unit);
     },
@@ -150,6 +152,8 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
       await hosts.readdress(new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
       return `${from}0.0/16=${to}0.0/16`;
     },
+    readdress: (host, address) => hosts.readdress(new Map([[host, address]]), { keepsOthersRunning: true }),
+    removeAddress: (host, address) => Promise.reject(new Error(`${host} cannot still have ${address}`)),
     powerOff: (host) => applyChange(practice.onHost(host).cutPower),
     powerOn: (host) => practice.onHost(host).start(),
     reinstall: (host) => practice.onHost(host).reinstall(),

@@ -40,6 +40,12 @@ export interface Site {
   readonly handOutKubeconfig: () => Promise<void>;
   /** Cuts the power of all hosts, and boots them in another network. @returns both networks, as `OLD/24=NEW/24` */
   readonly relocate: () => Promise<string>;
+  /**
+   * Gives one host another address in its network.
+   * @param keepsOld whether it has both until `removeAddress`; a simulated host reboots with only the new one
+   */
+  readonly readdress: (host: string, address: string, keepsOld: boolean) => Promise<void>;
+  readonly removeAddress: (host: string, address: string) => Promise<void>;
   readonly powerOff: (host: string) => Promise<void>;
   /** Resolves when the host accepts logins. */
   readonly powerOn: (host: string) => Promise<void>;

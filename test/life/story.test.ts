@@ -20,7 +20,7 @@ it.each(lifeVariants)(
   'the short operation sequence of life-$name has every possible operation once, an upgrade and a disruption',
   ({ seed, masters }) => {
     const story = eachKindOnce(labStory(seed, masters), masters);
-    const impossible = ['go back', ...(masters === 1 ? ['drill', 'remove and add', 'replace'] : [])];
+    const impossible = ['go back', ...(masters === 1 ? ['drill', 'remove and add', 'replace', 'move master'] : [])];
     expect(story.map(({ kind }) => kind).sort()).toEqual(episodeKinds.filter((kind) => !impossible.includes(kind)).sort());
     expect(story.some(({ disruptions }) => disruptions.some(Boolean))).toBe(true);
   },

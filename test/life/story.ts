@@ -25,11 +25,21 @@ const episodeTable = {
   move: { operations: 1, copies: 0, events: 120 },
   'extend-ca': { operations: 1, copies: 0, events: 120 },
   'rotate-ca': { operations: 3, copies: 0, events: 120 },
+  'move worker': { operations: 1, copies: 0, events: 30 },
+  'move master': { operations: 1, copies: 0, events: 60, needsQuorum: true },
+  'move vip': { operations: 2, copies: 0, events: 40 },
 } as const;
 export type EpisodeKind = keyof typeof episodeTable;
 export const episodeKinds = Object.keys(episodeTable).filter((name): name is EpisodeKind => name in episodeTable);
 /** These happen once in a cluster's life, if at all. They are not drawn: a story adds those that its options name. */
-export const rareKinds = ['move', 'extend-ca', 'rotate-ca'] as const satisfies readonly EpisodeKind[];
+export const rareKinds = [
+  'move',
+  'extend-ca',
+  'rotate-ca',
+  'move worker',
+  'move master',
+  'move vip',
+] as const satisfies readonly EpisodeKind[];
 
 /** A disruption of an operation. `at` counts the run's steps and changes; a power cut at 0 comes before the command. */
 export type Disruption =
@@ -72,8 +82,8 @@ function possibleDisruptions(kind: EpisodeKind): fc.Arbitrary<Disruption>[] {
   });
   const powerCut = fc.record({ kind: fc.constant('power cut' as const), at: fc.oneof(fc.constant(0), at(1), at(1)), pick });
   const fault = fc.record({ kind: fc.constant('fault' as const), pick });
-  // a repair has its own fault, and before a move the cluster is down
-  return kind === 'repair' || kind === 'move' ? [kill, powerCut] : [kill, kill, powerCut, fault];
+  // a repair has its own fault; before a move, the health check that must find one may not reach the hosts
+  return kind === 'repair' || kind.startsWith('move') ? [kill, powerCut] : [kill, kill, powerCut, fault];
 }
 
 function arbitraryDisruption(kind: EpisodeKind, every: number): fc.Arbitrary<Disruption | undefined> {
@@ -134,7 +144,8 @@ export function generateStory(
   const drawEpisode = (kind: EpisodeKind) => draw(arbitraryEpisode(kind, arbitraryDisruption(kind, disruptionEvery)));
   const story = kinds.flatMap(drawEpisode);
   // drawn last, so that they do not change the rest of the story
-  for (const kind of adds) story.splice(draw(fc.nat(story.length - Number(goesBack)))[0] ?? 0, 0, ...drawEpisode(kind));
+  for (const kind of adds.filter((one) => isPossible(one, masters)))
+    story.splice(draw(fc.nat(story.length - Number(goesBack)))[0] ?? 0, 0, ...drawEpisode(kind));
   return story;
 }
 

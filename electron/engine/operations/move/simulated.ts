@@ -72,7 +72,8 @@ function patch({ cluster }: Call, { etcd: { store } }: KubeView, args: KubectlAr
       (object, { path, value }) => withValue(object, path.split('/').slice(1), value),
       json.parse(JSON.parse(JSON.stringify(stored.object))),
     );
-  store.put(kubeObjectSchema.parse(patched), cluster.clock.now());
+  // with a new time, a patched CNI would count as restarted on all nodes at once, and every workload with it
+  store.put(kubeObjectSchema.parse(patched), stored.since);
   cluster.notify();
   return 0;
 }

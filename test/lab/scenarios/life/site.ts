@@ -10,7 +10,7 @@ import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { run } from '../../command.ts';
 import { buildPrograms } from '../../kit/kit.ts';
-import { inLab, list, move, networks, newNetwork, off, on, onNode, sshArgv } from '../../lab.ts';
+import { inLab, list, move, networks, newNetwork, off, on, onNode, readdress, removeAddress, sshArgv } from '../../lab.ts';
 import { writeImageArchive } from '../../offline-files.ts';
 import { findLabNode } from '../../state.ts';
 import { networkOf } from '../../topology.ts';
@@ -112,6 +112,12 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       const to = from === newNetwork ? networks[0] : newNetwork;
       await move(lab, { network: to, signal });
       return `${from}.0/24=${to}.0/24`;
+    },
+    readdress: async (host, address, keepsOld) => {
+      await readdress(lab, host, address, { keepsOld });
+    },
+    removeAddress: async (host, address) => {
+      await removeAddress(lab, host, address);
     },
     powerOff: (host) => off(lab, host),
     powerOn: (host) => on(lab, host, { signal }),
