@@ -308,6 +308,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
 
   test('the help of a page opens its section of the handbook beside the page, and searches symptoms and errors', async () => {
     await open({ page: 'cluster', dir, step: 'backups' });
+    await page.getByRole('heading', { level: 1, name: 'Backups' }).waitFor();
     await page.locator('.header .help[href*=back-up]').click();
     await page.locator('.chapter :focus', { hasText: 'Back up and restore etcd' }).waitFor();
     const help = page.getByRole('complementary', { name: 'Handbook' });
