@@ -1,5 +1,8 @@
 /** The names of versioned file schemas, and the newest version of each that this release can read. */
 const supportedVersions: Readonly<Record<string, number>> = {
+  'barque-adopted': 1, // the hosts of an adopted cluster
+  'barque-adopted-backup': 1,
+  'barque-assessment': 1,
   'barque-application': 1, // the app's settings and recent list
   'barque-backup': 3,
   'barque-baseline': 1,
@@ -26,7 +29,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-seen-hosts': 1, // the results of a host survey
   'barque-signature': 1,
   'barque-vault': 1,
-  'barque-workspace': 1,
+  'barque-workspace': 2,
 };
 
 /** If a file's schema is newer than this release supports, returns the newest supported one (`barque-run/v2`). */

@@ -1,4 +1,5 @@
 import { accessProblems } from './access.ts';
+import { adoptProblems, adoptSamples } from '../adopt/problems.ts';
 import { backupProblems, backupSamples } from '../operations/backup/problems.ts';
 import { bundleProblems } from '../bundle/problems/bundle.ts';
 import { caChangeProblems, caChangeSamples } from '../operations/ca-change/problems.ts';
@@ -52,6 +53,7 @@ export const catalog = {
   ...hostHealthProblems,
   ...driftProblems,
   ...accessProblems,
+  ...adoptProblems,
   ...backupProblems,
   ...restoreProblems,
   ...bundleProblems,
@@ -97,6 +99,7 @@ export const catalog = {
 
 /** The sample parameters that features declare next to their problems. */
 export const featureSamples = {
+  ...adoptSamples,
   ...backupSamples,
   ...caChangeSamples,
   ...diagnosticsSamples,

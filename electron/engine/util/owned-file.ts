@@ -16,6 +16,7 @@ const directories = ['pki', 'runs', 'exports', 'backups', 'practice'];
 /** The files of a workspace that decide what is done, on which hosts and as which user. The vault has its own, stricter rule. */
 const files = [
   'cluster.json',
+  'adopted.json',
   'cluster.yaml',
   'draft.json',
   'applied.json',

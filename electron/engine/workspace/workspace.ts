@@ -12,7 +12,8 @@ import { readOwnedFile, readOwnedJson, checkWorkspacePermissions } from '../util
 import { newRunId, runIdPattern, timeOfRun } from './run-id.ts';
 
 const clusterIdentity = z.strictObject({
-  schema: z.literal('barque-workspace/v1'),
+  /** v2 is the workspace of an adopted cluster, which releases that know only v1 must not open. */
+  schema: z.enum(['barque-workspace/v1', 'barque-workspace/v2']),
   /** 128 random bits in hexadecimal, which mark the cluster's hosts. */
   uid: z.string().regex(/^[0-9a-f]{32}$/),
   name: z.string(),
@@ -57,6 +58,8 @@ export interface InitialContent {
   readonly spec?: string;
   readonly draft?: Draft;
   readonly practice?: boolean;
+  /** Whether it is for a cluster that another tool installed. */
+  readonly adopted?: boolean;
 }
 
 /**
@@ -81,7 +84,7 @@ export async function createWorkspace(
     await checkWorkspacePermissions(path);
     for (const name of ['pki', 'runs', 'exports']) await makeDirectory(join(path, name));
     const cluster: ClusterIdentity = {
-      schema: 'barque-workspace/v1',
+      schema: initial.adopted ? 'barque-workspace/v2' : 'barque-workspace/v1',
       uid: randomBytes(16).toString('hex'),
       name,
       created: new Date().toISOString(),
@@ -97,12 +100,29 @@ export async function createWorkspace(
   }
 }
 
+/** Whether a workspace is that of a cluster that another tool installed. */
+export const isAdopted = ({ cluster }: Workspace): boolean => cluster.schema === 'barque-workspace/v2';
+
+/** @throws {ProblemError} `adopt.unsupported` for the workspace of an adopted cluster */
+export function refuseAdopted(workspace: Workspace): Workspace {
+  if (isAdopted(workspace)) throw new ProblemError(problem('adopt.unsupported', { path: workspace.dir }));
+  return workspace;
+}
+
 /**
- * Opens a workspace, which must belong to the current user.
+ * Opens the workspace of a cluster that Barque deploys. Every operation starts here, so none can reach an adopted cluster's hosts
+ * unless it was written for them.
+ * @throws {ProblemError} `adopt.unsupported`, and as `openAnyWorkspace`
+ */
+export const openWorkspace = async (dir: string, vault?: FileVaultOptions): Promise<Workspace> =>
+  refuseAdopted(await openAnyWorkspace(dir, vault));
+
+/**
+ * Opens a workspace, which must belong to the current user. It may be that of an adopted cluster.
  * @throws {ProblemError} `workspace.missing`, `workspace.broken`, `workspace.unusable`; `workspace.owner`, `workspace.writable`,
  * `workspace.link`
  */
-export async function openWorkspace(dir: string, vault?: FileVaultOptions): Promise<Workspace> {
+export async function openAnyWorkspace(dir: string, vault?: FileVaultOptions): Promise<Workspace> {
   const path = resolve(dir);
   await checkWorkspacePermissions(path);
   const cluster = await readOwnedJson(join(path, 'cluster.json'), clusterIdentity);

@@ -1,0 +1,308 @@
+import { formatSize } from '../model/text/size.ts';
+import { kind, list, type SamplesOf } from '../problems/define.ts';
+
+/** Why a host is not a master of a cluster that can be adopted. */
+const refusals = {
+  en: {
+    nothing: 'no kubelet',
+    worker: 'a kubelet, but no API server',
+    other: 'no API server as a static pod, or no /etc/kubernetes/admin.conf',
+    old: 'an older version of Kubernetes',
+  },
+  zh: {
+    nothing: '没有 kubelet',
+    worker: '有 kubelet，但没有 API server',
+    other: '没有以静态 Pod 运行的 API server，或没有 /etc/kubernetes/admin.conf',
+    old: '更早的 Kubernetes 版本',
+  },
+};
+export type Refusal = keyof typeof refusals.en;
+const withDetail = (text: string, detail: string): string => (detail === '' ? text : `${text} (${detail})`);
+
+/** The problems of adopted clusters. */
+export const adoptProblems = {
+  'adopt.not-kubeadm': kind<{ reason: Refusal; detail: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This host is not a master of a supported kubeadm cluster',
+      found: withDetail(refusals.en[p.reason], p.detail),
+      expected: 'a master of Kubernetes 1.20 or later, set up by kubeadm, KubeKey, Kubespray or sealos',
+      remedies: [
+        p.reason === 'old' || p.reason === 'other'
+          ? 'Deploy a new cluster and move the workloads to it'
+          : 'Enter the address of a master',
+      ],
+    }),
+    zh: (p) => ({
+      what: '该主机不是受支持的 kubeadm 集群的 master',
+      found: withDetail(refusals.zh[p.reason], p.detail),
+      expected: '由 kubeadm、KubeKey、Kubespray 或 sealos 安装的 Kubernetes 1.20 及以上版本的 master',
+      remedies: [p.reason === 'old' || p.reason === 'other' ? '部署新集群，并迁移工作负载' : '请输入一台 master 的地址'],
+    }),
+  }),
+  'adopt.own-cluster': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'Barque deployed this cluster',
+      found: 'the marker of a Barque cluster',
+      expected: 'a cluster that another tool installed',
+      remedies: [
+        'Open its workspace',
+        {
+          cli: 'If the workspace is lost: `barque workspace recover`',
+          ui: 'If the workspace is lost, start a deployment with this master: the Nodes page offers to recover it',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '该集群由 Barque 部署',
+      found: 'Barque 集群的标记',
+      expected: '由其他工具安装的集群',
+      remedies: [
+        '打开它的工作区',
+        {
+          cli: '如工作区已丢失：`barque workspace recover`',
+          ui: '如工作区已丢失，用这台 master 新建部署，节点页面会提示恢复工作区',
+        },
+      ],
+    }),
+  }),
+  'adopt.unsupported': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This is not available for an adopted cluster: Barque does not change or remove what it did not install',
+      found: `${p.path} is the workspace of an adopted cluster`,
+      expected: 'a cluster that Barque deployed',
+      remedies: [
+        {
+          cli: 'With `-w`, these work: `status`, `scan`, `certs list`, `certs renew`, `backup`, `restore`, `adopt`',
+          ui: 'Open it from the list of adopted clusters on the start page',
+        },
+        'For everything else, use the tool that installed the cluster',
+      ],
+    }),
+    zh: (p) => ({
+      what: '纳管的集群不支持此操作：Barque 不会更改或删除并非由它安装的内容',
+      found: `${p.path} 是纳管集群的工作区`,
+      expected: '由 Barque 部署的集群',
+      remedies: [
+        {
+          cli: '使用 `-w` 时可用的命令：`status`、`scan`、`certs list`、`certs renew`、`backup`、`restore`、`adopt`',
+          ui: '请从首页的纳管集群列表中打开',
+        },
+        '其他操作请使用安装该集群的工具',
+      ],
+    }),
+  }),
+  'adopt.not-adopted': kind<{ path: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'This workspace has no adopted cluster',
+      found: `${p.path} belongs to a cluster that Barque deploys, or was released`,
+      expected: 'the workspace of an adopted cluster',
+      remedies: [
+        { cli: 'Adopt the cluster: `barque adopt HOST -w DIR`', ui: 'Choose “Open an existing cluster” on the start page' },
+      ],
+    }),
+    zh: (p) => ({
+      what: '该工作区没有纳管的集群',
+      found: `${p.path} 属于由 Barque 部署的集群，或已解除纳管`,
+      expected: '纳管集群的工作区',
+      remedies: [{ cli: '纳管集群：`barque adopt 主机 -w 目录`', ui: '在首页选择“打开已有集群”' }],
+    }),
+  }),
+  'adopt.other-cluster': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'This host belongs to another cluster',
+      found: 'another Kubernetes CA than the adopted cluster has',
+      expected: 'the same CA',
+      remedies: ['Check the address. If the cluster was reinstalled or its CA replaced, adopt it into a new workspace'],
+    }),
+    zh: () => ({
+      what: '该主机属于另一个集群',
+      found: '其 Kubernetes CA 与纳管的集群不同',
+      expected: '相同的 CA',
+      remedies: ['请检查地址。如集群已重装或更换了 CA，请用新的工作区重新纳管'],
+    }),
+  }),
+  'adopt.no-authority': kind<{ paths: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'These certificates cannot be renewed',
+      found: `their CA has expired, or its private key is missing: ${list(p.paths)}`,
+      expected: 'a valid CA with its key beside it, such as ca.key or ca-key.pem',
+      remedies: [
+        'Copy the key beside the CA certificate on the masters; KubeKey 4 keeps etcd’s on the machine that deployed',
+        'Or have the CA’s owner issue them',
+      ],
+    }),
+    zh: (p) => ({
+      what: '这些证书无法续期',
+      found: `其 CA 已过期，或缺少 CA 私钥：${list(p.paths, '、')}`,
+      expected: '有效的 CA，且私钥（如 ca.key 或 ca-key.pem）位于同一目录',
+      remedies: [
+        '将私钥复制到各 master 上 CA 证书所在的目录；KubeKey 4 将 etcd 的私钥保存在执行部署的机器上',
+        '或请 CA 的持有者签发',
+      ],
+    }),
+  }),
+  'adopt.clock': kind<{ minutes: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The clocks of this host and of this computer differ',
+      found: `${p.minutes} minutes`,
+      expected: '5 minutes at most, or new certificates may not be valid on the host',
+      remedies: ['Correct the clock that is wrong. If it was set back because certificates had expired, correct it now'],
+    }),
+    zh: (p) => ({
+      what: '该主机与本机的时钟不一致',
+      found: `相差 ${p.minutes} 分钟`,
+      expected: '不超过 5 分钟，否则新证书在主机上可能无效',
+      remedies: ['请校正有误的时钟。如曾因证书过期而回拨时钟，请现在校正'],
+    }),
+  }),
+  'adopt.quorum': kind<{ available: number; members: number }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Restarting an etcd member would cost the quorum',
+      found: `${p.available} of ${p.members} members are available`,
+      expected: 'a majority without the member that restarts',
+      remedies: ['Bring the other members back first'],
+    }),
+    zh: (p) => ({
+      what: '重启 etcd 成员会导致失去 quorum',
+      found: `${p.members} 个成员中有 ${p.available} 个可用`,
+      expected: '除正在重启的成员外，仍有多数成员可用',
+      remedies: ['请先恢复其他成员'],
+    }),
+  }),
+  'adopt.no-etcd': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'No etcd member can provide a snapshot',
+      found: 'no member with a leader on the reachable hosts',
+      expected: 'a working member that runs as a static pod or a systemd unit',
+      remedies: ['See the assessment. If certificates have expired, renew them first'],
+    }),
+    zh: () => ({
+      what: '没有可提供快照的 etcd 成员',
+      found: '可连接的主机上没有具有 leader 的成员',
+      expected: '以静态 Pod 或 systemd 单元运行、且工作正常的成员',
+      remedies: ['请查看评估报告。如证书已过期，请先续期'],
+    }),
+  }),
+  'adopt.no-space': kind<{ path: string; free: number; needed: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `The disk of ${p.path} has too little space`,
+      found: `${formatSize(p.free)} free`,
+      expected: formatSize(p.needed),
+      remedies: ['Free some space on this host'],
+    }),
+    zh: (p) => ({
+      what: `${p.path} 所在磁盘空间不足`,
+      found: `剩余 ${formatSize(p.free)}`,
+      expected: formatSize(p.needed),
+      remedies: ['请释放该主机的磁盘空间'],
+    }),
+  }),
+  'adopt.unknown-backup': kind<{ name: string; known: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: `This workspace has no usable backup ${p.name}`,
+      found: p.known.length === 0 ? 'no backups' : list(p.known),
+      expected: 'a backup of this cluster, with its key in the vault',
+      remedies: ['Choose one of the workspace’s backups'],
+    }),
+    zh: (p) => ({
+      what: `该工作区没有可用的备份 ${p.name}`,
+      found: p.known.length === 0 ? '没有备份' : list(p.known, '、'),
+      expected: '本集群的备份，且其密钥在凭据库中',
+      remedies: ['请选择工作区中的备份'],
+    }),
+  }),
+  'adopt.cannot-restore': kind<{ found: string; expected: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Barque cannot restore this backup on these hosts',
+      found: p.found,
+      expected: p.expected,
+      remedies: ['Choose a backup that was made with the current members and versions, or restore by etcd’s own documentation'],
+    }),
+    zh: (p) => ({
+      what: 'Barque 无法在这些主机上恢复该备份',
+      found: p.found,
+      expected: p.expected,
+      remedies: ['请选择成员和版本与当前一致的备份，或按 etcd 官方文档手动恢复'],
+    }),
+  }),
+  'adopt.not-confirmed': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The restore was not confirmed',
+      found: 'another name, or none',
+      expected: p.name,
+      remedies: [{ cli: `Type the cluster’s name, or pass \`--confirm ${p.name}\``, ui: 'Type the cluster’s name' }],
+    }),
+    zh: (p) => ({
+      what: '恢复未经确认',
+      found: '未输入名称，或名称不符',
+      expected: p.name,
+      remedies: [{ cli: `请输入集群名称，或指定 \`--confirm ${p.name}\``, ui: '请输入集群名称' }],
+    }),
+  }),
+  'adopt.command-failed': kind<{ command: string; status: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `${p.command} failed`,
+      found: `exit status ${p.status}`,
+      expected: 'exit status 0',
+      remedies: ['Remove the cause, and start the operation again'],
+    }),
+    zh: (p) => ({
+      what: `${p.command} 执行失败`,
+      found: `退出码 ${p.status}`,
+      expected: '退出码 0',
+      remedies: ['排除故障后，重新执行该操作'],
+    }),
+  }),
+  'adopt.not-ready': kind<{ component: string; seconds: number }>({
+    retry: true,
+    en: (p) => ({
+      what: `${p.component} has not become ready`,
+      found: `not ready after ${p.seconds} s`,
+      expected: 'ready',
+      remedies: ['Read its log and the kubelet’s on this host, remove the cause, and start the operation again'],
+    }),
+    zh: (p) => ({
+      what: `${p.component} 未就绪`,
+      found: `${p.seconds} 秒后仍未就绪`,
+      expected: '就绪',
+      remedies: ['请在该主机上查看它和 kubelet 的日志，排除故障后重新执行该操作'],
+    }),
+  }),
+};
+
+export const adoptSamples: SamplesOf<typeof adoptProblems> = {
+  'adopt.not-kubeadm': [
+    { reason: 'worker', detail: 'https://10.0.0.11:6443' },
+    { reason: 'other', detail: 'kubeasz' },
+    { reason: 'old', detail: '1.18.20' },
+    { reason: 'nothing', detail: '' },
+  ],
+  'adopt.own-cluster': [{}],
+  'adopt.unsupported': [{ path: '/srv/shop.barque' }],
+  'adopt.not-adopted': [{ path: '/srv/prod.barque' }],
+  'adopt.other-cluster': [{}],
+  'adopt.no-authority': [{ paths: ['/etc/ssl/etcd/ssl/server.crt'] }],
+  'adopt.clock': [{ minutes: 1440 }],
+  'adopt.quorum': [{ available: 2, members: 3 }],
+  'adopt.no-etcd': [{}],
+  'adopt.no-space': [{ path: '/var/lib/etcd/barque-restore', free: 100_000_000, needed: 900_000_000 }],
+  'adopt.unknown-backup': [{ name: '20260131-093005-250', known: ['20260130-020000-120'] }],
+  'adopt.cannot-restore': [{ found: 'Kubernetes 1.29.4', expected: 'Kubernetes 1.28.2' }],
+  'adopt.not-confirmed': [{ name: 'shop' }],
+  'adopt.command-failed': [{ command: 'etcdctl snapshot save', status: 1 }],
+  'adopt.not-ready': [{ component: 'kube-apiserver', seconds: 300 }],
+};
