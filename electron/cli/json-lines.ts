@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { assessment } from '../../shared/adopt/assessment.ts';
+import { carePreview, careStep } from '../../shared/adopt/care.ts';
 import { buildSummary } from '../../shared/bundle/build-summary.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
 import { failures, podSummary, unboundClaim } from '../../shared/cluster/diagnostics/failures.ts';
@@ -219,6 +221,9 @@ export const jsonLines = {
     sent: bytes,
     present: bytes.describe('in bytes, that the registry had already'),
   }),
+  assessment: assessment.extend({ type: z.literal('assessment') }),
+  'care-plan': carePreview.extend({ type: z.literal('care-plan') }),
+  'care-step': careStep.extend({ type: z.literal('care-step') }),
   written: z.strictObject({ type: z.literal('written'), files: z.array(path).describe('the bundle, or its parts') }),
 } as const;
 export type JsonLineType = keyof typeof jsonLines;

@@ -1,7 +1,13 @@
 import { maxTimeoutFactor, timeoutFactor } from '../../shared/model/timeout-factor.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import * as sessions from '../engine/use-cases/session.ts';
-import { type ClusterLocation, loadSpecAt, type Workspace, openWorkspaceAt } from '../engine/use-cases/workspaces.ts';
+import {
+  type ClusterLocation,
+  findAdoptedWorkspace,
+  loadSpecAt,
+  type Workspace,
+  openWorkspaceAt,
+} from '../engine/use-cases/workspaces.ts';
 import { type Arguments, missingArgumentError, invalidValueError } from './arguments.ts';
 import type { Console } from './console.ts';
 import { vaultAccess } from './vault.ts';
@@ -55,6 +61,10 @@ export function buildSessionOptions(
 /** The workspace that `-w` or `-f` names. `create` allows creating it. */
 export const loadWorkspaceFromArgs = async (args: Arguments, create = false): Promise<Workspace> =>
   openWorkspaceAt(parseLocation(args), create);
+
+/** Like `loadWorkspaceFromArgs`, for a command that needs only the vault or the host keys, which an adopted cluster has too. */
+export const loadAnyWorkspaceFromArgs = async (args: Arguments, create = false): Promise<Workspace> =>
+  (args.workspace === undefined ? undefined : await findAdoptedWorkspace(args.workspace)) ?? loadWorkspaceFromArgs(args, create);
 
 /** The spec that `-f` or `-w` names. */
 export const loadSpecFromArgs = async (args: Arguments): Promise<ClusterSpec> => loadSpecAt(parseLocation(args));

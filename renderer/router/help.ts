@@ -2,7 +2,9 @@ import { consolePages, type HelpTopic, isConsolePage } from './console-pages.ts'
 import { buildBundlePage, bundleStep, type Route, type StepName } from './route.ts';
 
 /** The section of the handbook for each page that is not in `consolePages`. */
-export const helpTopics: Readonly<Record<StepName | 'overview' | typeof buildBundlePage | 'practice' | 'open', HelpTopic>> = {
+export const helpTopics: Readonly<
+  Record<StepName | 'overview' | typeof buildBundlePage | 'practice' | 'open' | 'adopt', HelpTopic>
+> = {
   [bundleStep]: ['installing', 'choose-the-bundle'],
   nodes: ['installing', 'enter-the-nodes'],
   network: ['installing', 'configure-the-cluster'],
@@ -15,6 +17,7 @@ export const helpTopics: Readonly<Record<StepName | 'overview' | typeof buildBun
   [buildBundlePage]: ['packages', 'making-one'],
   practice: ['tasks', 'practise-without-servers'],
   open: ['security', 'after-a-lost-workspace'],
+  adopt: ['adopting', 'adopt-and-assess'],
 };
 
 /** Returns the route of the handbook section that explains a page. */

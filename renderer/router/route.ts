@@ -17,7 +17,7 @@ export const screenNames = [...stepNames, ...consolePageNames] as const;
 export type ScreenName = (typeof screenNames)[number];
 
 /** Pages that do not belong to a cluster. */
-export const pageNames = ['practice', 'survey', buildBundlePage, 'open', 'handbook', 'troubleshooting'] as const;
+export const pageNames = ['practice', 'survey', buildBundlePage, 'open', 'adopt', 'handbook', 'troubleshooting'] as const;
 export type PageName = (typeof pageNames)[number];
 
 /** What the UI shows. A cluster is identified by its workspace directory; without a step its overview is shown. */
@@ -28,6 +28,11 @@ export type Route =
       readonly chapter: string;
       /** The position of a section in the chapter, which is the same in all languages; or the anchor of its English title. */
       readonly section?: number | string | undefined;
+    }
+  | {
+      readonly page: 'adopt';
+      /** The workspace of an adopted cluster. */
+      readonly adopted: string;
     }
   | {
       readonly page: 'welcome';
@@ -55,6 +60,7 @@ export function parseRoute(hash: string): Route {
   const [first = '', dir = '', last, id = '', nodeSegment = ''] = hash.replace(/^#?\/?/, '').split('/');
   const page = pageNames.find((name) => name === first);
   if (page === 'handbook' && /^[a-z-]{1,64}$/.test(dir)) return { page, chapter: dir, section: parseSection(last ?? '') };
+  if (page === 'adopt' && decode(dir) !== '') return { page, adopted: decode(dir) };
   if (page !== undefined) return { page };
   if (first === 'with' && decode(dir) !== '') return { page: 'welcome', bundle: decode(dir) };
   const decoded = first === 'cluster' ? decode(dir) : '';
@@ -73,6 +79,7 @@ export function parseRoute(hash: string): Route {
 export function routeToHash(route: Route): string {
   if (route.page === 'welcome') return route.bundle === undefined ? '#/' : `#/with/${encodeURIComponent(route.bundle)}`;
   if ('chapter' in route) return `#/handbook/${route.chapter}${route.section === undefined ? '' : `/${route.section}`}`;
+  if ('adopted' in route) return `#/adopt/${encodeURIComponent(route.adopted)}`;
   if (route.page !== 'cluster') return `#/${route.page}`;
   const { dir, step, field, node, pod, run } = route;
   const target = (isNodePage(step) ? [node] : field === undefined ? [pod] : [field, node]).flatMap((part) => part ?? []);

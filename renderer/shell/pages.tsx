@@ -11,6 +11,7 @@ export const pages: Readonly<Record<'welcome' | PageName, ComponentType>> = {
   welcome: Welcome,
   practice: lazyScreen(async () => (await import('../features/welcome/practice.tsx')).Practice),
   open: lazyScreen(async () => (await import('../features/welcome/open.tsx')).OpenWorkspacePage),
+  adopt: lazyScreen(async () => (await import('../features/adopt/adopt.tsx')).AdoptPage),
   survey: lazyScreen(async () => (await import('../features/survey/begin-survey.tsx')).BeginSurvey),
   [buildBundlePage]: lazyScreen(async () => (await import('../features/build-bundle/build-bundle.tsx')).BuildBundlePage),
   handbook: lazyScreen(async () => (await import('../features/handbook/handbook.tsx')).Handbook),

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { adopt } from './adopt.ts';
 import { application } from './application.ts';
 import { bundles } from './bundles.ts';
 import { certificates } from './certificates.ts';
@@ -42,6 +43,7 @@ export const contract = {
   ...repair,
   ...move,
   ...recovery,
+  ...adopt,
   ...notify,
   ...support,
   ...documents,

@@ -12,6 +12,7 @@ import { nameOf } from '../../shared/plan/resources/kind-of.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 import type { Engine } from '../../renderer/api/engine.tsx';
 import { buildTestBundle, clusterUid, buildHostFacts, buildTestSpec, buildTestPlan } from '../fixtures/site.ts';
+import { nothingAdopted } from './adopt.ts';
 import { nothingMade } from './bundle-builds.ts';
 import { mockClusterStatus, mockFailures, mockPod, nodeDetails, repairPlan, savedBackups } from './mock-status.ts';
 import { sleep, MockRun } from './mock-run.ts';
@@ -140,6 +141,7 @@ export function createMockEngine(options: MockEngineOptions): Engine {
 
   return {
     ...nothingMade,
+    ...nothingAdopted,
     'application.info': () => Promise.resolve({ version: '0.1.0', host: 'web', home: '/srv/barque', settings: {} }),
     'application.saveSettings': emptyResponse,
     'application.folder': ({ path = '/srv/barque' }) =>

@@ -33,6 +33,11 @@ export const define = (definition: Omit<CommandDefinition, 'run'>, load: () => P
     const name = args.file === undefined && definition.oneOf?.includes('workspace') === true ? args.workspace : undefined;
     const isMissing = name !== undefined && !existsSync(name);
     const dir = isMissing ? await (await import('../commands/list.ts')).resolveWorkspaceName(name, console) : args.workspace;
-    return (await load())({ arguments: { ...args, workspace: dir }, console, signal });
+    const invocation = { arguments: { ...args, workspace: dir }, console, signal };
+    const adopted = dir && (await (await import('../../engine/use-cases/workspaces.ts')).findAdoptedWorkspace(dir));
+    const result =
+      adopted &&
+      (await import('../commands/adopt.ts')).runOnAdopted(definition.commandName, Object.keys(values), invocation, adopted);
+    return result || (await load())(invocation);
   },
 });

@@ -1,3 +1,4 @@
+import { adoptDefinition } from './adopt-definition.ts';
 import { bundleDefinitions } from './bundle-definitions.ts';
 import { shells } from './completion.ts';
 import { define, hosts as hostOptions, toDirectory, toWorkbook, workspace as workspaceOptions } from './define.ts';
@@ -179,6 +180,7 @@ export const definitions: readonly CommandDefinition[] = [
     },
     async () => (await import('../commands/scan.ts')).scan,
   ),
+  adoptDefinition,
   ...operationDefinitions,
   ...backupDefinitions,
   define(

@@ -15,6 +15,7 @@ export const helpSections: readonly { readonly heading: LocalizedText; readonly 
       'status',
       'diagnose',
       'logs',
+      'adopt',
       ...new Set(operationDefinitions.map(({ commandName }) => commandName.replace(/ .*/, ''))),
     ],
   },

@@ -274,6 +274,24 @@ export const options = define({
     value: { en: 'ADDRESS', zh: '地址' },
     about: { en: 'the new VIP, or the new address of your load balancer', zh: '新的虚拟 IP，或自有负载均衡的新地址' },
   },
+  login: {
+    value: { en: 'METHOD', zh: '方式' },
+    completes: ['password', 'key', 'agent'],
+    strict: true,
+    about: { en: 'how the user logs in (password)', zh: '登录方式（默认 password）' },
+  },
+  become: {
+    value: { en: 'METHOD', zh: '方式' },
+    completes: ['sudo', 'su', 'none'],
+    strict: true,
+    about: { en: 'how a user other than root becomes root (sudo)', zh: '非 root 用户的提权方式（默认 sudo）' },
+  },
+  release: {
+    about: {
+      en: 'remove what Barque has left on the hosts, and forget them',
+      zh: '解除纳管：删除 Barque 留在主机上的内容，并清除主机记录',
+    },
+  },
   'skip-unreachable': {
     about: {
       en: 'continue without unreachable workers; run move again later to update them',

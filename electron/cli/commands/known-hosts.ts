@@ -3,7 +3,7 @@ import { exportHostKeys, hostKeyLines, importHostKeys, listHostKeys, removeHostK
 import { missingArgumentError, invalidValueError } from '../arguments.ts';
 import { padTo } from '../columns.ts';
 import { exit } from '../exit.ts';
-import { loadWorkspaceFromArgs } from '../session.ts';
+import { loadAnyWorkspaceFromArgs } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
@@ -32,7 +32,7 @@ const messages = {
 
 /** `barque known-hosts list`: the trusted host keys. Hashed names are shown if they belong to hosts of the spec. */
 export const knownHostsList: Command = async ({ arguments: args, console }) => {
-  const keys = await listHostKeys(await loadWorkspaceFromArgs(args));
+  const keys = await listHostKeys(await loadAnyWorkspaceFromArgs(args));
   if (args.json) console.print(jsonLine({ type: 'known-hosts', keys }));
   else
     for (const { host = messages[console.language].hashed, type, fingerprint } of keys)
@@ -46,7 +46,7 @@ export const knownHostsImport: Command = async ({ arguments: args, console }) =>
   if (from === undefined) throw missingArgumentError('FILE', '文件');
   const msg = messages[console.language];
   // may create the workspace, so that keys can be pinned before the first connection
-  const workspace = await loadWorkspaceFromArgs(args, true);
+  const workspace = await loadAnyWorkspaceFromArgs(args, true);
   const { added, known, skipped, conflicts } = await importHostKeys(workspace, from);
   if (args.json) console.print(jsonLine({ type: 'imported', added, known, skipped, conflicts }));
   else console.print([msg.imported(added, known, skipped), ...conflicts.map(msg.conflict), ''].join('\n'));
@@ -55,7 +55,7 @@ export const knownHostsImport: Command = async ({ arguments: args, console }) =>
 
 /** `barque known-hosts export [--to FILE]`: prints the host keys, or adds them to a file. */
 export const knownHostsExport: Command = async ({ arguments: args, console }) => {
-  const workspace = await loadWorkspaceFromArgs(args);
+  const workspace = await loadAnyWorkspaceFromArgs(args);
   if (args.to === undefined) console.print((await hostKeyLines(workspace)).map((line) => `${line}\n`).join(''));
   else console.print(`${messages[console.language].exported(await exportHostKeys(workspace, args.to), args.to)}\n`);
   return exit.success;
@@ -67,7 +67,7 @@ export const knownHostsRemove: Command = async ({ arguments: args, console }) =>
   if (host === undefined) throw missingArgumentError('ADDRESS[:PORT]', '地址[:端口]');
   const [, address, port = '22'] = /^\[?([^\s:[\]]+)\]?(?::(\d{1,5}))?$/.exec(host) ?? [];
   if (address === undefined) throw invalidValueError(host, { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' });
-  const removed = await removeHostKey(await loadWorkspaceFromArgs(args), { address, port });
+  const removed = await removeHostKey(await loadAnyWorkspaceFromArgs(args), { address, port });
   const msg = messages[console.language];
   console.print(`${removed ? msg.removed(host) : msg.unknown(host)}\n`);
   return removed ? exit.success : exit.failed;

@@ -1,7 +1,7 @@
 import * as vaults from '../../engine/use-cases/vault.ts';
 import { missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
-import { loadWorkspaceFromArgs } from '../session.ts';
+import { loadAnyWorkspaceFromArgs, loadWorkspaceFromArgs } from '../session.ts';
 import { promptNewPassphrase, vaultAccess } from '../vault.ts';
 import type { Command, Invocation } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
@@ -50,7 +50,7 @@ const messages = {
  */
 export const vaultStatus: Command = async ({ arguments: args, console }) => {
   const msg = messages[console.language];
-  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await loadWorkspaceFromArgs(args));
+  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await loadAnyWorkspaceFromArgs(args));
   if (args.json) {
     console.print(jsonLine({ type: 'vault', state, protectors, handedOver, erased }));
     return exit.success;
@@ -69,7 +69,7 @@ export const vaultStatus: Command = async ({ arguments: args, console }) => {
 export const vaultProtect: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const msg = messages[console.language];
-  const workspace = await loadWorkspaceFromArgs(args);
+  const workspace = await loadAnyWorkspaceFromArgs(args);
   if ((await workspace.vault.state()) !== 'plain') {
     console.print(`${msg.alreadyEncrypted}\n`);
     return exit.refused;
@@ -85,7 +85,7 @@ export const vaultProtect: Command = async (invocation) => {
 export const vaultPassphrase: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const msg = messages[console.language];
-  const workspace = await loadWorkspaceFromArgs(args);
+  const workspace = await loadAnyWorkspaceFromArgs(args);
   if ((await workspace.vault.state()) === 'plain') return vaultProtect(invocation);
   if (args.passphrase === undefined && !console.interactive)
     throw missingArgumentError('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');

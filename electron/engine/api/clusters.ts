@@ -20,7 +20,11 @@ export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
       const entries = await Promise.all((await applicationFile.recent()).map((dir) => summariseRecent(engine, dir)));
       const clusters = entries.flatMap((entry) => ('problems' in entry ? [] : [entry]));
       clusters.sort((a, b) => b.created.localeCompare(a.created));
-      return { clusters, unusable: entries.filter((entry) => 'problems' in entry) };
+      // `adopt.list` has the adopted clusters
+      const unusable = entries
+        .filter((entry) => 'problems' in entry)
+        .filter(({ problems }) => problems[0]?.code !== 'adopt.unsupported');
+      return { clusters, unusable };
     },
     'clusters.create': async ({ name, dir, purpose, bundle = '' }) =>
       clusterSummary(await createCluster(engine, { ...newDraft(name, purpose), bundle }, dir), runs),
@@ -61,7 +65,7 @@ export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
     },
     'vault.state': async ({ dir }) => (await workspaces.get(dir)).vault.state(),
     'vault.unlock': async ({ dir, passphrase }) => {
-      await (await workspaces.get(dir)).vault.unlock(passphrase);
+      await (await workspaces.getAny(dir)).vault.unlock(passphrase);
       return {};
     },
     'vault.lock': async ({ dir }) => {

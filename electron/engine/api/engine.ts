@@ -1,4 +1,5 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
+import { adoptCalls } from './adopt.ts';
 import { ApplicationFile } from '../use-cases/application-file.ts';
 import { applicationCalls } from './application.ts';
 import { bundleCalls } from './bundles.ts';
@@ -69,6 +70,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...repairCalls(engine),
       ...moveCalls(engine),
       ...recoveryCalls(engine),
+      ...adoptCalls(engine),
       ...notifyCalls(engine),
       ...supportCalls(engine),
       ...documentCalls(),

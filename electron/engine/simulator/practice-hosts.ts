@@ -11,6 +11,7 @@ import { type Clock, fastClock } from './machine/clock.ts';
 import { setFailingWorkloads } from './kubernetes/failures.ts';
 import { PracticeCluster } from './cluster/cluster.ts';
 import { type FaultInjector, createFaultInjector } from './fault-injector.ts';
+import { installForeignCluster } from './foreign/install.ts';
 import { Machine } from './machine/machine.ts';
 import { memoryTransport } from './connection/memory-transport.ts';
 import { makePracticeBundle, practiceKubernetes } from './practice-bundle.ts';
@@ -30,7 +31,7 @@ import {
 import { migrateV1 } from './saved/format-v1.ts';
 import { readSaved, type Saved } from './saved/read.ts';
 import { type KeyPair, newKeyPair } from '../ssh/ssh-key-pair.ts';
-import { formatFingerprint, openSshPort, type SshPort } from './connection/ssh-port.ts';
+import { formatFingerprint, openSshPort, type SshPort, type SshPortOptions } from './connection/ssh-port.ts';
 
 /** The options for starting practice hosts, the simulated servers of practice mode. */
 export interface PracticeOptions {
@@ -90,6 +91,8 @@ export interface PracticeHosts {
   ) => Promise<void>;
   /** Creates or deletes workloads that fail in common ways. */
   readonly setFailingWorkloads: (isPresent: boolean) => void;
+  /** Puts a kubeadm cluster on the hosts, as another tool would. By default its certificates expired two days ago. */
+  readonly installForeignCluster: (ageDays?: number) => Promise<void>;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
@@ -153,8 +156,9 @@ async function launchHosts(
   for (const machine of createMachines(saved, spares, clock)) cluster.add(machine);
   restoreCluster(cluster, saved);
   const registry = new PracticeRegistry();
-  const running = await concurrently([...cluster.machines.values()], 8, (machine) =>
-    startHost(machine, cluster, saved, registry, savedHosts.get(machine.config.name)),
+  const sshPortOf = (address: string) => running.find(({ machine }) => machine.config.address === address)?.port.port;
+  const running: RunningHost[] = await concurrently([...cluster.machines.values()], 8, (machine) =>
+    startHost(machine, cluster, saved, { registry, sshPortOf }, savedHosts.get(machine.config.name)),
   );
   if (v1) migrateV1(cluster, v1);
   const shared = { schema: practiceSchema, masters, workers, speed, password, login };
@@ -222,6 +226,11 @@ async function launchHosts(
       await Promise.all(toBoot.map(({ machine }) => injectorFor(machine.config.name).start()));
     },
     setFailingWorkloads: (isPresent) => setFailingWorkloads(cluster, isPresent),
+    installForeignCluster: (ageDays = 367) =>
+      installForeignCluster(
+        running.slice(0, nodeCount).map(({ machine }) => machine),
+        ageDays,
+      ),
     onHost: injectorFor,
     transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),
     close: async () => {
@@ -238,7 +247,7 @@ async function startHost(
   machine: Machine,
   cluster: PracticeCluster,
   { password, login }: SavedPractice,
-  registry: PracticeRegistry,
+  forwarding: Pick<SshPortOptions, 'registry' | 'sshPortOf'>,
   savedHost: SavedHost | undefined,
 ): Promise<RunningHost> {
   if (savedHost) restoreMachine(machine, savedHost.state);
@@ -255,7 +264,7 @@ async function startHost(
     machine,
     hostKey,
     otherKey,
-    port: await openSshPort({ host, registry, account, hostKey: currentHostKey, port: savedHost?.port ?? 0 }),
+    port: await openSshPort({ host, ...forwarding, account, hostKey: currentHostKey, port: savedHost?.port ?? 0 }),
   };
 }
 

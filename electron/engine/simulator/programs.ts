@@ -1,5 +1,6 @@
 import { etcdctl } from './etcd/etcdctl.ts';
 import { etcdutl } from './etcd/etcdutl.ts';
+import { withForeignHosts } from './foreign/programs.ts';
 import { kubeadm } from './kubeadm/kubeadm.ts';
 import { helm } from './kubernetes/helm.ts';
 import { kubectl } from './kubernetes/kubectl.ts';
@@ -63,4 +64,4 @@ function unsupported({ argv, printError }: Call): number {
 }
 
 /** The programs of a simulated host in practice mode. */
-export const practicePrograms: Programs = addCommands({ system: systemPrograms, installed }, operationCommands);
+export const practicePrograms: Programs = withForeignHosts(addCommands({ system: systemPrograms, installed }, operationCommands));

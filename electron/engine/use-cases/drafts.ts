@@ -12,7 +12,7 @@ import { readUpToLimit } from '../util/read-up-to-limit.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { defaultIdleLock } from '../secrets/file-vault.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
-import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { createWorkspace, type InitialContent, type Workspace } from '../workspace/workspace.ts';
 
 /**
  * The draft of a cluster: what was typed into the wizard. A cluster that was created by the command line or handed over has no
@@ -63,10 +63,13 @@ export function createDraftWorkspace(
   const { name } = draft;
   return createInFirstFreeDirectory(
     dir === undefined ? candidateDirectories(home, name, practice) : [{ folder: dir, name }],
-    draft,
-    practice,
+    (numbered) => ({ draft: { ...draft, name: numbered }, practice }),
   );
 }
+
+/** Creates the workspace of an adopted cluster, in a directory below `home` that is named after it. */
+export const createAdoptedWorkspace = (home: string, name: string, practice: boolean): Promise<Workspace> =>
+  createInFirstFreeDirectory(candidateDirectories(home, name, true), () => ({ adopted: true, practice }));
 
 /** Where a workspace may be created, and the name of its cluster there. */
 interface Candidate {
@@ -75,11 +78,14 @@ interface Candidate {
 }
 
 /** Uses the first of several directories that does not exist yet. */
-async function createInFirstFreeDirectory(candidates: Iterable<Candidate>, draft: Draft, practice: boolean): Promise<Workspace> {
+async function createInFirstFreeDirectory(
+  candidates: Iterable<Candidate>,
+  contentOf: (name: string) => InitialContent,
+): Promise<Workspace> {
   let lastError: unknown;
   for (const { folder, name } of candidates) {
     try {
-      return await createWorkspace(folder, name, { draft: { ...draft, name }, practice }, { idle: defaultIdleLock });
+      return await createWorkspace(folder, name, contentOf(name), { idle: defaultIdleLock });
     } catch (error) {
       if (!(error instanceof ProblemError) || error.problems[0].code !== 'workspace.exists') throw error;
       lastError = error;

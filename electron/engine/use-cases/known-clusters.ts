@@ -38,7 +38,8 @@ export async function listKnownClusters(
       clusters.push(await clusterSummary(await openWorkspace(dir), { find: () => undefined }));
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
-      unusable.push({ dir, problems: [...error.problems] });
+      // an adopted cluster has no such summary, but its workspace is not broken
+      if (error.problems[0].code !== 'adopt.unsupported') unusable.push({ dir, problems: [...error.problems] });
     }
   return { clusters: clusters.sort((a, b) => a.name.localeCompare(b.name)), unusable };
 }

@@ -6,7 +6,14 @@ import { type SpecOrigin, specYaml } from '../../../shared/spec/parse.ts';
 import { readUpToLimit } from '../util/read-up-to-limit.ts';
 import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { admitSpec, parseSpecOrThrow } from '../workspace/spec-text.ts';
-import { createWorkspace, defaultWorkspace, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import {
+  createWorkspace,
+  defaultWorkspace,
+  isAdopted,
+  openAnyWorkspace,
+  openWorkspace,
+  type Workspace,
+} from '../workspace/workspace.ts';
 import { withLineNumbers } from '../../../shared/spec/lines.ts';
 
 export type { Workspace };
@@ -23,8 +30,8 @@ export interface Cluster {
   readonly yaml: string;
 }
 
-/** Reads a spec file. @throws {ProblemError} `spec.*` */
-export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promise<Pick<Cluster, 'spec' | 'yaml'>> {
+/** Reads the text of a spec file. @throws {ProblemError} `spec.unreadable`, `spec.too-large` */
+export async function readSpecText(file: string): Promise<string> {
   const content = await readUpToLimit(file, limits.fileBytes).catch((error: unknown) => {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     throw new ProblemError(problem('spec.unreadable', { path: file, reason }));
@@ -33,7 +40,12 @@ export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promis
     throw new ProblemError(problem('spec.too-large', { bytes: content.size, limit: limits.fileBytes, what: 'file' }));
   // PowerShell writes UTF-16 where output is redirected into a file
   const decoded = decodeFile(content);
-  const yaml = 'text' in decoded ? decoded.text : content.toString('utf8');
+  return 'text' in decoded ? decoded.text : content.toString('utf8');
+}
+
+/** Reads a spec file. @throws {ProblemError} `spec.*` */
+export async function readSpec(file: string, origin: SpecOrigin = 'new'): Promise<Pick<Cluster, 'spec' | 'yaml'>> {
+  const yaml = await readSpecText(file);
   try {
     return { spec: parseSpecOrThrow(yaml, origin), yaml: specYaml(yaml) };
   } catch (error) {
@@ -78,6 +90,12 @@ export async function openClusterAt({ file, dir }: ClusterLocation, create: bool
     await admitSpec(spec);
     return { workspace: await createWorkspace(path, spec.name, { spec: yaml }), spec, yaml };
   }
+}
+
+/** The workspace in `dir`, if it is that of an adopted cluster. Any other problem with it is left to whoever opens it next. */
+export async function findAdoptedWorkspace(dir: string): Promise<Workspace | undefined> {
+  const workspace = await openAnyWorkspace(dir).catch(() => undefined);
+  return workspace && isAdopted(workspace) ? workspace : undefined;
 }
 
 /** A workspace with the spec of its latest apply. @throws {ProblemError} `workspace.broken`, `spec.*` */

@@ -1,3 +1,5 @@
+import adopting from '../../../docs/handbook/adopting.md?raw';
+import adoptingZh from '../../../docs/handbook/adopting.zh-CN.md?raw';
 import bastions from '../../../docs/handbook/bastions.md?raw';
 import bastionsZh from '../../../docs/handbook/bastions.zh-CN.md?raw';
 import glossary from '../../../docs/handbook/glossary.md?raw';
@@ -23,6 +25,7 @@ const texts: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
   tasks: { en: tasks, zh: tasksZh },
   symptoms: { en: symptoms, zh: symptomsZh },
   operations: { en: operations, zh: operationsZh },
+  adopting: { en: adopting, zh: adoptingZh },
   packages: { en: packages, zh: packagesZh },
   bastions: { en: bastions, zh: bastionsZh },
   security: { en: security, zh: securityZh },

@@ -19,7 +19,8 @@ export function OpenWorkspacePage() {
   const formId = useId();
   const [path, setPath] = useState('');
   const open = useAction(async (engine, signal, dir: string) => {
-    goTo(continueRoute(await engine['clusters.open']({ dir }, signal)));
+    const adopted = await engine['adopt.open']({ dir }, signal).catch(() => undefined);
+    goTo(adopted ? { page: 'adopt', adopted: adopted.dir } : continueRoute(await engine['clusters.open']({ dir }, signal)));
   });
   const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();

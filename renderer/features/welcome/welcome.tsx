@@ -6,6 +6,7 @@ import { useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
 import { buildBundlePage, bundleStep, routeToHash, type PageName } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
+import { AdoptEntry } from '../adopt/start-entry.tsx';
 import { NewCluster } from './new-cluster.tsx';
 import { isUnfinished, RecentClusters, UnfinishedClusters } from './recent-clusters.tsx';
 import { UnusableClusters } from './unusable-clusters.tsx';
@@ -62,6 +63,7 @@ export function Welcome() {
           </Button>
         </section>
       </div>
+      <AdoptEntry />
       <nav className="others" aria-label={messages.more}>
         {otherPages.map(([page, name, lead]) => (
           <a key={page} href={routeToHash({ page })}>

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { createServer, type Server, type Socket } from 'node:net';
+import { createConnection, createServer, type Server, type Socket } from 'node:net';
+import { pipeline } from 'node:stream';
 import ssh2 from 'ssh2';
 import type { AuthContext, Connection, ServerChannel } from 'ssh2';
 import { onAbort } from '../../ssh/abort.ts';
@@ -26,6 +27,8 @@ export interface SshPortOptions {
   readonly hostKey: () => KeyPair;
   /** Receives the TCP connections that are forwarded through the host. */
   readonly registry?: PracticeRegistry;
+  /** The loopback port of the practice host with this address, so that this host can be its jump host. */
+  readonly sshPortOf?: (address: string) => number | undefined;
   /** The preferred port, from an earlier start. If it is 0 or taken, any free port is used. */
   readonly port: number;
 }
@@ -95,7 +98,11 @@ function serve(connection: Connection, options: SshPortOptions): void {
   });
   connection.on('authentication', (context) => authenticate(context, options.account()));
   connection.on('tcpip', (accept, reject, { destIP: address, destPort: port }) => {
-    if (!options.registry?.connect({ address, port }, accept)) reject();
+    const loopbackPort = port === 22 ? options.sshPortOf?.(address) : undefined;
+    if (loopbackPort !== undefined) {
+      const [channel, socket] = [accept(), createConnection(loopbackPort, '127.0.0.1').setNoDelay(true)];
+      pipeline(channel, socket, channel, () => socket.destroy());
+    } else if (!options.registry?.connect({ address, port }, accept)) reject();
   });
   connection.on('session', (accept, reject) => {
     if (sessions >= maxSessions) {

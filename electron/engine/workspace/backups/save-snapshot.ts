@@ -165,7 +165,7 @@ export async function requireDiskSpace({ dir }: Pick<Workspace, 'dir'>, size: nu
 }
 
 /** Copies the snapshot, and returns whether it equals the host's file and has etcd's hash. Otherwise the copy is deleted. */
-async function download(
+export async function download(
   node: Node,
   path: string,
   file: SealedFile,

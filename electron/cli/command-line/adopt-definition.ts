@@ -1,0 +1,46 @@
+import { define } from './define.ts';
+import { options } from './options.ts';
+
+export const adoptDefinition = define(
+  {
+    commandName: 'adopt',
+    about: {
+      en: 'assess a kubeadm cluster that another tool installed, and keep a workspace for it; changes no host',
+      zh: '纳管并评估由其他工具安装的 kubeadm 集群；不更改任何主机',
+    },
+    operand: { name: { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' } },
+    operandOptional: true,
+    options: [
+      {
+        ...options.workspace,
+        name: 'workspace',
+        about: { en: 'its workspace (default: cluster-ADDRESS.barque)', zh: '集群的工作区（默认：cluster-地址.barque）' },
+      },
+      { ...options.user, name: 'user', about: { en: 'the SSH user (root)', zh: 'SSH 用户（默认 root）' } },
+      'login',
+      'become',
+      {
+        ...options.file,
+        name: 'file',
+        about: {
+          en: 'take `access` and `nodes` from a spec, for a bastion or different logins',
+          zh: '从集群配置中读取 `access` 和 `nodes`，用于堡垒机或各不相同的登录方式',
+        },
+      },
+      {
+        ...options.to,
+        name: 'to',
+        about: { en: 'write the assessment as .html or .md', zh: '将评估报告写为 .html 或 .md 文件' },
+      },
+      'release',
+      ...(['passphrase', 'secrets', 'timeout-factor', 'yes'] as const),
+    ],
+    json: ['assessment', 'care-plan', 'care-step'],
+    examples: ['adopt 10.0.0.11 -w shop.barque --user ops --to shop.html', 'adopt --release -w shop.barque'],
+    helpFooter: {
+      en: 'One master is enough; more addresses may follow after commas. The secrets are named ssh.password, ssh.key and ssh.become. Afterwards `status`, `scan`, `certs list`, `certs renew`, `backup` and `restore` work with -w.',
+      zh: '只需一台 master 的地址，也可用逗号分隔多个地址。凭据名称为 ssh.password、ssh.key 和 ssh.become。此后可用 -w 执行 `status`、`scan`、`certs list`、`certs renew`、`backup` 和 `restore`。',
+    },
+  },
+  async () => (await import('../commands/adopt.ts')).adoptCommand,
+);

@@ -1,0 +1,71 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ProblemError } from '../../../shared/problems/problem.ts';
+import { createWorkspace, openWorkspace } from '../../engine/workspace/workspace.ts';
+import { UsageError } from '../arguments.ts';
+import { listCommandOptions } from '../command-line/definition.ts';
+import { definitions } from '../command-line/definitions.ts';
+import { parseCommandLine } from '../command-line/program.ts';
+import type { Console } from '../console.ts';
+
+const unexpected = () => Promise.reject(new Error('nothing may be asked'));
+const ignore = () => undefined;
+const silent: Console = {
+  ...{ language: 'en', interactive: false, print: ignore, note: ignore, problems: ignore, warnings: ignore },
+  ...{ confirm: unexpected, secret: unexpected, line: unexpected, lines: unexpected },
+};
+
+let [folder, dir] = ['', ''];
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'barque-cli-adopt-'));
+  dir = join(folder, 'shop.barque');
+  await createWorkspace(dir, 'shop', { adopted: true });
+});
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+/** The code of the problem that refuses a command line, or the message of its usage error. */
+async function refusalOf(argv: readonly string[]): Promise<string> {
+  const parsed = parseCommandLine(argv, 'en');
+  if ('output' in parsed) return parsed.output;
+  try {
+    return `exit status ${await parsed.definition.run(parsed.args, silent, new AbortController().signal)}`;
+  } catch (error) {
+    if (error instanceof UsageError) return error.message;
+    if (error instanceof ProblemError) return error.problems[0].code;
+    throw error;
+  }
+}
+
+const supported = /^(adopt|status|scan|certs (list|renew)|backup|restore|known-hosts .*|vault (status|protect|passphrase))$/;
+const others = definitions.filter(
+  (definition) =>
+    listCommandOptions(definition).some(({ name }) => name === 'workspace') && !supported.test(definition.commandName),
+);
+
+test.each(others.map(({ commandName, examples: [example] }) => [commandName, example] as const))(
+  '%s refuses the workspace of an adopted cluster',
+  async (_, example) => {
+    const words = example.replace(/ -w \S+| [>|] .*/g, '').split(' ');
+    expect(await refusalOf([...words, '-w', dir])).toBe('adopt.unsupported');
+  },
+);
+
+test('an option that has no effect on an adopted cluster is refused', async () => {
+  expect(await refusalOf(['certs', 'renew', '-w', dir, '--node', 'm1'])).toBe('--node is not available for an adopted cluster');
+  expect(await refusalOf(['status', '-w', dir])).toBe('adopt.not-adopted');
+});
+
+test('adopt checks its arguments before it creates a workspace', async () => {
+  const workspace = ['-w', join(folder, 'new.barque')];
+  expect(await refusalOf(['adopt', 'master-1', ...workspace])).toMatch(/expected IPv4 addresses/);
+  expect(await refusalOf(['adopt', '127.0.0.1', '--release', ...workspace])).toMatch(/only one of/);
+  expect(await refusalOf(['adopt', '127.0.0.1', '--to', 'report.pdf', ...workspace])).toMatch(/expected \.html/);
+  expect(await refusalOf(['adopt', ...workspace])).toBe('workspace.missing');
+});
+
+test('the workspace does not open as that of a deployed cluster, and has a format that earlier releases refuse as too new', async () => {
+  await expect(openWorkspace(dir)).rejects.toThrow('adopt.unsupported');
+  expect(JSON.parse(await readFile(join(dir, 'cluster.json'), 'utf8'))).toMatchObject({ schema: 'barque-workspace/v2' });
+});

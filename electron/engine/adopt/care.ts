@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { CareStep, Notice, StepName } from '../../../shared/adopt/care.ts';
+import type { PodName } from '../../../shared/adopt/layout.ts';
+import { isMaster, type ObservedCluster, type ObservedHost, type Outcome, processesOf } from '../../../shared/adopt/observed.ts';
+import { stopProcessesScript, workDirectoryScript } from '../../../shared/adopt/scripts.ts';
+import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { Node } from '../node/node.ts';
+import { run } from '../node/verbs.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
+import { concurrently } from '../util/concurrently.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+import type { AdoptedConnection } from './discover.ts';
+import { queryEtcd } from './etcd.ts';
+import { inspectSetup, ownServerFlag, queryReady } from './inspect-host.ts';
+
+// What the operations on an adopted cluster have in common.
+
+export interface CareContext extends Pick<AdoptedConnection, 'nodeOf' | 'observe'> {
+  readonly workspace: Workspace;
+  readonly cluster: ObservedCluster;
+  /** The pin of the cluster's CA. */
+  readonly authority: string;
+  readonly signal: AbortSignal;
+}
+
+export interface PlannedStep extends CareStep {
+  readonly run: () => Promise<unknown>;
+}
+
+/** The steps of an operation, in order. It is planned from the hosts' state, so starting it again finishes an interrupted one. */
+export interface CarePlan {
+  readonly steps: readonly PlannedStep[];
+  readonly notices: readonly Notice[];
+  /** What the operation will leave undone. */
+  readonly warnings: readonly Problem[];
+  /** Runs after a success, when the hosts' leases have been released. */
+  readonly finish?: () => Promise<unknown>;
+}
+
+/** A step that runs on these hosts at the same time; no step if there are none. */
+export const stepOn = <H extends ObservedHost>(
+  step: StepName,
+  hosts: readonly H[],
+  details: readonly string[],
+  work: (host: H) => Promise<unknown>,
+): PlannedStep[] =>
+  hosts.length === 0
+    ? []
+    : [
+        {
+          step,
+          hosts: hosts.map(({ entry }) => entry.name),
+          details: [...new Set(details)],
+          run: () => concurrently(hosts, 16, work),
+        },
+      ];
+
+/** Runs a command that must succeed. `label` names it in the problem. @throws {ProblemError} `adopt.command-failed` */
+export async function mustRun(
+  node: Node,
+  label: string,
+  seconds: number,
+  argv: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const [{ status, output, errors }] = await node.request([run(seconds, argv)], signal);
+  if (status !== 0) throw commandFailed(node, label, status, errors || output);
+}
+
+export const commandFailed = ({ host }: Node, command: string, status: number, output: string): ProblemError =>
+  new ProblemError(problem('adopt.command-failed', { command, status }, { host, evidence: extractEvidence(output) }));
+
+export const systemctl = (node: Node, args: readonly string[], signal: AbortSignal): Promise<void> =>
+  mustRun(node, ['systemctl', ...args].join(' '), 180, ['systemctl', ...args], signal);
+
+/** Free space that has to remain on a host's disk. */
+const reserveBytes = 256 * 2 ** 20;
+
+/** Creates an empty directory with room for this many bytes. @throws {ProblemError} `adopt.no-space` */
+export async function makeWorkDirectory(node: Node, path: string, bytes: number, signal: AbortSignal): Promise<void> {
+  const needed = bytes + reserveBytes;
+  const [{ status, output, errors }] = await node.request([run(120, workDirectoryScript(path, String(needed)))], signal);
+  if (status === 3)
+    throw new ProblemError(problem('adopt.no-space', { path, free: Number(output) || 0, needed }, { host: node.host }));
+  if (status !== 0) throw commandFailed(node, `mkdir ${path}`, status, errors);
+}
+
+/**
+ * Ends the processes of static pods, and returns whether there were any. A running kubelet starts them again. Unlike crictl or
+ * Docker's client, a signal works with every container runtime.
+ */
+export async function stopPods(node: Node, components: readonly PodName[], signal: AbortSignal): Promise<boolean> {
+  const setup = await inspectSetup(node, signal);
+  // an API server needs etcd in order to shut down
+  const groups = [components.filter((name) => name !== 'etcd'), components.filter((name) => name === 'etcd')].map((names) =>
+    names.flatMap((name) => processesOf(setup, name)).filter(({ isPod }) => isPod),
+  );
+  for (const processes of groups.filter((group) => group.length > 0))
+    await mustRun(
+      node,
+      'kill',
+      120,
+      stopProcessesScript('15', ...processes.flatMap(({ pid, started }) => [pid, started])),
+      signal,
+    );
+  return groups.flat().length > 0;
+}
+
+const readySeconds = 300;
+
+/** Waits until a host's etcd member has a leader, and its control plane runs and is ready. @throws {ProblemError} `adopt.not-ready` */
+export async function awaitReady(node: Node, signal: AbortSignal): Promise<void> {
+  const findUnready = async (): Promise<readonly [string, Outcome<object>?] | undefined> => {
+    const setup = await inspectSetup(node, signal);
+    const etcd = setup.etcd && (await queryEtcd(node, setup, setup.etcd, signal)).status;
+    if (etcd && !(etcd.ok && etcd.hasLeader)) return ['etcd', etcd];
+    if (!isMaster(setup)) return undefined;
+    const api = await queryReady(node, setup, [ownServerFlag(setup)], signal);
+    if (!api.ok) return ['kube-apiserver', api];
+    const stopped = (['kube-controller-manager', 'kube-scheduler'] as const).find((pod) => processesOf(setup, pod).length === 0);
+    return stopped && [stopped];
+  };
+  const deadline = Date.now() + readySeconds * 1000;
+  for (;;) {
+    const [component, outcome] = (await findUnready()) ?? [];
+    if (component === undefined) return;
+    if (Date.now() > deadline) {
+      const evidence = outcome?.ok === false ? extractEvidence(outcome.reason) : [];
+      throw new ProblemError(problem('adopt.not-ready', { component, seconds: readySeconds }, { host: node.host, evidence }));
+    }
+    await sleep(3000, undefined, { signal });
+  }
+}

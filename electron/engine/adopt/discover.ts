@@ -1,0 +1,200 @@
+import { apiVersionOf } from '../../../shared/adopt/assess.ts';
+import { kubeletUnit } from '../../../shared/adopt/layout.ts';
+import { isMaster, type ObservedCluster, type ObservedHost, withoutForeignEtcd } from '../../../shared/adopt/observed.ts';
+import { type ApiObjects, installerOf, parseObjects } from '../../../shared/adopt/probe.ts';
+import type { Refusal } from '../../../shared/adopt/problems.ts';
+import { objectsScript } from '../../../shared/adopt/scripts.ts';
+import type { AdoptedHost, AdoptedRecord } from '../../../shared/adopt/stored.ts';
+import { limits } from '../../../shared/model/limits.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { nodeSpec } from '../../../shared/spec/cluster-spec.ts';
+import { type ConnectOptions, createHostConnector } from '../hosts/fleet.ts';
+import type { Node } from '../node/node.ts';
+import { run } from '../node/verbs.ts';
+import { concurrently } from '../util/concurrently.ts';
+import { inspectHost, ownServerFlag } from './inspect-host.ts';
+
+/** The connections to the hosts of an adopted cluster. */
+export interface AdoptedConnection {
+  /**
+   * Inspects the known hosts, and those that they name. Changes nothing on them.
+   * @throws {ProblemError} if no master was reached; at the first contact also `adopt.not-kubeadm`, `adopt.own-cluster`
+   */
+  readonly observe: (signal: AbortSignal) => Promise<ObservedCluster>;
+  /** The record, with what the latest observation has found. */
+  readonly record: () => AdoptedRecord;
+  readonly nodeOf: (host: ObservedHost) => Node;
+  readonly close: () => Promise<void>;
+}
+
+/** One sshd may forward all connections, and drops them once ten are unauthenticated. */
+const parallelHosts = 8;
+const oldestMinor = 20;
+const keyOf = ({ address, port }: AdoptedHost): string => `${address}:${port}`;
+
+export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): AdoptedConnection {
+  let record = stored;
+  const connector = createHostConnector({ access: record.access, storage: {} }, options);
+  const nodes = new Map<string, Node>();
+  const nodeOf = ({ entry }: ObservedHost): Node => {
+    const node = nodes.get(keyOf(entry));
+    if (!node) throw new Error(`no connection to host ${entry.name}`);
+    return node;
+  };
+  const inspect = async (entry: AdoptedHost, signal: AbortSignal): Promise<ObservedHost> => {
+    const { address, port, access } = entry;
+    // the connector knows hosts by name, and a cluster may report one name twice
+    const name = [...nodes.values()].some(({ host }) => host === entry.name) ? keyOf(entry) : entry.name;
+    const spec = { ...nodeSpec.parse({ name: 'host', address, port, roles: ['worker'] }), name, access };
+    const node = nodes.get(keyOf(entry)) ?? (await connector.open(spec, signal));
+    nodes.set(keyOf(entry), node);
+    return inspectHost(node, entry, signal);
+  };
+
+  const observe = async (signal: AbortSignal): Promise<ObservedCluster> => {
+    const inspected: ObservedHost[] = [];
+    let hosts: ObservedHost[] = [];
+    const unreachable: { entry: AdoptedHost; problems: readonly Problem[] }[] = [];
+    let { authority } = record;
+    let objects: ApiObjects | undefined;
+    // a new workspace first has to accept the master that the operator named
+    let pending = authority === undefined ? record.hosts.slice(0, 1) : record.hosts;
+    const tried: AdoptedHost[] = [];
+    while (pending.length > 0) {
+      tried.push(...pending);
+      const results = await concurrently(pending, parallelHosts, (entry) =>
+        inspect(entry, signal).catch((error: unknown) => {
+          if (!(error instanceof ProblemError)) throw error;
+          return { entry, problems: error.problems };
+        }),
+      );
+      for (const result of results) {
+        if ('problems' in result) unreachable.push(result);
+        else {
+          authority ??= acceptFirstMaster(result);
+          if (!belongsTo(authority, result)) unreachable.push({ entry: result.entry, problems: [otherCluster(result)] });
+          else if (!inspected.some((known) => isSameHost(known, result))) inspected.push(result);
+        }
+      }
+      if (authority === undefined) break;
+      hosts = withoutForeignEtcd(inspected);
+      objects ??= await listObjects(hosts, nodeOf, signal);
+      pending = findNewHosts(record, tried, hosts, objects).slice(0, limits.nodes - tried.length);
+    }
+    if (!hosts.some(isMaster)) {
+      throwAll(unreachable.flatMap(({ problems }) => problems));
+      throw new ProblemError(problem('adopt.not-kubeadm', { reason: 'other', detail: '' }, { host: record.hosts[0]?.name }));
+    }
+    const kubeSystem = record.kubeSystem ?? objects?.uid;
+    const named = hosts.map((host) => ({ ...host, entry: describeHost(host, objects) }));
+    // an etcd that has started empty knows no nodes, so only the same cluster's list may drop a host
+    const listed = objects?.uid === kubeSystem ? objects : undefined;
+    const peers = hosts.flatMap(({ etcdPeers }) => etcdPeers);
+    const remaining = unreachable.flatMap(({ entry, problems }) => {
+      const addresses = [entry.address, ...entry.addresses];
+      const node = objects?.nodes.find(({ address = '' }) => addresses.includes(address));
+      const hasLeft =
+        listed !== undefined && !node && entry.addresses.length > 0 && !peers.some((peer) => addresses.includes(peer));
+      return hasLeft ? [] : [{ entry: { ...entry, name: node?.name ?? entry.name }, problems }];
+    });
+    const current = named.filter(
+      (host) => listed === undefined || isMaster(host) || host.etcd !== undefined || nodeFor(host, listed),
+    );
+    const entries = new Map([...current, ...remaining].map(({ entry }) => [keyOf(entry), entry]));
+    record = { ...record, authority, kubeSystem, hosts: tried.flatMap((entry) => entries.get(keyOf(entry)) ?? []) };
+    return { hosts: current, unreachable: remaining, objects };
+  };
+  return { observe, nodeOf, record: () => record, close: connector.close };
+}
+
+/** Returns the pin of the cluster's CA. @throws {ProblemError} `adopt.not-kubeadm`, `adopt.own-cluster` */
+function acceptFirstMaster(host: ObservedHost): string {
+  const where = { host: host.entry.name };
+  const refusal = (reason: Refusal, detail: string) => new ProblemError(problem('adopt.not-kubeadm', { reason, detail }, where));
+  const installer = installerOf(host.probe);
+  if (installer === 'Barque') throw new ProblemError(problem('adopt.own-cluster', {}, where));
+  if (!isMaster(host) || host.endpoint === undefined || host.authority === undefined) {
+    if (!isMaster(host) && host.kubeletServer !== undefined && installer !== 'kubeasz')
+      throw refusal('worker', host.kubeletServer.url);
+    throw refusal(installer === undefined && !host.probe.units.has(kubeletUnit) ? 'nothing' : 'other', installer ?? '');
+  }
+  const version = apiVersionOf(host) || host.probe.kubeletVersion;
+  if (Number(version.split('.')[1]) < oldestMinor) throw refusal('old', version);
+  return host.authority;
+}
+
+/** A host that runs only etcd has no Kubernetes CA. */
+const belongsTo = (authority: string, host: ObservedHost): boolean =>
+  installerOf(host.probe) !== 'Barque' && (host.authority === authority || (host.authority === undefined && !isMaster(host)));
+
+const otherCluster = ({ entry }: ObservedHost): Problem => problem('adopt.other-cluster', {}, { host: entry.name });
+
+/** Whether two addresses led to one host. */
+const isSameHost = ({ probe: one }: ObservedHost, { probe: other }: ObservedHost): boolean =>
+  one.hostname === other.hostname && one.addresses.join() === other.addresses.join();
+
+const nodeFor = ({ probe }: ObservedHost, objects: ApiObjects | undefined) =>
+  objects?.nodes.find(({ address = '' }) => probe.addresses.includes(address)) ??
+  objects?.nodes.find(({ name }) => name === probe.hostname);
+
+function describeHost(host: ObservedHost, objects: ApiObjects | undefined): AdoptedHost {
+  const { entry, probe, etcd, kubeletServer } = host;
+  const node = nodeFor(host, objects);
+  const ownAddresses = [node?.address, ...host.etcdPeers, ...entry.addresses].filter((one) => one !== undefined);
+  return {
+    ...entry,
+    name: node?.name ?? (entry.roles.length > 0 ? entry.name : probe.hostname),
+    // without a VIP, which moves
+    addresses: [...new Set(ownAddresses.filter((one) => probe.addresses.includes(one)))].slice(0, 50),
+    roles: [
+      ...(isMaster(host) ? (['master'] as const) : kubeletServer ? (['worker'] as const) : []),
+      ...(etcd ? (['etcd'] as const) : []),
+    ],
+  };
+}
+
+async function listObjects(hosts: readonly ObservedHost[], nodeOf: AdoptedConnection['nodeOf'], signal: AbortSignal) {
+  for (const host of hosts.filter(({ apiServer }) => apiServer?.ok)) {
+    const { kubectl, adminConf } = host.layout;
+    const [result] = await nodeOf(host).request([run(90, objectsScript(kubectl, adminConf, ownServerFlag(host)))], signal);
+    if (result.status === 0) return parseObjects(result.output);
+  }
+  return undefined;
+}
+
+/** The hosts that the operator, the API or etcd names, and that were not tried yet. */
+function findNewHosts(
+  record: AdoptedRecord,
+  tried: readonly AdoptedHost[],
+  hosts: readonly ObservedHost[],
+  objects: ApiObjects | undefined,
+): AdoptedHost[] {
+  const named = record.hosts.filter((entry) => !tried.includes(entry));
+  const first = hosts.find(isMaster);
+  if (named.length > 0 || first === undefined) return named;
+  const known = new Set([
+    ...tried.flatMap((entry) => [entry.address, ...entry.addresses]),
+    ...hosts.flatMap(({ probe }) => probe.addresses),
+  ]);
+  const candidates = new Map([
+    ...hosts.filter(isMaster).flatMap(({ etcdPeers }) => etcdPeers.map((address) => [address, address] as const)),
+    ...(objects?.nodes ?? []).flatMap(({ address, name }) => (address === undefined ? [] : [[address, name] as const])),
+  ]);
+  const { entry, probe } = first;
+  const access = entry.access ?? record.access;
+  const isBehindNat = !probe.addresses.includes(entry.address);
+  // if the master was reached at an address that is not its own, the others are probably reachable only through it
+  const jump = isBehindNat &&
+    !access.bastion && { address: entry.address, port: entry.port, user: access.user, auth: access.auth };
+  const login = jump ? { access: { ...access, bastion: jump } } : entry.access && { access };
+  return [...candidates]
+    .filter(([address]) => !known.has(address) && !/^(0|127|169\.254)\./.test(address))
+    .map(([address, name]) => ({
+      name,
+      address,
+      port: isBehindNat ? 22 : entry.port,
+      addresses: [address],
+      roles: [],
+      ...login,
+    }));
+}

@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import { type EtcdMember, podFile } from '../../../shared/adopt/layout.ts';
+import type { EtcdStatus, HostSetup, Outcome } from '../../../shared/adopt/observed.ts';
+import { podEtcdctlScript } from '../../../shared/adopt/scripts.ts';
+import { parseEtcdctlJson, uint64Text } from '../../../shared/cluster/health/etcd-json.ts';
+import { parseEtcdAlarms } from '../../../shared/cluster/health/etcd-space.ts';
+import type { Node } from '../node/node.ts';
+import { type CommandResult, run } from '../node/verbs.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
+
+/** The cluster's own etcdctl, for this host's member. Undefined for a static pod that is not running: its image has the program. */
+export function etcdctl({ layout, pods }: HostSetup, member: EtcdMember, ...args: readonly string[]): string[] | undefined {
+  const api = pods['kube-apiserver'];
+  // a peer certificate is a client certificate too
+  const [ca, certificate, key] = api
+    ? ['etcd-cafile', 'etcd-certfile', 'etcd-keyfile'].map((flag) => podFile(api, flag))
+    : ['trusted-ca-file', 'peer-cert-file', 'peer-key-file'].map((flag) => member.file(flag));
+  const flags = Object.entries({ endpoints: member.clientUrl, cacert: ca, cert: certificate, key }).flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}=${value}`],
+  );
+  if ('unit' in member.runsAs) return ['env', 'ETCDCTL_API=3', layout.etcdctl, ...flags, ...args];
+  return member.process && podEtcdctlScript(member.process.pid, member.runsAs.dataInPod, member.dataDirectory, ...flags, ...args);
+}
+
+/** The last line of a command's error. */
+export const failureOf = ({ errors, output, status }: CommandResult) =>
+  ({ ok: false, reason: extractEvidence(errors || output, 1)[0] ?? `exit status ${status}` }) as const;
+
+const endpointStatus = z.tuple([
+  z.object({
+    Status: z.object({
+      header: z.object({ member_id: uint64Text, revision: uint64Text.default('0') }),
+      version: z.string(),
+      dbSize: z.coerce.number().int().min(0).default(0),
+      leader: uint64Text.default('0'),
+      errors: z.array(z.string()).default([]),
+    }),
+  }),
+]);
+const memberList = z.object({ members: z.array(z.object({ peerURLs: z.array(z.string().max(300)) })).max(50) });
+
+/** Asks a host's member for its status and for the peer URLs of all members. */
+export async function queryEtcd(
+  node: Node,
+  setup: HostSetup,
+  member: EtcdMember,
+  signal: AbortSignal,
+): Promise<{ readonly status: Outcome<EtcdStatus>; readonly members?: readonly string[] | undefined }> {
+  const ask = async (...args: string[]) => {
+    const argv = member.process && etcdctl(setup, member, ...args, '-w', 'json', '--command-timeout=5s');
+    return argv && (await node.request([run(20, argv)], signal))[0];
+  };
+  const answer = await ask('endpoint', 'status');
+  if (answer === undefined) return { status: { ok: false, reason: '' } };
+  const [endpoint] = endpointStatus.safeParse(parseEtcdctlJson(answer.output)).data ?? [];
+  if (endpoint === undefined) return { status: failureOf(answer) };
+  const { header, version, dbSize, leader, errors } = endpoint.Status;
+  const listed = leader === '0' ? undefined : await ask('member', 'list');
+  return {
+    status: {
+      ok: true,
+      version,
+      hasLeader: leader !== '0',
+      isLeader: leader === header.member_id,
+      revision: header.revision,
+      sizeBytes: dbSize,
+      alarms: parseEtcdAlarms(errors),
+    },
+    members: memberList.safeParse(parseEtcdctlJson(listed?.output ?? '')).data?.members.map(({ peerURLs }) => peerURLs.join(',')),
+  };
+}

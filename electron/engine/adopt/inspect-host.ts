@@ -1,0 +1,223 @@
+import {
+  type CertificateUse,
+  deriveLayout,
+  directoryOf,
+  findEtcdMember,
+  findRuntime,
+  kubeletConfigPath,
+  kubeletFlags,
+  listCertificateUses,
+  podFile,
+  staticPodDirectory,
+  staticPodNames,
+  type StaticPods,
+} from '../../../shared/adopt/layout.ts';
+import {
+  type HostCertificate,
+  type HostSetup,
+  isMaster,
+  type ObservedHost,
+  type Outcome,
+} from '../../../shared/adopt/observed.ts';
+import {
+  type CertificateFile,
+  hostOfUrl,
+  parseCertificateFiles,
+  parseProbe,
+  parseStaticPod,
+  telltalePaths,
+} from '../../../shared/adopt/probe.ts';
+import { certificatesScript, probeScript, readyScript, resolveScript, storedPeersScript } from '../../../shared/adopt/scripts.ts';
+import type { AdoptedHost } from '../../../shared/adopt/stored.ts';
+import { evaluateBenchmark, scannedFiles } from '../../../shared/cluster/scan/items.ts';
+import { parseKubeletConfiguration } from '../../../shared/cluster/scan/read.ts';
+import type { ScannedItem } from '../../../shared/cluster/scan/scan.ts';
+import type { JsonObject } from '../../../shared/model/merge.ts';
+import { address } from '../../../shared/model/scalars.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import type { Node } from '../node/node.ts';
+import { read, run, statPaths } from '../node/verbs.ts';
+import { describeCertificate, parseCertificatePem, splitPem } from '../secrets/pki/inspect.ts';
+import { extractEvidence } from '../ssh/evidence.ts';
+import { failureOf, queryEtcd } from './etcd.ts';
+
+/** Manifests, kubeconfigs and certificates have a few thousand bytes. */
+export const maxFileBytes = 256 * 1024;
+
+interface InspectedSetup extends HostSetup, Pick<ObservedHost, 'clock' | 'skew'> {
+  readonly kubelet: JsonObject | undefined;
+}
+
+/** Reads what runs on a host and how it is configured. Changes nothing. @throws {ProblemError} `node.*`, `ssh.*`, `root.*` */
+export async function inspectSetup(node: Node, signal: AbortSignal): Promise<InspectedSetup> {
+  const [date, probed] = await node.request([run(10, ['date', '+%s']), run(90, probeScript(...telltalePaths))], signal);
+  const probe = parseProbe(probed.output);
+  const clock = Number.parseInt(date.output, 10) * 1000;
+  if (probe === undefined || !Number.isFinite(clock))
+    throw new ProblemError(
+      problem('node.malformed', { verb: 'probe' }, { host: node.host, evidence: extractEvidence(probed.errors) }),
+    );
+  const skew = clock - Date.now();
+  const [config] = await node.request([read(kubeletConfigPath(probe), maxFileBytes)], signal);
+  const kubelet = parseKubeletConfiguration(config?.toString('utf8') ?? '');
+  const directory = staticPodDirectory(probe, kubelet);
+  const manifests = await node.request(
+    staticPodNames.map((name) => read(`${directory}/${name}.yaml`, maxFileBytes)),
+    signal,
+  );
+  const pods: StaticPods = Object.fromEntries(
+    staticPodNames.flatMap((name, index) => {
+      const pod = parseStaticPod(manifests[index]?.toString('utf8') ?? '');
+      return pod ? [[name, pod]] : [];
+    }),
+  );
+  const layout = deriveLayout(probe, kubelet, pods);
+  return { probe, clock, skew, kubelet, pods, layout, runtime: findRuntime(probe, kubelet), etcd: findEtcdMember(probe, pods) };
+}
+
+/** kubectl's flag for a master's own API server. */
+export function ownServerFlag({ pods, probe }: HostSetup): string {
+  const flags = pods['kube-apiserver']?.flags;
+  return `--server=https://${flags?.get('advertise-address') ?? probe.addresses[0] ?? ''}:${flags?.get('secure-port') ?? 6443}`;
+}
+
+/** Whether an API server is ready: the one in admin.conf, or the one that `flags` name. */
+export async function queryReady(
+  node: Node,
+  { layout }: HostSetup,
+  flags: readonly string[],
+  signal: AbortSignal,
+): Promise<Outcome<object>> {
+  const [result] = await node.request([run(30, readyScript(layout.kubectl, layout.adminConf, ...flags))], signal);
+  return result.status === 0 ? { ok: true } : failureOf(result);
+}
+
+/** Reads everything about a host that an assessment or an operation needs. Changes nothing, and no private key leaves the host. */
+export async function inspectHost(node: Node, entry: AdoptedHost, signal: AbortSignal): Promise<ObservedHost> {
+  const { kubelet, ...setup } = await inspectSetup(node, signal);
+  const { layout, pods, etcd, probe } = setup;
+  const uses = listCertificateUses(layout, pods, etcd);
+  const directories = uses.flatMap(({ path, user }) => (user === 'authority' ? [directoryOf(path)] : []));
+  const [listing] = await node.request(
+    [run(60, certificatesScript(...new Set([...uses.map(({ path }) => path), ...directories])))],
+    signal,
+  );
+  const files = parseCertificateFiles(listing.output);
+  const fileAt = (path: string) => files.find((file) => file.path === path);
+  const certificates = describeCertificates(files, uses, layout.adminConf);
+  const [apiServer, endpointReady, etcdAnswer, scan] = await Promise.all([
+    isMaster(setup) ? queryReady(node, setup, [ownServerFlag(setup)], signal) : undefined,
+    isMaster(setup) ? queryReady(node, setup, [], signal) : undefined,
+    etcd && queryEtcd(node, setup, etcd, signal),
+    scanHost(node, setup, kubelet, signal),
+  ]);
+  // without a quorum, a member's database still names the other masters
+  const [stored] =
+    etcd && !etcdAnswer?.members ? await node.request([run(60, storedPeersScript(etcd.dataDirectory))], signal) : [];
+  const hostsIn = (urls: string) => urls.split(/[,\n]/).map(hostOfUrl).filter(Boolean).slice(0, 50);
+  const servers = hostsIn(pods['kube-apiserver']?.flags.get('etcd-servers') ?? '');
+  const peers = hostsIn(etcdAnswer?.members?.join(',') ?? stored?.output ?? '');
+  const kubeletUrl = fileAt(layout.kubeletConf)?.server;
+  const resolve = await resolveNames(node, [...servers, ...peers, hostOfUrl(kubeletUrl ?? '')], signal);
+  const adminUrl = fileAt(layout.adminConf)?.server;
+  const pinOf = (file = '') => certificates.find(({ path }) => path === fileAt(file)?.realPath)?.pin;
+  return {
+    ...setup,
+    entry,
+    failsOnSwap: kubelet?.['failSwapOn'] !== false && kubeletFlags(probe).get('fail-swap-on') !== 'false',
+    certificates,
+    authority: pinOf(`${layout.kubernetesPki}/ca.crt`),
+    etcdAuthorities: { api: pinOf(podFile(pods['kube-apiserver'], 'etcd-cafile')), member: pinOf(etcd?.file('trusted-ca-file')) },
+    kubeletServer: kubeletUrl === undefined ? undefined : { url: kubeletUrl, address: resolve(hostOfUrl(kubeletUrl))[0] ?? '' },
+    endpoint: adminUrl === undefined || endpointReady === undefined ? undefined : { url: adminUrl, ready: endpointReady },
+    apiServer,
+    etcdStatus: etcdAnswer?.status,
+    etcdMembers: etcdAnswer?.members,
+    etcdServers: servers.flatMap(resolve),
+    etcdPeers: [...new Set([...servers, ...peers].flatMap(resolve))],
+    scan,
+  };
+}
+
+/** Resolves names as this host does: installers put the endpoint's name into /etc/hosts. An unknown name has no address. */
+async function resolveNames(node: Node, hosts: readonly string[], signal: AbortSignal): Promise<(host: string) => string[]> {
+  const names = [...new Set(hosts)].filter((host) => host !== '' && !address.safeParse(host).success);
+  const [result] = names.length === 0 ? [] : await node.request([run(60, resolveScript(...names))], signal);
+  const found = new Map(result?.output.split('\n').map((line) => [line.split(' ')[0], line.split(' ')[1]]));
+  return (host) => [address.safeParse(found.get(host) ?? host).data ?? []].flat();
+}
+
+/** Whether a certificate bears a CA's signature. */
+export function isIssuedBy(pem: string, authority: string): boolean {
+  const [certificate, issuer] = [parseCertificatePem(pem), parseCertificatePem(authority)];
+  return certificate.issuer === issuer.subject && certificate.verify(issuer.publicKey);
+}
+
+/** The first certificate of each file, and each client certificate of a kubeconfig, if they belong to the cluster. */
+function describeCertificates(
+  files: readonly CertificateFile[],
+  uses: readonly CertificateUse[],
+  adminConf: string,
+): HostCertificate[] {
+  const all = [...new Set(files.map(({ realPath }) => realPath))].flatMap((path) => {
+    const names = files.filter(({ realPath }) => realPath === path);
+    const [file] = names;
+    if (file === undefined || !path.startsWith('/')) return [];
+    const users = uses.flatMap((use) => (names.some((name) => name.path === use.path) ? [use.user] : []));
+    const keyPaths = [file.path.replace(/\.(crt|pem)$/, '.key'), file.path.replace(/\.pem$/, '-key.pem')];
+    const keyPath = files.find((other) => other.hasKey && keyPaths.includes(other.path))?.path;
+    const texts = [
+      { text: file.pem, embedded: undefined },
+      ...file.embedded.map((embedded) => ({ text: Buffer.from(embedded, 'base64').toString('utf8'), embedded })),
+    ];
+    return texts.flatMap(({ text, embedded }): HostCertificate[] => {
+      const [pem] = splitPem(text);
+      const fields = pem === undefined ? undefined : tryDescribe(pem);
+      if (pem === undefined || fields === undefined) return [];
+      return [
+        { ...fields, path, users, pem, embedded, modified: file.modified * 1000, keyPath: fields.isCa ? keyPath : undefined },
+      ];
+    });
+  });
+  const authorities = all.filter(({ users }) => users.includes('authority'));
+  const isOwn = ({ pem }: HostCertificate) => authorities.some((authority) => isIssuedBy(pem, authority.pem));
+  const administrator = all.find(({ path }) => path === adminConf)?.subject;
+  // root's kubeconfig may have other users and clusters, and a directory may have the host's other certificates
+  return all.filter((one) =>
+    one.path.endsWith('/.kube/config') ? one.subject === administrator && isOwn(one) : one.users.length > 0 || isOwn(one),
+  );
+}
+
+function tryDescribe(pem: string) {
+  try {
+    const { subject, notBefore, notAfter, publicKeyPin: pin } = describeCertificate(pem);
+    // the dates must fit a timestamp
+    if (!/^\d{4}-/.test(notAfter.toISOString())) return undefined;
+    return { subject, pin, isCa: parseCertificatePem(pem).ca, notBefore: notBefore.getTime(), notAfter: notAfter.getTime() };
+  } catch {
+    return undefined;
+  }
+}
+
+async function scanHost(
+  node: Node,
+  setup: HostSetup,
+  kubelet: JsonObject | undefined,
+  signal: AbortSignal,
+): Promise<ScannedItem[]> {
+  const { layout, pods, etcd, probe } = setup;
+  const locations = { layout, etcdData: etcd?.dataDirectory ?? '', cni: probe.cni && `/etc/cni/net.d/${probe.cni}` };
+  const paths = [...scannedFiles(layout), locations.etcdData, locations.cni].filter(Boolean);
+  const [states] = await node.request([statPaths(paths)], signal);
+  const files = new Map(
+    paths.map((path, index) => {
+      const state = states[index];
+      // a link's own mode says nothing about its target
+      return [path, state === undefined || state.type === 'missing' || state.type === 'link' ? undefined : state];
+    }),
+  );
+  const flags = new Map(
+    [...Object.entries(pods), ...(etcd ? [['etcd', etcd] as const] : [])].map(([name, one]) => [name, one.flags]),
+  );
+  return evaluateBenchmark({ host: node.host, master: isMaster(setup) || etcd !== undefined, files, flags, kubelet }, locations);
+}

@@ -1,0 +1,257 @@
+import { createHash, createPrivateKey, type KeyObject } from 'node:crypto';
+import { maxSkewMs } from '../../../shared/adopt/assess.ts';
+import { type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
+import {
+  countEtcdMembers,
+  findStaleComponents,
+  hasEtcdLeader,
+  type HostCertificate,
+  isMaster,
+  type ObservedCluster,
+  type ObservedHost,
+  quorumOf,
+} from '../../../shared/adopt/observed.ts';
+import { replaceFileScript } from '../../../shared/adopt/scripts.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import type { Node } from '../node/node.ts';
+import { put, read } from '../node/verbs.ts';
+import { encodedSubject } from '../secrets/pki/authority.ts';
+import { DAY, MINUTE, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
+import { parseCertificatePem } from '../secrets/pki/inspect.ts';
+import { awaitReady, type CareContext, type CarePlan, commandFailed, mustRun, stepOn, stopPods, systemctl } from './care.ts';
+import { isIssuedBy, maxFileBytes } from './inspect-host.ts';
+
+/** A CA whose private key is on a host. */
+interface Signer {
+  readonly host: ObservedHost;
+  readonly authority: HostCertificate;
+}
+
+interface Renewal {
+  readonly certificate: HostCertificate;
+  readonly signer: Signer;
+}
+
+interface HostWork extends ObservedHost {
+  readonly renewals: readonly Renewal[];
+  readonly restarts: readonly Component[];
+}
+
+/** etcd's clients that no component is configured with: kubeadm's health check, and those of installers' backup scripts. */
+const etcdClientFile = /\/(healthcheck-client\.crt|(admin|member|node)-[^/]+\.pem)$/;
+
+/** New certificates are valid from a little earlier, for hosts whose clocks are behind. */
+const validityOf = ({ certificate, signer }: Renewal, now: number) => {
+  const notBefore = now - maxSkewMs - 5 * MINUTE;
+  return { notBefore, notAfter: Math.min(notBefore + certificate.notAfter - certificate.notBefore, signer.authority.notAfter) };
+};
+
+/** A kubelet rotates its own certificate unless it was off for too long. Others are renewed in their last year. */
+const isDue = ({ users, notAfter }: HostCertificate, now: number): boolean =>
+  notAfter < now + (users.includes('kubelet') ? 30 : 366) * DAY;
+
+/**
+ * Finds the CA that signed a certificate. A key on another host signs only for kubelets and etcd, or a worker could have an
+ * administrator's expired certificate renewed by posing as a master.
+ */
+function findSigner(
+  { hosts }: ObservedCluster,
+  host: ObservedHost,
+  certificate: HostCertificate,
+  now: number,
+): Signer | undefined {
+  const isKubelet = /^O=system:nodes, CN=system:node:[^,]+$/.test(certificate.subject);
+  const signers = [host, ...hosts].flatMap((holder) =>
+    holder.certificates
+      .filter(({ keyPath, users, notAfter }) => keyPath !== undefined && users.includes('authority') && notAfter > now + DAY)
+      .map((authority) => ({ host: holder, authority })),
+  );
+  return signers.find(
+    (signer) =>
+      (signer.host === host || isKubelet || isEtcdAuthority(signer)) && isIssuedBy(certificate.pem, signer.authority.pem),
+  );
+}
+
+const isEtcdAuthority = ({ host, authority }: Signer): boolean =>
+  authority.pin !== host.authority && !authority.path.includes('front-proxy');
+
+/** Plans the renewal of the leaf certificates that expire within a year. Their keys, names, extensions and lifetimes stay. */
+export function planRenewal(context: CareContext, only: (host: ObservedHost) => boolean = () => true): CarePlan {
+  const { cluster, nodeOf, signal } = context;
+  const now = Date.now();
+  const examined = cluster.hosts.filter(only).map((host) => {
+    const due = host.certificates
+      .filter((one) => !one.isCa && isDue(one, now))
+      .map((certificate) => ({ certificate, signer: findSigner(cluster, host, certificate, now) }));
+    const renewals = due
+      .flatMap(({ certificate, signer }) => (signer ? [{ certificate, signer }] : []))
+      .filter(
+        ({ certificate, signer }) =>
+          certificate.users.length > 0 || (isEtcdAuthority(signer) && etcdClientFile.test(certificate.path)),
+      )
+      .filter(
+        (renewal) =>
+          renewal.certificate.notAfter < now + DAY || validityOf(renewal, now).notAfter > renewal.certificate.notAfter + DAY,
+      );
+    const users = [...renewals.flatMap(({ certificate }) => certificate.users), ...findStaleComponents(host)];
+    const restarts = [...new Set(users.filter((user) => user !== 'authority' && user !== 'administrator'))];
+    const paths = due.flatMap(({ certificate, signer }) => (!signer && certificate.users.length > 0 ? [certificate.path] : []));
+    return { work: { ...host, renewals, restarts }, paths };
+  });
+  const unsigned = examined.flatMap(({ work, paths }) =>
+    paths.length > 0 ? [problem('adopt.no-authority', { paths }, { host: work.entry.name })] : [],
+  );
+  const work = examined
+    .map((one): HostWork => one.work)
+    .filter(({ renewals, restarts }) => renewals.length + restarts.length > 0);
+  if (work.length === 0) throwAll(unsigned);
+  throwAll(
+    work.flatMap(({ skew, entry }) =>
+      Math.abs(skew) > maxSkewMs
+        ? [problem('adopt.clock', { minutes: Math.round(Math.abs(skew) / MINUTE) }, { host: entry.name })]
+        : [],
+    ),
+  );
+  const controlPlane = work.filter((host) => isMaster(host) || host.etcd !== undefined);
+  const signed = new Map<Renewal, string>();
+  const renewOn = (hosts: readonly HostWork[]) => [
+    ...stepOn(
+      'replace-certificates',
+      hosts.filter(({ renewals }) => renewals.length > 0),
+      hosts.flatMap(({ renewals }) => renewals.map(({ certificate }) => certificate.path)),
+      async (host) => {
+        for (const renewal of host.renewals)
+          await replaceCertificate(nodeOf(host), renewal.certificate, signed.get(renewal) ?? '', signal);
+      },
+    ),
+    ...stepOn(
+      'restart',
+      hosts.filter(({ restarts }) => restarts.length > 0),
+      hosts.flatMap(({ restarts }) => restarts),
+      (host) => restart(nodeOf(host), host, signal),
+    ),
+    ...stepOn(
+      'await-ready',
+      hosts.filter((host) => controlPlane.includes(host)),
+      [],
+      (host) => awaitReady(nodeOf(host), signal),
+    ),
+  ];
+  const renewals = work.flatMap((host) => host.renewals);
+  const renewOthers = async () => {
+    const known = new Set(cluster.hosts.map(nodeOf));
+    const plan = planRenewal({ ...context, cluster: await context.observe(signal) }, (host) => !known.has(nodeOf(host)));
+    for (const step of plan.steps) await step.run();
+  };
+  return {
+    steps: [
+      ...(renewals.length === 0
+        ? []
+        : [{ step: 'sign' as const, hosts: [], details: [], run: () => sign(context, renewals, signed) }]),
+      ...inBatches(cluster, controlPlane).flatMap(renewOn),
+      ...renewOn(work.filter((host) => !controlPlane.includes(host))),
+      ...(cluster.objects === undefined && controlPlane.length > 0
+        ? [{ step: 'renew-others' as const, hosts: [], details: [], run: renewOthers }]
+        : []),
+    ],
+    notices: controlPlane.length === 0 ? [] : ['api-interrupted', 'copied-kubeconfigs'],
+    warnings: [...unsigned, ...cluster.unreachable.flatMap(({ problems }) => problems)],
+  };
+}
+
+/**
+ * While the cluster works, one host at a time, those that are already broken first. Otherwise all at once: no member gets a
+ * quorum alone.
+ * @throws {ProblemError} `adopt.quorum`
+ */
+function inBatches(cluster: ObservedCluster, hosts: readonly HostWork[]): (readonly HostWork[])[] {
+  const members = countEtcdMembers(cluster);
+  const working = cluster.hosts.filter(hasEtcdLeader).length;
+  if (working === 0 && !cluster.hosts.some(({ apiServer }) => apiServer?.ok)) return [hosts];
+  const broken = hosts.filter((host) => host.etcd !== undefined && !hasEtcdLeader(host));
+  const available = working + broken.length;
+  const restartsWorkingMember = hosts.some((host) => hasEtcdLeader(host) && host.restarts.includes('etcd'));
+  // with one or two members, no restart is without an interruption
+  if (restartsWorkingMember && members > 2 && available - 1 < quorumOf(members))
+    throw new ProblemError(problem('adopt.quorum', { available, members }));
+  const isLeader = ({ etcdStatus }: HostWork) => Number(etcdStatus?.ok === true && etcdStatus.isLeader);
+  const others = hosts.filter((host) => !broken.includes(host)).sort((a, b) => isLeader(a) - isLeader(b));
+  return [broken, ...others.map((host) => [host])];
+}
+
+/** Signs all certificates before any is replaced. The CAs' keys are only held in memory. */
+async function sign({ nodeOf, signal }: CareContext, renewals: readonly Renewal[], signed: Map<Renewal, string>): Promise<void> {
+  const keys = new Map<HostCertificate, KeyObject | undefined>();
+  for (const renewal of renewals) {
+    const { host, authority } = renewal.signer;
+    if (!keys.has(authority)) {
+      const [text] = await nodeOf(host).request([read(authority.keyPath ?? '', maxFileBytes)], signal);
+      keys.set(authority, parseKeyOf(authority, text));
+    }
+    const [key, old] = [keys.get(authority), parseCertificatePem(renewal.certificate.pem)];
+    const parts = parseCertificateParts(old);
+    if (!key || !parts)
+      throw new ProblemError(problem('adopt.no-authority', { paths: [renewal.certificate.path] }, { host: host.entry.name }));
+    const { notBefore, notAfter } = validityOf(renewal, Date.now());
+    const validity = { notBefore: new Date(notBefore), notAfter: new Date(notAfter) };
+    const issuer = encodedSubject(parseCertificatePem(authority.pem));
+    signed.set(renewal, signCertificate({ ...parts, issuer, publicKey: old.publicKey, validity }, key));
+  }
+}
+
+/** Undefined if the text is not this CA's key. */
+function parseKeyOf({ pem }: HostCertificate, text: Buffer | undefined): KeyObject | undefined {
+  try {
+    const key = createPrivateKey(text ?? '');
+    return parseCertificatePem(pem).checkPrivateKey(key) ? key : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Replaces one certificate in a PEM file or a kubeconfig. All other bytes, the owner and the mode stay. */
+async function replaceCertificate(
+  node: Node,
+  { path, pem, embedded }: HostCertificate,
+  renewed: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const [content = Buffer.alloc(0)] = await node.request([read(path, maxFileBytes)], signal);
+  const bare = (text: string) => text.replace(/\s/g, '');
+  const replaceBlock = (text: string) =>
+    text.replace(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/, (block) =>
+      bare(block) === bare(pem) ? renewed.trim() : block,
+    );
+  const before = content.toString('latin1');
+  const after =
+    embedded === undefined
+      ? replaceBlock(before)
+      : before.replace(
+          embedded,
+          Buffer.from(replaceBlock(Buffer.from(embedded, 'base64').toString('latin1')), 'latin1').toString('base64'),
+        );
+  if (after === before) throw commandFailed(node, `replace ${path}`, 1, `${path} was modified concurrently`);
+  const staged = `${path}.barque-new`;
+  await node.request([put(staged, 0o600, Buffer.from(after, 'latin1'), 'secret')], signal);
+  await mustRun(
+    node,
+    `replace ${path}`,
+    60,
+    replaceFileScript(staged, path, createHash('sha256').update(content).digest('hex')),
+    signal,
+  );
+}
+
+async function restart(node: Node, host: HostWork, signal: AbortSignal): Promise<void> {
+  const { restarts, etcd, kubeletServer } = host;
+  // a member that waits for a quorum does not report that it has started
+  if (restarts.includes('etcd') && etcd && 'unit' in etcd.runsAs)
+    await systemctl(node, ['restart', ...(hasEtcdLeader(host) ? [] : ['--no-block']), etcd.runsAs.unit], signal);
+  await stopPods(
+    node,
+    restarts.filter((name) => name !== 'kubelet'),
+    signal,
+  );
+  // a new kubelet does not wait for the back-off of containers that have crashed, which takes up to five minutes
+  if (kubeletServer !== undefined) await systemctl(node, ['restart', kubeletUnit], signal);
+}

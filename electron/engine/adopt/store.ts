@@ -1,0 +1,49 @@
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Assessment, assessment } from '../../../shared/adopt/assessment.ts';
+import { type AdoptedBackup, adoptedBackup, type AdoptedRecord, adoptedRecord } from '../../../shared/adopt/stored.ts';
+import { backupName } from '../../../shared/cluster/backups/backup.ts';
+import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
+import { backupFolder } from '../workspace/backups/backups.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+
+// The files that only the workspace of an adopted cluster has.
+
+type Folder = Pick<Workspace, 'dir'>;
+const recordFile = ({ dir }: Folder): string => join(dir, 'adopted.json');
+const assessmentFile = ({ dir }: Folder): string => join(dir, 'assessment.json');
+const backupFile = (workspace: Folder, name: string): string => join(backupFolder(workspace, name), 'backup.json');
+const save = (path: string, value: unknown): Promise<void> =>
+  writeDurably(path, `${JSON.stringify(value, undefined, 2)}\n`, 0o600);
+
+/** Undefined after a release. @throws {ProblemError} `workspace.*` */
+export const readAdopted = (workspace: Folder): Promise<AdoptedRecord | undefined> =>
+  readOwnedJson(recordFile(workspace), adoptedRecord);
+export const saveAdopted = (workspace: Folder, record: AdoptedRecord): Promise<void> =>
+  save(recordFile(workspace), adoptedRecord.parse(record));
+
+export async function forgetAdopted(workspace: Folder): Promise<void> {
+  for (const path of [recordFile(workspace), assessmentFile(workspace)]) await rm(path, { force: true });
+}
+
+/** The latest assessment. @throws {ProblemError} `workspace.*` */
+export const readAssessment = (workspace: Folder): Promise<Assessment | undefined> =>
+  readOwnedJson(assessmentFile(workspace), assessment);
+export const saveAssessment = (workspace: Folder, latest: Assessment): Promise<void> => save(assessmentFile(workspace), latest);
+
+/** Written last: a folder without it is not a backup. */
+export const saveAdoptedBackup = (workspace: Folder, backup: AdoptedBackup): Promise<void> =>
+  save(backupFile(workspace, backup.name), adoptedBackup.parse(backup));
+
+/** The finished backups, newest first. @throws {ProblemError} `workspace.*` */
+export async function listAdoptedBackups(workspace: Folder): Promise<AdoptedBackup[]> {
+  const folder = join(workspace.dir, 'backups');
+  const entries = await readdir(folder).catch((error: unknown) => {
+    if (errnoCode(error) === 'ENOENT') return [];
+    throw unusablePathError(folder, error);
+  });
+  const names = entries.filter((name) => backupName.safeParse(name).success).sort();
+  const backups = await Promise.all(names.map((name) => readOwnedJson(backupFile(workspace, name), adoptedBackup)));
+  return backups.filter((backup) => backup !== undefined).reverse();
+}

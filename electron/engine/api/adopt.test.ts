@@ -1,0 +1,192 @@
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { CareRequest } from '../../../shared/adopt/care.ts';
+import type { Input, Output } from '../../../shared/contract/engine-api.ts';
+import { describeCertificate } from '../secrets/pki/inspect.ts';
+import { read, remove, statPaths } from '../node/verbs.ts';
+import { openNode } from '../node/node.ts';
+import { etcdDatabase, pki } from '../simulator/foreign/install.ts';
+import { startPracticeHosts } from '../simulator/practice-hosts.ts';
+import { openEngine } from './engine.ts';
+
+const { signal } = new AbortController();
+
+/** An engine, and three masters and a worker whose certificates were issued for a year, `ageDays` ago. */
+async function startSite(ageDays: number | undefined) {
+  const folder = await mkdtemp(join(tmpdir(), 'barque-adopt-'));
+  const home = join(folder, 'home');
+  const engine = openEngine({ host: 'web', version: '0.0.0', home, config: join(folder, 'config') });
+  const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters: 3, workers: 1, speed: 1000 }, signal);
+  const nodes = new Map(hosts.all.map(({ name }) => [name, openNode(hosts.transport(name))]));
+  onTestFinished(async () => {
+    for (const node of nodes.values()) node.close();
+    await Promise.all([engine.close(), hosts.close()]);
+    await rm(folder, { recursive: true, force: true });
+  });
+  if (ageDays !== undefined) await hosts.installForeignCluster(ageDays);
+  const { api } = engine;
+  type Item = Output<'adopt.start'> | Output<'adopt.care'>;
+  const collect = async (stream: AsyncIterable<Item>): Promise<Item[]> => {
+    const items: Item[] = [];
+    for await (const item of stream)
+      if (item.type === 'question') await api['questions.answer']({ id: item.question.id, answers: ['yes'] }, signal);
+      else items.push(item);
+    return items;
+  };
+  const assessed = async (stream: AsyncIterable<Item>) => {
+    const item = (await collect(stream)).at(-1);
+    if (item?.type !== 'assessed') throw new Error('the stream ended without an assessment');
+    return { ...item, ...item.assessment, codes: item.assessment.findings.map(({ code }) => code) };
+  };
+  const dir = join(home, 'shop');
+  const nodeOf = (host: string) => nodes.get(host) ?? openNode(hosts.transport(host));
+  return {
+    ...{ api, hosts, home, dir, nodeOf },
+    adopt: (host = 'master-1', change: Partial<Input<'adopt.start'>> = {}) => {
+      const { user, password } = hosts.credentials;
+      const entered = hosts.all.filter(({ name }) => name === host).map(({ address, port }) => ({ address, port }));
+      const login = { kind: 'password', secret: password } as const;
+      return assessed(
+        api['adopt.start']({ name: 'shop', hosts: entered, user, login, sudo: '', passphrase: '', ...change }, signal),
+      );
+    },
+    assess: () => assessed(api['adopt.assess']({ dir }, signal)),
+    /** Returns each step that ran, with its hosts. */
+    care: async (request: CareRequest, dryRun = false) =>
+      (await collect(api['adopt.care']({ dir, request, dryRun }, signal))).flatMap((item) =>
+        item.type === 'step' ? [[item.step, ...item.hosts].join(' ')] : [],
+      ),
+    text: async (host: string, path: string) => (await nodeOf(host).request([read(path, 100_000)], signal))[0]?.toString(),
+  };
+}
+
+test('one master leads to all nodes, through it if they are not reachable directly', async () => {
+  const site = await startSite(10);
+  const { hosts, works, redundancy, codes } = await site.adopt();
+  expect(hosts.map(({ name, state }) => `${name} ${state}`)).toEqual(
+    ['master-1', 'master-2', 'master-3', 'worker-1'].map((name) => `${name} ready`),
+  );
+  expect({ works, redundancy }).toEqual({ works: 'yes', redundancy: 'no' });
+  expect(codes).toEqual(['endpoint-single', 'no-backup', 'kubernetes-unsupported']);
+  expect(await site.api['adopt.list']({}, signal)).toMatchObject([{ name: 'shop', latest: { verdict: 'at-risk' } }]);
+  expect(await site.api['clusters.list']({}, signal)).toEqual({ clusters: [], unusable: [] });
+  for (const name of (await readdir(site.dir)).filter((one) => one.endsWith('.json') && one !== 'vault.json'))
+    expect(await readFile(join(site.dir, name), 'utf8')).not.toMatch(
+      new RegExp(`PRIVATE KEY|${site.hosts.credentials.password}`),
+    );
+});
+
+test('a worker, a host without Kubernetes and a wrong password are refused, and leave no workspace', async () => {
+  const [site, empty] = [await startSite(10), await startSite(undefined)];
+  await expect(site.adopt('worker-1')).rejects.toMatchObject({
+    problems: [{ params: { reason: 'worker', detail: 'https://10.90.0.11:6443' } }],
+  });
+  await expect(site.adopt('master-1', { login: { kind: 'password', secret: 'wrong' } })).rejects.toThrow(/ssh\./);
+  await expect(empty.adopt()).rejects.toMatchObject({ problems: [{ params: { reason: 'nothing' } }] });
+  expect([...(await readdir(site.home)), ...(await readdir(empty.home))]).toEqual([]);
+});
+
+test('a login that does not work leaves the stored one', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  await expect(site.adopt('none', { dir: site.dir, login: { kind: 'password', secret: 'wrong' } })).rejects.toThrow(/ssh\./);
+  expect((await site.assess()).hosts).toHaveLength(4);
+});
+
+test('after expiry all masters are renewed at once with the same names, keys and lifetimes, then the workers', async () => {
+  const site = await startSite(367);
+  const before = await site.adopt();
+  expect(before).toMatchObject({ verdict: 'failing', works: 'no', reboot: 'no' });
+  expect(before.hosts.map(({ name }) => name)).toEqual(['master-1', 'master-2', 'master-3']);
+  const certificate = async () => {
+    const { subject, sans, publicKeyPin, notBefore, notAfter } = describeCertificate(
+      (await site.text('master-2', `${pki}/apiserver.crt`)) ?? '',
+    );
+    return { identity: { subject, sans, publicKeyPin, lifetime: notAfter.getTime() - notBefore.getTime() }, notAfter };
+  };
+  const old = await certificate();
+  await site.care({ action: 'renew' }, true);
+  expect(await certificate()).toEqual(old);
+  const all = 'master-1 master-2 master-3';
+  expect(await site.care({ action: 'renew' })).toEqual([
+    'sign',
+    `replace-certificates ${all}`,
+    `restart ${all}`,
+    `await-ready ${all}`,
+    'renew-others',
+  ]);
+  expect((await certificate()).identity).toEqual(old.identity);
+  const after = await site.assess();
+  expect(after.works).toBe('yes');
+  expect(after.hosts).toHaveLength(4);
+  expect(after.certificates.filter(({ notAfter }) => notAfter < after.at)).toEqual([]);
+  expect(await site.care({ action: 'renew' })).toEqual([]);
+});
+
+test('a working cluster is renewed one master at a time, the leader last, and not if that would cost the quorum', async () => {
+  const site = await startSite(320);
+  await site.adopt();
+  site.hosts.injectFault('master-3', 'wrong-password');
+  await expect(site.care({ action: 'renew' })).rejects.toThrow('adopt.quorum');
+  site.hosts.clearFault('master-3', 'wrong-password');
+  const restarts = (await site.care({ action: 'renew' })).filter((step) => step.startsWith('restart'));
+  expect(restarts).toEqual(['restart master-2', 'restart master-3', 'restart master-1']);
+});
+
+test('a master without the CA’s key is not renewed with the key of another', async () => {
+  const site = await startSite(320);
+  await site.adopt();
+  await site.nodeOf('master-2').request([remove(`${pki}/ca.key`, 'secret')], signal);
+  const before = await site.text('master-2', '/etc/kubernetes/admin.conf');
+  await site.care({ action: 'renew' });
+  expect(await site.text('master-2', '/etc/kubernetes/admin.conf')).toBe(before);
+  await expect(site.care({ action: 'renew' })).rejects.toThrow('master-2 adopt.no-authority');
+});
+
+test('a restore needs the name, every member and room on its disk; a release removes the data that it kept', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  await site.care({ action: 'backup' });
+  expect((await site.assess()).codes).not.toContain('no-backup');
+  const [{ name: backup } = { name: '' }] = (await site.api['adopt.open']({ dir: site.dir }, signal)).backups;
+  const restore = { action: 'restore', backup, cluster: 'shop' } as const;
+  await expect(site.care({ ...restore, cluster: 'other' })).rejects.toThrow('adopt.not-confirmed');
+  await expect(site.care({ ...restore, backup: '20200101-000000' })).rejects.toThrow('adopt.unknown-backup');
+  for (const [fault, code] of [
+    ['wrong-password', /master-3 ssh\./],
+    ['disk-full', /master-3 adopt\.no-space/],
+  ] as const) {
+    site.hosts.injectFault('master-3', fault);
+    await expect(site.care(restore)).rejects.toThrow(code);
+    site.hosts.clearFault('master-3', fault);
+    expect(await site.text('master-1', '/var/lib/etcd/barque-restore/data/member/snap/db')).toBeUndefined();
+    expect((await site.assess()).works).toBe('yes');
+  }
+
+  const data = await site.text('master-1', etcdDatabase);
+  for (const host of ['master-1', 'master-2', 'master-3']) site.hosts.onHost(host).removeFile(etcdDatabase);
+  expect((await site.assess()).codes).toContain('etcd-down');
+  expect((await site.care(restore)).at(-1)).toBe('restart-kubelets worker-1');
+  expect(await site.text('master-3', etcdDatabase)).toBe(data);
+  expect((await site.assess()).works).toBe('yes');
+
+  await site.care({ action: 'release' });
+  const [states] = await site
+    .nodeOf('master-1')
+    .request([statPaths(['/var/lib/barque-snapshot', '/var/lib/etcd/barque-restore', etcdDatabase])], signal);
+  expect(states.map(({ type }) => type)).toEqual(['missing', 'missing', 'file']);
+  await expect(site.assess()).rejects.toThrow('adopt.not-adopted');
+  expect(await site.api['adopt.list']({}, signal)).toEqual([]);
+  expect(await readdir(join(site.dir, 'backups'))).toEqual([backup]);
+});
+
+test('calls for clusters that Barque deploys refuse an adopted one', async () => {
+  const { api, dir, adopt } = await startSite(10);
+  await adopt();
+  for (const name of ['clusters.open', 'clusters.draft', 'clusters.record', 'clusters.discard', 'backups.list'] as const)
+    await expect(api[name]({ dir }, signal)).rejects.toThrow('adopt.unsupported');
+  const { dir: own } = await api['clusters.create']({ name: 'own' }, signal);
+  await expect(api['adopt.open']({ dir: own }, signal)).rejects.toThrow('adopt.not-adopted');
+});

@@ -1,0 +1,114 @@
+import { defaultAdoptedName, loginFor } from '../../../shared/adopt/stored.ts';
+import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import type { adopt as contract } from '../../../shared/contract/adopt.ts';
+import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
+import { throwAll } from '../../../shared/problems/problem.ts';
+import { listAdoptedBackups, readAssessment, saveAdopted } from '../adopt/store.ts';
+import { openConnectionContext } from '../hosts/connection-context.ts';
+import { adopt, type AssessmentResult, assessAdopted, care, inNewWorkspace, requireAdopted } from '../use-cases/adopt.ts';
+import { createAdoptedWorkspace } from '../use-cases/drafts.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
+import type { EngineState } from './engine-state.ts';
+import { progressStream } from './feed.ts';
+import { createUiOperator, prepareConnections } from './operator.ts';
+
+const describe = ({ dir, cluster }: Workspace) => ({ dir, name: cluster.name, practice: cluster.practice === true });
+const assessedItem = ({ dir }: Workspace, { assessment, problems }: AssessmentResult) =>
+  ({ type: 'assessed', dir, assessment, problems: [...problems] }) satisfies Output<'adopt.assess'>;
+
+export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof contract> {
+  const { clusters, file, home } = engine;
+  const open = async (dir: string) => requireAdopted(await clusters.reopenAny(dir));
+  const running = new Set<Promise<unknown>>();
+  // an interrupted restore would leave the control plane stopped
+  engine.cleanups.push(async () => {
+    await Promise.allSettled(running);
+  });
+  return {
+    'adopt.list': async () => {
+      const workspaces = await Promise.all((await file.recent()).map((dir) => clusters.reopenAny(dir).catch(() => undefined)));
+      const summarise = async (workspace: Workspace) => {
+        const latest = await readAssessment(workspace).catch(() => undefined);
+        return { ...describe(workspace), latest: latest && { at: latest.at, verdict: latest.verdict } };
+      };
+      return Promise.all(workspaces.flatMap((workspace) => (workspace && isAdopted(workspace) ? [summarise(workspace)] : [])));
+    },
+    'adopt.start': ({ dir, name, hosts, user, login, sudo, passphrase }, signal) =>
+      progressStream<Output<'adopt.start'>>(async (emit, abort) => {
+        const newName = name.trim() || defaultAdoptedName(hosts[0]?.address ?? '');
+        const workspace = await (dir === undefined ? createAdoptedWorkspace(home, newName, false) : open(dir));
+        const access = loginFor({ user, login: login.kind, hasSudoPassword: sudo !== '' });
+        const secrets = { [`ssh.${login.kind}`]: login.secret, ...(sudo !== '' && { 'ssh.become': sudo }) };
+        const adoptAndSave = async () => {
+          if (dir === undefined && passphrase !== '') await workspace.vault.protect(passphrase);
+          await engine.practiceHosts.ensureRunning(workspace);
+          const operator = createUiOperator(engine.questions, abort, {
+            show: (question) => emit({ type: 'question', question }),
+          });
+          const context = await openConnectionContext(workspace, { ...operator, given: new Map(Object.entries(secrets)) }, abort);
+          const result = await adopt({ workspace, ...context }, { hosts, access }, abort);
+          // only a login that works replaces the stored one
+          await workspace.vault.setAll(secrets);
+          return result;
+        };
+        const result = await (dir === undefined ? inNewWorkspace(workspace, adoptAndSave) : adoptAndSave());
+        clusters.add(workspace);
+        await file.remember(workspace.dir);
+        emit(assessedItem(workspace, result));
+      }, signal),
+    'adopt.practice': async (_, signal) => {
+      const workspace = await createAdoptedWorkspace(home, 'practice-adopted', true);
+      const hosts = await engine.practiceHosts.start(workspace, { masters: 3, workers: 2, speed: 10 }, signal);
+      await hosts.installForeignCluster();
+      await workspace.vault.set(hosts.credentials.secret, hosts.credentials.password);
+      const first = hosts.all.slice(0, 1).map(({ name, address, port }) => ({ name, address, port, addresses: [], roles: [] }));
+      await saveAdopted(workspace, { schema: 'barque-adopted/v1', access: hosts.spec.access, hosts: first });
+      clusters.add(workspace);
+      await file.remember(workspace.dir);
+      return describe(workspace);
+    },
+    'adopt.open': async ({ dir }) => {
+      const workspace = await open(dir);
+      await file.remember(workspace.dir);
+      const backups = (await listAdoptedBackups(workspace)).map(({ name, snapshot: { size }, kubernetes }) => ({
+        name,
+        at: parseBackupTime(name),
+        size,
+        kubernetes,
+      }));
+      return { ...describe(workspace), latest: await readAssessment(workspace), backups };
+    },
+    'adopt.assess': ({ dir }, signal) =>
+      progressStream<Output<'adopt.assess'>>(async (emit, abort) => {
+        const workspace = await open(dir);
+        const access = { workspace, ...(await prepareConnections(engine, workspace, emit, abort)) };
+        emit(assessedItem(workspace, await assessAdopted(access, abort)));
+      }, signal),
+    'adopt.care': ({ dir, request, dryRun }, signal) =>
+      progressStream<Output<'adopt.care'>>(async (emit, abort) => {
+        const workspace = await open(dir);
+        const access = { workspace, ...(await prepareConnections(engine, workspace, emit, abort)) };
+        const beforeStart = new AbortController();
+        const cancel = () => beforeStart.abort();
+        abort.throwIfAborted();
+        abort.addEventListener('abort', cancel, { once: true });
+        const work = care(
+          access,
+          request,
+          {
+            confirm: (preview, warnings) => {
+              emit({ type: 'planned', ...preview, warnings: [...warnings] });
+              abort.removeEventListener('abort', cancel);
+              return Promise.resolve(!dryRun);
+            },
+            step: (step) => emit({ type: 'step', ...step }),
+          },
+          beforeStart.signal,
+        );
+        running.add(work);
+        const result = await work.finally(() => running.delete(work));
+        if (result.outcome === 'failed') throwAll(result.problems);
+        if (result.outcome === 'success' && request.action === 'release') await file.forget(workspace.dir);
+      }, signal),
+  };
+}

@@ -1,0 +1,220 @@
+import { createHash } from 'node:crypto';
+import { type PodName, staticPodNames } from '../../../../shared/adopt/layout.ts';
+import { parseCertificatePem, splitPem } from '../../secrets/pki/inspect.ts';
+import type { Machine } from '../machine/machine.ts';
+import { type Call, type Program, type Programs, simulateDelay } from '../program/program.ts';
+import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, pki } from './install.ts';
+
+// The scripts of shared/adopt/scripts.ts and a few programs, on the hosts of install.ts. A component works if its certificates are
+// valid and it has been started since they were written.
+
+/** While this file exists the kubelet, or a pod that it would have restarted, is stopped. */
+const stoppedFile = (name: string): string => `/var/lib/kubelet/stopped-${name}`;
+/** Holds the time at which a pod was last restarted. */
+const startedFile = (name: string): string => `/var/lib/kubelet/started-${name}`;
+
+const isMaster = ({ config }: Machine): boolean => config.role === 'master';
+const peersOf = ({ cluster }: Call): Machine[] => [...cluster.machines.values()].filter(isForeign);
+const isRunning = (machine: Machine, name: string): boolean => machine.isPoweredOn && !machine.files.at(stoppedFile(name));
+const embeddedIn = (text: string): string | undefined => /client-certificate-data: (\S+)/.exec(text)?.[1];
+
+function isValid({ files }: Machine, path: string): boolean {
+  const text = files.text(path) ?? '';
+  const [pem] = splitPem(text + Buffer.from(embeddedIn(text) ?? '', 'base64').toString());
+  return pem !== undefined && Date.parse(parseCertificatePem(pem).validTo) > Date.now();
+}
+
+const etcdWorks = (machine: Machine): boolean =>
+  isRunning(machine, 'etcd') && machine.files.at(etcdDatabase) !== undefined && isValid(machine, `${pki}/etcd/peer.crt`);
+
+function hasLeader(call: Call, machine: Machine): boolean {
+  const members = peersOf(call).filter(isMaster);
+  return etcdWorks(machine) && members.filter(etcdWorks).length > members.length / 2;
+}
+
+const apiWorks = (call: Call, machine: Machine): boolean =>
+  hasLeader(call, machine) && isRunning(machine, 'kube-apiserver') && isValid(machine, `${pki}/apiserver.crt`);
+
+const pidOf = (pod: PodName): string => String(1000 + staticPodNames.indexOf(pod));
+const peerUrlOf = ({ config }: Machine): string => `https://${config.address}:2380`;
+const expired = 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid';
+
+const printLines = ({ print }: Call, lines: readonly string[]): number => (print(lines.map((line) => `${line}\n`).join('')), 0);
+const fail = ({ printError }: Call, message: string): number => (printError(`${message}\n`), 1);
+
+function start(machine: Machine, pod: string): void {
+  machine.files.removeTree(stoppedFile(pod));
+  machine.files.write(startedFile(pod), 0o600, String(machine.date()));
+}
+
+function probe(call: Call): number {
+  const { machine } = call;
+  const ticks = (time: number) => Math.floor(time / 10);
+  const startedAt = (pod: string) =>
+    Number(machine.files.text(startedFile(pod)) ?? (machine.files.at('/usr/bin/kubeadm')?.changed ?? 0) * 1000);
+  const pods = isMaster(machine) ? staticPodNames.filter((pod) => isRunning(machine, pod)) : [];
+  const isKubeletActive = isRunning(machine, 'kubelet') && isValid(machine, kubeletCertificate);
+  return printLines(call, [
+    `hostname ${machine.hostname}`,
+    'kernel 6.1.0-28-amd64',
+    'os Debian GNU/Linux 12 (bookworm)',
+    `ticks ${ticks(machine.date())}`,
+    `address ${machine.config.address}/${machine.config.prefix}`,
+    `kubelet Kubernetes v${foreignVersions.kubernetes}`,
+    'cni 10-flannel.conflist',
+    'disk 41% /',
+    ...pods.map((pod) => `process ${pidOf(pod)} ${ticks(startedAt(pod))} pod ${pod.slice(0, 15)} /usr/local/bin/${pod}`),
+    `argument ${pidOf('etcd')} --data-dir=/var/lib/etcd`,
+    `unit kubelet.service ActiveState=${isKubeletActive ? 'active' : 'activating'}`,
+    'unit containerd.service ActiveState=active',
+    ...['kubelet', 'containerd'].map((name) => `unit ${name}.service UnitFileState=enabled`),
+    'end',
+  ]);
+}
+
+function listCertificates(call: Call, paths: readonly string[]): number {
+  const { files } = call.machine;
+  const expand = (path: string) =>
+    files.at(path)?.type === 'directory'
+      ? files
+          .list(path)
+          .filter((name) => /\.(crt|pem|key)$/.test(name))
+          .map((name) => `${path}/${name}`)
+      : [path];
+  const describe = (path: string): string[] => {
+    const text = files.text(path);
+    if (text === undefined) return [];
+    const [embedded, server] = [embeddedIn(text), /^ *server: (\S+)/m.exec(text)?.[1]];
+    return [
+      `file ${path}`,
+      `real ${files.at(path)?.changed ?? 0} ${path}`,
+      ...(text.includes('PRIVATE KEY') ? ['key'] : []),
+      ...splitPem(text)
+        .filter((block) => block.includes('CERTIFICATE'))
+        .flatMap((block) =>
+          block
+            .trim()
+            .split('\n')
+            .map((line) => `pem ${line}`),
+        ),
+      ...(server === undefined ? [] : [`server ${server}`]),
+      ...(embedded === undefined ? [] : [`embedded ${embedded}`]),
+    ];
+  };
+  return printLines(call, paths.flatMap(expand).flatMap(describe));
+}
+
+function listObjects(call: Call): number {
+  const isReady = (machine: Machine) =>
+    isRunning(machine, 'kubelet') && isValid(machine, kubeletCertificate) ? 'True' : 'Unknown';
+  const machines = peersOf(call);
+  return printLines(call, [
+    `uid|${call.machine.files.text(etcdDatabase) ?? ''}`,
+    ...machines.map(
+      (one) => `node|${one.hostname}|${one.config.address}|${isReady(one)}|v${foreignVersions.kubernetes}|containerd://1.7.24`,
+    ),
+    ...machines.slice(-2).map((one, index) => `pod|coredns-${index}|${one.hostname}|${isReady(one)}|Running|kube-dns`),
+  ]);
+}
+
+function etcdctl(call: Call, args: readonly string[]): number {
+  const { machine } = call;
+  if (!isValid(machine, `${pki}/etcd/server.crt`)) return fail(call, expired);
+  const members = peersOf(call).filter(isMaster);
+  if (args.includes('list'))
+    return printLines(call, [JSON.stringify({ members: members.map((one) => ({ peerURLs: [peerUrlOf(one)] })) })]);
+  if (args.includes('save')) {
+    const data = machine.files.read(etcdDatabase) ?? Buffer.alloc(0);
+    machine.files.write(args.at(-1) ?? '', 0o600, Buffer.concat([data, createHash('sha256').update(data).digest()]));
+    return 0;
+  }
+  const leader = hasLeader(call, machine) ? members.findIndex(etcdWorks) + 1 : 0;
+  const header = { member_id: members.indexOf(machine) + 1, revision: 48_213_907 };
+  return printLines(call, [JSON.stringify([{ Status: { header, version: foreignVersions.etcd, dbSize: 31_457_280, leader } }])]);
+}
+
+/** Replaces a file or directory by another. */
+function moveOver({ files }: Machine, from: string, to: string): void {
+  files.removeTree(to);
+  files.rename(from, to);
+}
+
+const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => number | Promise<number>>> = {
+  probe,
+  certificates: listCertificates,
+  objects: listObjects,
+  etcdctl,
+  peers: (call) => printLines(call, call.machine.files.at(etcdDatabase) ? peersOf(call).filter(isMaster).map(peerUrlOf) : []),
+  ready: (call, [, , server]) => {
+    const target = server === undefined ? peersOf(call)[0] : call.machine;
+    if (!isValid(call.machine, '/etc/kubernetes/admin.conf')) return fail(call, `Unable to connect to the server: ${expired}`);
+    return target && apiWorks(call, target) ? 0 : fail(call, 'The connection to the server was refused');
+  },
+  directory: ({ machine, print }, [path = '']) => {
+    if (machine.isDiskFull) return (print('0\n'), 3);
+    machine.files.removeTree(path);
+    machine.files.makeDirectories(path, 0o700);
+    return 0;
+  },
+  replace: ({ machine }, [staged = '', path = '']) => {
+    const old = machine.files.at(path);
+    if (old?.type === 'file') machine.files.changeMode(staged, old.mode);
+    moveOver(machine, staged, path);
+    return 0;
+  },
+  stop: async (call, args) => {
+    const { machine } = call;
+    await simulateDelay(call, 5000);
+    for (const pod of staticPodNames.filter((name) => args.includes(pidOf(name))))
+      if (isRunning(machine, 'kubelet')) start(machine, pod);
+      else machine.files.write(stoppedFile(pod), 0o600, '');
+    return 0;
+  },
+  swap: ({ machine }, [data = '', restored = '', previous = '']) => {
+    if (machine.files.at(`${data}/member`)) machine.files.rename(`${data}/member`, previous);
+    moveOver(machine, `${restored}/member`, `${data}/member`);
+    return 0;
+  },
+  remove: ({ machine: { files } }, directories) => {
+    for (const directory of directories)
+      for (const name of files.list(directory)) if (name.startsWith('barque-')) files.removeTree(`${directory}/${name}`);
+    return 0;
+  },
+};
+
+const programs: Readonly<Record<string, Program>> = {
+  sh: (call) => {
+    const [, , , name = '', ...args] = call.argv;
+    return scripts[name.replace(/^barque-/, '')]?.(call, args) ?? fail(call, `the simulator does not support the script ${name}`);
+  },
+  rm: ({ machine, argv }) => (argv.slice(2).forEach((path) => machine.files.removeTree(path)), 0),
+  systemctl: ({ machine, argv: [, action] }) => {
+    if (action === 'stop') machine.files.write(stoppedFile('kubelet'), 0o600, '');
+    else for (const name of ['kubelet', ...staticPodNames]) if (!isRunning(machine, name)) start(machine, name);
+    return 0;
+  },
+  // `ctr run … etcdutl snapshot restore`
+  ctr: (call) => {
+    const { argv, machine } = call;
+    if (argv.includes('--help')) return printLines(call, ['--initial-cluster-token', '--bump-revision']);
+    const snapshot = machine.files.read(argv[argv.indexOf('restore') + 1] ?? '');
+    const directory = argv.find((word) => word.startsWith('--data-dir='))?.slice('--data-dir='.length);
+    if (!snapshot || directory === undefined) return fail(call, 'snapshot restore requires a snapshot');
+    machine.files.write(`${directory}/member/snap/db`, 0o600, snapshot.subarray(0, -32));
+    return 0;
+  },
+};
+
+/** Adds these programs for the hosts of a foreign cluster. Any other host answers a probe as one without Kubernetes, or as Barque's. */
+export function withForeignHosts({ system, installed }: Programs): Programs {
+  const wrapped = Object.entries(programs).map(([name, foreign]): [string, Program] => [
+    name,
+    (call) => {
+      if (isForeign(call.machine)) return foreign(call);
+      const paths = call.argv.slice(4).filter((path) => call.argv[3] === 'barque-probe' && call.machine.files.at(path));
+      if (call.argv[3] === 'barque-probe') return printLines(call, [...paths.map((path) => `path ${path}`), 'end']);
+      return system.get(name)?.(call) ?? 127;
+    },
+  ]);
+  return { installed, system: new Map([...system, ...wrapped]) };
+}

@@ -1,0 +1,114 @@
+import { Button, Modal, TextInput } from '@mantine/core';
+import { useState } from 'react';
+import type { CarePreview, CareRequest, CareStep } from '../../../shared/adopt/care.ts';
+import { noticeTexts, stepLabels } from '../../../shared/adopt/care-messages.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
+import { useAction } from '../../api/use-action.ts';
+import { useCall } from '../../api/use-call.ts';
+import { ProblemList } from '../../components/problem-card.tsx';
+import { QueryResult } from '../../components/states.tsx';
+import { formatNameList } from '../../locales/format.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { commonMessages } from '../../locales/shared.ts';
+import type { AskDuring } from './host-keys.tsx';
+import { adoptMessages } from './messages.ts';
+
+type Planned = CarePreview & { readonly warnings: readonly Problem[] };
+
+/** Shows what an operation will do, runs it, and shows its progress. */
+export function CareDialog({
+  dir,
+  request,
+  askDuring,
+  close,
+}: {
+  readonly dir: string;
+  readonly request: CareRequest;
+  readonly askDuring: AskDuring;
+  readonly close: (outcome: 'cancelled' | 'failed' | 'done') => void;
+}) {
+  const language = useLanguage();
+  const messages = useMessages(adoptMessages);
+  const common = useMessages(commonMessages);
+  const [typed, setTyped] = useState('');
+  const [progress, setProgress] = useState<{ readonly plan: Planned; readonly started: number; readonly isDone?: true }>();
+  const [preview, replan] = useCall('preview', async (engine, signal) => {
+    let plan: Planned = { steps: [], notices: [], warnings: [] };
+    for await (const item of askDuring(engine['adopt.care']({ dir, request, dryRun: true }, signal)))
+      if (item.type === 'planned') plan = item;
+    return plan;
+  });
+  const action = useAction(async (engine, signal) => {
+    const confirmed = request.action === 'restore' ? { ...request, cluster: typed.trim() } : request;
+    for await (const item of askDuring(engine['adopt.care']({ dir, request: confirmed, dryRun: false }, signal)))
+      setProgress((before) =>
+        item.type === 'planned' ? { plan: item, started: 0 } : before && { ...before, started: before.started + 1 },
+      );
+    setProgress((before) => before && { ...before, isDone: true });
+  });
+  const isDone = progress?.isDone === true;
+  const leave = () => {
+    if (!action.busy) close(isDone ? 'done' : progress ? 'failed' : 'cancelled');
+  };
+  const label = messages.actions[request.action];
+  const hasSteps = preview.state === 'answered' && preview.answer.steps.length > 0;
+  const markOf = (index: number): string => {
+    const started = progress?.started ?? 0;
+    return isDone || index < started - 1 ? '✓ ' : index === started - 1 ? (action.busy ? '▸ ' : '✗ ') : '';
+  };
+  const describe = ({ step, hosts }: CareStep) =>
+    `${stepLabels[step][language]}${hosts.length === 0 ? '' : ` (${formatNameList(hosts, language, 5)})`}`;
+  return (
+    <Modal opened onClose={leave} title={label} size="xl" withCloseButton={false}>
+      <div className="stack">
+        <QueryResult query={preview} onRetry={replan} loading={messages.planning}>
+          {(answer) => {
+            const { steps, notices, warnings } = progress?.plan ?? answer;
+            return (
+              <>
+                {steps.length === 0 && <p>{messages.nothing}</p>}
+                {notices.map((notice) => (
+                  <p key={notice}>{noticeTexts[notice][language]}</p>
+                ))}
+                <ol aria-live="polite">
+                  {steps.map((step, index) => (
+                    <li key={index}>
+                      {markOf(index)}
+                      {describe(step)}
+                      {step.details.length > 0 && <div className="quiet long">{formatNameList(step.details, language, 4)}</div>}
+                    </li>
+                  ))}
+                </ol>
+                <ProblemList problems={warnings} />
+              </>
+            );
+          }}
+        </QueryResult>
+        {request.action === 'restore' && hasSteps && !isDone && (
+          <TextInput
+            label={messages.typeName(request.cluster)}
+            value={typed}
+            onChange={(event) => setTyped(event.currentTarget.value)}
+          />
+        )}
+        <ProblemList problems={action.problems} />
+        {isDone && <strong role="status">{messages.done}</strong>}
+        <div className="dialog-actions">
+          <Button variant="default" onClick={leave} disabled={action.busy}>
+            {progress ? common.close : common.cancel}
+          </Button>
+          {!isDone && (
+            <Button
+              {...(request.action === 'restore' && { color: 'red' })}
+              disabled={!hasSteps || (request.action === 'restore' && typed.trim() !== request.cluster)}
+              loading={action.busy}
+              onClick={() => action.run()}
+            >
+              {label}
+            </Button>
+          )}
+        </div>
+      </div>
+    </Modal>
+  );
+}

@@ -1,0 +1,109 @@
+import { expect, test } from 'vitest';
+import { problem } from '../problems/problem.ts';
+import { assess } from './assess.ts';
+import { certificate, day, now, observedCluster, observedHost } from './observed.fixture.ts';
+import { type ObservedCluster, type ObservedHost, withoutForeignEtcd } from './observed.ts';
+
+/** The three answers, then each finding with its hosts. */
+function judge(cluster: ObservedCluster): string[] {
+  const { works, redundancy, reboot, findings } = assess(cluster, {
+    name: 'shop',
+    now,
+    kubeSystem: 'uid',
+    lastBackup: undefined,
+  });
+  return [`${works} ${redundancy} ${reboot}`, ...findings.map(({ code, hosts }) => [code, ...hosts].join(' '))];
+}
+const healthy = observedCluster();
+const server = (address: string) => ({ kubeletServer: { url: `https://${address}:6443`, address } });
+const down = { ok: false, reason: 'connection refused' } as const;
+const scheduler = { users: ['kube-scheduler'], modified: now - 60_000 } as const;
+
+test('three masters behind a VIP have no finding', () => {
+  expect(judge(healthy)).toEqual(['yes yes yes']);
+});
+
+test.each<[string, ObservedHost, string[]]>([
+  ['a worker that uses one master’s address', observedHost('w1', server('10.0.0.11')), ['yes no yes', 'endpoint-single w1']],
+  ['a master that uses its own API server', observedHost('m2', server('10.0.0.12')), ['yes yes yes']],
+  [
+    'a worker’s local proxy, which is not inspected',
+    observedHost('w1', server('127.0.0.1')),
+    ['yes unknown yes', 'endpoint-unverified w1'],
+  ],
+  [
+    'an API server with one remote etcd member',
+    observedHost('m2', { etcdServers: ['10.0.0.11'] }),
+    ['yes no yes', 'etcd-single-server m2'],
+  ],
+  ['a failed etcd member', observedHost('m3', { etcdStatus: down }), ['no no yes', 'etcd-down m3', 'etcd-no-spare']],
+  [
+    'an expired certificate',
+    observedHost('m1', { certificates: [certificate('/pki/apiserver.crt', -1)] }),
+    ['no yes no', 'certificates-expired m1'],
+  ],
+  [
+    'an expired certificate that nothing uses',
+    observedHost('m1', { certificates: [certificate('/pki/lin.crt', -1, { users: [] })] }),
+    ['yes yes yes'],
+  ],
+  [
+    'a kubelet’s certificate that it will still rotate',
+    observedHost('w1', { certificates: [certificate('/k.pem', 40, { users: ['kubelet'] })] }),
+    ['yes yes yes'],
+  ],
+  [
+    'a renewal without a restart',
+    observedHost('m1', { certificates: [certificate('/scheduler.conf', 365, scheduler)] }),
+    ['yes yes yes', 'certificates-not-loaded m1'],
+  ],
+  [
+    'an old CA without a key',
+    observedHost('m1', { certificates: [certificate('/pki/ca.crt', 200, { isCa: true })] }),
+    ['yes yes yes', 'authority-expiring m1', 'authority-key-missing'],
+  ],
+  ['swap in fstab', observedHost('w1', {}, 'swap'), ['yes yes no', 'swap-at-boot w1']],
+  ['swap that the kubelet accepts', observedHost('w1', { failsOnSwap: false }, 'swap'), ['yes yes yes']],
+  [
+    'a disabled kubelet',
+    observedHost('w1', {}, 'unit kubelet.service UnitFileState=disabled'),
+    ['yes yes no', 'unit-disabled w1'],
+  ],
+  ['a clock that was set back', observedHost('m1', { skew: -30 * day }), ['yes yes yes', 'clock-skew m1']],
+])('%s', (_, host, expected) => {
+  expect(judge(observedCluster(host))).toEqual(expected);
+});
+
+test('what could not be observed is unknown', () => {
+  const { entry } = observedHost('m3');
+  const hosts = healthy.hosts.filter((host) => host.entry.name !== entry.name);
+  const unreachable = [{ entry, problems: [problem('adopt.other-cluster', {})] }];
+  expect(judge({ ...healthy, hosts, unreachable })).toEqual(['unknown unknown unknown', 'host-unreachable m3']);
+});
+
+test('a single master is reported once, not for each of its consequences', () => {
+  expect(judge({ ...healthy, hosts: [observedHost('m1'), observedHost('w1', server('10.0.0.11'))] })).toEqual([
+    'yes no yes',
+    'single-master m1',
+  ]);
+});
+
+test.each(['another-ca', undefined])('an application’s etcd on a worker, with the CA %s, is no member', (member) => {
+  const { etcd } = observedHost('m1');
+  const certificates = [certificate('/patroni/etcd.crt', -1, { users: ['etcd'] })];
+  const cluster = observedCluster(
+    observedHost('w1', { etcd, certificates, etcdStatus: down, etcdAuthorities: { api: undefined, member } }),
+  );
+  expect(judge({ ...cluster, hosts: withoutForeignEtcd(cluster.hosts) })).toEqual(['yes yes yes']);
+});
+
+test('an API with another kube-system has lost its data', () => {
+  expect(judge({ ...healthy, objects: { uid: 'new', nodes: [], pods: [] } })).toEqual(['no yes yes', 'data-replaced']);
+});
+
+test('text from a host is bounded and has no control characters', () => {
+  const reason = `\u001b[2J${'x'.repeat(5000)}`;
+  const cluster = observedCluster(observedHost('m1', { apiServer: { ok: false, reason } }));
+  const [finding] = assess(cluster, { name: 'shop', now, kubeSystem: 'uid', lastBackup: undefined }).findings;
+  expect(finding?.details[0]).toMatch(/^ \[2Jx{296}$/);
+});

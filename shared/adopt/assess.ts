@@ -1,0 +1,283 @@
+import { releases } from '../catalog/releases.ts';
+import { allOf, type Answer } from '../cluster/health-report.ts';
+import { type Assessment, assessment, type FindingCode, findingKinds } from './assessment.ts';
+import { controlPlanePods, kubeletUnit } from './layout.ts';
+import {
+  countEtcdMembers,
+  findStaleComponents,
+  hasEtcdLeader,
+  type HostCertificate,
+  isMaster,
+  type ObservedCluster,
+  type ObservedHost,
+  processesOf,
+  quorumOf,
+} from './observed.ts';
+import { findVersion, installerOf } from './probe.ts';
+
+/** What the workspace adds to the observation. Times are in ms since the epoch. */
+export interface AssessmentContext {
+  readonly name: string;
+  readonly now: number;
+  /** The recorded uid of kube-system. */
+  readonly kubeSystem: string | undefined;
+  readonly lastBackup: number | undefined;
+}
+
+const day = 86_400_000;
+/** Beyond this, a certificate that is issued by the operator's clock may not be valid yet on a host. */
+export const maxSkewMs = 5 * 60_000;
+
+/** One observation: what was found, on which host, and the observed value. */
+type Observation = readonly [FindingCode, host?: string | undefined, detail?: string];
+const when = (condition: boolean, ...observation: Observation): Observation[] => (condition ? [observation] : []);
+const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
+const dateOf = (time: number): string => new Date(time).toISOString().slice(0, 10);
+const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+const minorOf = (version: string): number => Number(version.split('.')[1]);
+
+/** The version of a master's API server, by its image's tag. */
+export const apiVersionOf = ({ pods }: Pick<ObservedHost, 'pods'>): string =>
+  findVersion(/:([^:/@]+)(@.*)?$/.exec(pods['kube-apiserver']?.image ?? '')?.[1] ?? '');
+
+function etcdVersionOf({ etcd, etcdStatus }: ObservedHost): string {
+  if (etcdStatus?.ok) return etcdStatus.version;
+  return etcd && 'image' in etcd.runsAs ? findVersion(etcd.runsAs.image.replace(/^.*\//, '')) : '';
+}
+
+const isInUse = ({ users }: HostCertificate): boolean => users.length > 0;
+
+function checkCertificates(host: ObservedHost, now: number): Observation[] {
+  const { name } = host.entry;
+  return [
+    ...host.certificates.filter(isInUse).flatMap(({ path, notAfter, isCa, users }): Observation[] => {
+      const detail = `${fileName(path)} ${dateOf(notAfter)}`;
+      // root's own copy of admin.conf is often forgotten, and nothing in the cluster depends on it
+      if (path.endsWith('/.kube/config')) return when(notAfter < now + 30 * day, 'certificates-expiring', name, detail);
+      if (isCa) return when(notAfter < now + 365 * day, 'authority-expiring', name, detail);
+      if (notAfter <= now) return [['certificates-expired', name, detail]];
+      // a kubelet rotates its certificate when 10 % of the lifetime is left, at the latest
+      return when(notAfter < now + (users.includes('kubelet') ? 30 : 60) * day, 'certificates-expiring', name, detail);
+    }),
+    // API servers and etcd load changed certificates themselves
+    ...findStaleComponents(host).flatMap((pod) =>
+      when(pod !== 'etcd' && pod !== 'kube-apiserver', 'certificates-not-loaded', name, pod),
+    ),
+  ];
+}
+
+function checkHost(host: ObservedHost): Observation[] {
+  const { entry, probe, etcd, etcdStatus, apiServer, endpoint, runtime } = host;
+  const { name } = entry;
+  const isNode = isMaster(host) || host.kubeletServer !== undefined;
+  const units = [
+    ...(isNode ? [kubeletUnit, runtime.unit] : []),
+    ...(etcd && 'unit' in etcd.runsAs ? [etcd.runsAs.unit] : []),
+  ].flatMap((unit) => probe.units.get(unit) ?? []);
+  const quota = Number(etcd?.flags.get('quota-backend-bytes')) || 2 ** 31;
+  const etcdVersion = etcdVersionOf(host);
+  return [
+    ...(apiServer?.ok === false ? when(true, 'api-down', name, apiServer.reason) : []),
+    ...(apiServer?.ok && endpoint?.ready.ok === false ? when(true, 'endpoint-down', name, endpoint.ready.reason) : []),
+    ...when(etcd !== undefined && !hasEtcdLeader(host), 'etcd-down', name, etcdStatus?.ok === false ? etcdStatus.reason : ''),
+    ...(etcdStatus?.ok
+      ? [
+          ...etcdStatus.alarms.map((alarm): Observation => ['etcd-alarm', name, alarm]),
+          ...when(
+            etcdStatus.sizeBytes > quota * 0.8,
+            'etcd-nearly-full',
+            name,
+            `${Math.round((etcdStatus.sizeBytes / quota) * 100)} %`,
+          ),
+        ]
+      : []),
+    ...when(/^3\.5\.[0-2]$/.test(etcdVersion), 'etcd-corrupting', name, etcdVersion),
+    ...when(/^3\.[0-4]\./.test(etcdVersion), 'etcd-old', name, etcdVersion),
+    ...controlPlanePods.flatMap((pod) =>
+      when(isMaster(host) && processesOf(host, pod).length === 0, 'component-stopped', name, pod),
+    ),
+    ...units.flatMap((unit) => [
+      ...when(!unit.isActive, 'component-stopped', name, unit.name),
+      // Docker starts containerd, and a kubelet's unit often starts its runtime
+      ...when(
+        !unit.isEnabled && (unit.name !== 'containerd.service' || !probe.units.get('docker.service')?.isEnabled),
+        'unit-disabled',
+        name,
+        unit.name,
+      ),
+    ]),
+    ...when(isNode && probe.hasSwapAtBoot && host.failsOnSwap, 'swap-at-boot', name),
+    ...probe.disks.flatMap(({ mount, usedPercent }) =>
+      when(usedPercent >= 85, 'disk-nearly-full', name, `${mount} ${usedPercent} %`),
+    ),
+    ...when(Math.abs(host.skew) > maxSkewMs, 'clock-skew', name, `${Math.round(host.skew / 60_000)} min`),
+    ...when(isNode && runtime.name === 'docker' && minorOf(probe.kubeletVersion) < 24, 'dockershim', name),
+    ...probe.jobs.flatMap((job) => when(job.purpose === 'renewal', 'renewal-job', name, job.name)),
+  ];
+}
+
+function checkObjects({ objects, unreachable }: ObservedCluster, { kubeSystem }: AssessmentContext): Observation[] {
+  const unreached = unreachable.map(({ entry, problems }): Observation => [
+    'host-unreachable',
+    entry.name,
+    problems[0]?.code ?? '',
+  ]);
+  if (objects === undefined) return [...unreached, ['nodes-unknown']];
+  return [
+    ...unreached,
+    ...when(kubeSystem !== undefined && objects.uid !== kubeSystem, 'data-replaced'),
+    ...objects.nodes.flatMap(({ name, isReady }) => when(!isReady, 'nodes-not-ready', name)),
+    ...objects.pods.flatMap(({ name, node, isReady }) => when(!isReady, 'pods-not-ready', node || undefined, name)),
+  ];
+}
+
+/** The single points of failure. */
+function checkRedundancy(cluster: ObservedCluster): Observation[] {
+  const { hosts, unreachable, objects } = cluster;
+  const masters = hosts.filter(isMaster);
+  const members = countEtcdMembers(cluster);
+  const unknownEtcd = when(
+    hosts.every(({ etcd }) => !etcd),
+    'etcd-unknown',
+    undefined,
+    masters[0]?.etcdServers.join(' ') ?? '',
+  );
+  // an unreachable host whose roles are unknown may be a master
+  const possibleMasters = unreachable.filter(({ entry: { roles } }) => roles.length === 0 || roles.includes('master')).length;
+  if (masters.length + possibleMasters === 1) return [...unknownEtcd, ['single-master', masters[0]?.entry.name]];
+  const withLeader = hosts.filter(hasEtcdLeader).length;
+  const unobserved = members - hosts.filter(({ etcd }) => etcd).length;
+  const dnsNodes = unique(objects?.pods.filter(({ isDns, isReady }) => isDns && isReady).map(({ node }) => node) ?? []);
+  return [
+    ...unknownEtcd,
+    ...when(
+      members > 0 && withLeader + unobserved - 1 < quorumOf(members),
+      'etcd-no-spare',
+      undefined,
+      `${withLeader}/${members}`,
+    ),
+    ...masters.flatMap(({ entry, etcdServers: [only, ...others], probe }) =>
+      when(only !== undefined && others.length === 0 && !isOwn(only, probe.addresses), 'etcd-single-server', entry.name, only),
+    ),
+    ...hosts.flatMap((host) => checkEndpoint(host, masters)),
+    ...when(dnsNodes.length === 1, 'dns-single-node', dnsNodes[0]),
+  ];
+}
+
+const isOwn = (address: string, addresses: readonly string[]): boolean =>
+  address.startsWith('127.') || addresses.includes(address);
+
+/** Whether a node's kubelet still reaches an API server after the loss of any master. */
+function checkEndpoint(host: ObservedHost, masters: readonly ObservedHost[]): Observation[] {
+  if (host.kubeletServer === undefined) return [];
+  const { url, address } = host.kubeletServer;
+  const holder = masters.find(({ probe }) => probe.addresses.includes(address));
+  const isAdvertised = holder?.pods['kube-apiserver']?.flags.get('advertise-address') === address;
+  if (isMaster(host) && (address.startsWith('127.') || (holder === host && isAdvertised))) return [];
+  const vipHolders = masters.filter(({ probe }) =>
+    probe.processes.some(({ name }) => name === 'keepalived' || name === 'kube-vip'),
+  );
+  if (holder && !isAdvertised && vipHolders.length > 1) return [];
+  return [
+    [holder && (isAdvertised || vipHolders.length === 1) ? 'endpoint-single' : 'endpoint-unverified', host.entry.name, url],
+  ];
+}
+
+function checkUpkeep({ hosts }: ObservedCluster, { now, lastBackup = 0 }: AssessmentContext): Observation[] {
+  const masters = hosts.filter(isMaster);
+  const certificates = hosts.flatMap((host) => host.certificates);
+  const hasKey = (pin: string) => certificates.some((one) => one.pin === pin && one.keyPath !== undefined);
+  const hasBackupJob = hosts.some(({ probe }) => probe.jobs.some(({ purpose }) => purpose === 'backup'));
+  return [
+    ...when(!hasBackupJob && lastBackup < now - 7 * day, 'no-backup'),
+    ...unique(masters.map(apiVersionOf)).flatMap((version) => {
+      const end = releases.find(({ minor }) => minor === minorOf(version))?.endOfLife;
+      const hasEnded = end === undefined ? releases.every(({ minor }) => minor > minorOf(version)) : end < dateOf(now);
+      return when(hasEnded, 'kubernetes-unsupported', undefined, end === undefined ? version : `${version} (${end})`);
+    }),
+    ...masters.flatMap((host) =>
+      host.certificates.flatMap((one) =>
+        when(one.isCa && isInUse(one) && !hasKey(one.pin), 'authority-key-missing', undefined, one.path),
+      ),
+    ),
+  ];
+}
+
+const severities = ['critical', 'warning', 'unknown', 'advice'] as const;
+const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', advice: 'healthy' } as const;
+
+/** Judges an observed cluster. The result's texts are bounded and printable. */
+export function assess(cluster: ObservedCluster, context: AssessmentContext): Assessment {
+  const { hosts, unreachable, objects } = cluster;
+  const observations = [
+    ...hosts.flatMap((host) => [...checkCertificates(host, context.now), ...checkHost(host)]),
+    ...checkObjects(cluster, context),
+    ...checkRedundancy(cluster),
+    ...checkUpkeep(cluster, context),
+  ];
+  const findings = severities.flatMap((wanted) =>
+    Object.entries(findingKinds).flatMap(([kind, [question, severity]]) => {
+      const found = observations.filter(([code]) => code === kind);
+      const [[code] = []] = found;
+      if (code === undefined || severity !== wanted) return [];
+      const details = unique(found.flatMap(([, , detail = '']) => (detail === '' ? [] : [detail])));
+      return [{ question, code, severity, hosts: unique(found.flatMap(([, host]) => host ?? [])), details }];
+    }),
+  );
+  const has = (code: FindingCode) => findings.some((finding) => finding.code === code);
+  const answerTo = (asked: string): Answer =>
+    allOf(findings.flatMap(({ question, severity }) => (question === asked ? [severity === 'unknown' ? severity : 'no'] : [])));
+  const works = answerTo('works');
+  const coverage: Answer = has('host-unreachable') || has('nodes-unknown') ? 'unknown' : 'yes';
+  const masters = hosts.filter(isMaster);
+  const [first] = masters;
+  const workingMasters = masters.filter(
+    (host) => host.apiServer?.ok && controlPlanePods.every((pod) => processesOf(host, pod).length > 0),
+  );
+  const nodeNamed = (name: string) => objects?.nodes.find((node) => node.name === name);
+  const result: Assessment = {
+    schema: 'barque-assessment/v1',
+    at: new Date(context.now).toISOString(),
+    cluster: context.name,
+    verdict: verdicts[findings[0]?.severity ?? 'advice'],
+    works,
+    redundancy: allOf([answerTo('redundancy'), coverage, workingMasters.length + unreachable.length > 1 ? 'yes' : 'no']),
+    reboot: allOf([answerTo('reboot'), coverage, has('certificates-expired') ? 'no' : 'yes']),
+    findings: findings.map(({ code, severity, hosts: names, details }) => ({ code, severity, hosts: names, details })),
+    installer: masters.map(({ probe }) => installerOf(probe)).find(Boolean) ?? 'kubeadm',
+    kubernetes: unique(masters.map(apiVersionOf)).filter(Boolean),
+    etcd: {
+      topology: masters.some(({ pods }) => pods.etcd) ? 'stacked' : 'external',
+      members: countEtcdMembers(cluster),
+      versions: unique(hosts.map(etcdVersionOf)).filter(Boolean),
+    },
+    endpoint: first?.endpoint?.url ?? '',
+    pki: first?.layout.kubernetesPki ?? '',
+    cni: hosts.map(({ probe }) => probe.cni).find(Boolean) ?? '',
+    hosts: [
+      ...hosts.map(({ entry: { name, address, roles }, probe: { os, kernel, kubeletVersion }, runtime, kubeletServer }) => {
+        const node = nodeNamed(name);
+        const state = node === undefined ? ('unknown' as const) : node.isReady ? ('ready' as const) : ('not-ready' as const);
+        const runtimeName = node?.runtime ?? (kubeletServer ? runtime.name : '');
+        return { name, address, roles, state, os, kernel, kubelet: node?.version ?? kubeletVersion, runtime: runtimeName };
+      }),
+      ...unreachable.map(({ entry: { name, address, roles } }) => {
+        const { version = '', runtime = '' } = nodeNamed(name) ?? {};
+        return { name, address, roles, state: 'unreachable' as const, os: '', kernel: '', kubelet: version, runtime };
+      }),
+    ],
+    certificates: hosts
+      .flatMap(({ entry, certificates }) => certificates.map((one) => ({ host: entry.name, ...one })))
+      .sort((a, b) => a.notAfter - b.notAfter)
+      .map((one) => ({
+        host: one.host,
+        path: one.path,
+        subject: one.subject,
+        notAfter: new Date(one.notAfter).toISOString(),
+        use: one.isCa ? 'authority' : isInUse(one) ? 'component' : 'other',
+      })),
+    jobs: hosts.flatMap(({ entry, probe }) => probe.jobs.map((job) => ({ host: entry.name, ...job }))),
+    scan: hosts.flatMap(({ entry, scan }) => scan.map((item) => ({ ...item, host: entry.name }))),
+  };
+  return assessment.parse(result);
+}

@@ -1,0 +1,99 @@
+import { deriveLayout, findEtcdMember, findRuntime, type StaticPods } from './layout.ts';
+import type { HostCertificate, ObservedCluster, ObservedHost } from './observed.ts';
+import { parseFlags, parseProbe, type StaticPod } from './probe.ts';
+
+export const now = Date.parse('2026-12-30T08:00:00Z');
+export const day = 86_400_000;
+const vip = '10.0.0.5';
+
+const pod = (image: string, ...flags: string[]): StaticPod => ({ image, flags: parseFlags(flags), hostPath: (path) => path });
+
+export const certificate = (path: string, daysLeft: number, change: Partial<HostCertificate> = {}): HostCertificate => ({
+  ...{ path, users: ['kube-apiserver'], pem: '', embedded: undefined, subject: 'CN=kube-apiserver', isCa: false, pin: path },
+  ...{ notBefore: now - 100 * day, notAfter: now + daysLeft * day, modified: now - 100 * day, keyPath: undefined, ...change },
+});
+
+/** A healthy host of a cluster with Keepalived and stacked etcd. `m1` has 10.0.0.11 and the VIP, `w1` 10.0.0.21. `lines` come first in its probe. */
+export function observedHost(name: string, change: Partial<ObservedHost> = {}, ...lines: readonly string[]): ObservedHost {
+  const isMaster = name.startsWith('m');
+  const address = `10.0.0.${isMaster ? 1 : 2}${name.slice(1)}`;
+  const processes = isMaster ? ['etcd', 'kube-apiserver', 'kube-controller', 'kube-scheduler', 'keepalived'] : [];
+  const probe = parseProbe(
+    [
+      ...lines,
+      ...[
+        `hostname ${name}`,
+        'ticks 100000',
+        'kubelet Kubernetes v1.36.2',
+        `address ${address}/24`,
+        'job backup backup-etcd.service',
+      ],
+      ...(name === 'm1' ? [`address ${vip}/32`] : []),
+      ...processes.map((process, index) => `process ${index + 10} 100 pod ${process} /usr/local/bin/${process}`),
+      'argument 10 --data-dir=/var/lib/etcd',
+      ...['kubelet', 'containerd'].flatMap((unit) => [
+        `unit ${unit}.service ActiveState=active`,
+        `unit ${unit}.service UnitFileState=enabled`,
+      ]),
+      'end',
+    ].join('\n'),
+  );
+  if (!probe) throw new Error('the fixture has an incomplete probe');
+  const urls = [`--initial-advertise-peer-urls=https://${address}:2380`, `--advertise-client-urls=https://${address}:2379`];
+  const pods: StaticPods = isMaster
+    ? {
+        'kube-apiserver': pod('registry.k8s.io/kube-apiserver:v1.36.2', `--advertise-address=${address}`),
+        etcd: pod('registry.k8s.io/etcd:3.6.5-0', '--data-dir=/var/lib/etcd', ...urls),
+      }
+    : {};
+  const status = {
+    ok: true,
+    version: '3.6.5',
+    hasLeader: true,
+    isLeader: false,
+    revision: '1',
+    sizeBytes: 1e6,
+    alarms: [],
+  } as const;
+  return {
+    entry: { name, address, port: 22, addresses: [address], roles: isMaster ? ['master', 'etcd'] : ['worker'] },
+    ...{
+      probe,
+      pods,
+      layout: deriveLayout(probe, undefined, pods),
+      runtime: findRuntime(probe, undefined),
+      etcd: findEtcdMember(probe, pods),
+    },
+    ...{
+      clock: now,
+      skew: 0,
+      failsOnSwap: true,
+      certificates: [],
+      authority: 'ca',
+      scan: [],
+      etcdPeers: [],
+      etcdMembers: undefined,
+    },
+    kubeletServer: { url: `https://${vip}:6443`, address: vip },
+    endpoint: isMaster ? { url: `https://${vip}:6443`, ready: { ok: true } } : undefined,
+    apiServer: isMaster ? { ok: true } : undefined,
+    etcdStatus: isMaster ? status : undefined,
+    etcdAuthorities: { api: isMaster ? 'etcd-ca' : undefined, member: isMaster ? 'etcd-ca' : undefined },
+    etcdServers: isMaster ? ['127.0.0.1'] : [],
+    ...change,
+  };
+}
+
+/** Three masters and a worker; the given hosts replace those of the same name. */
+export function observedCluster(...changed: readonly ObservedHost[]): ObservedCluster {
+  const hosts = ['m1', 'm2', 'm3', 'w1'].map((name) => changed.find(({ entry }) => entry.name === name) ?? observedHost(name));
+  const nodes = hosts.map(({ entry: { name, address } }) => ({
+    name,
+    address,
+    isReady: true,
+    version: '1.36.2',
+    runtime: 'containerd 2.1.4',
+  }));
+  const pods = ['m1', 'w1'].map((node) => ({ name: `coredns-${node}`, node, isReady: true, isDns: true }));
+  return { hosts, unreachable: [], objects: { uid: 'uid', nodes, pods } };
+}

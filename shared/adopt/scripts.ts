@@ -1,0 +1,190 @@
+// The shell scripts that run on the hosts of an adopted cluster. Values are passed as arguments, never as part of a script's text.
+
+/** A command line for a script. Its name becomes `$0`, by which `ps` and the simulator recognise it. */
+const script =
+  (name: string, text: string) =>
+  (...args: readonly string[]): string[] => ['sh', '-c', text, `barque-${name}`, ...args];
+
+const helpers = String.raw`
+say() { printf '%s\n' "$*"; }
+started() { stat=$(cat "/proc/$1/stat" 2>/dev/null) && set -- $(say "$stat" | sed 's/.*) //') && shift 19 && say "$1"; }
+`;
+
+/** Lists what runs on a host, one fact a line (`parseProbe`). Changes nothing. */
+export const probeScript = script(
+  'probe',
+  String.raw`${helpers}
+say hostname "$(uname -n)"
+say kernel "$(uname -r)"
+say os "$(sed -n 's/^PRETTY_NAME=//p' /etc/os-release | tr -d '"')"
+say ticks "$(started $$)"
+ip -o -4 address show | while read -r _ nic _ address _; do
+  case $nic in lo | kube-ipvs0 | nodelocaldns | docker0 | br-* | virbr*) ;; *) say address "$address" ;; esac
+done
+for name in kubectl kubeadm etcdctl etcdutl ctr docker; do path=$(command -v $name) && say program $name "$path"; done
+say kubelet "$(timeout 10 kubelet --version 2>/dev/null)"
+for path; do [ ! -e "$path" ] || say path "$path"; done
+say cni "$(ls /etc/cni/net.d 2>/dev/null | grep -E '\.(conf|conflist|json)$' | head -n 1)"
+! grep -E '^[^#]+[[:space:]]swap[[:space:]]' /etc/fstab 2>/dev/null | grep -qv noauto || say swap
+df -P / /var/lib/kubelet /var/lib/etcd /var/lib/containerd /var/lib/docker 2>/dev/null | sed 1d | while read -r _ _ _ _ used mount; do
+  say disk "$used" "$mount"
+done
+
+units='kubelet.service containerd.service docker.service crio.service etcd.service'
+namespaces() { readlink "/proc/$1/ns/net" "/proc/$1/ns/user" 2>/dev/null; }
+host=$(namespaces 1)
+for pid in $(grep -lxE 'kubelet|kube-apiserver|kube-controller|kube-scheduler|etcd|keepalived|kube-vip' /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); do
+  # an application may have an etcd or an API server of its own
+  [ "$(namespaces $pid)" = "$host" ] && read -r name <"/proc/$pid/comm" || continue
+  owner=host
+  ! grep -v user.slice "/proc/$pid/cgroup" | grep -q kubepods || owner=pod
+  say process $pid "$(started $pid)" $owner "$name" "$(readlink "/proc/$pid/exe")"
+  case $name in kubelet | etcd) tr '\0' '\n' <"/proc/$pid/cmdline" | sed "s/^/argument $pid /" ;; esac
+  [ "$name" = etcd ] || continue
+  tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^ETCD_/environment $pid &/p"
+  units="$units $(sed -n 's,.*/system.slice/\([^/]*\.service\)$,\1,p' "/proc/$pid/cgroup")"
+done
+for unit in $(printf '%s\n' $units | sort -u); do
+  shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p MainPID -p FragmentPath -p DropInPaths -p ExecStart -p EnvironmentFiles -p EnvironmentFile "$unit")
+  case $shown in *LoadState=not-found*) continue ;; esac
+  say "$shown" | sed -e 's/^ExecStart={ path=\([^ ]*\).*/ExecStart=\1/' -e "s/^/unit $unit /"
+  # the settings of a unit that is not running
+  case $unit in kubelet* | *etcd*)
+    { systemctl cat "$unit"; cat /dev/null $(say "$shown" | sed -n 's/^EnvironmentFiles*=\([^ ]*\).*/\1/p'); } 2>/dev/null | grep -v '^ *#' |
+      grep -oE -e '--[a-z-]+(=| +)"?[^ "$\\-][^ "\\]*' -e 'ETCD_[A-Z_]+="?[^ "]+' | sed "s/^/setting $unit /" ;;
+  esac
+done
+
+# NAME, and the job's definition on stdin. Only the job's purpose is printed: its text may contain passwords.
+classify() {
+  text=$(grep -v '^ *#')
+  for file in $(say "$text" | grep -oE '/[A-Za-z0-9_./-]+' | sort -u | head -n 40); do
+    [ ! -f "$file" ] || ! head -c 2 "$file" | grep -q '#!' || text="$text $(head -c 100000 "$file" | grep -av '^ *#')"
+  done
+  case $text in *'certs renew'* | *update-kube*cert*) say job renewal "$1" ;; esac
+  case $text in *'snapshot save'*) say job backup "$1" ;; esac
+}
+for unit in $(systemctl list-timers --no-legend --full | grep -oE '[^ ]+\.service'); do systemctl cat "$unit" 2>/dev/null | classify "$unit"; done
+for table in /etc/crontab /etc/cron.*/* /var/spool/cron/root /var/spool/cron/crontabs/root; do [ ! -f "$table" ] || classify "$table" <"$table"; done
+say end`,
+);
+
+/** PATH...: prints the certificates in these files and directories (`parseCertificateFiles`). Private keys stay on the host. */
+export const certificatesScript = script(
+  'certificates',
+  String.raw`${helpers}
+show() {
+  [ -f "$1" ] || return 0
+  say file "$1"
+  say real "$(stat -L -c %Y "$1")" "$(readlink -f "$1")"
+  ! grep -q 'PRIVATE KEY' "$1" || say key
+  head -c 100000 "$1" | tr -d '\r' | grep -aE -v '^ *client-key-data' |
+    sed -n -e '/BEGIN.*PRIVATE KEY/,/END.*PRIVATE KEY/d' -e '/^-----BEGIN CERTIFICATE/,/^-----END CERTIFICATE/s/^/pem /p' \
+      -e 's/^ *server: */server /p' -e 's/^ *client-certificate-data: */embedded /p'
+}
+for path; do
+  if [ -d "$path" ]; then
+    ls "$path" | grep -E '\.(crt|pem|key)$' | head -n 300 | while IFS= read -r name; do show "$path/$name"; done
+  else show "$path"; fi
+done`,
+);
+
+/** NAME...: prints each name with its IPv4 address on this host. */
+export const resolveScript = script(
+  'resolve',
+  String.raw`for name; do printf '%s %s\n' "$name" "$(timeout 5 getent ahostsv4 "$name" | sed 's/ .*//;q')"; done`,
+);
+
+/** KUBECTL KUBECONFIG [FLAG]: succeeds if the API server is ready. */
+export const readyScript = script(
+  'ready',
+  'kubectl=$1 config=$2; shift 2; exec "$kubectl" --kubeconfig "$config" --request-timeout=5s "$@" get --raw /readyz',
+);
+
+/** KUBECTL KUBECONFIG FLAG: lists the nodes and the pods of kube-system (`parseObjects`). */
+export const objectsScript = script(
+  'objects',
+  String.raw`kubectl=$1 config=$2 server=$3
+get() { "$kubectl" --kubeconfig "$config" --request-timeout=20s "$server" get "$@"; }
+ready='{.status.conditions[?(@.type=="Ready")].status}'
+get namespace kube-system -o 'jsonpath=uid|{.metadata.uid}{"\n"}' &&
+  get nodes -o 'jsonpath={range .items[*]}node|{.metadata.name}|{.status.addresses[?(@.type=="InternalIP")].address}|'"$ready"'|{.status.nodeInfo.kubeletVersion}|{.status.nodeInfo.containerRuntimeVersion}{"\n"}{end}' &&
+  get pods -n kube-system -o 'jsonpath={range .items[*]}pod|{.metadata.name}|{.spec.nodeName}|'"$ready"'|{.status.phase}|{.metadata.labels.k8s-app}{"\n"}{end}'`,
+);
+
+/**
+ * PID INSIDE OUTSIDE ARGUMENT...: runs the etcdctl of a static pod's image. The process must have the member's data directory
+ * OUTSIDE at the path INSIDE, or any pod could have its program run as root by naming a process etcd.
+ */
+export const podEtcdctlScript = script(
+  'etcdctl',
+  String.raw`root=/proc/$1/root
+[ "$root$2" -ef "$3" ] || { echo "process $1 does not use $3" >&2; exit 1; }
+shift 3
+for directory in /usr/local/bin /usr/bin /bin; do [ ! -x "$root$directory/etcdctl" ] || ETCDCTL_API=3 exec "$root$directory/etcdctl" "$@"; done
+echo "the image of etcd has no etcdctl" >&2
+exit 127`,
+);
+
+/** DIRECTORY: prints the peer URLs in a member's database, for when etcd does not answer. Removed members may be among them. */
+export const storedPeersScript = script(
+  'peers',
+  String.raw`grep -aoE '"peerURLs":\["https?://[A-Za-z0-9.-]+:[0-9]+' "$1/member/snap/db" | cut -d'"' -f4 | sort -u | head -n 20`,
+);
+
+/** DIRECTORY BYTES: creates an empty directory for root alone. Status 3 with the free bytes if its disk has too little space. */
+export const workDirectoryScript = script(
+  'directory',
+  String.raw`rm -rf "$1" && mkdir -p "$1" || exit
+free=$(df -Pk "$1" | { read -r _ && read -r _ _ _ free _ && echo $((free * 1024)); })
+[ "$free" -ge "$2" ] || { rmdir "$1"; echo "$free"; exit 3; }`,
+);
+
+/** NEW PATH DIGEST: replaces a file atomically and keeps its owner and mode, unless it has changed since it was read. */
+export const replaceFileScript = script(
+  'replace',
+  String.raw`[ "$(sha256sum <"$2")" = "$3  -" ] || { rm -f "$1"; echo "$2 was modified concurrently" >&2; exit 1; }
+chown "$(stat -c %u:%g "$2")" "$1" && chmod "$(stat -c %a "$2")" "$1" && mv -f "$1" "$2"`,
+);
+
+/** SECONDS, then PID and START of each process: ends them, after SECONDS by force. A reused PID has another start time. */
+export const stopProcessesScript = script(
+  'stop',
+  String.raw`${helpers}
+grace=$1
+shift
+signal() {
+  name=$1 found=
+  shift
+  while [ $# -gt 1 ]; do
+    [ "$(started "$1")" != "$2" ] || { found=1; kill "-$name" "$1" 2>/dev/null; }
+    shift 2
+  done
+  [ -n "$found" ]
+}
+signal TERM "$@"
+waited=0
+while signal 0 "$@"; do
+  [ $waited -lt "$grace" ] || signal KILL "$@"
+  sleep 1
+  waited=$((waited + 1))
+done`,
+);
+
+/** DATA RESTORED PREVIOUS: puts a restored member into the data directory, and moves the current one to PREVIOUS. */
+export const swapMemberScript = script(
+  'swap',
+  String.raw`set -e
+[ -d "$2/member" ]
+chown -R "$(stat -c %u:%g "$1/.")" "$2/member"
+[ ! -e "$1/member" ] || mv -T "$1/member" "$3"
+mv -T "$2/member" "$1/member"
+! command -v restorecon >/dev/null || restorecon -R "$1/member" || :
+sync`,
+);
+
+/** DATA...: removes what restores have left in these data directories of etcd. */
+export const removeRestoreDataScript = script(
+  'remove',
+  'for directory; do rm -rf "$directory"/barque-restore "$directory"/barque-before-restore-*; done',
+);

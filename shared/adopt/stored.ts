@@ -1,0 +1,88 @@
+import { z } from 'zod';
+import { backupName } from '../cluster/backups/backup.ts';
+import { hostText } from '../model/host-text.ts';
+import { limits } from '../model/limits.ts';
+import { address, digest, port } from '../model/scalars.ts';
+import { type Access, access } from '../spec/cluster-spec.ts';
+
+export const hostRole = z.enum(['master', 'etcd', 'worker']);
+
+export const adoptedHost = z.strictObject({
+  /** Its Node's name, or else its host name; its address until it has been reached. */
+  name: hostText(253),
+  /** Where Barque logs in. */
+  address,
+  port,
+  /** Its addresses in the cluster. */
+  addresses: z.array(address).max(50),
+  /** As last observed; empty if unknown. */
+  roles: z.array(hostRole),
+  /** Its login, if that is not the cluster's. */
+  access: access.optional(),
+});
+export type AdoptedHost = z.infer<typeof adoptedHost>;
+
+/** `adopted.json`: how to reach an adopted cluster. Everything else is read from its hosts each time. */
+export const adoptedRecord = z.strictObject({
+  schema: z.literal('barque-adopted/v1'),
+  access,
+  /** The first is the master that the operator named. */
+  hosts: z.array(adoptedHost).min(1).max(limits.nodes),
+  /** The hash of the Kubernetes CA's public key, which identifies the cluster. Absent until a master has been reached. */
+  authority: digest.optional(),
+  /** The uid of the namespace kube-system. */
+  kubeSystem: hostText().optional(),
+});
+export type AdoptedRecord = z.infer<typeof adoptedRecord>;
+
+/** `backup.json`, beside the encrypted etcd snapshot of an adopted cluster. */
+export const adoptedBackup = z.strictObject({
+  schema: z.literal('barque-adopted-backup/v1'),
+  name: backupName,
+  authority: digest,
+  /** The host that the snapshot was taken on. */
+  host: hostText(),
+  kubernetes: hostText(40),
+  etcd: z.strictObject({
+    version: hostText(40),
+    /** The revision just before the snapshot. */
+    revision: z.string().regex(/^\d{1,20}$/),
+    /** The peer URLs of each member. */
+    members: z.array(hostText()).max(50),
+  }),
+  snapshot: z.strictObject({ digest, size: z.int().min(1) }),
+});
+export type AdoptedBackup = z.infer<typeof adoptedBackup>;
+
+/** Parses `10.0.0.11, 10.0.0.12:2222`; undefined if any part is not an IPv4 address with an optional port. */
+export function parseHostAddresses(text: string): Pick<AdoptedHost, 'address' | 'port'>[] | undefined {
+  const hosts = text
+    .trim()
+    .split(/[\s,，]+/)
+    .map((part) => {
+      const [, host, number = '22'] = /^([^:]*)(?::(\d{1,5}))?$/.exec(part) ?? [];
+      return { address: host, port: Number(number) };
+    });
+  return z.array(z.object({ address, port })).max(limits.nodes).safeParse(hosts).data;
+}
+
+/** The name of a cluster that the operator has not named. */
+export const defaultAdoptedName = (master: string): string => `cluster-${master.replaceAll('.', '-')}`;
+
+/** A login as the front ends ask for it. */
+interface Login {
+  readonly user: string;
+  readonly login: 'password' | 'key' | 'agent';
+  /** By default sudo, unless the user is root. */
+  readonly become?: Access['become']['kind'] | undefined;
+  /** Whether sudo has a password of its own; otherwise it is that of the login, if there is one. */
+  readonly hasSudoPassword: boolean;
+}
+
+export function loginFor({ user, login, become = user === 'root' ? 'none' : 'sudo', hasSudoPassword }: Login): Access {
+  const auth = login === 'agent' ? { kind: login } : { kind: login, secret: `ssh.${login}` };
+  if (become !== 'sudo')
+    return { user, auth, become: become === 'su' ? { kind: become, secret: 'ssh.become' } : { kind: become } };
+  const secret = hasSudoPassword ? 'ssh.become' : login === 'password' ? 'ssh.password' : undefined;
+  return { user, auth, become: { kind: become, ...(secret !== undefined && { secret }) } };
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { assess } from '../../adopt/assess.ts';
+import { certificate, now, observedCluster, observedHost } from '../../adopt/observed.fixture.ts';
+import { assessmentMarkdown, assessmentPage } from './document.ts';
+
+const certificates = [
+  certificate('/etc/kubernetes/pki/apiserver.crt', -2),
+  certificate('/etc/kubernetes/pki/front-proxy-client.crt', 45),
+];
+const scan = [
+  { host: 'm1', id: '1.2.16', subject: 'kube-apiserver --audit-log-path', state: 'differs', found: '-', wanted: 'set' },
+] as const;
+const cluster = observedCluster(
+  observedHost('m1', { certificates, scan }, 'path /etc/kubekey', 'os <b>Linux</b>', 'job renewal k8s-certs-renew.service'),
+);
+const assessment = assess(cluster, { name: 'shop', now, kubeSystem: 'uid', lastBackup: undefined });
+
+test.each(['en', 'zh'] as const)('the assessment in %s', async (language) => {
+  await expect(assessmentMarkdown(assessment, language)).toMatchFileSnapshot(`golden/assessment.${language}.md`);
+});
+
+test('a host’s text stays text in the page', () => {
+  expect(assessmentPage(assessment, 'en')).not.toContain('<b>');
+});

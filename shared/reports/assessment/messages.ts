@@ -1,0 +1,259 @@
+import type { FindingCode } from '../../adopt/assessment.ts';
+import type { Language } from '../../model/language.ts';
+
+/** What each finding means, and what to do about it. */
+export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language, readonly [what: string, remedy: string]>>>> = {
+  'certificates-expired': {
+    en: ['Certificates have expired', 'Renew them. Barque can do that while the API is down.'],
+    zh: ['证书已过期', '请续期证书。API 不可用时 Barque 也能续期。'],
+  },
+  'api-down': {
+    en: [
+      'An API server does not answer the administrator',
+      'Renew expired certificates first. Otherwise read the logs of the API server and of etcd.',
+    ],
+    zh: ['API server 未应答管理员的请求', '如证书已过期，请先续期；否则请查看 API server 和 etcd 的日志。'],
+  },
+  'endpoint-down': {
+    en: ['The control plane endpoint does not answer', 'Check the VIP or the load balancer, and the server in admin.conf.'],
+    zh: ['控制平面端点无应答', '请检查 VIP 或负载均衡器，以及 admin.conf 中的 server。'],
+  },
+  'etcd-down': {
+    en: [
+      'An etcd member does not answer, or has no leader',
+      'Renew expired certificates first. If the data of most members is lost, restore a backup.',
+    ],
+    zh: ['etcd 成员无应答或没有 leader', '如证书已过期，请先续期。如多数成员的数据已丢失，请从备份恢复。'],
+  },
+  'etcd-alarm': {
+    en: [
+      'etcd has raised an alarm',
+      'For NOSPACE: compact and defragment etcd, then disarm the alarm. For CORRUPT: replace the member.',
+    ],
+    zh: ['etcd 触发了告警', 'NOSPACE：压缩并整理碎片，然后解除告警。CORRUPT：替换该成员。'],
+  },
+  'data-replaced': {
+    en: [
+      'The cluster has other data than at its adoption',
+      'etcd has probably started with an empty data directory. Restore a backup.',
+    ],
+    zh: ['集群数据与纳管时不是同一份', 'etcd 可能以空数据目录启动了。请从备份恢复。'],
+  },
+  'component-stopped': {
+    en: ['Components are not running', 'Read the kubelet’s journal on these hosts.'],
+    zh: ['有组件未运行', '请查看这些主机上 kubelet 的日志。'],
+  },
+  'nodes-not-ready': {
+    en: ['Nodes are not Ready', 'Read their conditions with kubectl describe node.'],
+    zh: ['有节点未就绪', '请用 kubectl describe node 查看节点状况。'],
+  },
+  'pods-not-ready': {
+    en: ['Pods in kube-system are not Ready', 'Read their events and logs.'],
+    zh: ['kube-system 中有 Pod 未就绪', '请查看其事件和日志。'],
+  },
+  'host-unreachable': {
+    en: ['Hosts could not be inspected', 'Check that they are on, and that they accept the same SSH login.'],
+    zh: ['有主机无法检查', '请确认主机已开机，且接受相同的 SSH 登录方式。'],
+  },
+  'nodes-unknown': {
+    en: ['The list of nodes may be incomplete', 'No API server listed them. Workers are found as soon as one answers.'],
+    zh: ['节点列表可能不完整', '没有 API server 返回节点列表。API 恢复后即可发现 worker。'],
+  },
+  'etcd-unknown': {
+    en: [
+      'etcd could not be inspected',
+      'Barque finds members that run as a static pod, or as a systemd unit with flags or environment variables.',
+    ],
+    zh: ['无法检查 etcd', 'Barque 仅能识别以静态 Pod 运行的成员，或通过参数、环境变量配置的 systemd 单元。'],
+  },
+  'single-master': {
+    en: [
+      'Single point of failure: there is one master',
+      'Keep backups on another machine. High availability needs three masters and a VIP or load balancer.',
+    ],
+    zh: ['单点故障：只有一台 master', '请将备份保存在其他机器上。高可用需要三台 master 以及 VIP 或负载均衡器。'],
+  },
+  'etcd-no-spare': {
+    en: ['etcd cannot lose a member and keep its quorum', 'Run three or five healthy members.'],
+    zh: ['etcd 再失去一个成员就无法保持 quorum', '请保持三个或五个健康的成员。'],
+  },
+  'etcd-single-server': {
+    en: ['Single point of failure: API servers use one etcd member on another host', 'List all members in --etcd-servers.'],
+    zh: ['单点故障：API server 只使用另一台主机上的一个 etcd 成员', '请在 --etcd-servers 中列出所有成员。'],
+  },
+  'endpoint-single': {
+    en: [
+      'Single point of failure: kubelets reach the API through one master',
+      'Point them to a VIP or a load balancer in front of all masters.',
+    ],
+    zh: ['单点故障：kubelet 只通过一台 master 访问 API', '请改为指向所有 master 之前的 VIP 或负载均衡器。'],
+  },
+  'endpoint-unverified': {
+    en: [
+      'Kubelets use a load balancer that was not inspected',
+      'Check that it is redundant, and that it has every master as a backend.',
+    ],
+    zh: ['kubelet 使用的负载均衡器未经检查', '请确认它有冗余，且后端包含所有 master。'],
+  },
+  'dns-single-node': {
+    en: [
+      'Single point of failure: all Ready DNS pods are on one node',
+      'Restart the CoreDNS Deployment, so that its pods are spread.',
+    ],
+    zh: ['单点故障：就绪的 DNS Pod 都在同一节点上', '请重启 CoreDNS 的 Deployment，使 Pod 分散到不同节点。'],
+  },
+  'unit-disabled': {
+    en: ['Units are not enabled at boot', 'Enable them with systemctl enable.'],
+    zh: ['有 systemd 单元未设置开机启动', '请用 systemctl enable 启用。'],
+  },
+  'swap-at-boot': {
+    en: ['Swap is turned on at boot, and the kubelet then refuses to start', 'Comment out the swap line in /etc/fstab.'],
+    zh: ['开机时会启用 swap，kubelet 将无法启动', '请注释掉 /etc/fstab 中的 swap 行。'],
+  },
+  'certificates-expiring': {
+    en: ['Certificates need renewal', 'Renew them before components stop working.'],
+    zh: ['有证书需要续期', '请在组件停止工作之前续期。'],
+  },
+  'authority-expiring': {
+    en: [
+      'A CA expires within a year, or has expired',
+      'No certificate outlives its CA. Replace the CA by Kubernetes’ documentation.',
+    ],
+    zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请按 Kubernetes 官方文档更换 CA。'],
+  },
+  'certificates-not-loaded': {
+    en: [
+      'Components have not been restarted since their kubeconfig changed',
+      'They may still use the old certificate. A renewal with Barque restarts them.',
+    ],
+    zh: ['kubeconfig 更改后组件尚未重启', '它们可能仍在使用旧证书。用 Barque 续期时会重启这些组件。'],
+  },
+  'no-backup': {
+    en: [
+      'No etcd backup was found',
+      'No timer or cron job on the hosts takes a snapshot, and this workspace has none from the last 7 days. Back up now.',
+    ],
+    zh: ['未发现 etcd 备份', '主机上没有保存快照的定时器或 cron 任务，工作区中也没有 7 天内的备份。请立即备份。'],
+  },
+  'etcd-nearly-full': {
+    en: ['etcd’s database is close to its quota', 'Defragment etcd, or raise --quota-backend-bytes.'],
+    zh: ['etcd 数据库接近配额', '请整理碎片，或调大 --quota-backend-bytes。'],
+  },
+  'disk-nearly-full': {
+    en: ['Disks are nearly full', 'Free some space before the kubelet evicts pods.'],
+    zh: ['磁盘即将写满', '请在 kubelet 驱逐 Pod 之前释放空间。'],
+  },
+  'clock-skew': {
+    en: ['Clocks differ from this computer’s', 'Synchronise the clock that is wrong.'],
+    zh: ['主机时钟与本机不一致', '请校准有误的时钟。'],
+  },
+  'etcd-corrupting': {
+    en: ['etcd 3.5.0 to 3.5.2 can corrupt its data', 'Upgrade etcd to the latest patch release of 3.5.'],
+    zh: ['etcd 3.5.0 至 3.5.2 可能损坏数据', '请将 etcd 升级到 3.5 的最新补丁版本。'],
+  },
+  'kubernetes-unsupported': {
+    en: [
+      'This Kubernetes version no longer gets security fixes',
+      'Upgrade with the tool that installed it, or move the workloads to a new cluster.',
+    ],
+    zh: ['此 Kubernetes 版本已不再获得安全修复', '请用原安装工具升级，或将工作负载迁移到新集群。'],
+  },
+  'etcd-old': {
+    en: ['etcd is older than 3.5', 'Upgrade it with the cluster.'],
+    zh: ['etcd 版本低于 3.5', '请随集群一同升级。'],
+  },
+  dockershim: {
+    en: [
+      'Nodes use Docker through dockershim, which Kubernetes 1.24 removed',
+      'Change to containerd or cri-dockerd before an upgrade.',
+    ],
+    zh: ['节点通过 dockershim 使用 Docker，Kubernetes 1.24 已将其移除', '升级前请改用 containerd 或 cri-dockerd。'],
+  },
+  'authority-key-missing': {
+    en: [
+      'The private key of a CA is on none of the hosts',
+      'Find out who has it: its certificates cannot be renewed without it.',
+    ],
+    zh: ['所有主机上都没有某个 CA 的私钥', '请确认私钥由谁保管：没有私钥就无法续期它签发的证书。'],
+  },
+  'renewal-job': {
+    en: ['A timer or cron job renews certificates', 'It may restart the control plane at that time. Barque leaves it as it is.'],
+    zh: ['有定时器或 cron 任务会续期证书', '届时它可能重启控制平面。Barque 不会改动它。'],
+  },
+};
+
+const en = {
+  title: (cluster: string) => `Assessment of the cluster ${cluster}`,
+  scope:
+    'Read over SSH, without a change to any host. The answers follow from configuration and state: no fault was injected, and applications, storage and traffic between pods were not examined.',
+  summary: 'Summary',
+  summaryHead: ['Item', 'Result'],
+  assessedAt: 'Assessed at',
+  verdict: 'Health',
+  verdicts: { healthy: 'Healthy', 'at-risk': 'At risk', failing: 'Failing', unknown: 'Unknown' },
+  questions: {
+    works: 'Does the cluster work?',
+    redundancy: 'Does it survive the loss of a master?',
+    reboot: 'Do its hosts come back from a reboot?',
+  },
+  answers: { yes: 'Yes', no: 'No', unknown: 'Unknown' },
+  installer: 'Installed by',
+  topologies: { stacked: 'stacked', external: 'external' },
+  members: (count: number) => (count === 1 ? '1 member' : `${count} members`),
+  endpoint: 'Control plane endpoint',
+  firstExpiry: 'First certificate expiry',
+  findings: 'Findings',
+  findingsHead: ['Severity', 'Finding', 'Hosts', 'Observed', 'What to do'],
+  severities: { critical: 'Critical', warning: 'Warning', unknown: 'Unknown', advice: 'Advice' },
+  more: (count: number) => `and ${count} more`,
+  hosts: 'Hosts',
+  hostsHead: ['Host', 'Address', 'Roles', 'State', 'kubelet', 'Runtime', 'System'],
+  states: { ready: 'Ready', 'not-ready': 'NotReady', unknown: 'Unknown', unreachable: 'Unreachable' },
+  certificates: 'Certificates',
+  certificatesHead: ['Expires', 'Days left', 'Host', 'File', 'Subject'],
+  expired: 'expired',
+  jobs: 'Timers and cron jobs',
+  jobsHead: ['Host', 'Job', 'Purpose'],
+  purposes: { renewal: 'renews certificates', backup: 'backs up etcd' },
+  scanHead: ['Item', 'Setting', 'Found', 'Recommended', 'Hosts'],
+  scanResult: (recommended: number, all: number) => `${recommended} of ${all} settings as recommended`,
+  none: 'None.',
+  separator: ', ',
+};
+
+export const assessmentMessages: Readonly<Record<Language, typeof en>> = {
+  en,
+  zh: {
+    title: (cluster) => `集群 ${cluster} 评估报告`,
+    scope: '通过 SSH 读取，未更改任何主机。结论依据配置和运行状态得出：未注入故障，也未检查应用、存储和 Pod 之间的通信。',
+    summary: '概要',
+    summaryHead: ['项目', '结果'],
+    assessedAt: '评估时间',
+    verdict: '健康状况',
+    verdicts: { healthy: '健康', 'at-risk': '有风险', failing: '故障', unknown: '未知' },
+    questions: { works: '集群是否工作正常？', redundancy: '能否承受一台 master 故障？', reboot: '主机重启后能否恢复？' },
+    answers: { yes: '是', no: '否', unknown: '未知' },
+    installer: '安装工具',
+    topologies: { stacked: '堆叠', external: '外部' },
+    members: (count) => `${count} 个成员`,
+    endpoint: '控制平面端点',
+    firstExpiry: '最早的证书到期日',
+    findings: '发现的问题',
+    findingsHead: ['级别', '问题', '主机', '观察到的情况', '处理建议'],
+    severities: { critical: '严重', warning: '警告', unknown: '未知', advice: '建议' },
+    more: (count) => `另有 ${count} 项`,
+    hosts: '主机',
+    hostsHead: ['主机', '地址', '角色', '状态', 'kubelet', '容器运行时', '操作系统'],
+    states: { ready: '就绪', 'not-ready': '未就绪', unknown: '未知', unreachable: '无法连接' },
+    certificates: '证书',
+    certificatesHead: ['到期日', '剩余天数', '主机', '文件', '主题'],
+    expired: '已过期',
+    jobs: '定时器与 cron 任务',
+    jobsHead: ['主机', '任务', '用途'],
+    purposes: { renewal: '续期证书', backup: '备份 etcd' },
+    scanHead: ['条目', '设置', '当前值', '建议值', '主机'],
+    scanResult: (recommended, all) => `${all} 项设置中有 ${recommended} 项符合建议`,
+    none: '无。',
+    separator: '、',
+  },
+};
