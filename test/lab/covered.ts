@@ -109,6 +109,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   ],
   'all-hosts-lost': backup,
   'scheduled-backup': [...backup, ...shared('templates/scheduled-backup.ts', 'operations/planner/scheduled-backup.ts')],
+  adopt: [...shared('adopt'), ...engine('adopt', 'use-cases/adopt.ts')],
   recover: engine('operations/recover'),
   members: [
     ...shared('operations/planner/etcd.ts', 'operations/remove-node', 'cluster/health/etcd-membership.ts'),

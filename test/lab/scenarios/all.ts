@@ -2,6 +2,7 @@ import type { Areas, Variants } from '../round.ts';
 import { access } from './access.ts';
 import { addOns } from './add-ons/add-ons.ts';
 import { addWorkers } from './add-workers.ts';
+import { adoptScenarios } from './adopt/adopt.ts';
 import { allHostsLost } from './all-hosts-lost.ts';
 import { applications } from './applications.ts';
 import { autoRenewal, autoRenewalStacked } from './auto-renewal.ts';
@@ -79,6 +80,7 @@ const listed: Areas<SharingScenario> = {
   certificates: [[renew, renewStacked], [autoRenewal, autoRenewalStacked], extendCa, rotateCa, ...each(companyCa, tenYears)],
   'backup and restore': [
     [restore, restoreStacked],
+    adoptScenarios,
     ...each(scheduledBackup, allHostsLost, etcdFull, largeBackup, dataGuards, recover),
   ],
   failover: [drills, endpoints, ...each(drillDefects, drillKilled, nodeLocal)],

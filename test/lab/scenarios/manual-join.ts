@@ -8,7 +8,7 @@ import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 
 /** Installs containerd and the kubelet at their standard paths from the files in the working directory, without Barque. */
-const installScript = `set -e
+export const installScript = `set -e
 mkdir -p /opt/cni/bin /etc/containerd
 install -m 755 containerd containerd-shim-runc-v2 ctr runc /usr/local/bin/
 install -m 755 kubeadm kubelet kubectl /usr/bin/

@@ -34,7 +34,7 @@ interface Validity {
   readonly notAfter: Date;
 }
 
-function withValidity(text: string, authorities: readonly SigningAuthority[], validity: Validity): string {
+export function withValidity(text: string, authorities: readonly SigningAuthority[], validity: Validity): string {
   const expire = (pem: string): string => {
     const certificate = new X509Certificate(pem);
     const signer = authorities.find((one) => certificate.checkIssued(new X509Certificate(one.certificate)));
