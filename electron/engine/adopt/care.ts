@@ -70,8 +70,15 @@ export async function mustRun(
 export const commandFailed = ({ host }: Node, command: string, status: number, output: string): ProblemError =>
   new ProblemError(problem('adopt.command-failed', { command, status }, { host, evidence: extractEvidence(output) }));
 
-export const systemctl = (node: Node, args: readonly string[], signal: AbortSignal): Promise<void> =>
-  mustRun(node, ['systemctl', ...args].join(' '), 180, ['systemctl', ...args], signal);
+export async function systemctl(node: Node, args: readonly string[], signal: AbortSignal): Promise<void> {
+  // a kubelet with an expired certificate crashes until systemd refuses to start it
+  if (args[0] !== 'stop')
+    await node.request(
+      [run(60, ['systemctl', 'reset-failed', ...args.slice(1).filter((word) => !word.startsWith('--'))])],
+      signal,
+    );
+  await mustRun(node, ['systemctl', ...args].join(' '), 180, ['systemctl', ...args], signal);
+}
 
 /** Free space that has to remain on a host's disk. */
 const reserveBytes = 256 * 2 ** 20;

@@ -75,6 +75,13 @@ function findSigner(
 const isEtcdAuthority = ({ host, authority }: Signer): boolean =>
   authority.pin !== host.authority && !authority.path.includes('front-proxy');
 
+/** A kubelet that is down although its certificate is new: an earlier renewal ended before it had started it. */
+function findUnstartedKubelet({ probe, certificates, clock }: ObservedHost): Component[] {
+  const unit = probe.units.get(kubeletUnit);
+  const isRenewed = certificates.some(({ users, notBefore }) => users.includes('kubelet') && notBefore > clock - DAY);
+  return unit?.isEnabled === true && !unit.isActive && isRenewed ? ['kubelet'] : [];
+}
+
 /** Plans the renewal of the leaf certificates that expire within a year. Their keys, names, extensions and lifetimes stay. */
 export function planRenewal(context: CareContext, only: (host: ObservedHost) => boolean = () => true): CarePlan {
   const { cluster, nodeOf, signal } = context;
@@ -93,7 +100,11 @@ export function planRenewal(context: CareContext, only: (host: ObservedHost) => 
         (renewal) =>
           renewal.certificate.notAfter < now + DAY || validityOf(renewal, now).notAfter > renewal.certificate.notAfter + DAY,
       );
-    const users = [...renewals.flatMap(({ certificate }) => certificate.users), ...findStaleComponents(host)];
+    const users = [
+      ...renewals.flatMap(({ certificate }) => certificate.users),
+      ...findStaleComponents(host),
+      ...findUnstartedKubelet(host),
+    ];
     const restarts = [...new Set(users.filter((user) => user !== 'authority' && user !== 'administrator'))];
     const paths = due.flatMap(({ certificate, signer }) => (!signer && certificate.users.length > 0 ? [certificate.path] : []));
     return { work: { ...host, renewals, restarts }, paths };

@@ -189,6 +189,7 @@ const programs: Readonly<Record<string, Program>> = {
   },
   rm: ({ machine, argv }) => (argv.slice(2).forEach((path) => machine.files.removeTree(path)), 0),
   systemctl: ({ machine, argv: [, action] }) => {
+    if (action === 'reset-failed') return 0;
     if (action === 'stop') machine.files.write(stoppedFile('kubelet'), 0o600, '');
     else for (const name of ['kubelet', ...staticPodNames]) if (!isRunning(machine, name)) start(machine, name);
     return 0;
