@@ -46,7 +46,7 @@ const en = {
   copied: (n: number, to: string) => `${n} secrets copied to ${to} and verified.`,
   leftOut: (names: string) => `Backups that cannot be opened were left out: ${names}.`,
   eraseKeys: 'Erase the keys…',
-  eraseKeysTitle: 'Erase the keys of the cluster here',
+  eraseKeysTitle: 'Erase the cluster’s keys from this computer',
   eraseKeysLead:
     'The vault with the keys of the cluster and your passwords, and every export with a key, will be erased. This cannot be undone: without a copy nobody can add a node, renew the certificates or log in as administrator any more. Certificates, journals and the report stay.',
   noCopyWarning: 'No copy was handed over from this computer, so the keys will be lost.',
@@ -59,7 +59,7 @@ const en = {
   webhook: 'Webhook',
   webhookLead:
     'A message is sent to this URL when a run ends or fails. WeCom, DingTalk (keyword: Barque) and Feishu bots receive a text message; any other URL receives JSON.',
-  webhookSaved: 'An address is saved',
+  webhookSaved: 'A URL is saved',
   webhookSave: 'Save',
   webhookTest: 'Send a test',
   webhookRemove: 'Remove',
@@ -82,7 +82,7 @@ const en = {
   attention: (n: number) => (n === 1 ? '1 needs attention' : `${n} need attention`),
   noProblems: 'no problems',
   onlyAttention: 'Only those that need attention',
-  unfinished: (since: string) => `The renewal of ${since} is not finished. Its certificates already exist.`,
+  unfinished: (since: string) => `The renewal started at ${since} is incomplete. Its certificates were already issued.`,
   resumeRenewal: 'Resume the renewal',
   renew: 'Renew now…',
 };

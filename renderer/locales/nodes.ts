@@ -2,7 +2,7 @@ import { dictionary } from './dictionary.ts';
 
 const en = {
   lead: 'Enter the nodes, paste them from a spreadsheet, or import a list. Changes are saved automatically; passwords are stored in the vault.',
-  login: 'Common login of all nodes',
+  login: 'Default SSH login for all nodes',
   user: 'User',
   userHint: 'root, or a user with sudo or su access',
   auth: 'Log in with',

@@ -35,7 +35,7 @@ export const operationDialogMessages = dictionary({
     unlistedSteps: (count: number) => `Not listed: ${count} with nothing to change at present. The run checks them again.`,
     details: 'Details and paths',
     windowEnd: 'Maintenance window ends at',
-    windowEndHint: 'Then no further node is started',
+    windowEndHint: 'No further node is started after this time',
     windowEndInvalid: 'Enter a time such as 05:30.',
     nothing: 'There is nothing to do.',
     replace: 'Replace…',

@@ -30,7 +30,7 @@ const en = {
   noAccess: 'This tab has no access to Barque',
   noAccessLead: 'Access requires the URL that Barque printed at startup. Open that URL from the terminal, or paste it here.',
   printedAddress: 'The address from the terminal',
-  invalidAddress: 'The address ends with # and 43 characters',
+  invalidAddress: 'The URL must end with # followed by a 43-character token',
   connect: 'Connect',
   skipToContent: 'Skip to content',
   opening: 'Opening the cluster…',

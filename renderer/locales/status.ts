@@ -8,18 +8,15 @@ type StateExplanation = readonly [means: string, next: string];
 /** 'standing' means running and 'silent' unresponsive; 'begun' and 'founded' are stages of an unfinished deployment. */
 const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   absent: [
-    'Every host answered, and none has any part of this cluster.',
+    'All hosts responded, and none has any of this cluster’s files.',
     'Deploy the cluster. If it was deployed before, its hosts have been reset or reinstalled since.',
   ],
-  begun: [
-    'A deployment was started and is not finished. kubeadm init was not started yet.',
-    'Fix the reported problems, and resume the deployment.',
-  ],
+  begun: ['The deployment is incomplete. kubeadm init has not run yet.', 'Fix the reported problems, and resume the deployment.'],
   founded: [
-    'A deployment was started and is not finished. kubeadm init was started, so there may be data already.',
+    'The deployment is incomplete. kubeadm init has already started, so the cluster may contain data.',
     'Resume the deployment with the same settings.',
   ],
-  standing: ['All nodes are Ready, and etcd and the API server answer on every master.', 'There is nothing to do.'],
+  standing: ['All nodes are Ready, and etcd and the API server respond on every master.', 'There is nothing to do.'],
   unhealthy: [
     'The API works, but a health check fails.',
     'Fix the problems shown below and on the Nodes page, then check again.',
@@ -28,46 +25,46 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   'upgrade-paused': ['The cluster works, but its nodes may run different versions.', 'Resume the upgrade.'],
   'replacement-unfinished': ['A lost node was removed, and its new host has not joined yet.', 'Continue the replacement.'],
   'etcd-full': [
-    'The database of etcd has reached its quota. Its data is intact, but nothing in the cluster can change.',
+    'The etcd database has reached its quota. Its data is intact, but the cluster rejects all writes.',
     'Defragment etcd. A backup is still possible.',
   ],
   degraded: [
-    'The API answers and etcd has quorum, but some nodes are missing, NotReady or unreachable.',
+    'The API is available and etcd has quorum, but some nodes are missing, NotReady or unreachable.',
     'Repair these nodes, then check again.',
   ],
   'locked-out': [
-    'API servers answer, but refuse the credentials on the masters. Usually the certificates have expired.',
+    'The API servers respond, but reject the credentials on the masters. Usually the certificates have expired.',
     'Renew the certificates, and check the clocks of the hosts.',
   ],
   silent: [
-    'The cluster was deployed, but does not answer: no API server answers, etcd has no quorum, or no master was reached.',
-    'Switch on the masters that are off, check etcd, containerd and the kubelet on them, then check again. Do not deploy a new cluster.',
+    'The cluster was deployed, but is unavailable: no API server responds, etcd has no quorum, or no master is reachable.',
+    'Power on the masters that are off, check etcd, containerd and the kubelet on them, then check again. Do not deploy a new cluster.',
   ],
   split: [
     'The masters belong to different clusters, or etcd’s data is older than before.',
-    'Change nothing. Save an etcd snapshot of every master, then decide which data is kept.',
+    'Make no changes. Save an etcd snapshot from every master, then decide which data to keep.',
   ],
   foreign: ['Some hosts belong to another cluster.', 'Open the workspace of that cluster, or use other hosts.'],
 };
 
 /** The text after a master's name: what the cluster would lose without that master. */
 const masterLoss: Readonly<Record<Answer, (missing: string) => string>> = {
-  yes: () => 'can be lost',
-  no: (missing) => `is needed: without it no ${missing}`,
-  unknown: (missing) => (missing === '' ? 'unknown' : `unknown: without it possibly no ${missing}`),
+  yes: () => 'can fail without an outage',
+  no: (missing) => `is required: its loss would leave no ${missing}`,
+  unknown: (missing) => (missing === '' ? 'unknown' : `unknown: its loss may leave no ${missing}`),
 };
 
 const en = {
   lead: 'The state of the cluster, polled from its hosts every few seconds while this page is open. Polling is read-only.',
   notYet: 'Nothing has been deployed yet',
-  notYetLead: 'The status appears here after a deployment was started.',
+  notYetLead: 'The status appears here once a deployment has started.',
   toDeploy: 'Go to the deployment',
   toRun: 'Open the run',
-  runInProgress: 'A run of this cluster is in progress, so its status is changing.',
+  runInProgress: 'An operation is running on this cluster, so its status is changing.',
   state: 'State',
   refresh: 'Check again',
   cancel: 'Cancel',
-  loading: 'Asking the hosts…',
+  loading: 'Querying the hosts…',
   notChecked: 'The hosts were not checked',
   notCheckedLead: 'The check was cancelled. Check again to query the hosts.',
   lastSeen: 'The hosts could not be checked again. This is the earlier result.',
@@ -102,7 +99,7 @@ const en = {
   members: {
     healthy: 'healthy',
     unhealthy: 'no quorum',
-    joining: 'joining, no vote yet',
+    joining: 'joining as a learner',
     unstarted: 'joining, not started yet',
     silent: 'unreachable',
     unknown: 'host unreachable',
@@ -125,20 +122,20 @@ const en = {
   shutDownAt: (at: string) => `Shutdown began: ${at}.`,
   apis: {
     answers: 'healthy',
-    refuses: 'refuses the credentials',
+    refuses: 'rejects the credentials',
     silent: 'unreachable',
     unknown: 'host unreachable',
   } satisfies Record<ApiStatus['state'], string>,
   vip: 'Virtual IP (VIP)',
   heldBy: (host: string) => `held by ${host}`,
-  heldByNone: 'not held by any host that answered',
+  heldByNone: 'not held by any reachable host',
   heldBySeveral: (hosts: string) => `held by several hosts: ${hosts}`,
   backup: 'Backup',
   latestBackup: 'Last backup',
   deployFirst: 'To restore the lost cluster, deploy it to these hosts first. Then a backup can be chosen here.',
   scheduled: (at: string, host: string) => `Last scheduled backup: ${at}, on ${host}.`,
-  noScheduled: 'The masters have made no scheduled backup yet.',
-  scheduledUnknown: (hosts: string) => `The scheduled backups on ${hosts} are unknown: no answer.`,
+  noScheduled: 'The masters have taken no scheduled backup yet.',
+  scheduledUnknown: (hosts: string) => `The scheduled backups on ${hosts} are unknown: no response.`,
   overdue: 'overdue',
   fetchBackup: 'Download the latest scheduled backup…',
   findings: 'Findings',
@@ -149,7 +146,7 @@ const en = {
   masterLoss,
   // by the answer to "would every host come back after a reboot?"
   reboots: {
-    no: (hosts: string) => `Would not come back: ${hosts}.`,
+    no: (hosts: string) => `Would not recover after a reboot: ${hosts}.`,
     unknown: (hosts: string) => `Not checked: ${hosts}.`,
   },
   topology: 'Topology',
@@ -157,7 +154,7 @@ const en = {
   expiresFirst: (certificate: string, host: string, date: string) =>
     `Next to expire: ${certificate}${host === '' ? '' : ` (${host})`}, ${date}`,
   etcdDisk: 'etcd disk',
-  fullest: (host: string) => `fullest on ${host}`,
+  fullest: (host: string) => `highest usage on ${host}`,
   problems: 'Unreachable hosts',
   skipped: 'Skipped at deployment',
   step: 'Step',

@@ -25,7 +25,7 @@ const en = {
   notAllProbed: 'Some hosts were not probed',
   noMaster: 'No node is a master yet, so all are checked as workers. You can choose roles on the “Nodes” page.',
 
-  kubernetes: 'Newest Kubernetes for all hosts',
+  kubernetes: 'Newest Kubernetes version for all hosts',
   newest: 'This is the newest version in the catalogue.',
   noVersion: 'None',
   noVersionLead: (minor: string) => `Even ${minor} is not supported on all hosts:`,

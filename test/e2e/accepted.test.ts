@@ -31,7 +31,7 @@ describe.skipIf(browser === undefined)('accepting a preflight blocker on simulat
           await dialog.getByRole('button', { name: 'Accept' }).and(page.locator(':disabled')).waitFor();
           await dialog.getByLabel('Your name').fill(by);
           await dialog.getByLabel('Reason').fill(reason);
-          await dialog.getByLabel('For the customer').fill('Li Lei');
+          await dialog.getByLabel('Customer representative').fill('Li Lei');
           await dialog.getByLabel('Ticket').fill('CHG-17');
           await dialog.getByLabel('Deadline').fill('2031-02-01');
         };

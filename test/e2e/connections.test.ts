@@ -18,7 +18,7 @@ describe.skipIf(browser === undefined)('the Checks page (needs chromium)', () =>
       await captureScreen(page, 'connections', '.connection-matrix');
       await expect.poll(() => page.getByRole('img', { name: 'all reachable' }).count()).toBe(5 * 4);
       const { name, content } = await captureDownload(page, () =>
-        page.getByRole('button', { name: 'Save for use on the site' }).click(),
+        page.getByRole('button', { name: 'Save the commands for use on site' }).click(),
       );
       expect([name, parseSpecOrThrow(content.toString('utf8')).nodes.length]).toEqual(['cluster.yaml', 5]);
       expect(await findSeriousA11yViolations(page)).toEqual([]);

@@ -41,11 +41,11 @@ describe.skipIf(browser === undefined)(
       await openStep(page, dir);
       await waitForVerdict('.ok', 'healthy');
       await checkScreen('health-good', '.gauges');
-      await startExercise(page, 'Lose redundancy unnoticed');
+      await startExercise(page, 'Silently lose redundancy');
       await waitForVerdict('.warn', 'at risk');
       await expect
         .poll(() => page.locator('.seen-state').innerText())
-        .toMatch(/master-1 is needed: .*scheduler[^]*Would not come back: .*worker-2/);
+        .toMatch(/master-1 is required: .*scheduler[^]*Would not recover after a reboot: .*worker-2/);
       await expect.poll(() => finding('keepalived.yaml').getByRole('link').allInnerTexts()).toEqual(['master-2', 'master-3']);
       await checkScreen('health-at-risk', '.health-findings');
 

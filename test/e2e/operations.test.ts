@@ -139,7 +139,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await confirmOperation(page, 'Delete cluster', 'practice');
     await waitForHeading(page, 'Cluster deleted');
     await page.getByRole('link', { name: 'Go to the backups' }).click();
-    await page.getByText('former cluster').nth(1).waitFor();
+    await page.getByText('previous cluster').nth(1).waitFor();
     await checkScreen(page, 'backups-deleted', 'tbody tr');
     await openPage(page, 'History');
     await expect.poll(() => page.locator('tbody tr').first().innerText()).toMatch(/^Deletion/);
@@ -314,7 +314,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expect.poll(() => page.locator('.pending-bar').count()).toBe(0);
 
     await api['practice.mend']({ dir, host: 'spare-1', fault: 'join-fails' }, signal);
-    await page.getByRole('link', { name: 'Continue to the join' }).click();
+    await page.getByRole('link', { name: 'Continue to join the new host' }).click();
     await page.getByPlaceholder("Cluster's name").fill('practice');
     await click(page, 'Apply');
     await expectSuccess(page, 'Node replaced: master-1', 'Replacement, step 2 of 2: master-1', 'healthy');

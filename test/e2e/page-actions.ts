@@ -264,7 +264,7 @@ export async function expectPaused(page: Page, before: RunSnapshot): Promise<voi
 /** Expects the Confirm page to show only a link to the run in progress, and follows that link. */
 export async function expectConfirmLinksToRun(page: Page): Promise<void> {
   await page.locator('.rail a[href$="/confirm"]').click();
-  await page.getByText('A run of this cluster is in progress').waitFor();
+  await page.getByText('An operation is running on this cluster').waitFor();
   await page.locator('.problem').waitFor({ state: 'detached' });
   await primaryAction(page).click();
 }

@@ -49,7 +49,7 @@ describe.skipIf(browser === undefined)('a host that comes back after its node wa
       await page.getByRole('button', { name: 'Clean worker-2…' }).click();
       await confirmDialog('clean');
       await page.getByRole('heading', { name: 'Hosts cleaned: worker-2' }).waitFor();
-      await page.getByRole('link', { name: 'Continue to the join' }).click();
+      await page.getByRole('link', { name: 'Continue to join the new host' }).click();
       await page.getByRole('region', { name: 'worker-2' }).locator('.planned').first().waitFor();
       expect(pageErrors).toEqual([]);
     } finally {

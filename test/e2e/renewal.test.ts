@@ -44,7 +44,7 @@ describe.skipIf(browser === undefined)('renewing certificates on simulated hosts
         await selectOption(page, 'Nodes', 'worker-1');
         await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringMatching(/^worker-1\s+2\s+kubelet$/) as string]);
         await dialog.getByRole('checkbox', { name: 'kubelets' }).uncheck();
-        await dialog.getByText('This selection renews nothing').waitFor();
+        await dialog.getByText('Nothing to renew in this selection').waitFor();
         expect(await button(page, 'Renew').isEnabled()).toBe(false);
         await page.keyboard.press('Escape');
         await dialog.waitFor({ state: 'hidden' });
@@ -74,7 +74,7 @@ describe.skipIf(browser === undefined)('renewing certificates on simulated hosts
         await captureScreen(page, 'renewed', '.run-view');
         await openPage(page, 'Certificates');
         await readCertificates(page);
-        await page.getByText('is not finished').waitFor({ state: 'detached' });
+        await page.getByText('is incomplete').waitFor({ state: 'detached' });
         expect(pageErrors).toEqual([]);
       } finally {
         await close();

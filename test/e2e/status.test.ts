@@ -148,7 +148,7 @@ describe.skipIf(browser === undefined)('the status of a simulated cluster in the
         await page.locator('.seen-state').waitFor(hostTimeout);
         const interceptor = await interceptStatusRequests(page);
         await page.reload();
-        await page.getByText('Asking the hosts…').waitFor();
+        await page.getByText('Querying the hosts…').waitFor();
         await captureScreen(page, 'status-asking', '.blank');
         await button(page, 'Cancel').click();
         await page.getByText('The hosts were not checked').waitFor();

@@ -11,8 +11,8 @@ import { OperationButton } from '../console/operation-button.tsx';
 const caMessages = dictionary({
   en: {
     title: 'Certificate authorities',
-    lead: 'Extend the CAs if they expire soon or have expired: the keys stay. Rotate them after a leak: old credentials stop working.',
-    unfinished: 'The last change of the CAs was interrupted. Run it again to continue.',
+    lead: 'Extend the CAs if they expire soon or have expired; their keys do not change. Rotate them after a key leak; old credentials then stop working.',
+    unfinished: 'The last CA change was interrupted. Run it again to resume.',
   },
   zh: {
     title: '证书颁发机构（CA）',

@@ -2,9 +2,9 @@ import { dictionary } from '../../locales/dictionary.ts';
 
 export const drillPageMessages = dictionary({
   en: {
-    lead: 'Shows that the cluster survives the loss of a master: one fault at a time, each with its outage measured.',
+    lead: 'Tests that the cluster tolerates the loss of a master, by injecting one fault at a time and measuring each outage.',
     faults: 'Faults',
-    wholeHost: 'At the end, a whole host',
+    wholeHost: 'Finally, take down a whole host',
     hostFaults: { none: 'No', reboot: 'Reboot it', unplug: 'I will cut its power' },
     host: 'Host',
     latest: 'Latest drill',

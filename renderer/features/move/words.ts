@@ -3,16 +3,16 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const moveDialogMessages = dictionary({
   en: {
     title: 'Change the cluster’s addresses',
-    lead: 'Configure new addresses on the hosts first. While the cluster runs, you can change the endpoint, or workers and one master. For other changes, shut the cluster down.',
+    lead: 'Configure new addresses on the hosts first. While the cluster is running, you can change either the endpoint, or the addresses of workers and one master. For other changes, shut the cluster down.',
     list: 'New addresses',
     listHint:
-      'On each line a node and its new address, an old and a new address, an old and a new network, or an address alone. Leave it empty to finish an earlier move.',
+      'Each line holds a node and its new address, an old and a new address, an old and a new subnet, or just a new address. Leave empty to finish an earlier address change.',
     kind: 'Endpoint',
     endpoint: 'New VIP',
     address: 'Address of the new endpoint',
-    keepOldEndpoint: 'Keep the old endpoint running until I finish the move',
+    keepOldEndpoint: 'Keep the old endpoint running until I finish the change',
     losePods: 'Accept the loss of these pods',
-    endpointHint: (address: string) => `Now ${address}. Leave it empty if it stays, or if the list has it.`,
+    endpointHint: (address: string) => `Currently ${address}. Leave empty if it does not change, or if it is in the list above.`,
     check: 'Check the addresses',
     skipUnreachable: 'Continue without these workers',
     discardEdits: 'Discard the manual edits',

@@ -10,11 +10,11 @@ export const renewDialogMessages = dictionary({
     allNodes: 'all nodes',
     outline: 'What will change',
     hosts: 'Hosts',
-    newCertificates: 'New certificates on each',
+    newCertificates: 'New certificates per host',
     restarts: 'Restarts',
     workspace: 'this workspace',
     nothingToRenew:
-      'This selection renews nothing. A certificate that several nodes share is renewed only together with all of them.',
+      'Nothing to renew in this selection. A certificate shared by several nodes is renewed only when all of them are selected.',
     groups: {
       apiserver: 'API server',
       etcd: 'etcd',

@@ -24,7 +24,7 @@ export const backUpOperation = clusterOperation(backUpRequest, {
     en: {
       buttonLabel: 'Back up…',
       title: () => 'Back up the cluster',
-      description: () => 'Saves a snapshot of etcd on this machine, encrypted. The cluster keeps running.',
+      description: () => 'Saves an encrypted etcd snapshot on this machine. The cluster keeps running.',
     },
     zh: {
       buttonLabel: '备份…',

@@ -7,7 +7,7 @@ export const defragOperation = clusterOperation(defragRequest, {
   allowedIn: [states.running, states.degraded, states.unresponsive],
   impact: (_, { masters, typicalSeconds }) => ({
     lost: {
-      en: 'Old revisions in etcd. Clients that watch from one of them list again.',
+      en: 'Old etcd revisions. Clients that are watching from one of them must relist.',
       zh: 'etcd 中的历史版本。依赖这些版本的 watch 会重新 list。',
     },
     kept: everythingKept,

@@ -24,7 +24,7 @@ export const drillOperation = clusterOperation(drillRequest, {
       kept: everythingKept,
       interrupted: sentences(
         {
-          en: 'Each fault may interrupt the API, DNS or pod traffic for some seconds.',
+          en: 'Each fault may interrupt the API, DNS or pod traffic for a few seconds.',
           zh: '每个故障都可能使 API、DNS 或 Pod 通信中断数秒。',
         },
         stopsHost && {
@@ -34,7 +34,7 @@ export const drillOperation = clusterOperation(drillRequest, {
       ),
       seconds: typicalSeconds,
       rollback: {
-        en: 'Cancelling the run heals the injected fault at once. So does a timer on the host.',
+        en: 'Cancelling the run reverts the injected fault immediately. A timer on the host also reverts it.',
         zh: '取消运行会立即恢复已注入的故障；主机上的定时器也会自动恢复。',
       },
       risk: stopsHost ? 'outage' : undefined,
@@ -49,7 +49,7 @@ export const drillOperation = clusterOperation(drillRequest, {
       buttonLabel: 'Start the drill…',
       title: () => 'Failover drill',
       description: () =>
-        'Injects one fault at a time into the running cluster, and measures each outage. Cancelling heals the fault at once.',
+        'Injects one fault at a time into the running cluster, and measures each outage. Cancelling reverts the fault immediately.',
     },
     zh: {
       buttonLabel: '开始测试…',

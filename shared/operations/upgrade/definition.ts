@@ -13,7 +13,7 @@ const fields: NonNullable<Dialog<UpgradeRequest>['fields']> = [
     name: 'batch',
     kind: 'count',
     label: { en: 'Workers at a time', zh: '每批 worker 数' },
-    hint: { en: 'After one canary; by default 10%', zh: '先升级一台；默认 10%' },
+    hint: { en: 'After one canary node; default 10%', zh: '先升级一台；默认 10%' },
   },
   servicesField,
   skipDrainField,
@@ -65,7 +65,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
       buttonLabel: 'Plan the upgrade…',
       confirm: () => 'Upgrade',
       title: () => 'Upgrade the cluster',
-      description: () => 'A rolling update to the versions of the bundle: the control plane, etcd, the nodes, then the add-ons.',
+      description: () => 'A rolling update to the versions in the bundle: the control plane, etcd, the nodes, then the add-ons.',
     },
     zh: {
       buttonLabel: '预览升级…',

@@ -21,7 +21,7 @@ export const upgradeImpact: DescribeImpact<UpgradeRequest> = (request, plan) => 
     kept: sentences(
       everythingKept,
       plan.takesBackup && {
-        en: 'etcd is backed up before each version.',
+        en: 'etcd is backed up before each version step.',
         zh: '每个版本升级前都会备份 etcd。',
       },
     ),
