@@ -33,9 +33,10 @@ const refusal = (reason: EndpointObstacle): { readonly refused: Problem } => ({
  */
 export function buildOtherEndpoint(
   current: Endpoint,
-  { balancer: _, ...settings }: Readonly<Record<string, unknown>>,
+  settings: Readonly<Record<string, unknown>>,
 ): { readonly endpoint: Endpoint } | { readonly refused: Problem } {
-  const { data: endpoint } = endpointSchema.safeParse({ port: current.port, ...settings });
+  const { balancer: _, ...withoutBalancer } = settings;
+  const { data: endpoint } = endpointSchema.safeParse({ port: current.port, ...withoutBalancer });
   if (endpoint === undefined) return refusal('no-address');
   if ([current, endpoint].some((one) => resolveEndpoint(one).virtualService))
     return { refused: problem('move.unsupported', { reason: 'endpoint-hosts' }) };
