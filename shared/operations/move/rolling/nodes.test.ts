@@ -3,6 +3,7 @@ import { buildObservedHosts, buildTestRecord } from '../../../../test/fixtures/c
 import { buildAllFacts, buildTestBundle, buildTestSpec, clusterUid } from '../../../../test/fixtures/site.ts';
 import { assembleSite } from '../../../cluster/site.ts';
 import { firewallPaths } from '../../../components/firewall/resources.ts';
+import type { HostFacts } from '../../../model/facts.ts';
 import type { HostView } from '../../../model/observed.ts';
 import { buildPlan } from '../../planner/plan.ts';
 import { planWith } from '../../queries.fixture.ts';
@@ -10,6 +11,7 @@ import { listUnmovedNodes, locationOf } from '../targets.ts';
 import { isRollingMove } from './choose.ts';
 import { moveNodes } from './nodes.ts';
 
+const firewalls: HostFacts['firewalls'] = ['nftables'];
 const newAddress = (address: string) => address.replace(/\d+$/, (host) => String(100 + Number(host)));
 
 function buildHosts(masters: number, moving: readonly string[]) {
@@ -31,7 +33,7 @@ function planMove(name: string, hasOldAddress: boolean, views: Readonly<Record<s
       prefix: 24,
     }));
     const cards = [{ name: 'eth0', mac: '02:00:00:00:00:01', mtu: 1500, up: true, addresses }];
-    return [host, { cluster: clusterUid, firewalls: ['nftables' as const], cards }] as const;
+    return [host, { cluster: clusterUid, firewalls, cards }] as const;
   });
   const site = assembleSite(spec, clusterUid, buildAllFacts(spec, Object.fromEntries(facts)), buildTestBundle(spec), { record });
   const observed = buildObservedHosts(spec, views);
