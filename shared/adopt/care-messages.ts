@@ -15,7 +15,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
   },
   snapshot: { en: 'save an etcd snapshot, and copy it encrypted into the workspace', zh: '保存 etcd 快照，加密后复制到工作区' },
   'prepare-restore': {
-    en: 'send the snapshot, and restore it beside etcd’s data',
+    en: 'copy the snapshot, and restore it next to etcd’s current data',
     zh: '发送快照，并恢复到 etcd 数据旁的临时目录',
   },
   'stop-control-plane': { en: 'stop the kubelet, the control plane and etcd', zh: '停止 kubelet、控制平面和 etcd' },
@@ -23,7 +23,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
   'start-control-plane': { en: 'start etcd, the kubelet and the control plane', zh: '启动 etcd、kubelet 和控制平面' },
   'restart-kubelets': { en: 'restart the other kubelets', zh: '重启其他节点的 kubelet' },
   'remove-leftovers': {
-    en: 'remove Barque’s temporary files, and the etcd data that restores have kept',
+    en: 'remove Barque’s temporary files, and old etcd data left by restores',
     zh: '删除 Barque 的临时文件，以及恢复时保留的 etcd 原数据',
   },
   forget: { en: 'forget the hosts; the workspace keeps its backups', zh: '清除主机记录；工作区中的备份会保留' },
@@ -32,7 +32,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
 /** What the operator has to know before an operation. */
 export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
   'api-interrupted': {
-    en: 'An API server does not answer while it restarts. Running pods are not affected.',
+    en: 'An API server is unavailable while it restarts. Running pods are not affected.',
     zh: 'API server 重启期间无法应答。正在运行的 Pod 不受影响。',
   },
   'copied-kubeconfigs': {

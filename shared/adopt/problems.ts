@@ -44,8 +44,8 @@ export const adoptProblems = {
     retry: false,
     en: () => ({
       what: 'Barque deployed this cluster',
-      found: 'the marker of a Barque cluster',
-      expected: 'a cluster that another tool installed',
+      found: 'a Barque cluster ID on the host',
+      expected: 'a cluster installed by another tool',
       remedies: [
         'Open its workspace',
         {
@@ -98,7 +98,7 @@ export const adoptProblems = {
     retry: false,
     en: (p) => ({
       what: 'This workspace has no adopted cluster',
-      found: `${p.path} belongs to a cluster that Barque deploys, or was released`,
+      found: `${p.path} belongs to a cluster deployed by Barque, or its cluster is no longer adopted`,
       expected: 'the workspace of an adopted cluster',
       remedies: [
         { cli: 'Adopt the cluster: `barque adopt HOST -w DIR`', ui: 'Choose “Open an existing cluster” on the start page' },
@@ -115,7 +115,7 @@ export const adoptProblems = {
     retry: false,
     en: () => ({
       what: 'This host belongs to another cluster',
-      found: 'another Kubernetes CA than the adopted cluster has',
+      found: 'a Kubernetes CA that differs from the adopted cluster’s',
       expected: 'the same CA',
       remedies: ['Check the address. If the cluster was reinstalled or its CA replaced, adopt it into a new workspace'],
     }),
@@ -131,9 +131,9 @@ export const adoptProblems = {
     en: (p) => ({
       what: 'These certificates cannot be renewed',
       found: `their CA has expired, or its private key is missing: ${list(p.paths)}`,
-      expected: 'a valid CA with its key beside it, such as ca.key or ca-key.pem',
+      expected: 'a valid CA with its key next to it, such as ca.key or ca-key.pem',
       remedies: [
-        'Copy the key beside the CA certificate on the masters; KubeKey 4 keeps etcd’s on the machine that deployed',
+        'Copy the key next to the CA certificate on the masters; KubeKey 4 keeps the etcd CA key on the deployment machine',
         'Or have the CA’s owner issue them',
       ],
     }),
@@ -150,7 +150,7 @@ export const adoptProblems = {
   'adopt.clock': kind<{ minutes: number }>({
     retry: true,
     en: (p) => ({
-      what: 'The clocks of this host and of this computer differ',
+      what: 'This host’s clock differs from this computer’s',
       found: `${p.minutes} minutes`,
       expected: '5 minutes at most, or new certificates may not be valid on the host',
       remedies: ['Correct the clock that is wrong. If it was set back because certificates had expired, correct it now'],
@@ -165,9 +165,9 @@ export const adoptProblems = {
   'adopt.quorum': kind<{ available: number; members: number }>({
     retry: true,
     en: (p) => ({
-      what: 'Restarting an etcd member would cost the quorum',
+      what: 'Restarting an etcd member would lose quorum',
       found: `${p.available} of ${p.members} members are available`,
-      expected: 'a majority without the member that restarts',
+      expected: 'a quorum even without the member that restarts',
       remedies: ['Bring the other members back first'],
     }),
     zh: (p) => ({
@@ -182,7 +182,7 @@ export const adoptProblems = {
     en: () => ({
       what: 'No etcd member can provide a snapshot',
       found: 'no member with a leader on the reachable hosts',
-      expected: 'a working member that runs as a static pod or a systemd unit',
+      expected: 'a healthy member that runs as a static pod or a systemd unit',
       remedies: ['See the assessment. If certificates have expired, renew them first'],
     }),
     zh: () => ({
@@ -195,10 +195,10 @@ export const adoptProblems = {
   'adopt.no-space': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
-      what: `The disk of ${p.path} has too little space`,
+      what: `Not enough disk space for ${p.path}`,
       found: `${formatSize(p.free)} free`,
       expected: formatSize(p.needed),
-      remedies: ['Free some space on this host'],
+      remedies: ['Free up space on this host'],
     }),
     zh: (p) => ({
       what: `${p.path} 所在磁盘空间不足`,
@@ -228,7 +228,9 @@ export const adoptProblems = {
       what: 'Barque cannot restore this backup on these hosts',
       found: p.found,
       expected: p.expected,
-      remedies: ['Choose a backup that was made with the current members and versions, or restore by etcd’s own documentation'],
+      remedies: [
+        'Choose a backup that was made with the current members and versions, or restore manually, following etcd’s documentation',
+      ],
     }),
     zh: (p) => ({
       what: 'Barque 无法在这些主机上恢复该备份',
@@ -241,7 +243,7 @@ export const adoptProblems = {
     retry: false,
     en: (p) => ({
       what: 'The restore was not confirmed',
-      found: 'another name, or none',
+      found: 'a wrong cluster name, or none',
       expected: p.name,
       remedies: [{ cli: `Type the cluster’s name, or pass \`--confirm ${p.name}\``, ui: 'Type the cluster’s name' }],
     }),
@@ -258,7 +260,7 @@ export const adoptProblems = {
       what: `${p.command} failed`,
       found: `exit status ${p.status}`,
       expected: 'exit status 0',
-      remedies: ['Remove the cause, and start the operation again'],
+      remedies: ['Fix the cause, and start the operation again'],
     }),
     zh: (p) => ({
       what: `${p.command} 执行失败`,
@@ -273,7 +275,7 @@ export const adoptProblems = {
       what: `${p.component} has not become ready`,
       found: `not ready after ${p.seconds} s`,
       expected: 'ready',
-      remedies: ['Read its log and the kubelet’s on this host, remove the cause, and start the operation again'],
+      remedies: ['Check its log and the kubelet’s log on this host, fix the cause, and start the operation again'],
     }),
     zh: (p) => ({
       what: `${p.component} 未就绪`,

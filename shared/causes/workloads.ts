@@ -98,7 +98,7 @@ const evicted: KnownCause = {
   messages: {
     en: (resource = '') => ({
       what: `The pod was evicted because its node was low on ${resource}`,
-      remedies: ['Free this resource on the node', 'An evicted pod does not start again: delete it once it has been replaced'],
+      remedies: ['Free up this resource on the node', 'An evicted pod does not start again: delete it once it has been replaced'],
     }),
     zh: (resource = '') => ({
       what: `节点的 ${resource} 不足，Pod 被驱逐`,

@@ -5,7 +5,7 @@ export const adoptDefinition = define(
   {
     commandName: 'adopt',
     about: {
-      en: 'assess a kubeadm cluster that another tool installed, and keep a workspace for it; changes no host',
+      en: 'assess a kubeadm cluster installed by another tool, and create a workspace for it; changes no host',
       zh: '纳管并评估由其他工具安装的 kubeadm 集群；不更改任何主机',
     },
     operand: { name: { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' } },
@@ -14,9 +14,12 @@ export const adoptDefinition = define(
       {
         ...options.workspace,
         name: 'workspace',
-        about: { en: 'its workspace (default: cluster-ADDRESS.barque)', zh: '集群的工作区（默认：cluster-地址.barque）' },
+        about: {
+          en: 'the workspace to create (default: cluster-ADDRESS.barque)',
+          zh: '集群的工作区（默认：cluster-地址.barque）',
+        },
       },
-      { ...options.user, name: 'user', about: { en: 'the SSH user (root)', zh: 'SSH 用户（默认 root）' } },
+      { ...options.user, name: 'user', about: { en: 'the SSH user (default: root)', zh: 'SSH 用户（默认 root）' } },
       'login',
       'become',
       {
@@ -38,7 +41,7 @@ export const adoptDefinition = define(
     json: ['assessment', 'care-plan', 'care-step'],
     examples: ['adopt 10.0.0.11 -w shop.barque --user ops --to shop.html', 'adopt --release -w shop.barque'],
     helpFooter: {
-      en: 'One master is enough; more addresses may follow after commas. The secrets are named ssh.password, ssh.key and ssh.become. Afterwards `status`, `scan`, `certs list`, `certs renew`, `backup` and `restore` work with -w.',
+      en: 'One master is enough; separate more addresses with commas. The secrets are named ssh.password, ssh.key and ssh.become. Afterwards `status`, `scan`, `certs list`, `certs renew`, `backup` and `restore` work with -w.',
       zh: '只需一台 master 的地址，也可用逗号分隔多个地址。凭据名称为 ssh.password、ssh.key 和 ssh.become。此后可用 -w 执行 `status`、`scan`、`certs list`、`certs renew`、`backup` 和 `restore`。',
     },
   },

@@ -16,7 +16,7 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
       json: ['clusters'],
       examples: ['list', 'list --json'],
       helpFooter: {
-        en: 'These are the clusters of the start page, and the workspaces NAME.barque in this directory. -w also takes their names.',
+        en: 'Lists the clusters on the UI’s start page, and the NAME.barque workspaces in this directory. -w also accepts their names.',
         zh: '包括首页中的集群，以及当前目录中的工作区（名称.barque）。-w 也可以使用这些集群的名称。',
       },
     },
@@ -49,7 +49,7 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
       oneOf: ['file', 'workspace'],
       options: [
         ...hosts,
-        { ...options.node, name: 'node', about: { en: 'the node that has the log', zh: '日志所在的节点' } },
+        { ...options.node, name: 'node', about: { en: 'the node to read the log from', zh: '日志所在的节点' } },
         ...(['container', 'previous', 'follow', 'tail'] as const),
       ],
       json: ['log', 'logs'],
@@ -82,7 +82,7 @@ export const backupDefinitions: readonly CommandDefinition[] = [
       about: { en: 'delete a backup from the workspace; contacts no host', zh: '从工作区删除一个备份；不连接任何主机' },
       operand: { name: { en: 'BACKUP', zh: '备份' } },
       oneOf: ['file', 'workspace'],
-      options: ['file', 'workspace', { ...options.yes, name: 'yes', about: { en: 'do not ask', zh: '不询问' } }],
+      options: ['file', 'workspace', { ...options.yes, name: 'yes', about: { en: 'do not ask for confirmation', zh: '不询问' } }],
       json: ['backup-deleted'],
       examples: ['backup delete 20260131-093005-250 -w prod.barque', 'backup delete 20260131-093005-250 -w prod.barque --yes'],
     },

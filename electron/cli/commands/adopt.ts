@@ -22,15 +22,15 @@ import { promptClusterName } from './run.ts';
 
 const messages = {
   en: {
-    connecting: 'Connecting to the hosts and reading what runs on them …',
+    connecting: 'Connecting to the hosts and inspecting them …',
     adopted: (dir: string) => `No host was changed. The cluster’s workspace is ${dir}`,
     written: (path: string) => `The assessment is in ${path}`,
     typeName: (name: string) => `Type the cluster’s name (${name}) to restore it: `,
-    start: 'Start?',
+    start: 'Proceed?',
     nothing: 'There is nothing to do.',
     declined: 'Nothing was started.',
     done: 'Done.',
-    rerun: 'After removing the cause, run the same command again.',
+    rerun: 'Fix the cause, then run the same command again.',
   },
   zh: {
     connecting: '正在连接主机并读取其运行状态……',

@@ -16,7 +16,7 @@ const messages = {
     none: 'This workspace has no backup.',
     passed: 'passed',
     untested: 'not run',
-    former: (name: string) => `${name} (former cluster)`,
+    former: (name: string) => `${name} (previous cluster)`,
     confirm: (name: string) => `Delete the backup ${name}? The cluster can no longer be restored to it.`,
     deleted: (name: string) => `The backup ${name} was deleted.`,
   },

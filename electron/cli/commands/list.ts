@@ -15,7 +15,7 @@ import type { Command } from './command.ts';
 const messages = {
   en: {
     columns: ['NAME', 'LAST HEALTH', 'CHECKED', 'VERSION', 'SUPPORT ENDS', 'READY', 'BACKUP', 'CERTIFICATES', 'WORKSPACE'],
-    none: 'No cluster is in the application’s list, and no workspace is in this directory.',
+    none: 'No clusters found in the UI’s list or in this directory.',
     notDeployed: 'not deployed',
     unknown: 'unknown',
     practice: (name: string) => `${name} (practice)`,
@@ -81,7 +81,7 @@ export async function resolveWorkspaceName(name: string, console: Console, place
   const all = [dir, ...others].map((one) => `\n  ${one}`).join('');
   if (others.length > 0)
     throw new UsageError({
-      en: `several clusters are named ${name}; give -w one of these workspaces:${all}`,
+      en: `several clusters are named ${name}; pass -w one of these workspaces:${all}`,
       zh: `有多个集群名为 ${name}，请用 -w 指定以下工作区之一：${all}`,
     });
   console.note(messages[console.language].using(name, dir));

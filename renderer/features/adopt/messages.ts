@@ -9,11 +9,11 @@ export const chipOf = (value: string): string => `chip ${chipColours[value] ?? '
 
 export const adoptMessages = dictionary({
   en: {
-    lead: 'One master’s address and a login are enough. Barque reads what runs, changes nothing, and needs no bundle.',
+    lead: 'One master’s address and a login are enough. Barque inspects the cluster, changes nothing, and needs no bundle.',
     supported:
       'For kubeadm clusters from Kubernetes 1.20 on, with containerd or Docker. Barque does not upgrade, repair or reset them.',
     address: 'Address of a master',
-    addressHint: 'Such as 10.0.0.11 or 10.0.0.11:2222. The other nodes are found, and get the same login.',
+    addressHint: 'For example 10.0.0.11 or 10.0.0.11:2222. The other nodes are discovered, and use the same login.',
     addressInvalid: 'Enter IPv4 addresses, each with an optional :port',
     name: 'Name (optional)',
     user: 'SSH user',
@@ -24,13 +24,13 @@ export const adoptMessages = dictionary({
     keyHint: 'Paste a key that has no passphrase',
     sudo: 'Password for sudo (optional)',
     passphrase: 'Vault passphrase (optional)',
-    passphraseHint: 'Without one, the login and the keys of backups are stored unencrypted on this computer.',
+    passphraseHint: 'Without one, the login and the backup encryption keys are stored unencrypted on this computer.',
     assess: 'Connect and assess',
     practise: 'Practise on a simulated cluster',
     practice: 'Practice',
     trustOthers: 'Also accept the keys of the other nodes of this cluster',
     adopted: 'Adopted clusters',
-    assessing: 'Reading what runs on the hosts…',
+    assessing: 'Inspecting the hosts…',
     assessAgain: 'Assess again',
     save: 'Save the assessment',
     changeLogin: 'Change the login…',

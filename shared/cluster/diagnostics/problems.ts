@@ -6,10 +6,10 @@ export const diagnosticsProblems = {
     retry: true,
     en: () => ({
       what: 'Pods and events could not be listed',
-      found: 'no API server answered the queries',
-      expected: 'an API server that answers',
+      found: 'no API server responded',
+      expected: 'a responding API server',
       remedies: [
-        { cli: 'Check the control plane with `barque status`', ui: 'Check the control plane on “Overview”' },
+        { cli: 'Check the control plane with `barque status`', ui: 'Check the control plane on the “Overview” page' },
         {
           cli: 'Logs need no API server: `barque logs --node NODE` lists those of a node',
           ui: 'Logs need no API server: open “Logs” and select a node',

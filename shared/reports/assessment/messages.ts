@@ -9,18 +9,18 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   },
   'api-down': {
     en: [
-      'An API server does not answer the administrator',
+      'An API server does not respond to requests with admin.conf',
       'Renew expired certificates first. Otherwise read the logs of the API server and of etcd.',
     ],
     zh: ['API server 未应答管理员的请求', '如证书已过期，请先续期；否则请查看 API server 和 etcd 的日志。'],
   },
   'endpoint-down': {
-    en: ['The control plane endpoint does not answer', 'Check the VIP or the load balancer, and the server in admin.conf.'],
+    en: ['The control plane endpoint is not responding', 'Check the VIP or the load balancer, and the server in admin.conf.'],
     zh: ['控制平面端点无应答', '请检查 VIP 或负载均衡器，以及 admin.conf 中的 server。'],
   },
   'etcd-down': {
     en: [
-      'An etcd member does not answer, or has no leader',
+      'An etcd member is not responding, or has no leader',
       'Renew expired certificates first. If the data of most members is lost, restore a backup.',
     ],
     zh: ['etcd 成员无应答或没有 leader', '如证书已过期，请先续期。如多数成员的数据已丢失，请从备份恢复。'],
@@ -34,7 +34,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   },
   'data-replaced': {
     en: [
-      'The cluster has other data than at its adoption',
+      'The cluster’s data is not the same as when it was adopted',
       'etcd has probably started with an empty data directory. Restore a backup.',
     ],
     zh: ['集群数据与纳管时不是同一份', 'etcd 可能以空数据目录启动了。请从备份恢复。'],
@@ -52,11 +52,11 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['kube-system 中有 Pod 未就绪', '请查看其事件和日志。'],
   },
   'host-unreachable': {
-    en: ['Hosts could not be inspected', 'Check that they are on, and that they accept the same SSH login.'],
+    en: ['Hosts could not be inspected', 'Check that they are up, and that they accept the same SSH login.'],
     zh: ['有主机无法检查', '请确认主机已开机，且接受相同的 SSH 登录方式。'],
   },
   'nodes-unknown': {
-    en: ['The list of nodes may be incomplete', 'No API server listed them. Workers are found as soon as one answers.'],
+    en: ['The list of nodes may be incomplete', 'No API server listed them. Workers are discovered as soon as one responds.'],
     zh: ['节点列表可能不完整', '没有 API server 返回节点列表。API 恢复后即可发现 worker。'],
   },
   'etcd-unknown': {
@@ -117,7 +117,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   'authority-expiring': {
     en: [
       'A CA expires within a year, or has expired',
-      'No certificate outlives its CA. Replace the CA by Kubernetes’ documentation.',
+      'No certificate outlives its CA. Rotate the CA, following Kubernetes’ documentation.',
     ],
     zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请按 Kubernetes 官方文档更换 CA。'],
   },
@@ -140,7 +140,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['etcd 数据库接近配额', '请整理碎片，或调大 --quota-backend-bytes。'],
   },
   'disk-nearly-full': {
-    en: ['Disks are nearly full', 'Free some space before the kubelet evicts pods.'],
+    en: ['Disks are nearly full', 'Free up space before the kubelet evicts pods.'],
     zh: ['磁盘即将写满', '请在 kubelet 驱逐 Pod 之前释放空间。'],
   },
   'clock-skew': {
@@ -165,15 +165,12 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   dockershim: {
     en: [
       'Nodes use Docker through dockershim, which Kubernetes 1.24 removed',
-      'Change to containerd or cri-dockerd before an upgrade.',
+      'Migrate to containerd or cri-dockerd before an upgrade.',
     ],
     zh: ['节点通过 dockershim 使用 Docker，Kubernetes 1.24 已将其移除', '升级前请改用 containerd 或 cri-dockerd。'],
   },
   'authority-key-missing': {
-    en: [
-      'The private key of a CA is on none of the hosts',
-      'Find out who has it: its certificates cannot be renewed without it.',
-    ],
+    en: ['A CA’s private key was not found on any host', 'Find out who has it: its certificates cannot be renewed without it.'],
     zh: ['所有主机上都没有某个 CA 的私钥', '请确认私钥由谁保管：没有私钥就无法续期它签发的证书。'],
   },
   'renewal-job': {
@@ -185,16 +182,16 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
 const en = {
   title: (cluster: string) => `Assessment of the cluster ${cluster}`,
   scope:
-    'Read over SSH, without a change to any host. The answers follow from configuration and state: no fault was injected, and applications, storage and traffic between pods were not examined.',
+    'Collected over SSH, without changing any host. The results are based on configuration and state: no fault was injected, and applications, storage and traffic between pods were not examined.',
   summary: 'Summary',
   summaryHead: ['Item', 'Result'],
   assessedAt: 'Assessed at',
   verdict: 'Health',
   verdicts: { healthy: 'Healthy', 'at-risk': 'At risk', failing: 'Failing', unknown: 'Unknown' },
   questions: {
-    works: 'Does the cluster work?',
-    redundancy: 'Does it survive the loss of a master?',
-    reboot: 'Do its hosts come back from a reboot?',
+    works: 'Is the cluster working?',
+    redundancy: 'Can it tolerate the loss of a master?',
+    reboot: 'Would its hosts recover after a reboot?',
   },
   answers: { yes: 'Yes', no: 'No', unknown: 'Unknown' },
   installer: 'Installed by',
