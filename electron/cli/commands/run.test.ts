@@ -79,22 +79,22 @@ test('each operation prints its plan summary and its result', async () => {
   });
 });
 
-test('a shutdown in a terminal starts only after the cluster’s name, or with --yes', async () => {
+test('a shutdown in a terminal still starts after a yes, as scripts for earlier releases expect', async () => {
   expect((await barque('apply', '-b', practice.hosts.bundle)).code).toBe(exit.success);
   const { signal } = new AbortController();
-  const shutDown = async (answer: string, yes: boolean) => {
-    const prompts: string[] = [];
-    const line = (prompt: string) => (prompts.push(prompt), Promise.resolve(answer));
+  const shutDown = async (answer: boolean) => {
     const quiet = { print: () => undefined, note: () => undefined, warnings: () => undefined };
-    const console = { ...openConsole('en', false, () => undefined), ...quiet, interactive: true, line };
-    const args = parseTestArguments('shutdown', '-w', practice.workspace.dir, ...(yes ? ['--yes'] : []));
+    const console = {
+      ...openConsole('en', false, () => undefined),
+      ...quiet,
+      interactive: true,
+      confirm: () => Promise.resolve(answer),
+    };
+    const args = parseTestArguments('shutdown', '-w', practice.workspace.dir);
     const session = await openSession(args, console, false, signal);
-    return [await runInTerminal({ arguments: args, console, signal }, session, { operation: 'shut-down' }), ...prompts];
+    return runInTerminal({ arguments: args, console, signal }, session, { operation: 'shut-down' });
   };
-  expect(await shutDown('y', false)).toEqual([exit.refused, expect.stringContaining("type the cluster's name: practice")]);
-  expect(await shutDown('practice', false)).toEqual([exit.success, expect.any(String)]);
-  expect((await barque('start')).code).toBe(exit.success);
-  expect(await shutDown('', true)).toEqual([exit.success]);
+  expect([await shutDown(false), await shutDown(true)]).toEqual([exit.refused, exit.success]);
 });
 
 test('`barque move` reads a list from Windows, shows its plan, and is resumed after a failure', async () => {

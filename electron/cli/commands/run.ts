@@ -10,8 +10,7 @@ import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
-import { type Impact, impactLines, type NameGuard, nameGuard } from '../../../shared/operations/impact.ts';
-import type { Console } from '../console.ts';
+import { impactLines } from '../../../shared/operations/impact.ts';
 
 const messages = {
   en: {
@@ -50,19 +49,6 @@ export const promptClusterName = async (
   prompt: LocalizedText,
 ): Promise<string> => (args.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
 
-/** Only lost data and an outage are worth more than a yes in a terminal, where the operator has typed the whole command. */
-const terminalGuard = (impact: Impact | undefined, cluster: string, language: Language): NameGuard | undefined =>
-  impact === undefined || impact.risk === 'irreversible' ? undefined : nameGuard(impact, cluster, language);
-
-const confirmStart = async (
-  console: Pick<Console, 'language' | 'confirm' | 'line'>,
-  guard: NameGuard | undefined,
-  signal: AbortSignal,
-): Promise<boolean> =>
-  guard === undefined
-    ? console.confirm(messages[console.language].start, signal)
-    : (await console.line(`${guard.prompt}\n> `, signal)).trim() === guard.name;
-
 interface TerminalOptions {
   /** For a simulated cluster: how many times faster than real hosts it runs. */
   readonly speed?: number;
@@ -83,11 +69,10 @@ export async function runInTerminal(
   const { language } = console;
   const msg = messages[language];
   const request = args['skip-backup'] ? withoutBackup(baseRequest) : baseRequest;
-  const { eventFormatter, hasReport, confirmByName } = operationOf(request);
+  const { eventFormatter, hasReport } = operationOf(request);
   const formatEvent = await eventFormatter?.();
   const progress = openProgress(args, console, session.maskSecrets);
   let availability: readonly Availability[] = [];
-  let guard: NameGuard | undefined;
   const listener: RunListener = {
     stage: (stage) => {
       const isConnecting = stage === 'reach';
@@ -102,10 +87,8 @@ export async function runInTerminal(
       for (const line of summary(language)) progress.note(line);
       // next to the question: a long list of paths or steps scrolls out of the terminal
       if (impact) for (const line of impactLines(impact, language)) progress.note(line);
-      // an operation with `confirmByName` has already asked for the name
-      guard = confirmByName ? undefined : terminalGuard(impact, session.spec.name, language);
     },
-    confirm: async () => args.yes || (console.interactive && (await confirmStart(console, guard, signal))),
+    confirm: async () => args.yes || (console.interactive && (await console.confirm(msg.start, signal))),
     event: (event) => {
       if (event.type === 'run-finished') availability = event.availability ?? [];
       progress.event(event);
