@@ -3,7 +3,8 @@ import { dictionary } from './dictionary.ts';
 const en = {
   signature: 'Signature',
   unsigned: 'Not signed',
-  unsignedLead: 'The bundle’s origin cannot be verified. This blocks the deployment until an operator accepts the risk by name.',
+  unsignedLead:
+    'The bundle’s origin cannot be verified. This blocks the deployment until you accept the risk and enter your name.',
   practice: 'A practice bundle needs no signature.',
   trusted: 'trusted',
   untrusted: 'not trusted',

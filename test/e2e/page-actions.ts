@@ -141,8 +141,8 @@ export async function visitAllScreens(window: OpenWindow, practice: Practice, on
   const { page, saved } = window;
   await page.getByRole('heading', { level: 1 }).waitFor();
   await onScreen('welcome', '.clusters, .blank');
-  await page.getByRole('link', { name: 'Open a cluster' }).click();
-  await page.getByRole('heading', { level: 1, name: 'Open a cluster' }).waitFor();
+  await page.getByRole('link', { name: 'Open a workspace' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Open a workspace' }).waitFor();
   await onScreen('open', '.screen h1');
   await page.getByRole('link', { name: /^Barque/ }).click();
   await runSurvey(window, onScreen);

@@ -11,7 +11,7 @@ export const startMessages = dictionary({
     speed: 'Speed',
     speeds: { '1': 'Real time', '10': 'Ten times as fast', '50': 'Fifty times as fast' },
     durationHint: 'It takes a few minutes.',
-    openTitle: 'Open a cluster',
+    openTitle: 'Open a workspace',
     openIntro: 'Each cluster has a workspace: a folder with its settings, certificates and run history.',
     openWays: [
       [
@@ -35,7 +35,7 @@ export const startMessages = dictionary({
     speed: '速度',
     speeds: { '1': '与真实集群相同', '10': '10 倍速', '50': '50 倍速' },
     durationHint: '从开始到生成报告只需几分钟。',
-    openTitle: '打开集群',
+    openTitle: '打开工作区',
     openIntro: '一个集群对应一个文件夹（工作区），其中保存配置、证书和每次运行的记录。',
     openWays: [
       ['接手他人部署的集群', '把集群的整个文件夹复制到本机，然后在上方选择。如果凭据库设有口令，还需要该口令。'],

@@ -17,7 +17,12 @@ export const extendCaOperation = clusterOperation(extendCaRequest, {
   resumable: 'until-done',
   impact: caChangeImpact,
   titles: {
-    en: { name: 'CA extension', running: 'Extending the CAs', success: 'CAs extended', failed: 'The CA extension stopped' },
+    en: {
+      name: 'CA extension',
+      running: 'Extending the CAs',
+      success: 'CAs extended',
+      failed: 'Failed to extend the validity of the CAs',
+    },
     zh: { name: 'CA 延期', running: '正在延长 CA 有效期', success: 'CA 已延期', failed: 'CA 延期已停止' },
   },
   display: { result: { next: 'certificates' } },

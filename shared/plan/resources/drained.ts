@@ -52,7 +52,7 @@ export const outOfServiceCommand = (layout: HostLayout, { node }: DrainedResourc
 
 export const drained: ResourceKind<DrainedResource> = {
   subject: ({ node }) => node,
-  label: { en: 'drain of', zh: '排空节点' },
+  label: { en: 'drain', zh: '排空节点' },
   format: ({ node }) => `node ${node} drained`,
   action: { en: 'evicts pods from the node', zh: '将 Pod 迁移到其他节点' },
   undoHint: { en: 'kubectl uncordon makes the node schedulable again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },

@@ -9,7 +9,7 @@ export interface NoCommandResource {
 
 export const noCommand: ResourceKind<NoCommandResource> = {
   subject: ({ unit }) => unit,
-  label: { en: 'stop of command', zh: '终止命令' },
+  label: { en: 'stop command', zh: '终止命令' },
   action: { en: 'stops commands that Barque started', zh: '终止 Barque 启动的命令' },
   shell: ({ unit }) => `${commandLine(['systemctl', 'stop', `barque-${unit}.service`])} 2>/dev/null || true`,
 };

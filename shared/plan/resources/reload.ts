@@ -20,7 +20,7 @@ const ctr = ['ctr', '--address', layout.containerdSocket, '--namespace', 'k8s.io
 
 export const reload: ResourceKind<ReloadResource> = {
   subject: ({ container }) => container,
-  label: { en: 'reload of', zh: '重新加载' },
+  label: { en: 'reload', zh: '重新加载' },
   action: { en: 'reloads the configuration of running processes', zh: '让运行中的程序重新读取配置' },
   chineseTerms: { containers: '容器', 'not known': '未知', known: '已知', 'an unknown configuration': '未知的配置' },
   shell: ({ container }) => {

@@ -52,7 +52,9 @@ export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void>
   );
   await removeAddress(lab, 'w1', address(21));
   await checkSameCluster();
-  await check('status is healthy', async () => void (await waitForHealthyStatus(stage, cluster.operator, 90)));
+  await check('status is healthy', async () => {
+    await waitForHealthyStatus(stage, cluster.operator, 90);
+  });
   await checkNothingToApply(stage, cluster);
   await run(stage, cluster, 'verify');
 }

@@ -81,7 +81,7 @@ async function operateFromWindows(stage: Stage, cluster: Cluster, shell: Windows
     assert.ok(browser !== undefined);
     const { page, pageErrors, close } = await openWizard(stage, browser, operator.directory, () => startWeb(stage, shell));
     try {
-      await page.getByRole('link', { name: 'Open a cluster' }).click();
+      await page.getByRole('link', { name: 'Open a workspace' }).click();
       await page.locator('.path-field').getByRole('textbox').fill(workspace);
       await page.keyboard.press('Enter');
       await checkNodesScreen(page, cluster.nodes.length, cluster.version);
