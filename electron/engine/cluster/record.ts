@@ -165,7 +165,7 @@ const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): Clus
 export const recordAfterDeploy = (
   site: Site,
   started: ClusterRecord,
-  { seen: uidAndRevision, left: omittedSteps }: Pick<ClusterRecord, 'seen' | 'left'>,
+  { seen: uidAndRevision, left: skippedSteps }: Pick<ClusterRecord, 'seen' | 'left'>,
 ): ClusterRecord => {
   const { left: previouslyPendingSteps = [], gone: previouslyRemovedAddresses } = started;
   const reached = new Set(site.nodes.map(({ name }) => name));
@@ -186,7 +186,7 @@ export const recordAfterDeploy = (
     nodes: started.nodes.map((node) =>
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
-    left: [...new Set([...(omittedSteps ?? []), ...pendingSteps])],
+    left: [...new Set([...(skippedSteps ?? []), ...pendingSteps])],
     ...((previouslyRemovedAddresses !== undefined || removedAddresses.length > 0) && { gone: removedAddresses }),
     ...(uidAndRevision && { seen: uidAndRevision }),
   };

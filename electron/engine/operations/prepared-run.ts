@@ -47,9 +47,9 @@ export interface PreparedRun {
   readonly beforeStart?: (run: string) => Promise<void>;
   /**
    * Changes the workspace after the run has succeeded and its journal is closed.
-   * @param run `wasIdle` if every step was satisfied without waiting
+   * @param run `wasNoOp` if every step was satisfied without waiting
    */
-  readonly afterSuccess?: (run: { readonly wasIdle: boolean }) => Promise<void>;
+  readonly afterSuccess?: (run: { readonly wasNoOp: boolean }) => Promise<void>;
 }
 
 /** Plans an operation. @throws {ProblemError} if it is refused */

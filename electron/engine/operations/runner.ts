@@ -146,15 +146,15 @@ async function execute(
   listener: RunListener,
   signal: AbortSignal,
 ): Promise<RunEnd> {
-  const progress: { hasStarted: boolean; isIdle: boolean; skipped: RunEnd['skipped'] } = {
+  const progress: { hasStarted: boolean; isNoOp: boolean; skipped: RunEnd['skipped'] } = {
     hasStarted: false,
-    isIdle: true,
+    isNoOp: true,
     skipped: [],
   };
   const observer = (event: RunEvent) => {
     progress.hasStarted ||= event.type === 'step-started';
     if (event.type === 'step-waiting' || (event.type === 'step-finished' && event.outcome !== 'satisfied'))
-      progress.isIdle = false;
+      progress.isNoOp = false;
     listener.event(event);
   };
   try {
@@ -165,7 +165,7 @@ async function execute(
       signal,
     );
     progress.skipped = result.skipped;
-    if (result.outcome === 'success') await afterSuccess?.({ wasIdle: progress.isIdle });
+    if (result.outcome === 'success') await afterSuccess?.({ wasNoOp: progress.isNoOp });
     return result;
   } catch (error) {
     if (!progress.hasStarted || !(error instanceof ProblemError)) throw error;

@@ -30,7 +30,7 @@ test('the description of a cluster’s files ignores key values and timestamps, 
   ]);
 });
 
-test('objects are described without their history, generated pods, the bootstrap token and secret values', () => {
+test('objects are described without their server-set metadata, generated pods, the bootstrap token and secret values', () => {
   const items = [
     {
       kind: 'Node',

@@ -75,12 +75,12 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       }
       await saveChecks(deployment, run, maskSecrets);
     },
-    afterSuccess: async ({ wasIdle }) => {
-      const { idleStatus } = deployment;
-      const isCurrent = idleStatus !== undefined && wasIdle && Date.now() - idleStatus.at < maxStatusAgeMs;
+    afterSuccess: async ({ wasNoOp }) => {
+      const { noOpStatus } = deployment;
+      const isCurrent = noOpStatus !== undefined && wasNoOp && Date.now() - noOpStatus.at < maxStatusAgeMs;
       // the tests have just confirmed the status; with its old timestamp, the cluster list would show it as older than this run
       const status = async (abort: AbortSignal) =>
-        isCurrent ? { ...idleStatus, at: Date.now() } : queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
+        isCurrent ? { ...noOpStatus, at: Date.now() } : queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
       const health = await checkCurrentHealth(
         workspace,
         { status, mask: maskSecrets, timeoutSeconds: healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor) },

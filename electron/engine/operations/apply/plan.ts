@@ -91,7 +91,7 @@ export interface ApplyOptions extends DeploymentOptions {
 
 export interface ApplyDeployment extends Deployment {
   /** The status that planning observed, if the cluster is healthy and the run has only tests. */
-  readonly idleStatus?: ClusterStatus | undefined;
+  readonly noOpStatus?: ClusterStatus | undefined;
 }
 
 /**
@@ -203,8 +203,8 @@ export async function prepareDeployment(
   const keyInUse = changesHardening(site) ? await readEncryptionKey(site, fleet, signal) : undefined;
   const materialOptions = { workspace, site, secrets: options.secrets, keyInUse, keys };
   const storedPki = await ensureClusterPki(materialOptions, now(), signal);
-  const renamedPki = await reissueForChangedSans(storedPki, materialOptions, now(), signal);
-  const pki = hasRepair ? await ensureRepairCertificates(repair, renamedPki, signal) : renamedPki;
+  const reissuedPki = await reissueForChangedSans(storedPki, materialOptions, now(), signal);
+  const pki = hasRepair ? await ensureRepairCertificates(repair, reissuedPki, signal) : reissuedPki;
   const deferredPki = { ...pki, secrets: { ...pki.secrets, ...nodeTrust?.secrets, ...registry?.deferredValues } };
   const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
     pki: () => deferredPki,
@@ -224,9 +224,9 @@ export async function prepareDeployment(
   const contextOf = health ? withHealthGate(baseContextOf, { workspace, fleet }, health.record) : baseContextOf;
   const compare = (steps: Plan) => diffPlan(steps, (host) => contextOf(host, () => undefined, signal));
   const desired = { plan: desiredPlan, diffs: await compare(desiredPlan) };
-  const isIdle = listChangingSteps(desired).length === 0;
+  const isNoOp = listChangingSteps(desired).length === 0;
   // no gate while the spec is not recorded yet, as after an interrupted apply: the health check would compare with the old spec
-  const needsHealthGate = health && isIdle && (options.isVerifyOnly === true || isApplied(spec, bundle.manifest, health.record));
+  const needsHealthGate = health && isNoOp && (options.isVerifyOnly === true || isApplied(spec, bundle.manifest, health.record));
   const plan = needsHealthGate ? appendHealthGate(site, desiredPlan, health) : desiredPlan;
   const diffs = new Map([
     ...desired.diffs,
@@ -283,7 +283,7 @@ export async function prepareDeployment(
     finish,
     contextOf,
     recordsMissingBaselines: !options.isVerifyOnly && needsBaselines,
-    idleStatus: isStatusCurrent ? status : undefined,
+    noOpStatus: isStatusCurrent ? status : undefined,
   };
 }
 
