@@ -138,7 +138,7 @@ const en = {
     testRestore: 'Test restore',
     passed: 'passed',
     untested: 'not run',
-    fromPreviousCluster: 'former cluster',
+    fromPreviousCluster: 'previous cluster',
     action: 'Action',
     rollBack: {
       openDialogButton: 'Roll back…',

@@ -103,7 +103,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('textbox', { name: 'Path' }).fill(dir);
       await page.getByRole('button', { name: 'Go', exact: true }).click();
       await page.getByRole('button', { name: 'site.barque' }).click();
-      await page.getByText('Verified: every file').waitFor();
+      await page.getByText('Verified: all files').waitFor();
       await page.getByText('not trusted', { exact: true }).waitFor();
       await checkScreen('package-untrusted', '.signer');
       await page.getByRole('button', { name: 'Trust this key…' }).click();
@@ -119,7 +119,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('button', { name: 'Trusted keys…' }).click();
       await dialog.getByText(signer).waitFor();
       await checkScreen('package-trusted-keys', '[role=dialog]');
-      await dialog.getByRole('button', { name: `No longer trust ${signer}` }).click();
+      await dialog.getByRole('button', { name: `Stop trusting ${signer}` }).click();
       await dialog.getByText('No key yet').waitFor();
       await dialog.getByRole('button', { name: 'Close' }).click();
       await page.getByText('not trusted', { exact: true }).waitFor();

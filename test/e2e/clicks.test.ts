@@ -46,7 +46,7 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
     const clicks = await countClicks(page, async () => {
       await page.getByRole('link', { name: 'Start practice' }).click();
       await page.getByRole('button', { name: 'Start practice' }).click();
-      await page.getByText('Verified: every file').waitFor();
+      await page.getByText('Verified: all files').waitFor();
       await primaryAction(page).click();
       await goToConfirm(page);
       await deploy(page);

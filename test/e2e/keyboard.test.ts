@@ -95,7 +95,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
       await page.keyboard.press('Enter');
       await press(page, primaryAction(page));
 
-      await page.getByText('Verified: every file').waitFor();
+      await page.getByText('Verified: all files').waitFor();
       await press(page, primaryAction(page));
 
       await press(page, page.getByRole('button', { name: /^Accept all/ }));
@@ -141,7 +141,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
       expect(await refreshButton.evaluate(isFocused)).toBe(true);
       const announcements = (await announced()).join('\n');
       for (const pattern of [
-        /Verified: every/,
+        /Verified: all/,
         /5 of 5 connected/,
         /Address: An IPv4/,
         /Saved/,

@@ -38,7 +38,7 @@ export async function startPracticeCluster(
   if (workers !== undefined) await selectOption(page, 'Workers', workers);
   await selectOption(page, 'Speed', speed);
   await primaryAction(page).click();
-  await page.getByText('Verified: every file').waitFor();
+  await page.getByText('Verified: all files').waitFor();
   await onScreen('package', '.facts');
   await primaryAction(page).click();
   await waitForConnected(page, onScreen);
@@ -92,7 +92,7 @@ export async function runSurvey({ page, saved }: OpenWindow, onScreen: ScreenVis
   await page.locator('.clusters').getByRole('link').first().click();
   await rows.nth(4).waitFor();
   await primaryAction(page).click();
-  await page.getByText('Verified: every file').waitFor();
+  await page.getByText('Verified: all files').waitFor();
   await page.locator('.rail a[href$="/nodes"]').click();
   await waitForConnected(page, skipScreen);
   await page.getByRole('link', { name: /^Barque/ }).click();

@@ -66,7 +66,7 @@ describe.skipIf(browser === undefined)('renewing certificates on simulated hosts
         await page.locator('.header a.name').click();
         await page.locator('.banner.warn', { hasText: 'Renewal cancelled' }).waitFor(restartTimeout);
         await openPage(page, 'Certificates');
-        await page.getByText('is not finished').waitFor(restartTimeout);
+        await page.getByText('is incomplete').waitFor(restartTimeout);
         await captureScreen(page, 'renewal-unfinished', '.banner.warn');
         await button(page, 'Resume the renewal').click();
         await dialog.getByRole('button', { name: 'Resume the renewal' }).click();

@@ -72,7 +72,7 @@ describe.skipIf(browser === undefined)('the vault of a simulated cluster (needs 
           'Passphrase of the copy': customerPassphrase,
           'Repeat the passphrase': customerPassphrase,
         });
-        await dialog.getByText(`secrets copied to ${copy} and compared`).waitFor();
+        await dialog.getByText(`secrets copied to ${copy} and verified`).waitFor();
         expect(existsSync(copy)).toBe(true);
         await dialog.getByRole('button', { name: 'Close' }).last().click();
         await vault.getByText('handed the keys over to').waitFor();

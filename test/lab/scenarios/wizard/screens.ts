@@ -14,7 +14,7 @@ export async function createCluster(page: Page, name: string, bundle: string): P
   const field = page.locator('.path-field').getByRole('textbox');
   await field.fill(bundle);
   await field.press('Enter');
-  await page.getByText('Verified: every file').waitFor({ timeout: 3 * 60_000 });
+  await page.getByText('Verified: all files').waitFor({ timeout: 3 * 60_000 });
 }
 
 /** Types a secret, and waits until it is in the vault. */
