@@ -320,6 +320,6 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expectSuccess(page, 'Node replaced: master-1', 'Replacement, step 2 of 2: master-1', 'healthy');
     await page.getByText('The cluster can tolerate the loss of 1 master').waitFor();
     await openPage(page, 'Nodes');
-    await page.getByRole('row', { name: /^master-1 spare-1 Ready master 10\.90\.0\.101 v1/ }).waitFor();
+    await page.getByRole('row', { name: /master-1 spare-1 Ready master 10\.90\.0\.101 v1/ }).waitFor();
   });
 });
