@@ -50,7 +50,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('latest');
       await page.getByText('A version such as 1.36').waitFor();
       await page.getByRole('textbox', { name: 'Mirrors' }).fill('somewhere');
-      await page.getByText('“somewhere” is no rule').waitFor();
+      await page.getByText('“somewhere” is not a valid rule').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('1.34.4');
       await page.getByRole('textbox', { name: 'File', exact: true }).fill(join(dir, 'site.barque'));
       await page.getByRole('button', { name: 'Create a key pair' }).click();
