@@ -25,7 +25,7 @@ const messages = {
     name: 'Cluster name',
     version: 'Kubernetes version',
     user: 'SSH user',
-    auth: 'Log in with password, key or agent',
+    auth: 'Login method (password, key or agent)',
     key: 'Private keys cannot be entered at a prompt: pass them with --secrets FILE, under the secret names in the spec.',
     address: 'Virtual IP for the API (a free IP in the masters’ subnet)',
     file: 'Spec file name',

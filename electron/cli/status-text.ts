@@ -67,7 +67,7 @@ const messages = {
       unknown: 'unknown: host unreachable',
     },
     vip: 'VIP',
-    noHolder: 'nobody',
+    noHolder: 'no host',
     skipped: 'skipped at deployment',
     backup: 'latest backup',
     scheduled: 'scheduled backups',

@@ -11,8 +11,8 @@ const messages = {
   en: {
     noScreen: 'No display is available.',
     root: 'Electron cannot use its sandbox as root. To open the window without it, add --no-sandbox.',
-    noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing it (npm install -g electron@45) needs Node.js 22.12 or later; this is ${process.versions.node}.`,
-    web: 'Barque’s UI is served to a browser on this machine instead.',
+    noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing it (npm install -g electron@45) needs Node.js 22.12 or later; the installed version is ${process.versions.node}.`,
+    web: 'Barque serves its UI to a browser on this machine instead.',
   },
   zh: {
     noScreen: '本机没有图形界面。',

@@ -15,7 +15,7 @@ const en = {
   fix: (n: number) => (n === 0 ? 'What will be corrected…' : `Fix what can be fixed (${n})…`),
   fixTitle: 'Suggested fixes',
   fixDraft: 'Settings that will change',
-  fixDraftLead: 'This changes nothing on the hosts. You can change the settings back on their screens.',
+  fixDraftLead: 'This changes nothing on the hosts. You can revert each setting on its own page.',
   fixes: {
     hostname: 'New host name',
     podSubnet: 'Pod CIDR',
@@ -31,7 +31,7 @@ const en = {
   applyFixes: (n: number) => (n === 1 ? 'Change 1 setting' : `Change ${n} settings`),
   autoFixTitle: 'Corrected automatically by the deployment',
   autoFixLead:
-    'They are therefore not listed as findings. The deployment also sets kernel modules, sysctls and /etc/hosts on every node. You see all changes before you confirm.',
+    'These items are not listed as findings. The deployment also sets kernel modules, sysctls and /etc/hosts on every node. You see all changes before you confirm.',
   autoFixes: {
     swap: 'Swap is turned off',
     hostname: 'The host name is set',

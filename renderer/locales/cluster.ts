@@ -40,15 +40,15 @@ const en = {
   handOver: 'Hand over…',
   handOverTitle: 'Hand over the keys to a new owner',
   handOverLead:
-    'Copies the workspace and verifies the copy. The keys of the cluster and its backups are encrypted in it with the passphrase below. Your own passwords are not included. Nothing is erased here.',
+    'Copies the workspace and verifies the copy. In the copy, the cluster keys and backup keys are encrypted with the passphrase below. Your own passwords are not included. Nothing is erased from this computer.',
   to: 'New folder for the copy',
   copyPassphrase: 'Passphrase of the copy',
   copied: (n: number, to: string) => `${n} secrets copied to ${to} and verified.`,
-  leftOut: (names: string) => `Backups that cannot be opened were left out: ${names}.`,
+  leftOut: (names: string) => `These backups cannot be opened and were not copied: ${names}.`,
   eraseKeys: 'Erase the keys…',
   eraseKeysTitle: 'Erase the cluster’s keys from this computer',
   eraseKeysLead:
-    'The vault with the keys of the cluster and your passwords, and every export with a key, will be erased. This cannot be undone: without a copy nobody can add a node, renew the certificates or log in as administrator any more. Certificates, journals and the report stay.',
+    'This erases the vault, which holds the cluster’s keys and your passwords, and every export that contains a key. This cannot be undone: without a copy nobody can add a node, renew the certificates or log in as administrator. Certificates, journals and the report are kept.',
   noCopyWarning: 'No copy was handed over from this computer, so the keys will be lost.',
   typeName: (name: string) => `Type the name of the cluster, ${name}, to erase`,
   confirmErase: 'Erase',

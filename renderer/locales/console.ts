@@ -9,10 +9,10 @@ const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
   renew: () => `Renew the certificates: they have expired, or will within ${adviceThresholdDays.renew} days.`,
   defragment: () => 'The etcd database is at or near its quota.',
   repair: () => 'Some findings can be repaired automatically.',
-  replace: (nodes) => `Bring ${nodes} back, or replace the host.`,
+  replace: (nodes) => `Bring ${nodes} back online, or replace the host.`,
   inspect: (nodes) => `Fix the problems reported for ${nodes}.`,
   uncordon: (nodes) => `Cordoned, so no pods are scheduled: ${nodes}.`,
-  'back-up': () => `No recent backup: none in ${adviceThresholdDays.backUp} days, or the scheduled one is overdue.`,
+  'back-up': () => `No recent backup: none in the last ${adviceThresholdDays.backUp} days, or the scheduled backup is overdue.`,
   upgrade: () => 'This Kubernetes version no longer receives security fixes.',
 };
 
@@ -47,12 +47,13 @@ const en = {
   },
   pending: {
     count: (n: number) => `${n} ${n === 1 ? 'change' : 'changes'} not applied`,
-    invalid: 'Changed settings have errors, and are not applied',
+    invalid: 'The changed settings contain errors and have not been applied',
     review: 'Review',
     apply: 'Apply',
     discard: 'Discard…',
     discardTitle: 'Discard the pending changes?',
-    discardLead: 'The settings revert to the applied ones. SSH logins are kept, and so are nodes that have started to join.',
+    discardLead:
+      'The settings revert to their last applied values. SSH logins are kept, and so are nodes that have started to join.',
     confirmDiscard: 'Discard',
     requested: 'Requested changes',
     what: 'Change',
@@ -70,7 +71,7 @@ const en = {
   add: {
     openDialogButton: 'Add nodes…',
     title: 'Add nodes',
-    lead: 'The new hosts are reached with the default SSH login. You see their preflight checks and the plan before anything changes.',
+    lead: 'Barque connects to the new hosts with the default SSH login. You see their preflight checks and the plan before anything changes.',
     range: 'Or a range: 10.0.0.21-23',
     nodeCountHint: (n: number) => `${n} nodes will be added.`,
     table: 'Import a list, or use another login',
@@ -113,7 +114,7 @@ const en = {
     uncordon: 'Uncordon…',
     rebootAll: 'Reboot all…',
     noSuchNode: 'The cluster has no such node',
-    noApi: 'No API server answers, so conditions, pods and events are unknown.',
+    noApi: 'No API server is responding, so conditions, pods and events are unknown.',
     noObject: 'Kubernetes has no Node object for this host.',
     refresh: 'Refresh',
     conditions: 'Conditions',
@@ -126,7 +127,7 @@ const en = {
   },
   backups: {
     lead: 'Encrypted snapshots of etcd. They do not contain the data in volumes.',
-    deployFirst: 'To restore one, deploy the cluster first.',
+    deployFirst: 'To restore a backup, deploy the cluster first.',
     none: 'No backup in this workspace',
     schedule: (interval: string, retention: number) => `The masters back up etcd ${interval}, and each keeps ${retention}.`,
     noSchedule: 'Off: the masters take no scheduled backups.',
@@ -143,7 +144,7 @@ const en = {
     rollBack: {
       openDialogButton: 'Roll back…',
       title: (version: string) => `Roll back to Kubernetes ${version}`,
-      lead: 'Resets the hosts, deploys the earlier version, and restores the backup. If it is interrupted, roll back again to continue.',
+      lead: 'Resets the hosts, deploys the earlier version, and restores the backup. If the rollback is interrupted, run it again to resume.',
       bundle: (version: string) => `Bundle of ${version}`,
       confirm: 'Roll back',
     },
@@ -160,7 +161,7 @@ const en = {
     moveNode: 'A node gets a new address',
     scaleOut: 'Scale out',
     upgrade: 'Upgrade',
-    joinWillFail: (node: string) => `The join of ${node} will fail.`,
+    joinWillFail: (node: string) => `${node} will fail to join.`,
     isPoweredOff: (node: string) => `${node} was powered off.`,
     isFull: (node: string) => `The disk of ${node} was filled.`,
     isDamaged: (node: string) => `Manifests were deleted, and the kubelet of ${node} was disabled.`,

@@ -3,7 +3,7 @@ import { dictionary } from './dictionary.ts';
 /** The screen for network and storage. */
 export const networkMessages = dictionary({
   en: {
-    lead: 'Empty fields use the default that they show. Fields marked “immutable” cannot be changed after the deployment.',
+    lead: 'Empty fields use the default value shown. Fields marked “immutable” cannot be changed after the deployment.',
     deployedLead: 'Changes take effect when you review and apply them. The immutable settings are further down.',
     endpointKind: 'How clients reach the API servers',
     topology: 'Topology',
@@ -19,8 +19,8 @@ export const networkMessages = dictionary({
     directory: 'Directory',
     used: 'Used',
     freeSpace: 'Free',
-    freeSpacePending: 'The free space is shown when the nodes are connected.',
-    clocksPending: 'The clocks are compared when the nodes are connected.',
+    freeSpacePending: 'The free space is shown once Barque connects to the nodes.',
+    clocksPending: 'The clocks are compared once Barque connects to the nodes.',
     time: 'Time',
     source: 'Time source',
     sources: {
@@ -40,7 +40,7 @@ export const networkMessages = dictionary({
         'No renewal is needed for 10 years. Then all certificates expire on the same day, and the cluster stops working. A stolen key works until then: Kubernetes cannot revoke certificates.',
       'years-100':
         'No renewal is ever needed. A stolen key works for as long as the cluster exists: Kubernetes cannot revoke certificates.',
-      other: 'As entered under Advanced.',
+      other: 'Uses the validity periods set under “Advanced”.',
     },
     validityLimitedByParentCa: 'The corporate CA signs this cluster’s CAs, so no certificate can outlive the corporate CA.',
     backup: 'Scheduled backups',
@@ -49,13 +49,13 @@ export const networkMessages = dictionary({
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups to keep on each master',
     backupHint:
-      'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the “Backups” page the newest can be saved on this machine, encrypted.',
+      'Backups contain every Secret in the cluster, and are stored on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the “Backups” page, you can save an encrypted copy of the latest one to this machine.',
     applications: 'Applications from the bundle',
     applicationsHint: 'Deployed in this order once the cluster is running. To set a chart’s values, use “Further settings”.',
     advanced: 'Advanced: certificates, ports, paths',
     parent: 'Sign the cluster’s CAs with a corporate CA',
     parentHint:
-      'Its private key is needed only once, to sign the cluster’s CAs. The cluster trusts its own CAs, not other certificates that the corporate CA issues.',
+      'The corporate CA’s private key is needed only once, to sign the cluster’s CAs. The cluster trusts its own CAs, not other certificates that the corporate CA issues.',
     parentCertificate: 'Corporate CA certificate (PEM), followed by its issuer chain',
     certificateFile: 'Certificate from a file…',
     keyFile: 'Import the key into the vault…',
@@ -66,7 +66,7 @@ export const networkMessages = dictionary({
     connections: 'Save the list of ports (Excel)',
     connectionsHint: 'Source, destination and port of each connection, to request firewall rules from the network team',
     moreHint:
-      'For settings that have no field. They override everything above: maps are merged, lists and scalars are replaced, and null deletes a key. Settings under `merge` go into the files that Barque writes: containerd (config.toml) and kubeadm (init, cluster, join, kubelet, kubeProxy).',
+      'For settings that have no form field. These values override everything above: maps are merged, lists and scalars are replaced, and null deletes a key. Settings under `merge` go into the files that Barque writes: containerd (config.toml) and kubeadm (init, cluster, join, kubelet, kubeProxy).',
     hardening: 'Hardening',
     podNetwork: 'CNI plugin',
     more: 'Further settings (YAML, merged last)',

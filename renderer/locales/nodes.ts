@@ -13,7 +13,7 @@ const en = {
   hasPassphrase: 'The key has a passphrase',
   become: 'Root access',
   becomes: { none: 'already root', sudo: 'sudo', su: 'su' },
-  samePassword: (by: string) => `${by} uses the login’s password`,
+  samePassword: (by: string) => `${by} uses the login password`,
   noPassword: 'without a password',
   becomePassword: 'Password for root access',
   stored: 'saved in the vault',
@@ -24,7 +24,7 @@ const en = {
   via: 'The bastion is behind a jump host',
   viaAddress: 'Jump host',
   bastionLogin: 'Login name format, if it includes the target host',
-  bastionLoginHint: 'For bastions such as JumpServer, which log in to the host themselves. Otherwise leave it empty.',
+  bastionLoginHint: 'For bastions such as JumpServer, which log in to the target host on your behalf. Otherwise leave it empty.',
   port: 'Port',
   table: 'Nodes',
   grid: 'Nodes, editable like a spreadsheet. Arrow keys move, Enter or F2 edits, Ctrl+V pastes, Ctrl+D fills down, Ctrl+Z undoes.',
@@ -73,7 +73,7 @@ const en = {
       ? 'No master yet: choose 1, 3 or 5 nodes'
       : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'cannot tolerate a failure' : tolerated === 1 ? 'tolerates 1 failure' : `tolerates ${tolerated} failures`}`,
   // appended to `quorum` if the number of masters is even
-  quorumEven: (masters: number) => `, the same as ${masters - 1}`,
+  quorumEven: (masters: number) => `, no more than with ${masters - 1}`,
   connect: 'Connect',
   connectAgain: 'Connect again',
   states: {

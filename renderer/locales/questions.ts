@@ -6,7 +6,7 @@ export const questionMessages = dictionary({
     moreHosts: (n: number) => (n === 1 ? 'One more host is connecting…' : `${n} more hosts are connecting…`),
     trustTitle: (n: number) => (n === 1 ? 'Is this the right host?' : `Are these the right ${n} hosts?`),
     trustLead:
-      'This is the first connection. Compare the fingerprint with the one on the host’s console (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`). After you accept it, a different key is rejected.',
+      'This is the first connection. Compare the fingerprint with the one on the host’s console (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`). After you accept this key, Barque rejects any other key from the host.',
     host: 'Host',
     address: 'Address',
     fingerprint: 'Fingerprint',

@@ -2,12 +2,12 @@ import { dictionary } from './dictionary.ts';
 
 const en = {
   found: 'These hosts belong to a cluster that Barque deployed',
-  foundLead: 'If its workspace is lost, it can be rebuilt from its masters. The hosts are not changed.',
+  foundLead: 'If the cluster’s workspace is lost, Barque can rebuild it from the masters. The hosts are not changed.',
   open: 'Recover the workspace…',
   title: 'Recover the workspace',
-  lead: 'Reads the settings, certificates and keys of the cluster from its masters. One master and its login are enough.',
+  lead: 'Reads the settings, certificates and keys of the cluster from its masters. You only need SSH access to one master.',
   copy: 'Copy of the lost workspace’s vault.json',
-  copyHint: 'If you have one. With external etcd, it holds etcd’s CA key, which is required to add a master.',
+  copyHint: 'Optional. With external etcd, this file contains etcd’s CA key, which is required to add a master.',
   passphrase: 'Its passphrase, if it has one',
   recover: 'Recover',
   done: (name: string, nodes: number) => `This is now the workspace of the cluster ${name}, with ${nodes} nodes.`,
@@ -15,7 +15,7 @@ const en = {
   sync: {
     open: 'Sync the workspace…',
     title: 'Sync the workspace',
-    lead: 'Reads the nodes, settings and certificates of the cluster from its masters. Your unapplied changes are kept, unless the other copy changed the same setting. The hosts are not changed.',
+    lead: 'Reads the nodes, settings and certificates of the cluster from its masters. Your unapplied changes are kept, unless the same setting was changed from another copy of the workspace. The hosts are not changed.',
     submit: 'Sync',
     continue: 'Continue',
   },

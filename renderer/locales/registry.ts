@@ -7,14 +7,14 @@ export const registryMessages = dictionary({
     registry: 'Image registry',
     none: 'None',
     aboutNone: 'A registry is optional: the nodes get every image from the bundle.',
-    removesEarlier: 'The masters currently run a registry. Applying this removes it and its images.',
+    removesEarlier: 'The masters currently run a registry. Applying this change removes the registry and its images.',
     practice: ({ address, project, user, password }: PracticeRegistry) =>
       `Practice mode has one registry: ${address}, plain HTTP, project ${project}, robot account ${user} with the password ${password}. Practice hosts cannot reach any other address.`,
     address: 'Address',
     addressHint: 'A name or an address, without https://',
     port: 'Port',
     project: 'Project',
-    projectHint: 'Images keep their names: registry.k8s.io/pause is PROJECT/pause',
+    projectHint: 'Images keep their names: registry.k8s.io/pause is stored as PROJECT/pause',
     trust: 'Connection',
     trusts: {
       hosts: 'TLS, with a CA that the hosts trust',
@@ -24,12 +24,13 @@ export const registryMessages = dictionary({
     ca: 'Certificate of its CA (PEM)',
     caFile: 'Certificate from a file…',
     tokenHost: 'Token service',
-    tokenHostHint: 'Only if another host issues its tokens, as with GitLab. That host receives the credentials.',
+    tokenHostHint:
+      'Needed only if another host issues the registry’s tokens, as with GitLab. That host receives the credentials.',
     plainHttp:
       'Anybody on the network can read the password, and read or replace the images. Choose this only if the registry has no TLS.',
     user: 'Robot account',
     userHint:
-      'Such as robot$barque; empty if no login is needed. It needs permission to pull, and to push for the preflight check',
+      'Such as robot$barque; empty if no login is needed. The account needs pull permission, and push permission for the preflight check',
     passwordMissing: 'The password of the robot account is missing',
   },
   zh: {

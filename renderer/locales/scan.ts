@@ -6,10 +6,11 @@ export const scanPanelMessages = dictionary({
     title: 'Security scan',
     scan: 'Scan now',
     lead: (benchmark: string) =>
-      `Compares the nodes with the ${benchmark}, and tests which TLS versions and ciphers they accept. Nothing is changed. The report has the latest result.`,
+      `Checks the nodes against the ${benchmark}, and tests which TLS versions and ciphers they accept. Nothing is changed. The cluster report includes the latest result.`,
     practice:
       'Practice nodes simulate only some of these settings and have no TLS listeners, so the result differs from a real cluster’s.',
-    counts: (recommended: number, all: number) => `${recommended} of ${all} settings, counted on each node, are as recommended.`,
+    counts: (recommended: number, all: number) =>
+      `${recommended} of ${all} settings follow the recommendation (counted per node).`,
     differing: 'Settings that differ from the benchmark',
     headers: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
     listenerSummary: (reached: number, all: number, outdated: number) =>

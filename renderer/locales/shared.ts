@@ -17,7 +17,7 @@ export const commonMessages = dictionary({
       'A reinstalled host has a new key. But a changed key can also mean that another machine is impersonating the host, and would receive the password. On the host’s own console, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` prints its key (or use another ssh_host_*_key.pub).',
     keyBefore: 'Before',
     keyNow: 'Now',
-    keyCompared: 'I have compared them: the host’s console shows the key under “Now”',
+    keyCompared: 'I have compared the keys: the host’s console shows the same key as “Now”',
     acceptKey: 'Accept the new key',
     loading: 'Loading…',
     cancel: 'Cancel',

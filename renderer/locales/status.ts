@@ -9,7 +9,7 @@ type StateExplanation = readonly [means: string, next: string];
 const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   absent: [
     'All hosts responded, and none has any of this cluster’s files.',
-    'Deploy the cluster. If it was deployed before, its hosts have been reset or reinstalled since.',
+    'Deploy the cluster. If it was deployed before, its hosts have since been reset or reinstalled.',
   ],
   begun: ['The deployment is incomplete. kubeadm init has not run yet.', 'Fix the reported problems, and resume the deployment.'],
   founded: [
@@ -26,7 +26,7 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   'replacement-unfinished': ['A lost node was removed, and its new host has not joined yet.', 'Continue the replacement.'],
   'etcd-full': [
     'The etcd database has reached its quota. Its data is intact, but the cluster rejects all writes.',
-    'Defragment etcd. A backup is still possible.',
+    'Defragment etcd. You can still take a backup.',
   ],
   degraded: [
     'The API is available and etcd has quorum, but some nodes are missing, NotReady or unreachable.',
@@ -41,7 +41,7 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
     'Power on the masters that are off, check etcd, containerd and the kubelet on them, then check again. Do not deploy a new cluster.',
   ],
   split: [
-    'The masters belong to different clusters, or etcd’s data is older than before.',
+    'The masters belong to different clusters, or etcd’s data has reverted to an older revision.',
     'Make no changes. Save an etcd snapshot from every master, then decide which data to keep.',
   ],
   foreign: ['Some hosts belong to another cluster.', 'Open the workspace of that cluster, or use other hosts.'],
@@ -67,7 +67,7 @@ const en = {
   loading: 'Querying the hosts…',
   notChecked: 'The hosts were not checked',
   notCheckedLead: 'The check was cancelled. Check again to query the hosts.',
-  lastSeen: 'The hosts could not be checked again. This is the earlier result.',
+  lastSeen: 'The hosts could not be checked again. The last known status is shown.',
   stale: 'This status is stale. Check again to refresh it.',
   awaitRun: 'Finish the run first.',
   fixFirst: 'Correct the problem above, then check again.',
@@ -132,10 +132,10 @@ const en = {
   heldBySeveral: (hosts: string) => `held by several hosts: ${hosts}`,
   backup: 'Backup',
   latestBackup: 'Last backup',
-  deployFirst: 'To restore the lost cluster, deploy it to these hosts first. Then a backup can be chosen here.',
+  deployFirst: 'To restore the lost cluster, deploy it to these hosts first. Then choose a backup here.',
   scheduled: (at: string, host: string) => `Last scheduled backup: ${at}, on ${host}.`,
   noScheduled: 'The masters have taken no scheduled backup yet.',
-  scheduledUnknown: (hosts: string) => `The scheduled backups on ${hosts} are unknown: no response.`,
+  scheduledUnknown: (hosts: string) => `Could not list the scheduled backups on ${hosts}: no response.`,
   overdue: 'overdue',
   fetchBackup: 'Download the latest scheduled backup…',
   findings: 'Findings',

@@ -5,7 +5,7 @@ const en = {
   beginLead:
     'Name the site, then enter its servers. Barque logs in to each and reports what would block a deployment. It changes nothing on them, and needs no bundle.',
   realServersTitle: 'Survey servers',
-  realServersLead: 'You need their addresses and a login. If you deploy a cluster later, it gets this name.',
+  realServersLead: 'You need their addresses and a login. If you deploy a cluster later, it uses this name.',
   name: 'Name of the site',
   begin: 'Begin',
   practise: 'Practise',
@@ -20,7 +20,7 @@ const en = {
   probedCount: (known: number, all: number) => `${known} of ${all} hosts probed`,
   probedAt: (when: string) => `as of ${when}`,
   empty: 'No hosts have been probed yet',
-  emptyLead: 'Enter the servers and their login. They are probed as soon as they are reached.',
+  emptyLead: 'Enter the servers and their login. Barque probes each server as soon as it connects.',
   toNodes: 'Go to the nodes',
   notAllProbed: 'Some hosts were not probed',
   noMaster: 'No node is a master yet, so all are checked as workers. You can choose roles on the “Nodes” page.',
@@ -35,7 +35,7 @@ const en = {
   saveResults: 'Save the results',
   inventory: 'Save the inventory',
   inventoryHint:
-    'Take the inventory to a computer with internet: “Make a bundle” opens it there. It contains no addresses and no logins.',
+    'Take the inventory to a computer with internet access and open it in “Make a bundle”. It contains no addresses or credentials.',
   markdown: 'Save as Markdown',
   excel: 'Save as Excel',
 
@@ -54,7 +54,7 @@ const en = {
   nothing: 'none',
   findings: 'What would block a deployment',
   noFindings: 'No problems found',
-  noFindingsLead: 'The content of a bundle is checked when you choose one.',
+  noFindingsLead: 'The bundle’s contents are checked later, when you choose a bundle.',
 };
 
 /** The site survey. */

@@ -20,7 +20,7 @@ const en = {
   survey: 'Survey a site',
   surveyLead: 'Probe servers without changing them',
   buildBundle: 'Make a bundle',
-  buildBundleLead: 'On a computer with internet',
+  buildBundleLead: 'On a computer with internet access',
   handbook: 'Handbook',
   handbookLead: 'How to install and operate',
   troubleshooting: 'Troubleshooting',

@@ -17,12 +17,12 @@ const en = {
   draftErrors: (n: number) => (n === 1 ? '1 setting is missing or invalid' : `${n} settings are missing or invalid`),
 
   bundleLead:
-    'The bundle determines the Kubernetes version and the pod network, so it comes first. It is verified while you continue.',
+    'The bundle determines the Kubernetes version and the pod network, so you choose it first. Barque verifies it in the background.',
   bundleField: 'Bundle: a .barque file, its first part, or a folder',
   bundleBrowse: 'Choose a bundle',
   bundleNone: 'No bundle chosen yet',
   bundleNoneLead:
-    'The bundle was made on a computer with internet. It is a .barque file, the first of its parts (.001), or a folder.',
+    'The bundle is built on a computer with internet access. Choose a .barque file, the first part of a split bundle (.001), or a folder.',
   bundleOpening: 'Reading the bundle…',
   bundleUse: 'Use',
   bundleContents: 'Content',
@@ -37,7 +37,7 @@ const en = {
   partName: 'Name',
   version: 'Version',
 
-  checksLead: 'Each host is checked as soon as it is connected. The checks change nothing.',
+  checksLead: 'Each host is checked as soon as Barque connects to it. The checks change nothing.',
   checkAll: 'Check all again',
   checkHost: 'Check again',
   checkNow: 'Check the hosts',
@@ -51,7 +51,7 @@ const en = {
   clean: 'No problems found on the hosts',
   noHostFindings: 'No problems found on the hosts. The connections between them have not been tested yet.',
   notChecked: 'The hosts have not been checked yet',
-  notCheckedLead: 'Checking connects to every host and reads its settings. It changes nothing.',
+  notCheckedLead: 'The checks connect to every host and read its settings. They change nothing.',
   groupBy: 'Group',
   bySeverity: 'By severity',
   byHost: 'By host',
@@ -60,7 +60,7 @@ const en = {
   openAcceptDialog: 'Accept it…',
   acceptTitle: 'Accept this finding',
   acceptLead:
-    'You take responsibility for continuing in spite of this finding. The report lists it as an open issue, with all that you enter here.',
+    'You take responsibility for continuing in spite of this finding. The report lists it as an open issue, with the details that you enter here.',
   by: 'Your name',
   reason: 'Reason',
   customer: 'Customer representative',
@@ -76,7 +76,7 @@ const en = {
   confirmLead: 'The planned changes for each host. Nothing has been changed yet.',
   confirmRemainingLead: 'The difference between your settings and the hosts. Nothing is changed until you apply it.',
   runInProgress: 'An operation is running on this cluster',
-  runInProgressLead: 'You can follow, pause and cancel it on its own page. The plan is refreshed when it ends.',
+  runInProgressLead: 'You can monitor, pause or cancel it on the run’s page. The plan is refreshed when the run ends.',
   compareAgain: 'Compare again',
   savePlan: 'Save the plan',
   saveMarkdown: 'Save as Markdown',

@@ -10,10 +10,13 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
   restart: { en: 'restart components', zh: '重启组件' },
   'await-ready': { en: 'wait until etcd and the API server are ready', zh: '等待 etcd 和 API server 就绪' },
   'renew-others': {
-    en: 'list the nodes, and renew the certificates of those that were unknown while the API was down',
+    en: 'list the nodes, and renew the certificates of nodes that could not be discovered while the API was down',
     zh: '列出节点，并为 API 不可用期间未能发现的节点续期证书',
   },
-  snapshot: { en: 'save an etcd snapshot, and copy it encrypted into the workspace', zh: '保存 etcd 快照，加密后复制到工作区' },
+  snapshot: {
+    en: 'save an etcd snapshot, and store an encrypted copy in the workspace',
+    zh: '保存 etcd 快照，加密后复制到工作区',
+  },
   'prepare-restore': {
     en: 'copy the snapshot, and restore it next to etcd’s current data',
     zh: '发送快照，并恢复到 etcd 数据旁的临时目录',
@@ -26,7 +29,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
     en: 'remove Barque’s temporary files, and old etcd data left by restores',
     zh: '删除 Barque 的临时文件，以及恢复时保留的 etcd 原数据',
   },
-  forget: { en: 'forget the hosts; the workspace keeps its backups', zh: '清除主机记录；工作区中的备份会保留' },
+  forget: { en: 'remove the host records; the workspace keeps its backups', zh: '清除主机记录；工作区中的备份会保留' },
 };
 
 /** What the operator has to know before an operation. */

@@ -26,7 +26,7 @@ export const adoptProblems = {
     en: (p) => ({
       what: 'This host is not a master of a supported kubeadm cluster',
       found: withDetail(refusals.en[p.reason], p.detail),
-      expected: 'a master of Kubernetes 1.20 or later, set up by kubeadm, KubeKey, Kubespray or sealos',
+      expected: 'a master that runs Kubernetes 1.20 or later, set up by kubeadm, KubeKey, Kubespray or sealos',
       remedies: [
         p.reason === 'old' || p.reason === 'other'
           ? 'Deploy a new cluster and move the workloads to it'
@@ -70,12 +70,12 @@ export const adoptProblems = {
   'adopt.unsupported': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'This is not available for an adopted cluster: Barque does not change or remove what it did not install',
+      what: 'This operation is not available for an adopted cluster: Barque does not change or remove what it did not install',
       found: `${p.path} is the workspace of an adopted cluster`,
       expected: 'a cluster that Barque deployed',
       remedies: [
         {
-          cli: 'With `-w`, these work: `status`, `scan`, `certs list`, `certs renew`, `backup`, `restore`, `adopt`',
+          cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list`, `certs renew`, `backup`, `restore`, `adopt`',
           ui: 'Open it from the list of adopted clusters on the start page',
         },
         'For everything else, use the tool that installed the cluster',
@@ -134,7 +134,7 @@ export const adoptProblems = {
       expected: 'a valid CA with its key next to it, such as ca.key or ca-key.pem',
       remedies: [
         'Copy the key next to the CA certificate on the masters; KubeKey 4 keeps the etcd CA key on the deployment machine',
-        'Or have the CA’s owner issue them',
+        'Or have the CA’s owner issue the certificates',
       ],
     }),
     zh: (p) => ({
@@ -165,10 +165,10 @@ export const adoptProblems = {
   'adopt.quorum': kind<{ available: number; members: number }>({
     retry: true,
     en: (p) => ({
-      what: 'Restarting an etcd member would lose quorum',
+      what: 'Restarting an etcd member would cause a loss of quorum',
       found: `${p.available} of ${p.members} members are available`,
-      expected: 'a quorum even without the member that restarts',
-      remedies: ['Bring the other members back first'],
+      expected: 'enough members to keep quorum while one restarts',
+      remedies: ['Bring the other members back online first'],
     }),
     zh: (p) => ({
       what: '重启 etcd 成员会导致失去 quorum',

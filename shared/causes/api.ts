@@ -110,7 +110,7 @@ export const claimUnbound: KnownCause = {
       what: 'A pod is Pending: its PersistentVolumeClaim is unbound',
       remedies: [
         'Give the cluster a default StorageClass: add `local-path` or `nfs` to `applications`',
-        'If there is one, check the claim’s events: `kubectl describe pvc --all-namespaces`',
+        'If a default StorageClass exists, check the claim’s events: `kubectl describe pvc --all-namespaces`',
       ],
     }),
     zh: () => ({
@@ -175,7 +175,7 @@ export const noRouteToHost: KnownCause = {
       what: `${address} is unreachable on port ${port}: the host is down, or a firewall rejects it`,
       remedies: [
         `Check that ${address} is up`,
-        `Open port ${port} between the hosts; firewalld rejects connections with this error`,
+        `Open port ${port} between the hosts; firewalld causes this error when it rejects a connection`,
       ],
     }),
     zh: (address = '', port = '') => ({

@@ -208,7 +208,7 @@ export const runtimeUnreachable: KnownCause = {
     en: (socket = '') => ({
       what: `containerd is not responding at ${socket}`,
       remedies: [
-        'Check its log for why it is down',
+        'Check the containerd log to find out why it is down',
         'If it is running, the client is using the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
       ],
     }),

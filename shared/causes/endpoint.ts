@@ -60,7 +60,7 @@ export const balancerCannotListen: KnownCause = {
     en: (address = '') => ({
       what: `HAProxy cannot listen on ${address}`,
       remedies: [
-        'Check whether another process uses the port, and whether the host may bind a non-local address (`net.ipv4.ip_nonlocal_bind`)',
+        'Check whether another process uses the port, and whether the host allows binding to a non-local address (`net.ipv4.ip_nonlocal_bind`)',
       ],
     }),
     zh: (address = '') => ({

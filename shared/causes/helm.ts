@@ -30,7 +30,7 @@ export const objectNotOwnedByRelease: KnownCause = {
   messages: {
     en: (kind = '', name = '') => ({
       what: `The chart contains ${kind} ${name}, which already exists and is not owned by this release`,
-      remedies: ['Use the name of the release that owns the object, or delete it if it is unused'],
+      remedies: ['Use the name of the release that owns the object, or delete the object if it is unused'],
     }),
     zh: (kind = '', name = '') => ({
       what: `Chart 中的 ${kind} ${name} 在集群中已存在，且不属于该 Release`,

@@ -119,7 +119,7 @@ export const execDenied: KnownCause = {
     en: (path = '') => ({
       what: `The host denied execution of ${path}`,
       remedies: [
-        'Check whether SELinux or fapolicyd denied it, and allow it there',
+        'Check whether SELinux or fapolicyd denied it, and allow the binary in that policy',
         'Check whether the file system is mounted with `noexec`, and remove that option',
       ],
     }),
@@ -143,7 +143,7 @@ export const binaryMissing: KnownCause = {
     en: (path = '') => ({
       what: `A binary is missing on the host: ${path}`,
       remedies: [
-        'Find out what removed it (a virus scanner, configuration management), and add an exception there',
+        'Find out what removed it (a virus scanner, configuration management), and add an exclusion in that tool',
         'Resume the run: Barque reinstalls it',
       ],
     }),
@@ -189,7 +189,7 @@ export const oldProcessor: KnownCause = {
       what: `The CPU lacks instructions that a binary or image needs${level && ` (x86-64-${level})`}`,
       remedies: [
         'On a virtual machine, change its CPU type from kvm64 or qemu64 to host, or raise the EVC mode on VMware; then power it off and on',
-        'On an old server, choose an image that is built for it',
+        'On an old server, choose an image that is built for its CPU',
       ],
     }),
     zh: (level = '') => ({
@@ -239,7 +239,7 @@ export const kernelUpdated: KnownCause = {
     en: (name = '', kernel = '') => ({
       what: `The running kernel has no module ${name}`,
       remedies: [
-        `If the kernel was updated, restart the host: the modules of ${kernel} are gone`,
+        `If the kernel was updated, restart the host: the modules for ${kernel} have been removed`,
         'Otherwise install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`)',
       ],
     }),
@@ -304,7 +304,7 @@ export const conntrackTableFull: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host drops new connections: its conntrack table is full',
-      remedies: ['Raise `net.netfilter.nf_conntrack_max`', 'Find what opens so many connections'],
+      remedies: ['Raise `net.netfilter.nf_conntrack_max`', 'Find out which process is opening so many connections'],
     }),
     zh: () => ({
       what: '主机正在丢弃新连接：连接跟踪表已满',

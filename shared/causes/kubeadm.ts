@@ -106,7 +106,7 @@ export const clusterLeftovers: KnownCause = {
       what: `The host belonged to a previous cluster: ${path} still exists`,
       remedies: [
         'Make sure that cluster is no longer needed: its data is on this host',
-        'Then reset the host with the tool that installed it (`kubeadm reset`), and resume the run',
+        'Then reset the host with the tool that installed that cluster (`kubeadm reset`), and resume the run',
       ],
     }),
     zh: (path = '') => ({

@@ -18,7 +18,7 @@ export const configMissing: KnownCause = {
     en: () => ({
       what: 'The kubelet’s configuration file is missing',
       remedies: [
-        repairAdvice.en('it restores the file if the node has already joined'),
+        repairAdvice.en('this restores the file if the node has already joined'),
         'If the host was still joining, resume the run instead',
       ],
     }),
@@ -38,7 +38,7 @@ export const configDamaged: KnownCause = {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
       remedies: [
-        repairAdvice.en('it restores the file if it is empty, and reports manual edits'),
+        repairAdvice.en('this restores the file if it is empty, and reports manual edits'),
         'Check that the disk is not full',
       ],
     }),
@@ -109,7 +109,7 @@ export const kubeconfigUnusable: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet has no credentials: `kubelet.conf` or its client certificate is missing, empty or expired',
-      remedies: [repairAdvice.en('it restores both')],
+      remedies: [repairAdvice.en('this restores both')],
     }),
     zh: () => ({
       what: 'kubelet 没有可用的凭据：`kubelet.conf` 或其客户端证书缺失、为空或已过期',
@@ -126,7 +126,7 @@ export const clientCaGone: KnownCause = {
   messages: {
     en: (path = '') => ({
       what: `The CA certificate ${path} is missing or empty`,
-      remedies: [repairAdvice.en('it restores the file')],
+      remedies: [repairAdvice.en('this restores the file')],
     }),
     zh: (path = '') => ({ what: `CA 证书 ${path} 缺失或为空`, remedies: [repairAdvice.zh('重新写入该文件')] }),
   },
@@ -141,7 +141,7 @@ export const manifestDamaged: KnownCause = {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
       remedies: [
-        repairAdvice.en('it restores an empty control plane manifest, and reports manual edits'),
+        repairAdvice.en('this restores a control plane manifest if it is empty, and reports manual edits'),
         'Move any other file out of that directory',
       ],
     }),
@@ -164,8 +164,8 @@ export const resolverFileGone: KnownCause = {
       what: `Pods cannot start: the kubelet’s resolvConf, ${path}, is missing`,
       remedies: [
         path.startsWith('/etc/barque/')
-          ? repairAdvice.en('it restores the file')
-          : 'Start the service that writes it, usually systemd-resolved, or create it with the site’s nameservers',
+          ? repairAdvice.en('this restores the file')
+          : 'Start the service that writes the file, usually systemd-resolved, or create it with the site’s nameservers',
         'Or set `merge.kubeadm.kubelet.resolvConf` to another file',
       ],
     }),
@@ -192,7 +192,7 @@ export const swapOn: KnownCause = {
       what: 'Swap is enabled',
       remedies: [
         'Resume the run: it turns swap off',
-        'If swap is enabled again, remove it from `/etc/fstab` and from the systemd units (`systemctl --type swap`)',
+        'If swap comes back on, remove it from `/etc/fstab` and from the systemd units (`systemctl --type swap`)',
       ],
     }),
     zh: () => ({
@@ -213,7 +213,7 @@ export const cgroupDriver: KnownCause = {
       what: `The kubelet uses the cgroup driver ${kubelet}, but the container runtime uses ${runtime}`,
       remedies: [
         'Find out who changed `/var/lib/kubelet/config.yaml` or containerd’s configuration',
-        'Both must be `systemd`; resume the run, which restores Barque’s files',
+        'Both cgroup drivers must be `systemd`; resume the run, which restores Barque’s files',
       ],
     }),
     zh: (kubelet = '', runtime = '') => ({
@@ -285,7 +285,7 @@ export const hostRenamed: KnownCause = {
     en: (before = '', now = '') => ({
       what: `The hostname is now ${now}, but the node is registered as ${before}`,
       remedies: [
-        `Rename the host to ${before}, and restart the kubelet`,
+        `Change the hostname back to ${before}, and restart the kubelet`,
         'To rename a node, remove it from the cluster and rejoin it',
       ],
     }),
@@ -307,7 +307,7 @@ export const checkpointDamaged: KnownCause = {
     en: (path = '') => ({
       what: `A kubelet checkpoint file is corrupt${path && `: ${path}`}`,
       remedies: [
-        'Rename the file named in its log, and restart the kubelet, which recreates it',
+        'Rename the file shown in the kubelet log, and restart the kubelet, which recreates it',
         'If pods on this node have exclusive CPUs or memory, drain it first',
       ],
     }),
@@ -329,8 +329,8 @@ export const imagesNotFreed: KnownCause = {
     en: () => ({
       what: 'The image file system is nearly full, and image garbage collection did not free enough space',
       remedies: [
-        'Find what else fills it, such as logs, volumes or other files, and free space; or enlarge the disk',
-        'Do so soon: the kubelet deletes every image that is not in use, and without a registry it cannot pull them again',
+        'Find out what else uses the space, such as logs, volumes or other files, and free it up; or expand the disk',
+        'Act quickly: the kubelet deletes every image that is not in use, and without a registry it cannot pull them again',
       ],
     }),
     zh: () => ({

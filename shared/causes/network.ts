@@ -48,7 +48,7 @@ export const podCidrsExhausted: KnownCause = {
     en: () => ({
       what: 'The cluster’s pod CIDR is too small for this number of nodes',
       remedies: [
-        'Each node takes a /24 of it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger one',
+        'Each node is allocated a /24 from it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger one',
       ],
     }),
     zh: () => ({
@@ -135,7 +135,7 @@ export const podAddressesExhausted: KnownCause = {
     en: (range = '') => ({
       what: `The node has no free pod IPs left in ${range}`,
       remedies: [
-        'Addresses of deleted pods were not released: drain the node, remove the files in `/var/lib/cni/networks`, and restart it',
+        'Addresses of deleted pods were not released: drain the node, remove the files in `/var/lib/cni/networks`, and restart the node',
       ],
     }),
     zh: (range = '') => ({
@@ -183,7 +183,7 @@ export const dnsLoop: KnownCause = {
       what: 'CoreDNS forwards queries to itself: the host is its own nameserver',
       remedies: [
         'Set a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
-        'Without any DNS server, use the node’s own address there, never 127.0.0.1: CoreDNS does not start with an empty file',
+        'If the site has no DNS server, use the node’s own address there, never 127.0.0.1: CoreDNS does not start with an empty file',
       ],
     }),
     zh: () => ({

@@ -17,7 +17,7 @@ const imageNotPulled: KnownCause = {
       what: `The image ${image} is not on the node and cannot be pulled`,
       remedies: [
         'Check the image’s name and tag',
-        'Without internet access, add the image to the bundle and apply it, or push it to a registry that the nodes can reach',
+        'Without internet access, add the image to the bundle and apply the bundle, or push the image to a registry that the nodes can reach',
       ],
     }),
     zh: (image = '') => ({

@@ -84,6 +84,6 @@ test('an upgrade of a single master warns that the API is unavailable, and count
 
 test('a reset promises a new backup only if its plan takes one', () => {
   const kept = (takesBackup: boolean) => impactOf({ operation: 'reset' }, [], { takesBackup }).kept.en;
-  expect(kept(true)).toContain('a new one that is taken first');
+  expect(kept(true)).toContain('a new one taken before the deletion');
   expect(kept(false)).toContain('no new one is taken');
 });

@@ -16,5 +16,5 @@ export const servicesField: DialogField<'services'> = {
   name: 'services',
   kind: 'services',
   label: { en: 'Services to monitor', zh: '要监测的 Service' },
-  hint: { en: 'namespace/name, for the report', zh: '命名空间/名称；其中断时间会写入报告' },
+  hint: { en: 'namespace/name; downtime is reported', zh: '命名空间/名称；其中断时间会写入报告' },
 };

@@ -16,7 +16,7 @@ export const accessProblems = {
       expected: 'the workspace of a deployed cluster, including its CA keys',
       remedies: [
         { cli: 'Deploy the cluster first: barque apply', ui: 'Deploy the cluster first' },
-        'If the vault was handed over, ask its new owner',
+        'If the vault was handed over, ask its new owner for a kubeconfig',
       ],
     }),
     zh: (p) => ({

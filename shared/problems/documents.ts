@@ -109,7 +109,7 @@ export const documentProblems = {
         characters: 'non-ASCII characters, which 7-Zip on Windows does not support in a passphrase',
       }[fault],
       expected: `${shortest} to ${longest} ASCII letters, digits, spaces or symbols`,
-      remedies: ['Use several words (pinyin works too): they are easier to remember and harder to guess'],
+      remedies: ['Use several words (pinyin works too): such a passphrase is easier to remember and harder to guess'],
     }),
     zh: ({ fault }) => ({
       what: '此口令不能用于导出',

@@ -93,7 +93,7 @@ export const nodeProblems = {
       expected: 'one change at a time on a host',
       remedies: [
         'Try again in a few minutes',
-        'If it does not finish, check its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops it; it continues the next night',
+        'If it does not finish, check its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops the renewal, which resumes the next night',
       ],
     }),
     zh: () => ({
@@ -112,13 +112,13 @@ export const nodeProblems = {
     en: ({ who: holder, run, life: holderState, session }) => ({
       what: 'This host is locked by another Barque run',
       found: `${holder} (run ${run}), who ${describeHolder(holderStates, holderState)}`,
-      expected: 'Wait for that run to finish',
+      expected: 'one run at a time on a host',
       remedies: [
+        'Wait for that run to finish',
         'Or stop it on the machine that started it, and retry',
-        'Or stop it on its machine, and retry',
         ...(holderState === 'alive' && session !== undefined
           ? [
-              `If its connection was dropped, the host may not notice for two hours: terminate the session on the host with \`kill ${session}\``,
+              `If that run’s SSH connection was dropped, the host may not notice for two hours: terminate the session on the host with \`kill ${session}\``,
             ]
           : []),
       ],

@@ -65,7 +65,7 @@ export const pkiProblems = {
     retry: false,
     en: (p) => ({
       what: `The cluster’s CA ${p.authority} has expired or is not yet valid`,
-      found: `valid from ${p.notBefore} to ${p.notAfter}, but the earliest clock reads ${p.clock}`,
+      found: `valid from ${p.notBefore} to ${p.notAfter}, but the clock that is furthest behind reads ${p.clock}`,
       expected: 'a current time within the validity period',
       remedies: [
         'Check the clocks of this machine and of the nodes',
@@ -118,7 +118,7 @@ export const pkiProblems = {
     en: (p) => ({
       what: 'The corporate CA expires before the cluster’s CAs would',
       found: `${p.subject} expires on ${p.notAfter}`,
-      expected: `${p.days} days, as set in certificates.validity.authorities; the cluster's CAs cannot outlive it`,
+      expected: `${p.days} days, as set in certificates.validity.authorities; the cluster's CAs cannot outlive the corporate CA`,
       remedies: ['Use a CA that is valid for longer, or continue if this is intended'],
     }),
     zh: (p) => ({

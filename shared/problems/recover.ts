@@ -98,7 +98,7 @@ export const recoverProblems = {
     en: (p) => ({
       what: 'The private key of the etcd CA existed only in the lost vault',
       found: 'the masters do not store this key',
-      expected: `the CA key, which is needed to add masters and to renew etcd’s certificates (the first expires at ${p.until})`,
+      expected: `the CA key, which is needed to add masters and to renew etcd’s certificates (earliest expiry: ${p.until})`,
       remedies: [
         {
           cli: 'If you have a copy of the old vault.json, recover into a new folder with --vault FILE',

@@ -194,7 +194,7 @@ export const resourceProblems = {
       found: `found on the host: ${p.found}`,
       expected: 'no files or data from an existing cluster',
       remedies: [
-        { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
+        { cli: 'Check the cluster’s status: barque status', ui: 'Open the “Overview” page' },
         'This command would damage an existing cluster. If the cluster is no longer needed, delete its etcd data first',
       ],
     }),
@@ -214,7 +214,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: `A command succeeded earlier, but its result cannot be found in the cluster: ${p.command}`,
       found: `no result for ${p.seconds} seconds: the cluster is not responding, or the result was deleted`,
-      expected: 'a responding cluster; the command is not run a second time',
+      expected: 'a responding cluster; Barque does not rerun the command',
       remedies: ['Find out why the API server is not responding (kubelet, etcd, API endpoint), then resume the run'],
     }),
     zh: (p) => ({
@@ -231,7 +231,7 @@ export const resourceProblems = {
       found: 'its process is gone, and there is no exit status',
       expected: 'the command to exit with a status',
       remedies: [
-        'Check whether the host was restarted or the unit stopped, and resume the run: the command then continues or is run again',
+        'Check whether the host was restarted or the command’s systemd unit was stopped, and resume the run: the command then continues or is run again',
       ],
     }),
     zh: (p) => ({
@@ -250,7 +250,7 @@ export const resourceProblems = {
       remedies: [
         'To keep them, remove the add-on, manifest or RuntimeClass that contains the same objects',
         'Or uninstall the application that owns them. Deleting a CustomResourceDefinition deletes all objects of its kind',
-        'Or let Barque overwrite them, possibly with an older version. On a master, for each: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
+        'Or let Barque overwrite them, possibly with an older version. On a master, run for each object: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
       ],
     }),
     zh: (p) => ({

@@ -97,7 +97,7 @@ export const rootProblems = {
       what: 'The root shell on the host exited unexpectedly',
       found: `exited (${p.exit})`,
       expected: 'a shell that stays open until Barque has finished on the host',
-      remedies: ['Check whether something on the host kills processes (memory, ulimits, log-out), then run again'],
+      remedies: ['Check whether something on the host kills processes (OOM killer, ulimits, cleanup at logout), then try again'],
     }),
     zh: (p) => ({
       what: '主机上的 root shell 在使用中结束',

@@ -86,7 +86,7 @@ export const runProblems = {
       expected: 'a fully deployed cluster with no pending changes',
       remedies: [
         { cli: 'See the diff: barque plan', ui: 'See the diff on the “Review changes” page' },
-        { cli: 'Apply them: barque apply, or barque resume', ui: 'Apply the changes from that page' },
+        { cli: 'Apply the changes: barque apply, or barque resume', ui: 'Apply the changes from that page' },
       ],
     }),
     zh: (p) => ({
@@ -130,7 +130,7 @@ export const runProblems = {
       expected: 'the step to succeed, or to fail with a known error',
       remedies: [
         { cli: 'Run `barque resume`: completed work is not repeated', ui: 'Resume the run: completed work is not repeated' },
-        'Report it with the run’s journal',
+        'Report the error, and attach the run’s journal',
       ],
     }),
     zh: (p) => ({
@@ -153,7 +153,7 @@ export const runProblems = {
         'If a newer Barque wrote it, read it with that version',
         {
           cli: 'The cluster is not affected, and `barque resume` still works: it reads the state of the hosts, not the journal',
-          ui: 'The cluster is not affected, and the run can still be resumed: the hosts are checked, not the journal',
+          ui: 'The cluster is not affected, and the run can still be resumed: resuming reads the state of the hosts, not the journal',
         },
       ],
     }),

@@ -19,7 +19,7 @@ const unreachableReasons = {
     zh: 'sshd 暂时拒绝本机的连接：此前登录失败过（PerSourcePenalties），或同时进行的登录过多（MaxStartups）',
   },
   'only-root': {
-    en: 'it is starting or shutting down, and currently allows only root logins',
+    en: 'the host is booting or shutting down, and currently allows only root logins',
     zh: '主机正在启动或关机，暂时只允许 root 登录',
   },
   'no-common-algorithm': {
@@ -117,8 +117,8 @@ export const sshProblems = {
         'Find out why: was the host reinstalled, does another machine have its address now, or is somebody intercepting the connection?',
         'Compare the new key with the one that `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` prints on the host itself',
         {
-          cli: "Only if they are the same, delete the host's line from known_hosts in the workspace; then try again",
-          ui: 'Only if they are the same, accept the new key with “Compare the keys…”; then try again',
+          cli: "Only if the fingerprints match, delete the host's line from known_hosts in the workspace; then try again",
+          ui: 'Only if the fingerprints match, accept the new key with “Compare the keys…”; then try again',
         },
       ],
     }),
@@ -196,7 +196,7 @@ export const sshProblems = {
       what: 'These credentials were not tried on this host, because another host rejected them',
       found: `user ${p.user}, secret${savedAs(p.secret, 'en')}: refused by ${p.refusedBy}`,
       expected: 'credentials that are accepted by the first host they are tried on',
-      remedies: [`Correct the credential for ${p.refusedBy}, or give this host its own \`access\`, and run again`],
+      remedies: [`Correct the credential for ${p.refusedBy}, or give this host its own \`access\`, and try again`],
     }),
     zh: (p) => ({
       what: '未在此主机上尝试该凭据，因为另一台主机已拒绝它',
@@ -226,7 +226,7 @@ export const sshProblems = {
       what: 'A password on the host has expired and must be changed first',
       found: `the password of ${p.user} has expired`,
       expected: 'a password that has not expired',
-      remedies: [`Log in as ${p.user} manually, change the password, update the secret, and run again`],
+      remedies: [`Log in as ${p.user} manually, change the password, update the secret, and try again`],
     }),
     zh: (p) => ({
       what: '主机上的密码已过期，必须先修改',

@@ -93,11 +93,11 @@ const kinds = {
   },
   // the next two are shown during a failover drill
   'fault-heals': {
-    en: (host) => `the fault injected on ${host} is reverted automatically`,
+    en: (host) => `the fault injected on ${host} will be reverted automatically`,
     zh: (host) => `${host} 上的故障将自行恢复`,
   },
   'pull-the-plug': {
-    en: (host) => `CUT THE POWER OF ${host} NOW, and switch it on again after 30 s`,
+    en: (host) => `CUT THE POWER TO ${host} NOW, and switch it on again after 30 s`,
     zh: (host) => `请现在切断 ${host} 的电源，30 秒后重新开机`,
   },
   starting: { en: (unit) => `${unit} is still starting`, zh: (unit) => `${unit} 仍在启动` },

@@ -119,7 +119,7 @@ export const vaultProblems = {
       what: 'The new passphrase is too short',
       found: `fewer than ${p.shortest} characters`,
       expected: `${p.shortest} characters or more`,
-      remedies: ['Choose several words: they are easier to remember and harder to guess'],
+      remedies: ['Use several words: such a passphrase is easier to remember and harder to guess'],
     }),
     zh: (p) => ({
       what: '新的口令太短',
@@ -135,7 +135,7 @@ export const vaultProblems = {
       found: `${p.path} was read back, and its content differs`,
       expected: 'every key and every certificate of the workspace',
       remedies: [
-        'Check the storage device, and repeat the handover to another one',
+        'Check the storage device, and repeat the handover with another device',
         'Nothing was erased: the workspace is intact',
       ],
     }),

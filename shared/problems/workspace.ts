@@ -17,7 +17,7 @@ const immutableSettingRemedies = {
     zh: '当前版本的 Barque 不支持就地更改此项',
   },
   rejoin: {
-    en: 'The value is set when a node joins. One node at a time: remove it, set the value in its entry under `nodes`, and deploy again',
+    en: 'The value is set when a node joins. For each node in turn, remove the node, set the value in its entry under `nodes`, and deploy again',
     zh: '节点只有在加入集群时才会采用新值。请逐台处理：移除节点，在该节点自己的条目中设置新值，然后重新部署',
   },
   'once-finished': {
@@ -249,7 +249,7 @@ export const workspaceProblems = {
       expected: 'a YAML or JSON map of names and text values, such as `ssh-password: "..."`, of at most 1 MiB',
       remedies: [
         'Correct the file; put values with special characters in quotes',
-        { cli: 'Pass --secrets a file, or fd:N for an open file descriptor' },
+        { cli: 'Set --secrets to a file path, or to fd:N for an open file descriptor' },
       ],
     }),
     zh: (p) => ({

@@ -31,7 +31,7 @@ const messages = {
     impact: 'Impact',
     window: 'Maintenance window',
     windowStart: 'Start:',
-    windowEnd: (time: string) => `End: ${time}. After it, the run starts no drain and no irreversible step.`,
+    windowEnd: (time: string) => `End: ${time}. After this time, the run does not start any drain or irreversible step.`,
     openWindowEnd: 'End:',
     rollback: 'Rollback',
     approval: 'Approval',

@@ -16,7 +16,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Check for the binaries that the selected add-ons require', 'Present, or installed by the deployment'],
     zh: ['查找所选附加组件必需的程序', '已存在，或由部署安装'],
   },
-  swap: { en: ['Read the swap size', 'Off, or turned off by the deployment'], zh: ['读取 swap 大小', '已关闭，或由部署关闭'] },
+  swap: {
+    en: ['Read the swap size', 'Already off, or turned off by the deployment'],
+    zh: ['读取 swap 大小', '已关闭，或由部署关闭'],
+  },
   hostnames: { en: ['Compare the host names', 'Valid and unique'], zh: ['比对所有主机名', '合法且不重复'] },
   identity: {
     en: ['Compare existing nodes with their recorded identities', 'Same machine ID and host name'],
@@ -82,7 +85,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['将 Kubernetes 版本、内核和 CPU 与 Pod 网络及附加组件的要求比对', '全部满足'],
   },
   vxlan: {
-    en: ['Look for VMware NICs', 'None, or checksum offload can be turned off and the VXLAN port is not the one that NSX drops'],
+    en: ['Look for VMware NICs', 'None, or checksum offload can be turned off and NSX does not drop the VXLAN port'],
     zh: ['查找 VMware 网卡', '没有，或可关闭校验和卸载且未使用 NSX 的端口'],
   },
   'pod-routes': {
@@ -130,7 +133,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取已有节点的设置和程序', '与部署完成时一致'],
   },
   iptables: {
-    en: ['Read the iptables version and backend', 'One backend, and no version with known bugs'],
+    en: ['Read the iptables version and backend', 'A single backend, and a version without known bugs'],
     zh: ['读取 iptables 的版本和后端', '只用一种后端，且版本可用'],
   },
   'page-size': { en: ['Read the memory page size on workers', '4 KiB'], zh: ['读取 worker 的内存页大小', '4 KiB'] },
@@ -223,7 +226,7 @@ export const testMethods: Readonly<Record<string, Method>> = {
   },
   'pod-network': {
     en: [
-      'Start a pod on each node (a sample in large clusters) that probes the other pods, DNS and a Service; then delete them',
+      'Start a pod on each node (a sample in large clusters) that probes the other pods, DNS and a Service; then delete the test pods',
       'Every pod reaches all targets and becomes Ready',
     ],
     zh: [

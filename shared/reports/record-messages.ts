@@ -37,7 +37,7 @@ const en = {
     user: { what: 'Users', then: 'The user cannot log in, and needs a new kubeconfig. The cluster is not affected.' },
     authority: {
       what: 'CAs',
-      then: 'Nothing that the CA has signed is trusted any more. Extend or rotate the CA with Barque before it expires.',
+      then: 'Certificates signed by the CA are no longer trusted. Extend or rotate the CA with Barque before it expires.',
     },
   },
   health: {

@@ -61,7 +61,7 @@ const messages = {
   en: {
     title: (cluster: string) => `Shut down and start: ${cluster}`,
     intro:
-      "To use Barque, run these commands on the machine that has the cluster's workspace. Run the second one after the hosts are powered on again:",
+      "To shut down and start with Barque, run these commands on the machine that has the cluster's workspace. Run the second one after the hosts are powered on again:",
     hosts: 'Hosts',
     order: 'Shut down in this order. Start in any order.',
     name: 'Name',

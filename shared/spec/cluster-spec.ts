@@ -48,7 +48,7 @@ export const authentication = z.discriminatedUnion('kind', [
     kind: z.literal('keyboard-interactive'),
     secret: setting(secretName.optional(), {
       about: {
-        en: 'the response to the password prompt; you are asked for any other prompt',
+        en: 'the response to the password prompt; you answer any other prompts interactively',
         zh: '用于回答密码提问；其他问题会向您询问',
       },
     }),
@@ -330,7 +330,7 @@ export const certificates = z.strictObject({
         form: {
           label: { en: 'CA validity (days)', zh: 'CA 有效期（天）' },
           hint: {
-            en: 'The cluster stops working when a CA expires. It can be extended later',
+            en: 'The cluster stops working when a CA expires. You can extend a CA’s validity later',
             zh: 'CA 到期后集群将不可用；之后可以延长有效期',
           },
           draftField: 'certificates.authorities',
@@ -344,7 +344,10 @@ export const certificates = z.strictObject({
         mutability: 'reconfigure',
         form: {
           label: { en: 'Certificate validity (days)', zh: '证书有效期（天）' },
-          hint: { en: 'Renewed one master at a time while the cluster is in use', zh: '逐台 master 续期，期间集群持续可用' },
+          hint: {
+            en: 'Certificates are renewed one master at a time, while the cluster keeps running',
+            zh: '逐台 master 续期，期间集群持续可用',
+          },
           draftField: 'certificates.leaves',
         },
       }),
@@ -359,7 +362,7 @@ export const certificates = z.strictObject({
     form: {
       label: { en: 'Renew the masters’ certificates automatically', zh: 'master 自动续期证书' },
       hint: {
-        en: 'Masters renew at night, one at a time, when a third of the validity remains. This stores the etcd CA key on them. Your own kubeconfig must still be renewed in Barque. Not available with strict hardening.',
+        en: 'Masters renew their certificates at night, one at a time, when a third of the validity remains. This stores the etcd CA key on the masters. Your own kubeconfig must still be renewed in Barque. Not available with strict hardening.',
         zh: '有效期剩余三分之一时，在夜间逐台续期。为此 master 会保存 etcd CA 的私钥。您自己的 kubeconfig 仍需在此续期。不能与严格加固同时使用。',
       },
       panel: 'validity',
@@ -434,7 +437,7 @@ const etcd = z.strictObject({
   }),
   files: setting(z.enum(['standard', 'classic']).default('standard'), {
     about: {
-      en: '`classic`: give an external etcd’s files the legacy names that a site’s older tools may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes them',
+      en: '`classic`: use legacy file names for external etcd, which older tools at the site may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes these files',
       zh: '`classic`：外部 etcd 的文件使用现场旧程序可能需要的名称，例如 `/etc/kubernetes/pki/etcd/server.pem`；`kubeadm reset` 会删除这些文件',
     },
     mutability: 'never',
@@ -542,7 +545,7 @@ export const clusterSpec = z.strictObject({
   access,
   nodes: setting(z.array(nodeSpec, withFormat('list')).min(1, withFormat('filledList')), {
     about: {
-      en: 'the nodes. A node added here joins with the next `barque apply`; `barque node remove` removes one',
+      en: 'the nodes. A node added here joins on the next `barque apply`; `barque node remove` removes one',
       zh: '节点列表。新增的节点在下一次 `barque apply` 时加入；移除节点使用 `barque node remove`',
     },
   }),
@@ -620,7 +623,7 @@ export const clusterSpec = z.strictObject({
   /** `auto` transfers from node to node if that saves at least half a minute at the measured bandwidth. */
   distribution: setting(z.enum(['auto', 'chain', 'direct']).default('auto'), {
     about: {
-      en: 'how files are copied to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
+      en: 'how files are copied to the hosts: from your computer to each host (`direct`), from node to node (`chain`), or whichever is faster',
       zh: '文件的传输方式：从您的电脑直接发给每台主机（`direct`），或在节点之间依次传递（`chain`）；`auto` 自动选择较快的方式',
     },
     mutability: 'operators-own',
@@ -676,7 +679,7 @@ export const clusterSpec = z.strictObject({
     form: {
       label: { en: 'Allow root to log in between nodes over SSH', zh: '节点之间配置 root SSH 互信' },
       hint: {
-        en: 'For manual administration. Root on one node is then root on all of them. The cluster does not need it.',
+        en: 'For manual administration. Root access to one node then grants root access to all nodes. The cluster does not need this.',
         zh: '供手工运维使用。启用后，任一节点的 root 都能登录所有节点；集群本身不需要。',
       },
     },

@@ -253,7 +253,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       const { page } = ui;
       await startPracticeCluster(page, practice);
       await startExercise(page, 'A join fails');
-      await page.getByText('The join of master-3 will fail.').waitFor();
+      await page.getByText('master-3 will fail to join.').waitFor();
       await openChecks(page);
       await confirmDeployment(page);
       await cards(page).getByText('A command failed: /opt/barque/bin/kubeadm join', { exact: true }).waitFor(uiTimeout);

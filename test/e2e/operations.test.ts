@@ -300,7 +300,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     const { page, api, dir } = await openDeployedCluster(3, 1);
     await api['practice.inject']({ dir, host: 'spare-1', fault: 'disk-full' }, signal);
     expect(await replaceLostMaster(page, (name, readySelector) => checkScreen(page, name, readySelector))).toBe(3);
-    await page.getByText('The new host could not join, so nothing was removed').first().waitFor();
+    await page.getByText('The new host would be unable to join, so nothing was removed').first().waitFor();
     await api['practice.mend']({ dir, host: 'spare-1', fault: 'disk-full' }, signal);
     await api['practice.inject']({ dir, host: 'spare-1', fault: 'join-fails' }, signal);
     await openOverview(page);

@@ -329,14 +329,14 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await expect.poll(() => networks.locator('label[data-tag=immutable]').count()).toBe(3);
     const address = page.locator('[data-field="endpoint.address"]');
     await address.fill('10.0.0.5');
-    await page.getByText('If a VIP cannot move').waitFor();
+    await page.getByText('For networks that do not support a floating VIP').waitFor();
     await page.getByRole('radio', { name: 'A load balancer on every node' }).check();
     await expect.poll(() => address.inputValue()).toBe('');
     await page.locator('[data-field="endpoint.address"]:not([aria-invalid=true])').waitFor();
     await page.getByRole('radio', { name: 'A VIP (Keepalived)' }).check();
     await expect.poll(() => address.inputValue()).toBe('10.0.0.5');
     await page.getByText('Strict', { exact: true }).click();
-    await page.getByText('Adds an audit log').waitFor();
+    await page.getByText('Also keeps an audit log').waitFor();
   });
 
   test('immutable fields of a deployed cluster are marked', async () => {

@@ -26,7 +26,7 @@ export const adoptDefinition = define(
         ...options.file,
         name: 'file',
         about: {
-          en: 'take `access` and `nodes` from a spec, for a bastion or different logins',
+          en: 'read `access` and `nodes` from a spec, to use a bastion or per-node SSH credentials',
           zh: '从集群配置中读取 `access` 和 `nodes`，用于堡垒机或各不相同的登录方式',
         },
       },

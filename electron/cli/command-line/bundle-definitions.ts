@@ -106,7 +106,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('delta', {
     about: {
-      en: 'create a delta bundle with only what an earlier bundle lacks, for a smaller transfer',
+      en: 'create a delta bundle with only the content missing from an earlier bundle, for a smaller transfer',
       zh: '只写出旧离线包中没有的内容，以减少传输量',
     },
     operand: bundle,

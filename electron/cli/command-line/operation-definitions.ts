@@ -51,7 +51,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'repair',
       about: {
-        en: 'restore missing or empty files and stopped or disabled services on nodes, even if the API is down',
+        en: 'restore missing or empty files and start stopped or disabled services on nodes, even if the API is down',
         zh: '恢复节点上缺失、为空、已停止或未启用的内容；API 不可用时同样适用',
       },
       oneOf: ['file', 'workspace'],
@@ -120,7 +120,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['move -w prod.barque --prefix 10.77.0.0/24=10.78.0.0/24', 'move addresses.txt -w prod.barque --vip 10.78.0.5'],
       helpFooter: {
-        en: 'Each line of LIST is `NAME NEW-IP`, `OLD-IP NEW-IP`, or only a new IP, whose node is identified by its SSH host key. With -f, the new addresses come from that spec. With no addresses, an incomplete change is resumed. A running cluster gets a rolling update, which changes the endpoint or node addresses, but not both. It can include at most one master. For other changes, shut the cluster down first.',
+        en: 'Each line of LIST is `NAME NEW-IP`, `OLD-IP NEW-IP`, or just a new IP (the SSH host key then identifies the node). With -f, the new addresses come from that spec. With no addresses, an incomplete change is resumed. On a running cluster, a rolling update changes either the endpoint, or the addresses of workers and at most one master. For other changes, shut the cluster down first.',
         zh: '列表每行为“名称 新IP”“原IP 新IP”或单独的新 IP（按主机密钥识别节点）。使用 -f 时，新 IP 取自该配置。均未指定时，继续未完成的更换。运行中的集群采用滚动更新：单独更换 API 地址，或更换 worker 和至多一台 master；其他更换需先停机。',
       },
     },

@@ -116,7 +116,7 @@ export const options = define({
   until: {
     value: { en: 'HH:MM', zh: '时:分' },
     about: {
-      en: 'after this local time, stop before the next irreversible step',
+      en: 'do not start any irreversible step after this local time',
       zh: '过了此本地时间后，在下一个不可撤销的步骤之前停止',
     },
   },
@@ -263,12 +263,12 @@ export const options = define({
   endpoint: {
     value: { en: 'KIND', zh: '类型' },
     about: {
-      en: 'another kind of endpoint: keepalived, external or node-local',
+      en: 'the new endpoint kind: keepalived, external or node-local',
       zh: '新的 API 地址类型：keepalived、external 或 node-local',
     },
   },
   'keep-old-endpoint': {
-    about: { en: 'keep the old endpoint running until the next move', zh: '保留原有的 API 地址，直到再次执行 move' },
+    about: { en: 'keep the old endpoint running until you run move again', zh: '保留原有的 API 地址，直到再次执行 move' },
   },
   vip: {
     value: { en: 'ADDRESS', zh: '地址' },
@@ -288,7 +288,7 @@ export const options = define({
   },
   release: {
     about: {
-      en: 'remove what Barque has left on the hosts, and forget them',
+      en: 'stop managing the cluster: remove Barque’s files from the hosts and delete the host records',
       zh: '解除纳管：删除 Barque 留在主机上的内容，并清除主机记录',
     },
   },
@@ -314,12 +314,12 @@ export const options = define({
   },
   stage: {
     about: {
-      en: 'only run the preflight checks and send the images and binaries, before the maintenance window; restarts nothing',
+      en: 'only run the preflight checks and copy the images and binaries to the nodes, before the maintenance window; restarts nothing',
       zh: '在维护窗口之前，仅执行预检并发送镜像和程序；不重启任何组件',
     },
   },
   unstage: {
-    about: { en: 'remove the files sent by --stage; needs no bundle', zh: '移除 --stage 发送的内容；无需离线包' },
+    about: { en: 'remove the files copied by --stage; needs no bundle', zh: '移除 --stage 发送的内容；无需离线包' },
   },
   'skip-drain': {
     about: { en: 'do not drain the nodes', zh: '不排空节点，Pod 留在原处' },
@@ -343,12 +343,12 @@ export const options = define({
     value: name,
     about: { en: 'the container, if the pod has several', zh: '容器名称（Pod 有多个容器时）' },
   },
-  previous: { short: 'p', about: { en: 'the log of the container before the newest one', zh: '显示上一个容器的日志' } },
+  previous: { short: 'p', about: { en: 'print the log of the previous container instance', zh: '显示上一个容器的日志' } },
   follow: { about: { en: 'keep printing new lines until interrupted', zh: '持续输出新的日志，直到被中断' } },
   tail: {
     value: 'N',
     about: {
-      en: 'how many of the last lines to print (default 200, at most 10000)',
+      en: 'the number of recent lines to print (default 200, at most 10000)',
       zh: '输出最后多少行（默认 200，最多 10000）',
     },
   },
@@ -462,7 +462,7 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: 'the SHA-256 of a downloaded binary, or a checksum file; required for plain HTTP downloads that Barque has no pinned checksum for',
+      en: 'the SHA-256 of a downloaded binary, or a checksum file; required for plain HTTP downloads without a checksum pinned in Barque',
       zh: '程序下载文件的 SHA-256，或校验清单；使用明文 HTTP 且版本目录中没有其摘要时需要',
     },
   },
@@ -487,7 +487,7 @@ export const options = define({
     value: file,
     completes: 'file',
     about: {
-      en: 'a file of credentials by host, JSON or YAML, with mode 0600: {"host": {"user": "...", "password": "..."}} or {"token": "..."}',
+      en: 'a JSON or YAML file of per-host credentials, with mode 0600: {"host": {"user": "...", "password": "..."}} or {"token": "..."}',
       zh: '按主机的登录信息，JSON 或 YAML，权限 0600：{"host": {"user": "...", "password": "..."}} 或 {"token": "..."}',
     },
   },

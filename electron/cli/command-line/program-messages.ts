@@ -7,7 +7,7 @@ export const programMessages = {
   en: {
     version,
     about:
-      'barque installs a highly available Kubernetes cluster on Linux servers without internet, over SSH, from one bundle file.',
+      'barque installs a highly available Kubernetes cluster on Linux servers without internet access, over SSH, from one bundle file.',
     exitCodes: 'Exit codes: 0 success, 1 failed or unhealthy, 2 refused before any change, 64 usage error, 130 cancelled.',
     usage: 'Usage',
     options: '[options]',

@@ -80,7 +80,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
         'workspace recover -f cluster.yaml -w new.barque --vault vault.json',
       ],
       helpFooter: {
-        en: 'One master in the spec is enough: masters store the full spec, unless they were deployed by an older version of Barque.',
+        en: 'The spec only needs to list one master: masters store the full spec, unless they were deployed by an older version of Barque.',
         zh: '配置中只写一台 master 即可：master 上存有完整配置；早期版本部署的集群除外。',
       },
     },
@@ -90,7 +90,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'workspace sync',
       about: {
-        en: 'sync a workspace with cluster changes made from other copies of it; changes no host',
+        en: 'sync a workspace with cluster changes made from its other copies; changes no host',
         zh: '将其他副本对集群所做的更改同步到此工作区；不更改任何主机',
       },
       oneOf: ['file', 'workspace'],

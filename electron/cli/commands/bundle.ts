@@ -20,7 +20,7 @@ export interface BundleInvocation {
 const messages = {
   en: {
     keys: (files: readonly string[]) =>
-      `${files.join(', ')}: keep the private key (the first file) secret, because it signs bundles; give the public key to those who verify the bundles.`,
+      `${files.join(', ')}: keep the private key (the first file) secret, because it signs bundles; give the public key to the operators who verify the bundles.`,
     trusted: (keys: number, file: string) => `${keys} keys added to ${file}`,
     signed: (key: string) => `signed by ${key}`,
     unsigned: 'not signed',

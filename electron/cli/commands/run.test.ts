@@ -75,7 +75,7 @@ test('each operation prints its plan summary and its result', async () => {
   });
   expect(await barque('reset', '--all', '--confirm', 'practice')).toMatchObject({
     code: exit.success,
-    printed: expect.stringMatching(/^Kept: .* a new one that is taken first/m) as string,
+    printed: expect.stringMatching(/^Kept: .* a new one taken before the deletion/m) as string,
   });
 });
 

@@ -16,7 +16,7 @@ const messages = {
     newPassphrasePrompt: 'new passphrase',
     copyPassphrasePrompt: 'passphrase for the copy',
     currentPassphrasePrompt: 'current passphrase',
-    protected: 'The vault is now encrypted. It cannot be opened without the passphrase, so keep that in a safe place.',
+    protected: 'The vault is now encrypted. It cannot be opened without the passphrase, so keep the passphrase safe.',
     alreadyEncrypted: 'The vault is already encrypted. To change its passphrase: barque vault passphrase',
     backupsSkipped: (names: string) => `These backups cannot be opened and were not copied: ${names}`,
     copied: (to: string, count: number) =>

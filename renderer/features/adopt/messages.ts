@@ -9,11 +9,12 @@ export const chipOf = (value: string): string => `chip ${chipColours[value] ?? '
 
 export const adoptMessages = dictionary({
   en: {
-    lead: 'One master’s address and a login are enough. Barque inspects the cluster, changes nothing, and needs no bundle.',
+    lead: 'You only need one master’s address and SSH credentials. Barque inspects the cluster, changes nothing, and needs no bundle.',
     supported:
       'For kubeadm clusters from Kubernetes 1.20 on, with containerd or Docker. Barque does not upgrade, repair or reset them.',
     address: 'Address of a master',
-    addressHint: 'For example 10.0.0.11 or 10.0.0.11:2222. The other nodes are discovered, and use the same login.',
+    addressHint:
+      'For example 10.0.0.11 or 10.0.0.11:2222. Barque discovers the other nodes and uses the same SSH credentials for them.',
     addressInvalid: 'Enter IPv4 addresses, each with an optional :port',
     name: 'Name (optional)',
     user: 'SSH user',
@@ -24,11 +25,12 @@ export const adoptMessages = dictionary({
     keyHint: 'Paste a key that has no passphrase',
     sudo: 'Password for sudo (optional)',
     passphrase: 'Vault passphrase (optional)',
-    passphraseHint: 'Without one, the login and the backup encryption keys are stored unencrypted on this computer.',
+    passphraseHint:
+      'Without a passphrase, the SSH credentials and the backup encryption keys are stored unencrypted on this computer.',
     assess: 'Connect and assess',
     practise: 'Practise on a simulated cluster',
     practice: 'Practice',
-    trustOthers: 'Also accept the keys of the other nodes of this cluster',
+    trustOthers: 'Also accept the host keys of the other nodes in this cluster',
     adopted: 'Adopted clusters',
     assessing: 'Inspecting the hosts…',
     assessAgain: 'Assess again',

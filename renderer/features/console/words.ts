@@ -18,7 +18,7 @@ const en = {
       submit: 'Download',
       encrypted: 'The copy stays encrypted. Its key is in this workspace’s vault, so keep a copy of the vault too.',
       toRestore: 'To restore from it, unpack it into the folder `backups` of this workspace.',
-      tooLarge: 'This backup is too large for a download. Copy its folder instead:',
+      tooLarge: 'This backup is too large to download. Copy its folder instead:',
     },
     delete: {
       open: 'Delete…',

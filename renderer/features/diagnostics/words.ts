@@ -3,7 +3,7 @@ import { dictionary } from '../../locales/dictionary.ts';
 const count = (n: number, one: string): string => `${n} ${one}${n === 1 ? '' : 's'}`;
 
 const en = {
-  lead: 'What is failing in all namespaces. Nothing here changes the cluster.',
+  lead: 'Failures across all namespaces. This page does not change the cluster.',
   checkedAt: (time: string) => `Checked at ${time}`,
   refresh: 'Refresh',
   noApi: 'No API server is responding, so pods, claims and events are unknown',
@@ -55,12 +55,12 @@ const en = {
   previous: 'Previous container',
   emptyLog: 'This log is empty',
   notStarted: 'No container of this pod has started, so there is no log.',
-  unmanaged: (node: string) => `Barque has no login for ${node}, so it cannot read this pod’s log.`,
+  unmanaged: (node: string) => `Barque has no SSH credentials for ${node}, so it cannot read this pod’s log.`,
   practice: { add: 'Add failing workloads', remove: 'Delete the failing workloads' },
   terminal: {
     node: 'Terminal…',
     nodeTitle: (node: string) => `Log in to ${node}`,
-    nodeLead: 'ssh asks for the password or uses your own keys: Barque passes it no secret.',
+    nodeLead: 'ssh asks for the password or uses your own keys: Barque does not pass it any credentials.',
     kubectl: 'Kubeconfig…',
     kubectlTitle: 'Use kubectl',
     kubectlLead: 'This kubeconfig has administrator rights and contains a private key. kubectl must be installed.',

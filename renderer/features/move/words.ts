@@ -6,7 +6,7 @@ export const moveDialogMessages = dictionary({
     lead: 'Configure new addresses on the hosts first. While the cluster is running, you can change either the endpoint, or the addresses of workers and one master. For other changes, shut the cluster down.',
     list: 'New addresses',
     listHint:
-      'Each line holds a node and its new address, an old and a new address, an old and a new subnet, or just a new address. Leave empty to finish an earlier address change.',
+      'One entry per line: a node name and its new address; old and new address; old and new subnet; or just a new address. Leave empty to finish an earlier address change.',
     kind: 'Endpoint',
     endpoint: 'New VIP',
     address: 'Address of the new endpoint',

@@ -21,7 +21,7 @@ const impact: Impact = {
     en: 'The data in persistent volumes, and the CAs. The current state is backed up first.',
     zh: '持久卷中的数据和 CA。开始前会先备份当前状态。',
   },
-  interrupted: { en: 'All pods and the API are down meanwhile.', zh: '期间所有 Pod 和 API 均不可用。' },
+  interrupted: { en: 'All pods and the API are down during the rollback.', zh: '期间所有 Pod 和 API 均不可用。' },
   // the sum of a reset, a deployment and a restore in the lab
   seconds: 300,
   risk: 'data-loss',

@@ -12,7 +12,7 @@ export const repairDialogMessages = dictionary({
     discarded: 'Manual edits that will be discarded',
     noDiff: 'The difference cannot be shown for this file.',
     nothing: 'There is nothing to repair.',
-    onlyByHand: 'A repair would change nothing. The overview says how to resolve each finding.',
+    onlyByHand: 'A repair would change nothing. The “Overview” page explains how to resolve each finding.',
     confirm: 'Repair',
     confirmDiscard: 'Repair and discard the edits',
   },

@@ -11,7 +11,7 @@ export const upgradePageMessages = dictionary({
     progress: (part: string, target: string, isRunning: boolean, host: string, version: string) =>
       `${part}: the target is ${target}. ${isRunning ? 'Now' : 'Next'}: ${host} to ${version}.`,
     bundle: 'Bundle of the new version',
-    bundleHint: 'Build it with “Upgrade from” set to the current version.',
+    bundleHint: 'Build the bundle with “Upgrade from” set to the current version.',
   },
   zh: {
     versions: '当前版本',

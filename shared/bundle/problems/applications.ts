@@ -10,7 +10,7 @@ const addImages = {
       cli: 'Rebuild the bundle with --image NAME:TAG for each image that you need',
       ui: 'Add each image that you need under “Additional images”',
     },
-    'If the manifest or chart does not contain exactly that name, also list it in the application’s `images` in the spec',
+    'If the manifest or chart does not reference an image by that exact name, also list the image in the application’s `images` in the spec',
   ],
   zh: [
     { cli: '用 --image 名称:标签 指定需要的镜像，重新制作', ui: '把需要的镜像填入“更多镜像”，重新制作' },
@@ -63,7 +63,7 @@ export const bundleApplicationProblems = {
       found: `${path} (${errorLocation}): ${describeReason(reason, 'en')}`,
       expected: 'a chart that Helm renders to Kubernetes objects',
       remedies: [
-        `If it needs values, put them in ${valuesFile(path)}. That file is not bundled, and passwords can be placeholders`,
+        `If the chart needs values, put them in ${valuesFile(path)}. That file is not bundled, and passwords can be placeholders`,
         'Otherwise fix the chart, or use a newer version of Helm',
       ],
     }),
@@ -99,7 +99,7 @@ export const bundleApplicationProblems = {
       what: 'Images that an application may use are missing from the bundle',
       found: `${p.source} mentions ${list(p.images)}`,
       expected: 'every image that the application needs at runtime',
-      remedies: ["Compare them with the vendor's list of images", ...addImages.en],
+      remedies: ["Compare these images with the vendor's list of images", ...addImages.en],
     }),
     zh: (p) => ({
       what: '应用可能启动的镜像不在离线包中',

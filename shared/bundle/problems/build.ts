@@ -74,8 +74,8 @@ export const bundleBuildProblems = {
       remedies: [
         'Use the mirror over HTTPS',
         {
-          cli: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and pass the checksum or the file with --program-sha256`,
-          ui: `Or get ${p.checksum ?? 'its published checksum'} on a machine that can reach it, and enter the checksum or the file under “Binary checksums”`,
+          cli: `Or get ${p.checksum ?? 'its published checksum'} from a machine with upstream access, and pass the checksum or the file with --program-sha256`,
+          ui: `Or get ${p.checksum ?? 'its published checksum'} from a machine with upstream access, and enter the checksum or the file under “Binary checksums”`,
         },
       ],
     }),
@@ -198,7 +198,7 @@ export const bundleBuildProblems = {
   'build.package-replaced': kind<{ url: string; status: number; snapshot: string; reason: string }>({
     retry: true,
     en: (p) => ({
-      what: 'Debian has replaced a package of the Keepalived image, and the download from its snapshot archive failed',
+      what: 'Debian has replaced a package used in the Keepalived image, and the download from Debian’s snapshot archive failed',
       found: `${p.url} returned ${p.status}; ${p.snapshot}: ${describeReason(p.reason, 'en')}`,
       expected: 'the pinned version of the package at one of these URLs',
       remedies: [
@@ -277,8 +277,11 @@ export const bundleBuildProblems = {
     en: (p) => ({
       what: 'The bundle could not be built',
       found: p.reason,
-      expected: 'the build to succeed',
-      remedies: ['Try again: finished downloads stay in the cache', 'Otherwise this is a bug in Barque: please report it'],
+      expected: 'a successful build',
+      remedies: [
+        'Try again: finished downloads stay in the cache',
+        'If it fails again, this is a bug in Barque: please report it',
+      ],
     }),
     zh: (p) => ({
       what: '无法制作离线包',

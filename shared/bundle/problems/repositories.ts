@@ -62,7 +62,7 @@ export const repositoryProblems = {
     en: ({ path, lacks: missingMetadata }) => ({
       what: 'The content of an ISO image cannot be verified',
       found: `${path} has no ${missingMetadata}, and no SHA-256 was provided for it`,
-      expected: "signed metadata on the image, or the image's SHA-256 as published by the distribution",
+      expected: "signed repository metadata in the image, or the image's SHA-256 as published by the distribution",
       remedies: [
         {
           cli: 'Pass the checksum, or the published checksum file: --iso-sha256 SUM, --iso-sha256 SHA256SUMS',

@@ -9,7 +9,7 @@ export const certificateProblems = {
       what: 'A certificate renewal is incomplete',
       found: `a renewal that was started at ${p.begun}`,
       expected:
-        'no renewal in progress: a renewal replaces certificates one master at a time, whereas an apply would replace them on all masters at once',
+        'no renewal in progress: a renewal replaces certificates one master at a time, whereas applying the spec would replace them on all masters at once',
       remedies: [{ cli: 'Complete the renewal: barque certs renew', ui: 'Resume the renewal on the “Certificates” page' }],
     }),
     zh: (p) => ({

@@ -11,8 +11,8 @@ export const diagnosticsProblems = {
       remedies: [
         { cli: 'Check the control plane with `barque status`', ui: 'Check the control plane on the “Overview” page' },
         {
-          cli: 'Logs need no API server: `barque logs --node NODE` lists those of a node',
-          ui: 'Logs need no API server: open “Logs” and select a node',
+          cli: 'Logs are available without the API server: `barque logs --node NODE` lists a node’s logs',
+          ui: 'Logs are available without the API server: open “Logs” and select a node',
         },
       ],
     }),
@@ -54,10 +54,10 @@ export const diagnosticsProblems = {
   'logs.not-found': kind<{ log: string }>({
     retry: true,
     en: (p) => ({
-      what: `There is no log of ${p.log}`,
-      found: 'no log file on a node that Barque manages',
+      what: `No log found for ${p.log}`,
+      found: 'no log file on any node that Barque manages',
       expected: 'a container that has started',
-      remedies: ['If the container has not started, its pod’s events say why', 'The log of a deleted pod is deleted with it'],
+      remedies: ['If the container has not started, its pod’s events say why', 'Deleting a pod also deletes its logs'],
     }),
     zh: (p) => ({
       what: `没有 ${p.log} 的日志`,
@@ -69,10 +69,10 @@ export const diagnosticsProblems = {
   'logs.no-previous': kind<{ log: string }>({
     retry: false,
     en: (p) => ({
-      what: `There is no log of a previous container of ${p.log}`,
+      what: `No previous container log found for ${p.log}`,
       found: 'only the log of the newest container',
       expected: 'a container that was restarted, and whose log the kubelet has kept',
-      remedies: ['Read the newest container’s log: it stays after the container has exited'],
+      remedies: ['Read the newest container’s log: it remains available after the container exits'],
     }),
     zh: (p) => ({
       what: `没有 ${p.log} 上一个容器的日志`,

@@ -43,7 +43,7 @@ export const clusterProblems = {
   'cluster.locked-out': kind<Evidence>({
     retry: false,
     en: (p) => ({
-      what: 'The cluster is running, but rejects the credentials on its masters',
+      what: 'The cluster is running, but rejects the credentials stored on its masters',
       found: formatEvidence(p, '; '),
       expected: 'certificates that are currently valid',
       remedies: [
@@ -107,7 +107,7 @@ export const clusterProblems = {
       remedies: [
         { cli: 'Fetch it from the masters: barque workspace sync', ui: 'Sync the workspace to fetch it from the masters' },
         'Or restore cluster-record.json from a backup of the workspace',
-        'Nothing is deployed: without this file, Barque could restart running services unnecessarily',
+        'Barque does not deploy without this file, because it could restart running services unnecessarily',
       ],
     }),
     zh: () => ({
@@ -131,8 +131,8 @@ export const clusterProblems = {
       remedies: [
         'If a disk is not mounted, mount it and check again',
         {
-          cli: 'Otherwise replace the node: barque node replace. An apply does not rejoin it, because an etcd member that returns empty can lose acknowledged writes',
-          ui: 'Otherwise replace the node on the “Nodes” page. A deployment does not rejoin it, because an etcd member that returns empty can lose acknowledged writes',
+          cli: 'Otherwise replace the node: barque node replace. Applying the spec does not rejoin it, because an etcd member that rejoins without its data can lose acknowledged writes',
+          ui: 'Otherwise replace the node on the “Nodes” page. A deployment does not rejoin it, because an etcd member that rejoins without its data can lose acknowledged writes',
         },
       ],
     }),
@@ -192,7 +192,7 @@ export const clusterProblems = {
     en: ({ runs: clusterVersion, bundle: bundleVersion }) => ({
       what: 'The bundle’s etcd version differs from the cluster’s',
       found: `etcd ${bundleVersion} in the bundle, ${clusterVersion} in the cluster`,
-      expected: 'the same version: an apply cannot upgrade etcd',
+      expected: 'the same version: applying the spec cannot upgrade etcd',
       remedies: [`Build the bundle with etcd ${clusterVersion}, or use the bundle that the cluster was deployed with`],
     }),
     zh: ({ runs: clusterVersion, bundle: bundleVersion }) => ({
@@ -208,7 +208,10 @@ export const clusterProblems = {
       what: 'The cluster’s state changed after the plan was created, so nothing was done',
       found: `${clusterStateLabels.en[currentState] ?? currentState}; when the plan was created: ${clusterStateLabels.en[stateAtPlan] ?? stateAtPlan}`,
       expected: 'the same state as when the plan was created',
-      remedies: ['Check whether someone else is changing the cluster', 'Run the command again to recheck and confirm'],
+      remedies: [
+        'Check whether someone else is changing the cluster',
+        'Run the command again to recheck the cluster and confirm the new plan',
+      ],
     }),
     zh: ({ was: stateAtPlan, is: currentState }) => ({
       what: '集群在查看之后发生了变化，未执行任何操作',
@@ -222,7 +225,8 @@ export const clusterProblems = {
     en: (p) => ({
       what: 'Renewing certificates requires a fully deployed cluster',
       found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
-      expected: 'a deployed cluster in which a quorum of masters responds, or fails only because of expired certificates',
+      expected:
+        'a deployed cluster in which a quorum of masters is responding, or is down only because certificates have expired',
       remedies: [
         { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
         'Finish the deployment first, or recover the unavailable masters',
@@ -244,7 +248,7 @@ export const clusterProblems = {
       expected: 'all masters available: each one restarts briefly while the others keep serving',
       remedies: [
         'If the master has just started, try again in a minute',
-        { cli: 'To see which master: barque status', ui: 'See the “Overview” page for which master it is' },
+        { cli: 'To see which master: barque status', ui: 'The “Overview” page shows which master is affected' },
       ],
     }),
     zh: () => ({

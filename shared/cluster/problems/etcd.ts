@@ -61,7 +61,7 @@ export const etcdProblems = {
   'etcd.nearly-full': kind<{ size: number; inUse: number; quota: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The etcd database is close to its quota, at which etcd rejects writes',
+      what: 'The etcd database is close to its quota; etcd rejects writes once it is reached',
       found: `${formatBinarySize(p.size)} of ${formatBinarySize(p.quota)}, with ${formatBinarySize(p.inUse)} in use`,
       expected: 'less than 80 % of the quota',
       remedies: [defragment.en, freeSpace.en],

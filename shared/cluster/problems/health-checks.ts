@@ -5,7 +5,7 @@ import { raiseTimeoutsRemedy } from '../../problems/slow-hosts.ts';
 /** Remedies for nodes that reach each other, but not over VXLAN. */
 const vxlanRemedies = {
   en: (port: number): string[] => [
-    `A firewall or the hypervisor may drop VXLAN on UDP ${port}; VMware NSX does so on 8472. Allow it, or choose another port, such as 4790: \`network.plugin.port\``,
+    `A firewall or the hypervisor may drop VXLAN on UDP ${port}; VMware NSX drops it on 8472. Allow this port, or choose another port, such as 4790: \`network.plugin.port\``,
     'Checksum offload may corrupt VXLAN packets, especially with vmxnet3 NICs. Try this on each node, with the name of its VXLAN device: `ethtool -K flannel.1 tx-checksum-ip-generic off`',
     'With Flannel and all nodes in one subnet, host-gw needs no VXLAN: `network.plugin.backend`',
   ],
@@ -24,7 +24,7 @@ export const healthCheckProblems = {
     en: ({ proof: check, amiss: unmetConditions, ...p }) => ({
       what: `Verification failed: ${check}`,
       found: `still failing after ${p.seconds} s: ${list(unmetConditions.map((one) => describeUnmetCondition(one, 'en')))}`,
-      expected: 'the check to pass',
+      expected: 'a passing check',
       remedies: [
         ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
         {

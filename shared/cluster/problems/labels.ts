@@ -36,7 +36,7 @@ export const clusterStateLabels: Readonly<Record<'en' | 'zh', Readonly<Record<st
     'replacement-unfinished': 'node replacement incomplete',
     deleted: 'deleted',
     degraded: 'degraded',
-    'locked-out': 'running, but rejects the credentials on the masters',
+    'locked-out': 'running, but rejects the credentials stored on the masters',
     silent: 'unavailable',
     split: 'the masters belong to different clusters',
     foreign: 'hosts belong to another cluster',

@@ -73,7 +73,7 @@ export const clusterHealthProblems = {
   'health.endpoint-down': finding<{ address: string }>(
     (p) => [
       'The API endpoint is not responding',
-      `${p.address} is not responding, although at least one API server responds at its own address.`,
+      `${p.address} is not responding, although at least one API server responds on its node address.`,
       'Workers and clients cannot reach the API.',
       'Fix the problems reported for the VIP or the load balancer',
     ],
@@ -135,7 +135,7 @@ export const clusterHealthProblems = {
       ...(p.quorum === 'kept'
         ? [repairRemedy.en]
         : [
-            'Recover all other members; a repair can then rebuild this member',
+            'Recover all other members, then run a repair to rebuild this member',
             'If the quorum is permanently lost, restore a backup',
           ]),
     ],
@@ -154,7 +154,7 @@ export const clusterHealthProblems = {
       'etcd has a member that is not a master of this cluster',
       `${p.member} (${p.id})`,
       'A voting member raises the quorum size, and a learner blocks masters from joining.',
-      `If it no longer exists, remove it: \`etcdctl member remove ${p.id}\``,
+      `If the member’s host no longer exists, remove the member: \`etcdctl member remove ${p.id}\``,
     ],
     (p) => [
       'etcd 中有不属于本集群 master 的成员',

@@ -30,7 +30,7 @@ export const driftProblems = {
       'A file was edited manually',
       p.path,
       'The edit is kept. An operation that would overwrite it stops before making any change.',
-      'To keep it through upgrades, move the setting into the spec',
+      'To preserve the edit across upgrades, move the setting into the spec',
       discardEditsRemedy.en,
     ],
     (p) => [
@@ -45,7 +45,7 @@ export const driftProblems = {
     (p) => [
       `A second manifest defines the static pod ${p.pod}`,
       p.path,
-      'The kubelet reads every file in that directory whose name does not begin with a dot. It may run the copy instead, even after an upgrade.',
+      'The kubelet reads every file in that directory whose name does not begin with a dot. It may run the copy instead of the original, even after an upgrade.',
       'Move the file out of /etc/kubernetes/manifests',
       discardEditsRemedy.en,
     ],

@@ -10,8 +10,8 @@ export const hostHealthProblems = {
         ? [
             'The host is unreachable over SSH',
             'Kubernetes still shows its node as Ready.',
-            'Its state is unknown. A node that has just failed stays Ready for up to a minute.',
-            'Check again in a minute. If it is still Ready, check sshd and the network between this computer and the host',
+            'The host’s actual state is unknown. A node that has just failed stays Ready for up to a minute.',
+            'Check again in a minute. If the node is still Ready, check sshd and the network between this computer and the host',
           ]
         : [
             'The host is unreachable',
@@ -59,8 +59,8 @@ export const hostHealthProblems = {
     (p) => [
       'Part of the health check returned no usable result',
       p.what,
-      'Its state is unknown.',
-      'Check again. If it persists, check the host’s load and disks',
+      'The state of this item is unknown.',
+      'Check again. If the problem persists, check the host’s load and disks',
     ],
     (p) => ['部分健康检查未得到可用的应答', p.what, '其状态未知。', '请再次检查；如果持续出现，请查看主机的负载和磁盘'],
   ),
@@ -93,7 +93,7 @@ export const hostHealthProblems = {
   // `where`: whether the name differs now, or only after the next boot.
   'health.host-renamed': finding<{ found: string; expected: string; where: 'now' | 'boot' }>(
     (p) => [
-      p.where === 'now' ? 'The host was renamed' : 'The host will have another name after a reboot',
+      p.where === 'now' ? 'The host was renamed' : 'The host will have a different name after a reboot',
       `${p.where === 'now' ? 'Its host name is' : '/etc/hostname says'} ${p.found}; its node name is ${p.expected}.`,
       'When the kubelet next starts, it has no credentials for that name, and the node becomes NotReady.',
       `Restore its name: \`hostnamectl set-hostname ${p.expected}\``,
@@ -140,7 +140,7 @@ export const hostHealthProblems = {
   'health.move-unfinished': finding(
     () => [
       'The IP address change is incomplete on this node',
-      'The address change was interrupted, skipped this node, or kept an old address or endpoint.',
+      'The address change was interrupted, skipped this node, or left an old address or endpoint in place.',
       'The node may still use an old address.',
       'If the host has both its old and its new address, remove the old one',
       { cli: 'Run `barque move` again', ui: 'Click “Change addresses…” on the “Overview” page again' },
@@ -276,7 +276,7 @@ export const hostHealthProblems = {
       'Kernel modules cannot be loaded',
       list(p.names),
       'Containers or the pod network do not work without them.',
-      'Install the modules of the running kernel, and remove rules that block them from /etc/modprobe.d',
+      'Install the modules for the running kernel, and remove any rules in /etc/modprobe.d that block them',
     ],
     (p) => [
       '内核模块无法加载',
@@ -370,7 +370,7 @@ export const hostHealthProblems = {
     () => [
       'A CA rotation is incomplete',
       'The masters trust two Kubernetes CAs.',
-      'Credentials signed by the old CA still work, and the cluster cannot be upgraded, nor can nodes be added.',
+      'Credentials signed by the old CA still work, and you cannot upgrade the cluster or add nodes.',
       {
         cli: 'Continue the rotation; `barque certs list` shows the next phase',
         ui: 'Continue the rotation on the “Certificates” page',

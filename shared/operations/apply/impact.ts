@@ -20,7 +20,7 @@ export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | und
   if (isNewCluster)
     return {
       kept: {
-        en: 'Your data on the hosts. Barque saves the files that it replaces.',
+        en: 'Your data on the hosts. Barque backs up any file that it replaces.',
         zh: '主机上您自己的数据。Barque 会保存被替换文件的原件。',
       },
       interrupted: {
@@ -52,7 +52,10 @@ export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | und
       en: 'The VIP moves between the masters.',
       zh: 'VIP 会在 master 之间切换。',
     },
-    addsMaster && { en: 'The API may pause for a moment while etcd gains a member.', zh: 'etcd 增加成员时，API 可能短暂停顿。' },
+    addsMaster && {
+      en: 'The API may pause for a moment while an etcd member is added.',
+      zh: 'etcd 增加成员时，API 可能短暂停顿。',
+    },
     changesPodNetwork && {
       en: 'Traffic between pods may be interrupted while the CNI plugin is updated.',
       zh: '更新 CNI 插件期间，Pod 之间的通信可能中断。',

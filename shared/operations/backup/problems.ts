@@ -134,7 +134,7 @@ export const backupProblems = {
   'backup.required': kind<{ latest: string }>({
     retry: true,
     en: (p) => ({
-      what: 'This operation is irreversible, and a backup cannot be taken first',
+      what: 'This operation is irreversible, and the backup that precedes it cannot be taken',
       found: p.latest === '' ? 'the workspace has no backups' : `the latest backup in the workspace is ${p.latest}`,
       expected: 'a current etcd backup; nothing was changed',
       remedies: [
@@ -213,7 +213,7 @@ export const backupProblems = {
     retry: false,
     en: (p) => ({
       what: `The backup ${p.name} cannot be deleted`,
-      found: 'an unfinished restore from it',
+      found: 'an unfinished restore that uses this backup',
       expected: 'no run that needs it',
       remedies: ['Finish the restore, or restore another backup'],
     }),
@@ -229,8 +229,8 @@ export const backupProblems = {
     retry: false,
     en: (p) => ({
       what: `The backup ${p.name} cannot be deleted yet`,
-      found: `the Kubernetes version of ${p.later}, from the same upgrade, is derived from it`,
-      expected: 'no backup that needs it',
+      found: `Barque needs it to determine the Kubernetes version of ${p.later}, a backup from the same upgrade`,
+      expected: 'no other backup that depends on it',
       remedies: [`Delete ${p.later} first`],
     }),
     zh: (p) => ({

@@ -39,7 +39,7 @@ export const extendCaOperation = clusterOperation(extendCaRequest, {
     },
   },
   successMessage: (_, { exports }) => ({
-    en: `The CAs are extended. Before the old expiry, restart your pods that use the Kubernetes API and replace your kubeconfigs; the administrator's is in ${exports}.`,
+    en: `The CAs are extended. Before the previous expiry date, restart your pods that use the Kubernetes API and replace your kubeconfigs; the administrator's is in ${exports}.`,
     zh: `CA 已延期。请在原到期时间之前重启访问 Kubernetes API 的业务 Pod，并更换各 kubeconfig；管理员的 kubeconfig 位于 ${exports}。`,
   }),
 });
@@ -138,7 +138,7 @@ export const rotateCaOperation = clusterOperation(rotateCaRequest, {
       confirm: ({ phase }) => phaseTexts[phase].en.action,
       title: ({ phase }) => phaseTexts[phase].en.action,
       description: () =>
-        'A rotation replaces the keys of the CAs and of service account tokens in three phases: trust, switch, drop.',
+        'A rotation replaces the CA keys and the service account signing key in three phases: trust, switch, drop.',
     },
     zh: {
       buttonLabel: '轮换 CA…',

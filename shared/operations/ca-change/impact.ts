@@ -5,7 +5,7 @@ import { type CaChangeRequest, phaseOf } from './request.ts';
 
 const lost: Readonly<Partial<Record<CaPhase, LocalizedText>>> = {
   drop: {
-    en: 'Kubeconfigs, certificates and service account tokens from the old keys stop working.',
+    en: 'Kubeconfigs, certificates and service account tokens signed with the old keys stop working.',
     zh: '由旧密钥签发的 kubeconfig、证书和 ServiceAccount 令牌将失效。',
   },
   undo: { en: 'Kubeconfigs that were issued during the rotation stop working.', zh: '轮换期间签发的 kubeconfig 将失效。' },

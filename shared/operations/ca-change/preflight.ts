@@ -115,12 +115,12 @@ export function checkCaChange(
 
 const losses: Readonly<Record<CaPhase, LocalizedText>> = {
   extend: {
-    en: 'Lost: nothing. Existing kubeconfigs and running pods work until the old expiry.',
+    en: 'Lost: nothing. Existing kubeconfigs and running pods work until the previous expiry date.',
     zh: '丢失：无。现有的 kubeconfig 和运行中的 Pod 在原到期时间之前仍然可用。',
   },
   trust: { en: 'Lost: nothing. All credentials keep working.', zh: '丢失：无。所有凭据继续有效。' },
   switch: {
-    en: 'Lost: clients that trust only the old CA can no longer connect, such as earlier kubeconfigs and pods that were not restarted.',
+    en: 'Lost: clients that trust only the old CA can no longer connect, such as those with older kubeconfigs, and pods that were not restarted.',
     zh: '丢失：只信任旧 CA 的客户端将无法连接，包括此前的 kubeconfig 和未重启的 Pod。',
   },
   drop: {

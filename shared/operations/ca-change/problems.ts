@@ -11,7 +11,7 @@ const unlisted = {
     zh: ['是否有未通过 Barque 加入的节点', '完成之后，请重置此类节点并重新加入集群'],
   },
   pods: {
-    en: ['which pods know only the old CA', 'Restart every pod that uses the Kubernetes API and is older than the rotation'],
+    en: ['which pods trust only the old CA', 'Restart every pod that uses the Kubernetes API and started before the rotation'],
     zh: ['哪些 Pod 只信任旧 CA', '请重启所有访问 Kubernetes API、且在轮换之前启动的 Pod'],
   },
   secrets: {
@@ -207,9 +207,9 @@ export const caChangeProblems = {
   'ca.not-listed': kind<{ objects: keyof typeof unlisted }>({
     retry: true,
     en: (p) => ({
-      what: `It is unknown ${unlisted[p.objects].en[0]}`,
-      found: `no list of ${p.objects} from the API`,
-      expected: 'an answer from the API server',
+      what: `Cannot determine ${unlisted[p.objects].en[0]}`,
+      found: `the API server did not list ${p.objects}`,
+      expected: 'a response from the API server',
       remedies: [unlisted[p.objects].en[1]],
     }),
     zh: (p) => ({

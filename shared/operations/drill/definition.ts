@@ -28,7 +28,7 @@ export const drillOperation = clusterOperation(drillRequest, {
           zh: '每个故障都可能使 API、DNS 或 Pod 通信中断数秒。',
         },
         stopsHost && {
-          en: 'A node goes down without a drain, and its pods with it.',
+          en: 'A node goes down without being drained, so its pods stop.',
           zh: '一个节点将不经排空直接停机，其上的 Pod 随之停止。',
         },
       ),

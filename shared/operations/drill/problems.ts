@@ -108,7 +108,7 @@ export const drillProblems = {
       found: `its kubeconfig points to the address of ${p.master}`,
       expected: 'the cluster’s API endpoint; no fault was injected',
       remedies: [
-        `Correct the server in ${p.client === 'kubelet' ? '/etc/kubernetes/kubelet.conf' : 'the ConfigMap kube-proxy'}, and restart ${p.client}`,
+        `Correct the server field in ${p.client === 'kubelet' ? '/etc/kubernetes/kubelet.conf' : 'the kube-proxy ConfigMap'}, and restart ${p.client}`,
       ],
     }),
     zh: (p) => ({
@@ -202,7 +202,7 @@ export const drillProblems = {
       found: `${faultName(p.fault, 'en')}: the VIP on ${list(p.holders)}`,
       expected: 'exactly one host holding the VIP',
       remedies: [
-        'Allow VRRP (IP protocol 112) between these hosts in both directions. Each keeps the VIP until VRRP gets through',
+        'Allow VRRP (IP protocol 112) between these hosts in both directions. Each host holds the VIP until VRRP traffic is restored',
       ],
     }),
     zh: (p) => ({

@@ -9,7 +9,7 @@ export const moveImpact: DescribeImpact<MoveRequest> = ({ strategy }, { typicalS
     ? {
         ...{ kept: everythingKept, seconds },
         interrupted: {
-          en: 'The containers restart on the workers that the earlier address change skipped.',
+          en: 'Containers restart on the workers that were skipped in the previous address change.',
           zh: '上次更换 IP 时被跳过的 worker 上的容器会重启。',
         },
       }
@@ -50,7 +50,7 @@ export const moveNodesImpact: DescribeImpact<MoveNodesRequest> = (request, plan)
     ),
     seconds: plan.typicalSeconds,
     rollback: {
-      en: 'Restore the hosts’ old addresses, and change the nodes’ addresses back in Barque.',
+      en: 'Restore the hosts’ old addresses, and revert the node addresses in Barque.',
       zh: '为主机恢复原有 IP，然后再次更换节点 IP。',
     },
     risk: nodes.length > 1 ? 'outage' : undefined,

@@ -354,7 +354,7 @@ function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState |
       : [{ en: `endpoint: ${endpoint.from} → ${endpoint.to}`, zh: `API 地址：${endpoint.from} → ${endpoint.to}` }]),
   ];
   const webhooks = {
-    en: 'Pods on the host network are recreated. Until the pod network is up, admission webhooks skip nodes, endpoints and the system namespaces.',
+    en: 'Pods on the host network are recreated. Until the pod network is up, admission webhooks are bypassed for Nodes, Endpoints and the system namespaces.',
     zh: '使用主机网络的 Pod 会被重建。Pod 网络恢复之前，准入 Webhook 会跳过节点、Endpoints 和系统命名空间。',
   };
   const oldData = {

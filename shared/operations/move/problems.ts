@@ -53,7 +53,7 @@ const unsupported = {
     zh: ['使用 LVS 调度器，Barque 无法更换其 IP', '为各主机恢复原有 IP'],
   },
   'no-vip': {
-    en: ['a new endpoint address, but every node has its own load balancer', 'Leave the endpoint unchanged'],
+    en: ['a new endpoint address, but the cluster uses a local load balancer on each node', 'Leave the endpoint unchanged'],
     zh: ['指定了新的 API 地址，但集群使用节点本地负载均衡', '不要更改 API 地址'],
   },
   'old-endpoint': {
@@ -156,12 +156,12 @@ export const moveProblems = {
       found: 'etcd has a quorum',
       expected: 'a cluster that is shut down, because this address change stops every container',
       remedies: [
-        'To keep the cluster running, change either the endpoint only, or workers and at most one master (out of three or more)',
+        'To keep the cluster running, change only the endpoint, or only the addresses of workers and at most one master (out of three or more)',
         {
           cli: 'Or run barque shutdown, give the hosts their new addresses, and run barque move again',
           ui: 'Or shut the cluster down, give the hosts their new addresses, and change the addresses again',
         },
-        'If the masters keep their addresses, do not reboot them in between: the cluster would start again',
+        'If the masters keep their addresses, do not reboot them after the shutdown: the cluster would start again',
       ],
     }),
     zh: () => ({
@@ -182,7 +182,7 @@ export const moveProblems = {
       found: `the SSH host key of ${p.node} at ${p.address}`,
       expected: 'this node’s SSH host key',
       remedies: [
-        `List ${p.address} for ${p.node}`,
+        `In the address list, assign ${p.address} to ${p.node}`,
         'Or list the addresses without names: Barque identifies each node by its SSH host key',
       ],
     }),
@@ -208,7 +208,7 @@ export const moveProblems = {
           ? ['Write the name of the node before each address']
           : [
               'Check the address',
-              'If the node has new host keys, remove the key of its old address from the workspace, and list it by name',
+              'If the node has new host keys, remove the host key recorded for its old address from the workspace, and list the node by name',
               'If a worker was reinstalled, power it off, change the addresses without it, and then replace it',
             ],
     }),
@@ -299,7 +299,7 @@ export const moveProblems = {
     en: (p) => ({
       what: 'An incomplete address change has already assigned different addresses to etcd',
       found: `members at ${list(p.addresses)}`,
-      expected: 'no further change to the masters’ addresses until that one is complete',
+      expected: 'no further change to the masters’ addresses until that address change is complete',
       remedies: ['Give the masters these addresses, finish that address change, and then start a new one'],
     }),
     zh: (p) => ({
@@ -312,7 +312,7 @@ export const moveProblems = {
   'move.no-majority': kind<{ hosts: readonly string[]; masters: number }>({
     retry: true,
     en: (p) => ({
-      what: 'Snapshots could be taken from too few etcd members',
+      what: 'Cannot take snapshots from a majority of the etcd members',
       found: `no snapshot from ${list(p.hosts)}`,
       expected: `snapshots from a majority of the ${p.masters} members, which together have every acknowledged write`,
       remedies: [
@@ -400,7 +400,7 @@ export const moveProblems = {
     en: () => ({
       what: 'The move also extends the CAs',
       found: 'A CA had expired, or its extension had not finished.',
-      expected: 'The CAs keep their keys. Your pods start with the old CA certificate, and kubeconfigs hold it too.',
+      expected: 'The CAs keep their keys. Your pods start with the old CA certificate, which existing kubeconfigs also contain.',
       remedies: ['After the move, restart your pods that use the Kubernetes API, and issue new kubeconfigs'],
     }),
     zh: () => ({

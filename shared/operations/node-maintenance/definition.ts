@@ -7,7 +7,7 @@ const en = {
   cordon: ['Cordon', 'No new pods are scheduled on the node. Running pods stay.'],
   drain: [
     'Drain',
-    'Cordons the node and evicts its pods, respecting PodDisruptionBudgets. It stays cordoned until you uncordon it.',
+    'Cordons the node and evicts its pods, respecting PodDisruptionBudgets. The node stays cordoned until you uncordon it.',
   ],
   uncordon: ['Uncordon', 'Pods are scheduled on the node again. Evicted pods do not move back automatically.'],
 } as const;
@@ -57,7 +57,7 @@ export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   },
   display: {
     variantResults: {
-      drain: { note: { en: 'It stays cordoned until you uncordon it.', zh: '恢复调度之前，节点一直不可调度。' } },
+      drain: { note: { en: 'The node stays cordoned until you uncordon it.', zh: '恢复调度之前，节点一直不可调度。' } },
     },
   },
   dialog: {

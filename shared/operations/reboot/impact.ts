@@ -20,7 +20,7 @@ export const rebootImpact: DescribeImpact<RebootRequest> = (request, plan) => {
     ),
     seconds: plan.typicalSeconds,
     rollback: {
-      en: 'A reboot needs no rollback. The run stops at the first node that does not come back healthy, and leaves the remaining nodes alone.',
+      en: 'A reboot needs no rollback. The run stops at the first node that is not healthy after its reboot, and does not reboot the remaining nodes.',
       zh: '重启无需回退。某个节点重启后不健康时运行即停止，其余节点不受影响。',
     },
     risk: nodes.length > 1 || stopsApi || !drains ? 'outage' : undefined,

@@ -60,7 +60,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
         gone === 'replaced' ? `Replace the host of ${nodes.join(', ')}` : `Remove ${nodes.join(', ')} from the cluster`,
       description: ({ gone }) =>
         gone === 'replaced'
-          ? 'Checks the new host, removes the lost node, and joins the new host with the same roles, settings and login.'
+          ? 'Checks the new host, removes the lost node, and joins the new host with the same roles, settings and SSH login.'
           : gone === true
             ? 'The host is treated as permanently lost: the node is deleted without a drain, and the host is not cleaned.'
             : 'The node is drained and removed, and its host is cleaned.',

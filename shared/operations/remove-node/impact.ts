@@ -24,7 +24,7 @@ export const removeNodeImpact: DescribeImpact<RemoveNodeRequest> = (request, pla
         ? { en: 'Evicted pods are recreated on other nodes.', zh: '被驱逐的 Pod 会在其他节点上重建。' }
         : { en: 'Controllers recreate the lost pods on other nodes.', zh: '控制器会在其他节点上重建丢失的 Pod。' },
       masterCount > 0 && {
-        en: 'The API may pause for a moment while etcd loses a member.',
+        en: 'The API may pause for a moment while an etcd member is removed.',
         zh: 'etcd 移除成员时，API 可能短暂停顿。',
       },
     ),

@@ -21,9 +21,9 @@ export const removeNodeProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'Keepalived on this master keeps the removed master as a peer',
-      found: 'It is not running, or is too old to reload its configuration.',
-      expected: 'Replacing its pod needs the bundle.',
+      what: 'Keepalived on this master will still list the removed master as a peer',
+      found: 'Keepalived is not running, or is too old to reload its configuration.',
+      expected: 'Replacing its pod requires the bundle.',
       remedies: [{ cli: 'Run barque apply after the removal', ui: 'Apply the spec after the removal' }],
     }),
     zh: () => ({
@@ -129,10 +129,10 @@ export const removeNodeProblems = {
       found: 'It is unreachable, so Kubernetes stays installed on it',
       expected: 'If it boots again, its services will try to rejoin the cluster',
       remedies: [
-        'Make sure that it is off: if it still runs, two hosts could write to the volumes of its pods',
+        'Make sure that the host is powered off: if it is still running, two hosts could write to the volumes of its pods',
         {
           cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with a spec that still lists the node',
-          ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add the node to the list again: the “Review changes” page then offers to clean it',
+          ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add it to the node list again: the “Review changes” page then offers to clean it',
         },
       ],
     }),
@@ -153,7 +153,7 @@ export const removeNodeProblems = {
   'leave.successor-unfit': kind<{ nodes: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'The new host could not join, so nothing was removed',
+      what: 'The new host would be unable to join, so nothing was removed',
       found: `still in the cluster: ${list(p.nodes)}`,
       expected: 'a reachable new host that passes preflight, and no unfinished upgrade',
       remedies: [

@@ -55,7 +55,7 @@ export const resetOperation = clusterOperation(resetRequest, {
       title: ({ nodes = [] }) => (nodes.length === 0 ? 'Delete this cluster' : `Clean ${nodes.join(', ')}`),
       description: ({ nodes }) =>
         nodes
-          ? 'Removes Kubernetes from the host, and reverts what Barque changed on it. It can then join as a new node.'
+          ? 'Removes Kubernetes from the host, and reverts what Barque changed on it. The host can then join as a new node.'
           : 'Removes Kubernetes from all hosts, and reverts what Barque changed on them.',
     },
     zh: {

@@ -23,7 +23,7 @@ export const resetImpact: DescribeImpact<ResetRequest> = ({ nodes }, plan) => {
     kept: sentences(
       plan.takesBackup
         ? {
-            en: 'The backups in the workspace, with a new one that is taken first.',
+            en: 'The backups in the workspace, including a new one taken before the deletion.',
             zh: '工作区中的备份，包括开始前新做的一份。',
           }
         : { en: 'The backups in the workspace; no new one is taken.', zh: '工作区中已有的备份；不会再做新的备份。' },

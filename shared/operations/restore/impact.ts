@@ -13,7 +13,7 @@ export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
     },
   ),
   interrupted: {
-    en: 'The API is unavailable meanwhile. Pods that are not in the backup are terminated; the others keep running.',
+    en: 'The API is unavailable during the restore. Pods that are not in the backup are terminated; the others keep running.',
     zh: '期间 API 不可用。备份中没有的 Pod 会被终止，其余 Pod 继续运行。',
   },
   // as in the lab's scenario `restore`

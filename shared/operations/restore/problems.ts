@@ -135,7 +135,7 @@ export const restoreProblems = {
     en: (p) => ({
       what: `Rolling back to ${p.version} has three stages: reset all hosts, redeploy, and restore ${p.name}`,
       found:
-        'All pods are down until it completes. Kubernetes changes since the backup are lost, and so are images that are not in the bundle',
+        'All pods are down until the rollback completes. Changes to Kubernetes objects since the backup are lost, and so are images that are not in the bundle',
       expected: 'The hosts are reachable, and the bundle and the backup are intact',
       remedies: [
         'After an interruption, run the same command again',
@@ -181,7 +181,7 @@ export const restoreProblems = {
       found: 'they are encrypted, and Barque cannot confirm that every API server currently uses the key',
       expected: 'strict hardening, as at the time of the backup',
       remedies: [
-        'Apply the strict `hardening` first, then restore',
+        'Set `hardening` to strict and apply the spec first, then restore',
         'If the cluster no longer works: reset the hosts, deploy it with strict hardening, then restore',
       ],
     }),
@@ -318,7 +318,7 @@ export const restoreProblems = {
       expected: 'the other masters start without it; its old etcd member cannot rejoin',
       remedies: [
         'If possible, bring it back first, and start the restore again',
-        'Otherwise keep it off the network until it is replaced or removed: together with other excluded masters it could keep running the old cluster',
+        'Otherwise keep it off the network until it is replaced or removed: it could form a quorum with other excluded masters and keep the old cluster running',
         'After the restore, replace the excluded masters',
       ],
     }),
@@ -356,7 +356,7 @@ export const restoreProblems = {
       expected: `the fingerprint ${p.needed}`,
       remedies: [
         'Choose a later backup',
-        'Or reset the hosts, deploy with strict hardening from a workspace whose vault is from the time of the backup, then restore',
+        'Or reset the hosts, deploy with strict hardening from a workspace with the vault as it was at the time of the backup, then restore',
       ],
     }),
     zh: (p) => ({

@@ -11,7 +11,7 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   steps: Object.values(steps),
   shutsDown: true,
   impact: (_, { typicalSeconds }) => ({
-    lost: { en: 'Whatever pods hold only in memory.', zh: 'Pod 仅保存在内存中的内容。' },
+    lost: { en: 'Any data that pods hold only in memory.', zh: 'Pod 仅保存在内存中的内容。' },
     kept: everythingKept,
     interrupted: {
       en: 'All pods and the API are down until the cluster is started again.',

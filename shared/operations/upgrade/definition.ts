@@ -75,7 +75,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
     },
   },
   successMessage: () => ({
-    en: 'Done. From now on use this bundle. If you keep your own copy of the spec, set kubernetes.version in it.',
+    en: 'Done. Use this bundle from now on. If you keep your own copy of the spec, set kubernetes.version in it.',
     zh: '已完成。此后请使用这个离线包。如果另存有配置文件，请修改其中的 kubernetes.version。',
   }),
 });

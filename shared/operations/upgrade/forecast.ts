@@ -30,7 +30,7 @@ export function buildUpgradeNotes(
     ...(isIrreversible && node !== undefined && version !== undefined
       ? [
           {
-            en: `Once ${node} runs ${part} ${version}, the only way back is to restore a backup.`,
+            en: `Once ${node} runs ${part} ${version}, you can roll back only by restoring a backup.`,
             zh: `${node} 升级到 ${part} ${version} 之后，只能通过恢复备份回到当前版本。`,
           },
         ]

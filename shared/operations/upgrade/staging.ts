@@ -47,7 +47,7 @@ export const stageUpgrade: Planner<StageRequest> = {
       backup: 'none',
       notes: (now) => [
         {
-          en: 'Staging restarts nothing. The upgrade in the maintenance window:',
+          en: 'Staging restarts nothing. What to expect from the upgrade in the maintenance window:',
           zh: '预分发不会重启任何组件。维护窗口内的升级：',
         },
         ...(planned.notes?.(now) ?? []),

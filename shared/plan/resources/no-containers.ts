@@ -13,11 +13,11 @@ export interface NoContainersResource {
 }
 
 const exceptions = ({ but: exempt }: NoContainersResource): string =>
-  exempt.length === 0 ? '' : ` but those of ${exempt.map(({ namespace, container }) => container ?? namespace).join(', ')}`;
+  exempt.length === 0 ? '' : ` except those of ${exempt.map(({ namespace, container }) => container ?? namespace).join(', ')}`;
 
 export const noContainers: ResourceKind<NoContainersResource> = {
   label: { en: 'stop containers', zh: '停止容器' },
-  format: (resource) => `no containers run${exceptions(resource)}`,
+  format: (resource) => `no running containers${exceptions(resource)}`,
   action: { en: 'stops containers', zh: '停止容器' },
   undoHint: { en: 'Run systemctl start kubelet to start them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
   chineseTerms: { containers: '容器', 'not known': '未知', none: '无' },

@@ -46,7 +46,7 @@ const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) =>
 export const noLeftovers: ResourceKind<NoLeftoversResource> = {
   subject: ({ what, of: targets }) => [what, ...targets].join(' ').slice(0, 100),
   label: { en: 'removal of', zh: '清除' },
-  format: ({ what, of: targets }) => `nothing left of ${[what, ...targets].join(' ')}`,
+  format: ({ what, of: targets }) => `no leftovers of ${[what, ...targets].join(' ')}`,
   action: {
     en: 'removes the leftovers of a cluster, and restores the original files and settings',
     zh: '清除集群留下的内容，并恢复原有的文件与设置',

@@ -14,7 +14,7 @@ export const noService: ResourceKind<NoServiceResource> = {
   format: ({ unit }) => `service ${unit} stopped and removed`,
   action: { en: 'stops services and removes their units', zh: '停止服务并删除其单元文件' },
   undoHint: {
-    en: 'Enable the service’s setting in the spec again, and apply it.',
+    en: 'Restore the setting that requires the service, and apply the spec.',
     zh: '在配置中恢复需要该服务的设置并重新应用。',
   },
   isService: true,

@@ -15,7 +15,7 @@ export const selinux: StepKind = {
 
 export const firewall: StepKind = {
   title: 'firewall',
-  label: { en: 'open the firewall', zh: '放行防火墙' },
+  label: { en: 'open firewall ports', zh: '放行防火墙' },
 };
 
 export const trust: StepKind = {
@@ -44,7 +44,7 @@ export const applications: StepKind = {
   title: 'applications',
   label: { en: 'applications', zh: '应用' },
   skipWarning: {
-    en: 'The manifests and charts in the spec may not be installed, or not all running.',
+    en: 'The manifests and charts in the spec may not be installed, or their workloads may not all be running.',
     zh: '配置中列出的清单和 Chart 未部署到集群，或未全部正常运行。',
   },
 };

@@ -16,7 +16,7 @@ export const drain: StepKind = {
   label: { en: 'drain the node', zh: '排空节点' },
   typicalMs: 3_300,
   skipWarning: {
-    en: 'The node’s remaining pods are terminated with it, regardless of their disruption budgets. Pods without a controller are lost.',
+    en: 'The node’s remaining pods are terminated when the node stops, regardless of their disruption budgets. Pods without a controller are lost.',
     zh: '节点上剩余的 Pod 会随节点一起终止，不再检查 PodDisruptionBudget；没有控制器管理的 Pod 会丢失。',
   },
 };
@@ -35,7 +35,7 @@ export const awaitSharedWorkloads: StepKind = {
   ...awaitWorkloads,
   title: 'await-shared-workloads',
   label: {
-    en: 'wait for evicted workloads that also have replicas on the next nodes',
+    en: 'wait for evicted workloads that also have replicas on the nodes to be drained next',
     zh: '等待后续节点上也有副本的工作负载恢复可用',
   },
 };

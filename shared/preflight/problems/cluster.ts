@@ -39,7 +39,7 @@ export const clusterChangeProblems = {
     en: (p) => ({
       what: 'The new masters must be added to your load balancer',
       found: `to be added to the backend pool of ${p.balancer}: ${list(p.masters)}`,
-      expected: 'every master in the backend pool; until then, the new masters receive no requests through it',
+      expected: 'every master in the backend pool; until then, the new masters receive no requests from the load balancer',
       remedies: ['Add them after they have joined'],
     }),
     zh: (p) => ({
@@ -126,8 +126,8 @@ export const clusterChangeProblems = {
         'IP forwarding and bridge netfilter enabled, which pod traffic needs; swap disabled, or the kubelet cannot restart',
       remedies: [
         'Find the cause, such as configuration management or a hardening script, and exempt this host',
-        'Remove lines that turn them off from /etc/sysctl.conf: tuned and `sysctl -p` apply it last',
-        'Then restore them: `modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
+        'In /etc/sysctl.conf, remove lines that disable these settings: tuned and `sysctl -p` apply that file last',
+        'Then restore the settings: `modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
       ],
     }),
     zh: (p) => ({

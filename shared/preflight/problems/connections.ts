@@ -4,7 +4,10 @@ import { kind, list } from '../../problems/define.ts';
 
 /** Why a connection was not tried. */
 export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = {
-  firewall: { en: 'the destination’s host firewall is not opened until deployment', zh: '目的主机自身的防火墙要到部署时才放行' },
+  firewall: {
+    en: 'the ports in the destination’s host firewall are not opened until deployment',
+    zh: '目的主机自身的防火墙要到部署时才放行',
+  },
   listens: { en: 'the process listening on that port does not respond to probes', zh: '对方已有程序监听，不会应答测试包' },
   program: {
     en: 'the source host cannot run a required tool: bash, ping, or Perl or Python (for VRRP and IPIP)',
@@ -83,7 +86,7 @@ export const connectionProblems = {
     en: (p) => ({
       what: 'Large packets are dropped between some nodes, while small ones get through',
       found: `${p.bytes} bytes: ${list(p.between)}`,
-      expected: 'packets up to the NICs’ MTU get through; otherwise connections stall when they send large packets',
+      expected: 'a path that carries packets up to the NICs’ MTU; otherwise connections stall when they send large packets',
       remedies: ['Set an MTU on the nodes that the whole path supports, or correct the MTU of the switches'],
     }),
     zh: (p) => ({

@@ -23,7 +23,7 @@ export const diskProblems = {
     en: (p) => ({
       what: 'The disk would be full before etcd reaches its quota',
       found: `${formatSize(p.free)} free for ${p.path}`,
-      expected: `more than the quota of ${formatBinarySize(p.quota)}; defragmentation can need as much again`,
+      expected: `more than the quota of ${formatBinarySize(p.quota)}; defragmentation can require the same amount in addition`,
       remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
     }),
     zh: (p) => ({
@@ -112,7 +112,7 @@ export const diskProblems = {
     retry: true,
     en: ({ path, ms: latencyMs, mostMs: maxLatencyMs }) => ({
       what: 'The disk is too slow for etcd',
-      found: `a synced write for ${path} took ${latencyMs} ms on average`,
+      found: `a write with fsync for ${path} took ${latencyMs} ms on average`,
       expected: `${maxLatencyMs} ms or less: on slower disks etcd loses its leader under load`,
       remedies: ["Store etcd's data on an SSD (`storage.etcd`)", 'If the disk was only temporarily busy, run the check again'],
     }),

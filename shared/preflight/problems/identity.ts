@@ -39,7 +39,7 @@ export const identityProblems = {
   'check.hostname-taken': kind<{ hostname: string; by: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The host name is already in use for something else',
+      what: 'The host name is already in use',
       found: `${p.hostname} is taken by: ${p.by}`,
       expected: 'an unused name; otherwise all nodes would send traffic for that name to this host',
       remedies: [
@@ -79,7 +79,7 @@ export const identityProblems = {
       found: p.found,
       expected: p.expected,
       remedies: [
-        'If another machine has this address now, correct the address',
+        'If this address now belongs to another machine, correct the node’s address',
         'If only the machine-id was regenerated, accept this finding',
       ],
     }),

@@ -9,7 +9,9 @@ type InvalidOverride = { path: string; applied?: 'yes' };
 const alreadyDeployedNote = {
   en: ({ applied }: InvalidOverride) =>
     applied
-      ? ['The cluster was already deployed with this value, so this is only a warning. Keep it if the setting is immutable']
+      ? [
+          'The cluster was already deployed with this value, so this is only a warning. Keep the value if the setting is immutable',
+        ]
       : [],
   zh: ({ applied }: InvalidOverride) =>
     applied ? ['该集群部署时已使用此设置，因此不会被拒绝；如果该设置之后不可更改，请保持不变'] : [],
@@ -233,12 +235,12 @@ export const mergeSettingProblems = {
   'check.merge-eviction': kind<{ path: string; defaults: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Setting one hard eviction threshold disables the defaults of the others',
+      what: 'Setting one hard eviction threshold disables the other default thresholds',
       found: `${p.path} lacks ${list(p.defaults)}`,
-      expected: 'all thresholds: without them the kubelet evicts no pod when a disk or the memory fills up',
+      expected: 'all thresholds: without them the kubelet does not evict pods under disk or memory pressure',
       remedies: [
         `Add the defaults: ${list(quoted(p.defaults))}`,
-        'From Kubernetes 1.33 on, `merge.kubeadm.kubelet.mergeDefaultEvictionSettings: true` keeps them in `evictionHard`',
+        'From Kubernetes 1.33 on, `merge.kubeadm.kubelet.mergeDefaultEvictionSettings: true` keeps the defaults in `evictionHard`',
       ],
     }),
     zh: (p) => ({
@@ -295,7 +297,7 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: 'A flag refers to a file that is not mounted in the component’s pod',
       found: p.path,
-      expected: 'a volume that contains the file; otherwise the component cannot read it, or loses what it writes to it',
+      expected: 'a volume that contains the file; otherwise the component cannot read it, or loses any data written to it',
       remedies: [`Mount its directory in \`${p.volumes}\`, and put the file on every master`],
     }),
     zh: (p) => ({

@@ -201,7 +201,7 @@ export const networkProblems = {
     en: (p) => ({
       what: 'Pods would be unable to reach Services: the firewall drops kube-proxy’s traffic in IPVS mode',
       found: `${list(p.services)}, and \`merge.kubeadm.kubeProxy.mode\` is \`ipvs\``,
-      expected: 'kube-proxy’s default mode, which works with any firewall, or firewalld as the firewall',
+      expected: 'kube-proxy’s default mode, which works with any firewall, or IPVS mode with firewalld',
       remedies: ['Remove `merge.kubeadm.kubeProxy.mode`', 'Or accept this finding if the firewall lets pods reach Service IPs'],
     }),
     zh: (p) => ({

@@ -8,7 +8,7 @@ export const podNetworkProblems = {
       what: 'Another CNI is configured on the host',
       found: `/etc/cni/net.d: ${list(p.files)}`,
       expected: `no file that sorts before ${clusterCniConfigFile}, because containerd uses the first CNI configuration`,
-      remedies: ['If nothing on the host needs it any more, move it to another directory, then check again'],
+      remedies: ['If the host no longer needs this CNI configuration, move it to another directory, then check again'],
     }),
     zh: (p) => ({
       what: '主机上配置了另一个 Pod 网络',
@@ -84,7 +84,7 @@ export const podNetworkProblems = {
       what: 'firewalld will reject traffic from other hosts to local pods',
       found: 'firewalld is running, and the pod network uses routes instead of VXLAN',
       expected:
-        'VXLAN: without it, API servers cannot reach webhooks and metrics on other hosts, although pod-to-pod traffic works',
+        'a VXLAN pod network: without it, API servers cannot reach webhooks and metrics on other hosts, although pod-to-pod traffic works',
       remedies: [
         'Use VXLAN between all nodes',
         'Or let Barque add the firewall rules: set `firewall` to `manage`',

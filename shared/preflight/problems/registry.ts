@@ -28,7 +28,7 @@ const registryRemedies = {
     untrusted: ['Provide its CA certificate (`registry.ca`), or choose plain HTTP if it has no TLS (`registry.plainHttp`)'],
     login: [
       'Check the account (`registry.login`) and its password (`registry.login.secret`)',
-      'If another host issues its tokens, set that host (`registry.tokenHost`)',
+      'If the registry’s token service runs on another host, specify that host (`registry.tokenHost`)',
     ],
     project: ['Create the project in the registry, or choose another one (`registry.project`)'],
     denied: ['Allow the account to push, or accept this finding if the images are already in the registry'],
@@ -58,7 +58,7 @@ export const registryProblems = {
     en: (p) => ({
       what: `The image registry ${p.registry} cannot be used`,
       found: registryOutcomes.en[p.outcome],
-      expected: `that a test image can be pushed to the project ${p.project} and pulled back`,
+      expected: `a successful push and pull of a test image in the project ${p.project}`,
       remedies: registryRemedies.en[p.outcome],
     }),
     zh: (p) => ({

@@ -112,7 +112,7 @@ export const systemProblems = {
   'check.cgroup-v1': kind<{ version: string }>({
     retry: false,
     en: (p) => ({
-      what: `Kubernetes ${p.version} refuses cgroup v1 by default`,
+      what: `Kubernetes ${p.version} does not run on cgroup v1 by default`,
       found: 'cgroup v1, the default of Kylin V10, openEuler, RHEL 8 and Ubuntu 20.04',
       expected: 'cgroup v2, or a spec that allows cgroup v1',
       remedies: [
@@ -363,7 +363,7 @@ export const systemProblems = {
       found: `x86-64-v${p.found}`,
       expected: `x86-64-v${p.needs} or higher`,
       remedies: [
-        'On a virtual machine, pass the CPU model of the hypervisor through (KVM: host-passthrough, Proxmox: host, VMware: a newer EVC mode), then power the machine off and on',
+        'On a virtual machine, enable host CPU passthrough (KVM: host-passthrough, Proxmox: host, VMware: a newer EVC mode), then power the machine off and on',
         p.group === 'network' ? 'Or choose Flannel, which runs on every x86-64 CPU' : 'Or omit the add-on',
       ],
     }),

@@ -9,7 +9,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   },
   'api-down': {
     en: [
-      'An API server does not respond to requests with admin.conf',
+      'An API server does not respond to requests that use admin.conf',
       'Renew expired certificates first. Otherwise read the logs of the API server and of etcd.',
     ],
     zh: ['API server 未应答管理员的请求', '如证书已过期，请先续期；否则请查看 API server 和 etcd 的日志。'],
@@ -34,7 +34,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   },
   'data-replaced': {
     en: [
-      'The cluster’s data is not the same as when it was adopted',
+      'The cluster’s data has been replaced since the cluster was adopted',
       'etcd has probably started with an empty data directory. Restore a backup.',
     ],
     zh: ['集群数据与纳管时不是同一份', 'etcd 可能以空数据目录启动了。请从备份恢复。'],
@@ -56,7 +56,10 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['有主机无法检查', '请确认主机已开机，且接受相同的 SSH 登录方式。'],
   },
   'nodes-unknown': {
-    en: ['The list of nodes may be incomplete', 'No API server listed them. Workers are discovered as soon as one responds.'],
+    en: [
+      'The list of nodes may be incomplete',
+      'No API server returned the node list. Workers are discovered as soon as an API server responds.',
+    ],
     zh: ['节点列表可能不完整', '没有 API server 返回节点列表。API 恢复后即可发现 worker。'],
   },
   'etcd-unknown': {
@@ -74,7 +77,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['单点故障：只有一台 master', '请将备份保存在其他机器上。高可用需要三台 master 以及 VIP 或负载均衡器。'],
   },
   'etcd-no-spare': {
-    en: ['etcd cannot lose a member and keep its quorum', 'Run three or five healthy members.'],
+    en: ['etcd would lose quorum if one member failed', 'Run three or five healthy members.'],
     zh: ['etcd 再失去一个成员就无法保持 quorum', '请保持三个或五个健康的成员。'],
   },
   'etcd-single-server': {
@@ -98,12 +101,12 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   'dns-single-node': {
     en: [
       'Single point of failure: all Ready DNS pods are on one node',
-      'Restart the CoreDNS Deployment, so that its pods are spread.',
+      'Restart the CoreDNS Deployment, to spread its pods across nodes.',
     ],
     zh: ['单点故障：就绪的 DNS Pod 都在同一节点上', '请重启 CoreDNS 的 Deployment，使 Pod 分散到不同节点。'],
   },
   'unit-disabled': {
-    en: ['Units are not enabled at boot', 'Enable them with systemctl enable.'],
+    en: ['systemd units are not enabled at boot', 'Enable them with systemctl enable.'],
     zh: ['有 systemd 单元未设置开机启动', '请用 systemctl enable 启用。'],
   },
   'swap-at-boot': {
@@ -154,12 +157,12 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   'kubernetes-unsupported': {
     en: [
       'This Kubernetes version no longer gets security fixes',
-      'Upgrade with the tool that installed it, or move the workloads to a new cluster.',
+      'Upgrade with the tool that installed the cluster, or move the workloads to a new cluster.',
     ],
     zh: ['此 Kubernetes 版本已不再获得安全修复', '请用原安装工具升级，或将工作负载迁移到新集群。'],
   },
   'etcd-old': {
-    en: ['etcd is older than 3.5', 'Upgrade it with the cluster.'],
+    en: ['etcd is older than 3.5', 'Upgrade etcd when you upgrade the cluster.'],
     zh: ['etcd 版本低于 3.5', '请随集群一同升级。'],
   },
   dockershim: {
@@ -170,11 +173,17 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['节点通过 dockershim 使用 Docker，Kubernetes 1.24 已将其移除', '升级前请改用 containerd 或 cri-dockerd。'],
   },
   'authority-key-missing': {
-    en: ['A CA’s private key was not found on any host', 'Find out who has it: its certificates cannot be renewed without it.'],
+    en: [
+      'A CA’s private key was not found on any host',
+      'Find out who has the key: it is required to renew the certificates that this CA issued.',
+    ],
     zh: ['所有主机上都没有某个 CA 的私钥', '请确认私钥由谁保管：没有私钥就无法续期它签发的证书。'],
   },
   'renewal-job': {
-    en: ['A timer or cron job renews certificates', 'It may restart the control plane at that time. Barque leaves it as it is.'],
+    en: [
+      'A timer or cron job renews certificates',
+      'The job may restart the control plane when it runs. Barque does not modify the job.',
+    ],
     zh: ['有定时器或 cron 任务会续期证书', '届时它可能重启控制平面。Barque 不会改动它。'],
   },
 };

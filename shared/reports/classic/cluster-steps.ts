@@ -38,7 +38,7 @@ export function buildClusterSteps({
     {
       title: { en: 'kubeadm init', zh: 'kubeadm init' },
       text: {
-        en: 'Run this on all masters; they share one CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 after it.',
+        en: 'Run this on all masters; they share one CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 afterwards.',
         zh: '在所有 master 上执行，它们使用同一个 CA。输出末尾是 worker 加入集群的命令（含令牌）。失败时可用 `kubeadm reset` 撤销；它也会删除证书，之后需重做第 1 步和第 9 步。',
       },
       work: [
@@ -80,7 +80,7 @@ export function buildClusterSteps({
     {
       title: { en: 'If pods cannot reach each other', zh: 'Pod 之间不通时' },
       text: {
-        en: 'Do this only in that case, since iptables rules may conflict. This flushes all rules, including custom ones, and restarts Docker and the kubelet, which recreate their own rules.',
+        en: 'Do this only if pods cannot reach each other; conflicting iptables rules may be the cause. This flushes all rules, including custom ones, and restarts Docker and the kubelet, which recreate their own rules.',
         zh: '仅在此时执行：可能是 iptables 规则冲突。以下命令会清空全部规则（包括现场自行添加的），并重启 Docker 和 kubelet 以重新生成所需规则。',
       },
       work: [

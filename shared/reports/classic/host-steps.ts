@@ -127,7 +127,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'Docker, kubeadm, kubelet and kubectl', zh: 'Docker、kubeadm、kubelet 和 kubectl' },
       text: {
-        en: `Fill \`packages/\` on a machine with internet access. It needs the RPM packages docker-ce ${docker}, kubelet, kubeadm and kubectl ${kubernetes}, kubernetes-cni ${cni}, keepalived and haproxy, with all their dependencies; ${archives.join(' and ')}; kube-flannel.yml of Flannel v${flannel}; and the images: \`docker save -o packages/images.tar ${images}\``,
+        en: `Populate \`packages/\` on a machine with internet access. It needs the RPM packages docker-ce ${docker}, kubelet, kubeadm and kubectl ${kubernetes}, kubernetes-cni ${cni}, keepalived and haproxy, with all their dependencies; ${archives.join(' and ')}; kube-flannel.yml of Flannel v${flannel}; and the images: \`docker save -o packages/images.tar ${images}\``,
         zh: `在有外网的机器上准备 \`packages/\`，其中需要：RPM 软件包 docker-ce ${docker}，kubelet、kubeadm、kubectl ${kubernetes}，kubernetes-cni ${cni}，keepalived 和 haproxy，以及它们的全部依赖；${archives.join('、')}；Flannel v${flannel} 的 kube-flannel.yml；以及镜像：\`docker save -o packages/images.tar ${images}\``,
       },
       work: [
@@ -156,7 +156,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'cgroup driver', zh: 'cgroup 驱动' },
       text: {
-        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set systemd. CentOS’s `docker` package also sets it, and fails to start if /etc/docker/daemon.json sets it too: with that package, delete the file.',
+        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set it to systemd. CentOS’s `docker` package also sets the driver, and Docker fails to start if /etc/docker/daemon.json sets it too. If you use that package, delete the file.',
         zh: 'Docker 与 kubelet 必须一致，第 1 步的文件已设为 systemd。CentOS 自带的 `docker` 软件包也会设置该项，与 /etc/docker/daemon.json 重复时无法启动：使用该软件包时请删除此文件。',
       },
       work: [],
@@ -169,7 +169,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
     {
       title: { en: 'Certificates', zh: '证书' },
       text: {
-        en: `Barque generated the certificates (replacing cfssl), and step 1 copied them. They are valid for ${certificates.validity.leaves} days, and those that kubeadm issues for one year.`,
+        en: `Barque generated the certificates (replacing cfssl), and step 1 copied them. They are valid for ${certificates.validity.leaves} days; certificates that kubeadm issues are valid for one year.`,
         zh: `已由 Barque 生成（代替 cfssl），并在第 1 步复制到主机。有效期为 ${certificates.validity.leaves} 天；kubeadm 生成的证书有效期为一年。`,
       },
       work: [{ on: masters, lines: [`chmod 700 ${directory}`] }],

@@ -8,7 +8,7 @@ const messages = {
     title: (cluster: string) => `Kubernetes ${versions.kubernetes} for the cluster ${cluster}: legacy manual procedure (2018)`,
     about: [
       '`hosts/` contains each host’s files, at their target paths. They include private keys: restrict access to this folder, and delete it once the cluster is deployed.',
-      '`./procedure.sh 9` runs step 9 of this guide, with its check. “This machine” is the one that has this folder.',
+      '`./procedure.sh 9` runs step 9 of this guide, with its check. “This machine” is the machine that contains this folder.',
       'Commands on hosts run as root. The login is root, or a user with passwordless sudo. A bastion is set in `~/.ssh/config` (ProxyJump).',
       'The commands are for CentOS 7 and need no internet access. Nodes, logins, networks and names come from the spec; its other settings are for current versions and are not used.',
     ],

@@ -49,7 +49,7 @@ export const importProblems = {
       what: 'There are no nodes in the list',
       found: `${p.rows} rows with an address`,
       expected: 'at least one node, such as: master01 10.0.0.11 master',
-      remedies: ['Check the pasted text; a header with the words name, address and role helps'],
+      remedies: ['Check the pasted text; try adding a header row with the columns name, address and role'],
     }),
     zh: (p) => ({
       what: '列表中没有节点',

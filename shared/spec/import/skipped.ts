@@ -15,7 +15,7 @@ export const reasons = {
     zh: 'Barque 还需要镜像仓库中的项目名：请手动填写仓库和项目',
   },
   'pasted-secret': {
-    en: 'contains a special space, an invisible character or typographic quotes, probably from pasting: enter it manually',
+    en: 'contains a non-standard space character, an invisible character or typographic quotes, probably from pasting: enter it manually',
     zh: '含有特殊空格、不可见字符或弯引号，可能由粘贴带入：请手动输入',
   },
   encrypted: { en: 'encrypted by Ansible: enter it manually', zh: '已由 Ansible 加密：请手动输入' },
@@ -39,7 +39,7 @@ export const reasons = {
   balancer: { en: 'a load balancer, not a node', zh: '负载均衡器，不是节点' },
   vip: { en: 'a virtual IP, not a node: enter it as the endpoint', zh: '虚拟 IP，不是节点：请填为 API 地址' },
   deployer: { en: 'the deployment machine, not a node', zh: '部署机，不是节点' },
-  'jump-host': { en: 'named like a bastion, so not a node', zh: '名称表明是堡垒机，不是节点' },
+  'jump-host': { en: 'the name suggests a bastion, not a node', zh: '名称表明是堡垒机，不是节点' },
   storage: { en: 'a storage server, not a node', zh: '存储服务器，不是节点' },
   bastion: { en: 'a different bastion is already in use', zh: '已采用另一台堡垒机' },
   direct: {

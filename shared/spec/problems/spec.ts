@@ -259,7 +259,8 @@ export const specProblems = {
     en: ({ path, range: poolRange, other: conflictingPath, value: conflictingValue }) => ({
       what: 'The LoadBalancer address pool contains an address that is in use',
       found: `${path}: ${poolRange}; ${conflictingPath}: ${conflictingValue}`,
-      expected: 'free addresses in the nodes’ subnet: a Service that gets a node’s or the API’s address makes it unreachable',
+      expected:
+        'free addresses in the nodes’ subnet: assigning a node IP or the API endpoint’s IP to a Service makes the node or the API unreachable',
       remedies: [`Choose other addresses in ${path}`],
     }),
     zh: ({ path, range: poolRange, other: conflictingPath, value: conflictingValue }) => ({
@@ -276,7 +277,7 @@ export const specProblems = {
       found: `${path}: ${cidr}`,
       expected:
         sizedFor === 'nodes'
-          ? `/${minPrefixLength} to /${maxPrefixLength}: every node takes a /24 of it`
+          ? `/${minPrefixLength} to /${maxPrefixLength}: each node is allocated a /24 from this CIDR`
           : `/${minPrefixLength} to /${maxPrefixLength}: the API server accepts no larger range, and the DNS Service uses the tenth address`,
       remedies: [`Correct the prefix length of ${path}`],
     }),

@@ -3,7 +3,7 @@ import { fileKinds, type FileKind } from '../../problems/file-kinds.ts';
 
 const unusableDirectoryReasons = {
   volatile: {
-    en: 'is cleared on reboot or earlier',
+    en: 'is temporary and is cleared on reboot at the latest',
     zh: '最迟在主机下次启动时清空',
   },
   system: { en: 'belongs to the operating system', zh: '属于操作系统' },

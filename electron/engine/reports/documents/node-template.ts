@@ -41,7 +41,7 @@ const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>
   password: {
     en: {
       title: 'Password',
-      description: 'The SSH password. Preferably enter it later in Barque: anyone who has this file can read it',
+      description: 'The SSH password. Anyone who has this file can read it, so it is safer to enter it later in Barque',
       example: '',
     },
     zh: { title: '密码', description: '建议留空、之后再输入：拿到本文件的人都能看到', example: '' },

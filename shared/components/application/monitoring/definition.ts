@@ -20,7 +20,7 @@ export const monitoring = application({
     kind: z.literal(name),
     storageClass: setting(objectName.optional(), {
       about: {
-        en: 'the StorageClass for its volume; without one, metrics are lost when the pod is recreated',
+        en: 'the StorageClass for the Prometheus volume; without one, metrics are lost when the pod is recreated',
         zh: '其存储卷的存储类；不指定时，数据随 Pod 一起丢失',
       },
     }),

@@ -92,7 +92,7 @@ export const keepalived = endpoint({
     balancer: {
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {
-        en: 'Without one, only the master that holds the VIP serves API requests. With one, the API server sees that master’s IP instead of the client’s. Can be changed later.',
+        en: 'Without a load balancer, only the master that holds the VIP serves API requests. With one, the API server sees that master’s IP instead of the client’s. Can be changed later.',
         zh: '不启用时，由持有虚拟 IP 的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
       },
       choices: {

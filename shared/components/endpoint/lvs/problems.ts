@@ -27,7 +27,7 @@ export const lvsProblems = {
     (p) => [
       'An LVS director does not forward to every master',
       `Its backend pool is missing ${list(p.missing)}.`,
-      'While it holds the VIP, these masters receive no requests.',
+      'While this director holds the VIP, these masters receive no requests.',
       'Fix the problems reported for these masters. If there are none, apply the spec again',
     ],
     (p) => [
@@ -125,7 +125,7 @@ export const lvsProblems = {
       what: 'This LVS director will be removed without being cleaned up',
       found: 'it is unreachable; if it comes back, it may claim the VIP with an outdated list of masters',
       expected: 'a host that stays off, or no longer runs LVS',
-      remedies: [`When it is back, run on it: systemctl disable --now ${p.unit}`],
+      remedies: [`When the host is back online, run this on it: systemctl disable --now ${p.unit}`],
     }),
     zh: (p) => ({
       what: '该调度器将被移除，但不会被清理',

@@ -21,7 +21,7 @@ const localBalancer: StepKind = {
   label: { en: 'node-local load balancer', zh: '节点本地负载均衡' },
   typicalMs: 300,
   skipWarning: {
-    en: 'This node connects to the masters directly. If one is unreachable, new connections time out before they try the next.',
+    en: 'This node connects to the masters directly. If one is unreachable, new connections time out before they fail over to the next master.',
     zh: '此节点直接访问各 master。某台 master 断网时，新连接需等待其超时后才改用下一台。',
   },
 };
@@ -46,7 +46,7 @@ export const nodeLocal = endpoint({
   }),
   name: { en: 'A load balancer on every node', zh: '各节点本地负载均衡' },
   summary: {
-    en: 'If a VIP cannot move, as in most clouds. Clients outside the cluster get no failover.',
+    en: 'For networks that do not support a floating VIP, such as most clouds. Clients outside the cluster get no failover.',
     zh: 'VIP 无法漂移时（如多数云环境）选用。集群外的客户端没有故障切换。',
   },
   addressHint: {

@@ -17,7 +17,7 @@ const servingFlags = {
 export const standard = hardening('standard', {
   name: { en: 'Standard', zh: '标准' },
   about: {
-    en: 'Disables profiling and weak TLS ciphers on all cluster components. Clients need TLS 1.2 with ECDHE and GCM, which is common since 2014.',
+    en: 'Disables profiling and weak TLS ciphers on all cluster components. Clients need TLS 1.2 with ECDHE and GCM, widely supported since 2014.',
     zh: '集群的所有监听端口均关闭性能分析并禁用旧加密套件。客户端需支持 TLS 1.2（ECDHE 与 GCM），2014 年以来的客户端均支持。',
   },
   apiServer: () => servingFlags,

@@ -72,7 +72,7 @@ export const manifest = network({
     ports: {
       label: { en: 'Ports between nodes', zh: '节点之间的端口' },
       hint: {
-        en: 'To open in firewalls, for example udp/8472, or tcp/179, ipip',
+        en: 'Ports to open in firewalls, for example udp/8472, or tcp/179, ipip',
         zh: '用于防火墙，例如：udp/8472，或 tcp/179, ipip',
       },
       advanced: true,

@@ -26,7 +26,7 @@ export const time = preparation({
     title: 'time',
     label: { en: 'time settings', zh: '时间设置' },
     skipWarning: {
-      en: 'The time settings of this host are unchanged. If its clock drifts, certificates are rejected and etcd becomes unstable: synchronise the clock yourself.',
+      en: 'The time settings of this host are unchanged. If its clock drifts, certificate validation fails and etcd becomes unstable: synchronise the clock yourself.',
       zh: '此主机的时间设置保持不变。如果时钟与其他主机逐渐偏离，证书会被拒绝，etcd 会不稳定：请自行保证时间同步。',
     },
   },

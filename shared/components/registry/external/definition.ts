@@ -55,7 +55,7 @@ export const external = registry({
   schema,
   name: { en: 'Existing registry', zh: '使用已有仓库' },
   about: {
-    en: 'Harbor, or another OCI distribution registry. Nodes try it first for every image pull. The preflight checks push a few bytes from every node and pull them back.',
+    en: 'Harbor, or another OCI distribution registry. Nodes try this registry first for every image pull. The preflight checks push a few bytes from every node and pull them back.',
     zh: 'Harbor 或其他支持 OCI 分发规范的镜像仓库。节点拉取镜像时优先访问它。检查时会从每个节点推送并拉取几个字节，以验证读写。',
   },
   fields: {},

@@ -25,7 +25,7 @@ export const moveNodesOperation = engineOperation(moveNodesRequest, {
     },
   },
   successMessage: () => ({
-    en: 'The nodes are running at their new addresses. Copy these into your own spec file.',
+    en: 'The nodes are running at their new addresses. Copy the addresses into your own spec file.',
     zh: '节点已在新 IP 上运行。请同步更新自己的配置文件。',
   }),
 });

@@ -12,7 +12,7 @@ const endpointObstacles = {
   port: {
     en: [
       'a different port',
-      'Keep the port. An external load balancer can replace a VIP, or be replaced by one, only on port 6443',
+      'Keep the port. Switching between a VIP and an external load balancer is supported only on port 6443',
     ],
     zh: ['端口不同', '请保持端口不变。只有使用 6443 端口时，已有负载均衡与虚拟 IP 才能互换'],
   },
@@ -100,7 +100,7 @@ export const rollingMoveProblems = {
     isNotice: true,
     en: (p) => ({
       what: 'The host still has its old address',
-      found: `It may use ${p.address} as the source address of its connections.`,
+      found: `The host may use ${p.address} as the source address of its connections.`,
       expected:
         p.role === 'master'
           ? 'etcd and the firewalls accept both addresses until the address change is complete. Until then, apply, upgrade and certificate renewal are refused.'

@@ -113,7 +113,7 @@ export const drainProblems = {
       found: truncatedList(p.pods, ', '),
       expected: 'pods that are deleted once they have terminated',
       remedies: [
-        'Check the controllers of the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet',
+        'Check the controllers that handle the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet',
       ],
     }),
     zh: (p) => ({
@@ -150,7 +150,9 @@ export const drainProblems = {
       remedies: [
         ...(p.budgets.length > 0 ? ['Add a replica on another node, or change the PodDisruptionBudget; then resume'] : []),
         ...(p.overlapping?.length ? [`Keep only one disruption budget per pod: ${truncatedList(p.overlapping, ', ')}`] : []),
-        ...(p.finalizers?.length ? [`Check the controllers of these finalizers: ${truncatedList(p.finalizers, ', ')}`] : []),
+        ...(p.finalizers?.length
+          ? [`Check the controllers that handle these finalizers: ${truncatedList(p.finalizers, ', ')}`]
+          : []),
         'Check why the pods are stuck (kubectl describe pod), then resume',
         'Or skip this step: the pods are terminated when the node stops',
       ],

@@ -86,7 +86,7 @@ export const upgradePreflightProblems = {
       expected: 'cgroup v2',
       remedies: [
         'Add systemd.unified_cgroup_hierarchy=1 to the kernel command line, and reboot the node',
-        'Or set merge.kubeadm.kubelet.failCgroupV1 to false, and apply that with the current bundle',
+        'Or set merge.kubeadm.kubelet.failCgroupV1 to false, and apply the spec with the current bundle',
       ],
     }),
     zh: (p) => ({
@@ -133,7 +133,7 @@ export const upgradePreflightProblems = {
     retry: false,
     en: (p) => ({
       what: 'Clients use APIs that the new version removes',
-      found: `${truncatedList(p.apis)}, since this API server started ${p.hours} h ago`,
+      found: `${truncatedList(p.apis)}, requested since this API server started ${p.hours} h ago`,
       expected: 'APIs that the new version serves',
       remedies: [
         'Update those clients and manifests first. In an audit log their requests have the annotation k8s.io/removed-release',
@@ -198,7 +198,7 @@ export const upgradePreflightProblems = {
       what: 'Staged images and binaries cannot be removed from an unreachable node',
       found: 'no SSH connection',
       expected: 'a reachable node',
-      remedies: ['Remove the staged files again when the node is reachable'],
+      remedies: ['Retry removing the staged files when the node is reachable'],
     }),
     zh: () => ({
       what: '无法连接的节点会保留预分发的镜像和程序',

@@ -18,7 +18,7 @@ export const upgradeSettingsProblems = {
       found: `it is set in ${p.path}`,
       expected: 'settings that the new version accepts',
       remedies: [
-        'Remove it from the spec, apply that with the current bundle, then upgrade',
+        'Remove it from the spec, apply the spec with the current bundle, then upgrade',
         'You cannot apply while an upgrade is incomplete: rerun the upgrade with the corrected spec',
       ],
     }),
@@ -100,7 +100,7 @@ export const upgradeSettingsProblems = {
       found: `possibly applied on some nodes: ${truncatedList(p.paths)}`,
       expected: 'the same settings on all nodes',
       remedies: [
-        'Apply the spec with the current bundle, with the new or the previous settings; then upgrade',
+        'Apply the spec (with either the new or the previous settings) using the current bundle; then upgrade',
         'If any master is already upgraded, finish the upgrade first, then apply',
       ],
     }),
@@ -136,7 +136,7 @@ export const upgradeSettingsProblems = {
       found: list(p.paths),
       expected: 'manifests as kubeadm wrote them',
       remedies: [
-        'Move the changes into merge.kubeadm.cluster of the spec, and apply that with the current bundle',
+        'Move the changes into merge.kubeadm.cluster in the spec, and apply the spec with the current bundle',
         { cli: 'Or discard the edits with --discard-edits', ui: 'Or discard the edits' },
       ],
     }),

@@ -31,7 +31,7 @@ export async function fillNodes(page: Page, nodes: Spec['nodes']): Promise<void>
   await page.getByRole('textbox', { name: 'User', exact: true }).fill('ops');
   await page.getByRole('combobox', { name: 'Root access' }).click();
   await page.getByRole('option', { name: 'sudo', exact: true }).click();
-  await page.getByRole('checkbox', { name: 'sudo uses the login’s password' }).uncheck();
+  await page.getByRole('checkbox', { name: 'sudo uses the login password' }).uncheck();
   await saveSecret(page, 'Password', password);
   await saveSecret(page, 'Password for root access', password);
   const table = nodes.map(({ name, address, roles }) => [name, address, roles.join(', ')].join('\t')).join('\n');
