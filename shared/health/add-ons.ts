@@ -30,6 +30,7 @@ export function hasReplacedCni({ spec, nodes }: Pick<AddOnEvidence, 'spec' | 'no
   return nodes.length > 0 && nodes.every((one) => ![undefined, configuration].includes(firstCniConfig(one)));
 }
 
+/** The CNI's DaemonSet, as `daemonset/NAME`. */
 export function networkDaemonSet({ network }: ClusterSpec): string | undefined {
   const { daemonSet } = resolveNetwork(network.plugin);
   return daemonSet === undefined ? undefined : `daemonset/${daemonSet}`;

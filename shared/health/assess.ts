@@ -33,7 +33,7 @@ import {
 } from './redundancy.ts';
 import type { Workloads } from './workloads.ts';
 
-/** Everything that was just observed of a cluster whose deployment has finished. */
+/** The input of the health check: everything that was just observed of a deployed cluster. */
 export interface Evidence {
   /** The workspace's uid. */
   readonly cluster: string;
@@ -46,6 +46,7 @@ export interface Evidence {
   readonly workloads: Workloads | undefined;
   /** Whether a master reached the API through the endpoint; undefined if none could try. */
   readonly endpointAnswers: boolean | undefined;
+  /** The nodes that were found at a new IP address. */
   readonly moved?: readonly MovedHost[];
 }
 
@@ -76,11 +77,15 @@ export function assessHealth(evidence: Evidence): Assessment {
   const isSplitBrain = displayState === 'split' && !diverged;
   const isAbnormal = displayState === 'shut-down' || areCredentialsRejected || hasHostsOfAnotherCluster || isSplitBrain;
   // an abnormal state is the only finding: any others would just be its symptoms
-  const { diagnoses, components, plane } = isAbnormal
+  const {
+    diagnoses,
+    components,
+    plane: controlPlane,
+  } = isAbnormal
     ? {
         diagnoses: [
           critical(availability, problem('health.cluster-state', { state: displayState })),
-          // a cluster is often shut down to be moved, and then does not start
+          // a cluster is often shut down to be relocated, and then does not start with its new IP addresses
           ...movedHostFindings(evidence.moved, record),
           ...evidence.nodes.flatMap((one) => addressGoneFindings(one).map((found) => onHost(one.node.name, found))),
         ],
@@ -102,10 +107,12 @@ export function assessHealth(evidence: Evidence): Assessment {
       verdict: verdicts[sorted[0]?.severity ?? 'advice'],
       works: allOf([
         ...availabilityFindings.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')),
-        ...(plane ? Object.values(componentsWithout(plane, [])) : []),
+        ...(controlPlane ? Object.values(componentsWithout(controlPlane, [])) : []),
       ]),
-      masters: plane ? assessMasterLosses(plane) : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
-      tolerates: plane ? countTolerableLosses(plane) : 0,
+      masters: controlPlane
+        ? assessMasterLosses(controlPlane)
+        : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
+      tolerates: controlPlane ? countTolerableLosses(controlPlane) : 0,
       reboots: status.hosts.map(({ name }) => ({ host: name, comesBack: survivesReboot(name) })),
       findings: sorted.map(toHealthFinding),
     },
@@ -163,7 +170,9 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
       running: assessComponents(examinedNode, faulty, (pod) => notReady.has(pod)),
     };
   });
-  const components = new Map(perNode.map(({ examinedNode, running }) => [examinedNode.node.name, running]));
+  const components = new Map(
+    perNode.map(({ examinedNode, running: componentHealth }) => [examinedNode.node.name, componentHealth]),
+  );
   const identities = new Map(record.nodes.map((identity) => [identity.hostname, identity]));
   const stopped = new Set(
     nodes.filter(({ node, inspection }) => !isActive(inspection, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
@@ -179,13 +188,13 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const dns = dnsHosts(addOns);
   // a master's kubelet talks only to the local API server; if that is down, the node's pods leave their Services in a minute
   const isKubeletOffline = (host: string): boolean => minor(spec) >= 33 && components.get(host)?.get('kube-apiserver') === 'no';
-  const plane: ControlPlane = {
+  const controlPlane: ControlPlane = {
     masters: masters.map(({ name, hostname }) => assessMaster(evidence, name, components.get(name), objects.get(hostname))),
     voters: members?.filter(({ learner }) => !learner).length ?? masters.length,
     dns: typeof dns === 'string' ? dns : dns.filter((host) => !isKubeletOffline(host)),
   };
 
-  const nodeFindings = perNode.flatMap(({ examinedNode, findings, running }) => {
+  const nodeFindings = perNode.flatMap(({ examinedNode, findings, running: componentHealth }) => {
     const { name } = examinedNode.node;
     // an unmounted disk looks like lost data
     const damage =
@@ -194,9 +203,11 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
         : findings.some((other) => other.problem.code === 'health.mount-missing')
           ? undefined
           : diagnoseEtcdDamage(examinedNode);
-    const others = plane.masters.filter(({ host }) => host !== name);
+    const others = controlPlane.masters.filter(({ host }) => host !== name);
     const canRebuild =
-      damage === 'learner' ? others.some(({ votes }) => votes === 'yes') : componentsWithout(plane, [name]).quorum === 'yes';
+      damage === 'learner'
+        ? others.some(({ votes }) => votes === 'yes')
+        : componentsWithout(controlPlane, [name]).quorum === 'yes';
     const damaged = (damage === undefined ? [] : [damage]).map((kind) =>
       critical('redundancy', problem('health.etcd-member-damaged', { how: kind, quorum: canRebuild ? 'kept' : 'lost' }), {
         blocksReboot: true,
@@ -211,7 +222,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
         ? findings
         : findings.filter(({ fix }) => fix?.kind !== 'start' || fix.unit !== examinedNode.node.layout.etcdUnit);
     const all = [...damaged, ...rest];
-    return [...all, ...componentFindings(examinedNode, running, all)].map((diagnosis) => onHost(name, diagnosis));
+    return [...all, ...componentFindings(examinedNode, componentHealth, all)].map((diagnosis) => onHost(name, diagnosis));
   });
   const unknownMembers = (members ?? []).filter(
     ({ peerAddresses }) => !record.nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)),
@@ -221,7 +232,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ...nodeFindings,
     ...membershipFindings(evidence, new Set(examined.map(({ node }) => node.name)), components, apiNodes && objects),
     ...clockFindings(nodes),
-    ...apiFindings(evidence, plane, apiNodes !== undefined),
+    ...apiFindings(evidence, controlPlane, apiNodes !== undefined),
     // etcd members that are not masters of this cluster
     ...unknownMembers.map(({ id, name, peerAddresses }) =>
       warning(
@@ -232,25 +243,25 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)(availability, one)),
     ...addOnFindings(addOns),
     ...endpointHostFindings(status),
-    ...singlePointFindings(evidence, plane),
+    ...singlePointFindings(evidence, controlPlane),
     ...maintenanceFindings(evidence, nodes),
     ...(examined.some(({ inspection }) => inspection.isRotatingCa)
       ? [advice('upkeep', problem('health.authority-rotating', {}))]
       : []),
   ];
-  return { diagnoses, components, plane };
+  return { diagnoses, components, plane: controlPlane };
 }
 
 function assessMaster(
   { record, status }: Evidence,
   host: string,
-  running: Components | undefined,
+  componentHealth: Components | undefined,
   object: KubeNode | undefined,
 ): MasterComponentHealth {
   const { pods = [], virtualService } = resolveEndpoint(record.spec.endpoint);
   const isWiped = wipedHosts(status.state).includes(host);
   const healthOf = (component: string): Answer =>
-    running ? (running.get(component) ?? 'no') : object?.ready === false || isWiped ? 'no' : 'unknown';
+    componentHealth ? (componentHealth.get(component) ?? 'no') : object?.ready === false || isWiped ? 'no' : 'unknown';
   const inPools = endpointHostStatuses(status).map(({ state, pool }): Answer =>
     state === 'unknown' ? state : pool.includes(host) ? 'yes' : 'no',
   );
@@ -270,24 +281,25 @@ function assessMaster(
 /** Findings about unreachable, wiped or unjoined hosts, and about each Node object. */
 function membershipFindings(
   { status, record, workloads, moved = [] }: Evidence,
-  answered: ReadonlySet<string>,
+  inspectedHosts: ReadonlySet<string>,
   components: ReadonlyMap<string, Components>,
   objects: ReadonlyMap<string, KubeNode> | undefined,
 ): Diagnosis[] {
   const identities = new Map(record.nodes.map((identity) => [identity.name, identity]));
   const reasons = new Map(status.problems.map((one) => [one.host, one]));
   const recorded = new Set(record.nodes.map(({ hostname }) => hostname));
-  const findingsForHost = ({ name, reached }: ClusterStatus['hosts'][number]): Diagnosis[] => {
+  const findingsForHost = ({ name, reached: isReachable }: ClusterStatus['hosts'][number]): Diagnosis[] => {
     const identity = identities.get(name);
     if (identity?.joined !== true) return [warning(maintenance, problem('health.not-joined', {}))];
     const object = objects?.get(identity.hostname);
     const objectFindings = object ? nodeObjectFindings(object, identity, workloads) : [];
     if (moved.some(({ host }) => host === name)) return objectFindings;
-    if (!reached) {
+    if (!isReachable) {
       const finding = unreachableFinding(reasons.get(name), object);
       return finding.severity === 'critical' ? [finding] : [finding, ...objectFindings];
     }
-    if (!answered.has(name)) return [unknown(availability, problem('health.not-observed', { what: name })), ...objectFindings];
+    if (!inspectedHosts.has(name))
+      return [unknown(availability, problem('health.not-observed', { what: name })), ...objectFindings];
     if (!components.has(name)) return [critical(availability, problem('health.host-emptied', {}), { blocksRestart: true })];
     if (objects === undefined || object !== undefined) return objectFindings;
     return [critical(availability, problem('health.node-missing', { node: identity.hostname }), { mayBeTransient: true })];
@@ -302,7 +314,7 @@ function membershipFindings(
 
 function apiFindings(
   { status, record, workloads, endpointAnswers }: Evidence,
-  plane: ControlPlane,
+  controlPlane: ControlPlane,
   isApiUp: boolean,
 ): Diagnosis[] {
   const { vip, hosts } = status;
@@ -315,7 +327,7 @@ function apiFindings(
     endpointHostStatuses(status).every(({ state }) => state !== 'unknown');
   if (!isApiUp)
     return when(
-      plane.masters.some(({ apiServer }) => apiServer === 'no'),
+      controlPlane.masters.some(({ apiServer }) => apiServer === 'no'),
       () => critical(availability, problem('health.api-down', {}), transient),
     );
   return [
@@ -332,13 +344,13 @@ function apiFindings(
 }
 
 /** The masters that are single points of failure. Components that are already down have their own findings. */
-function singlePointFindings({ record }: Evidence, plane: ControlPlane): Diagnosis[] {
-  const { length: masters } = plane.masters;
+function singlePointFindings({ record }: Evidence, controlPlane: ControlPlane): Diagnosis[] {
+  const { length: masters } = controlPlane.masters;
   if (masters < 3) return [advice('redundancy', problem('health.few-masters', { masters }))];
-  const now = componentsWithout(plane, []);
+  const now = componentsWithout(controlPlane, []);
   const { balancer } = resolveEndpoint(record.spec.endpoint);
   return [
-    ...assessMasterLosses(plane).flatMap(({ host, survives, lacks: missing }) => {
+    ...assessMasterLosses(controlPlane).flatMap(({ host, survives, lacks: missing }) => {
       const wouldLose = missing.filter((part) => now[part] !== 'no');
       return when(survives === 'no' && wouldLose.length > 0, () =>
         warning('redundancy', problem('health.single-point', { lacks: wouldLose }, { host })),

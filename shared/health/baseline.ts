@@ -16,7 +16,10 @@ const entry = z.strictObject({
 });
 export type BaselineEntry = z.infer<typeof entry>;
 
-/** `/var/lib/barque/baseline.json`: the files as Barque and kubeadm left them on a node. Only tracked paths are ever read from it. */
+/**
+ * `/var/lib/barque/baseline.json`, the reference for drift detection: a node's files as Barque and kubeadm wrote them. Only
+ * tracked paths are ever read from it.
+ */
 export const baseline = z.strictObject({
   schema: z.literal('barque-baseline/v1'),
   files: z.record(z.string(), entry),

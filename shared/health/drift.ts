@@ -55,7 +55,7 @@ export function isExpected(examined: DriftInput, path: string): boolean {
 export const logEvidence = ({ logs }: Pick<Inspection, 'logs'>, consumer: string): string[] =>
   diagnosticLines(logs.get(consumer) ?? [], 5);
 
-/** Compares a node's files, certificates and units with its baseline. @param now by the operator's clock, in ms since the epoch */
+/** Compares a node's files, certificates and units with its baseline. @param now by this machine's clock, in epoch ms */
 export const detectDrift = (examined: ExaminedNode, now: number): Diagnosis[] => [
   ...lostFileFindings(examined),
   ...editedFiles(examined).map((file) =>
@@ -81,10 +81,11 @@ function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markerFiles.upgrade)) return [];
     const blockedUnitOrPod = isMinor ? '' : consumer;
-    const found = problem('drift.file-lost', { path, how: damage, user: blockedUnitOrPod });
+    // `user`: the unit or static pod that needs the file
+    const finding = problem('drift.file-lost', { path, how: damage, user: blockedUnitOrPod });
     const fix = { kind: 'file', file, reason: 'lost' } as const;
     return [
-      isMinor ? advice('upkeep', found, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix }),
+      isMinor ? advice('upkeep', finding, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', finding, { fix }),
     ];
   });
 }
@@ -122,7 +123,7 @@ function certificateFindings({ tracked, inspection, node }: ExaminedNode, now: n
       return isDue ? [{ file, end, params: { path: file.path, until: new Date(end).toISOString().slice(0, 10) } }] : [];
     })
     .toSorted((a, b) => a.end - b.end);
-  const soon = expiring.filter(({ file, end }) => file.leaf && end >= at);
+  const expiringSoon = expiring.filter(({ file, end }) => file.leaf && end >= at);
   return [
     ...expiring.flatMap(({ file, end, params }): Diagnosis[] => {
       if (file.leaf === undefined)
@@ -132,9 +133,9 @@ function certificateFindings({ tracked, inspection, node }: ExaminedNode, now: n
         (file.isMinor ? advice : warning)('reboot', problem('health.certificate-expired', params), { fix }),
       );
     }),
-    ...soon
+    ...expiringSoon
       .slice(0, 1)
-      .map(({ params }) => advice('upkeep', problem('health.certificate-expiring', { ...params, count: soon.length }))),
+      .map(({ params }) => advice('upkeep', problem('health.certificate-expiring', { ...params, count: expiringSoon.length }))),
   ];
 }
 

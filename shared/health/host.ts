@@ -39,7 +39,7 @@ function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode):
   );
 }
 
-/** Reports a host that has lost its node address, or has moved to another. */
+/** Reports a host on which no NIC has the node's IP address any more. */
 export function addressGoneFindings({ node: { nic, facts, nodeAddress } }: ExaminedNode): Diagnosis[] {
   const { cards: nics } = facts;
   const found = nics.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter((one) => !one.startsWith('127.'));
@@ -74,8 +74,8 @@ const dataMounts = ({ node }: ExaminedNode, extraPaths: readonly string[] = []) 
 
 const checkDisks = (examined: ExaminedNode): Diagnosis[] =>
   dataMounts(examined, [barqueFiles.config, barqueFiles.state]).flatMap(
-    ({ path: mounted, freeBytes: free, sizeBytes: size, options }) => {
-      const path = sanitize(mounted);
+    ({ path: mountPoint, freeBytes: free, sizeBytes: size, options }) => {
+      const path = sanitize(mountPoint);
       const low = problem('health.disk-low', { path, free, size });
       if (options?.includes('ro'))
         return [critical('works', problem('health.disk-read-only', { path }), { blocksRestart: true })];

@@ -41,7 +41,7 @@ export function nodeObjectFindings(
   ];
 }
 
-/** A node whose host key was presented at another address than its recorded one, where Barque expected `host`. */
+/** A node with a new IP address: the SSH host key of `node`, recorded at `recorded`, was found at the `address` of `host`. */
 export interface MovedHost {
   readonly host: string;
   readonly node: string;
@@ -49,7 +49,7 @@ export interface MovedHost {
   readonly address: string;
 }
 
-/** Reports the nodes that have moved to another address, and those that a move has skipped or not finished. */
+/** Reports the nodes with a new IP address, and those that an address change (`barque move`) has skipped or not finished. */
 export function movedHostFindings(moved: readonly MovedHost[] = [], { nodes, left: pendingSteps }: ClusterRecord): Diagnosis[] {
   const pending = new Set(pendingSteps);
   return [
@@ -68,14 +68,14 @@ export function unreachableFinding(cause: Problem | undefined, object: Pick<Kube
   if (code.startsWith('ssh.host-key')) return unknown('works', problem('health.login-refused', { reason: 'host-key' }));
   if (loginErrorCodes.test(code)) return unknown('works', problem('health.login-refused', { reason: 'login' }));
   if (code.startsWith('node.')) return unknown('works', problem('health.not-observed', { what: code }));
-  const found = problem('health.host-unreachable', { node: object?.ready === true ? 'ready' : 'other' });
-  return (object?.ready === false ? critical : unknown)('works', found);
+  const finding = problem('health.host-unreachable', { node: object?.ready === true ? 'ready' : 'other' });
+  return (object?.ready === false ? critical : unknown)('works', finding);
 }
 
 /** The tolerated clock skew, in ms. The measurement includes the delay of a busy host. */
 const maxSkewMs = 10_000;
 
-/** The hosts whose clocks differ from the median. The operator's clock breaks ties. */
+/** The hosts whose clocks differ from the median. The clock of the machine that runs Barque breaks ties. */
 export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
   const skews = nodes.map(({ node }) => node.facts.skewMs).toSorted((a, b) => a - b);
   const middle = skews.slice(Math.floor((skews.length - 1) / 2), Math.floor(skews.length / 2) + 1);
@@ -105,4 +105,4 @@ export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
 }
 
 /** Attributes a finding to a host. */
-export const onHost = (host: string, found: Diagnosis): Diagnosis => ({ ...found, problem: { ...found.problem, host } });
+export const onHost = (host: string, finding: Diagnosis): Diagnosis => ({ ...finding, problem: { ...finding.problem, host } });

@@ -3,7 +3,7 @@ import { allOf, type Answer, type ControlPlanePart, controlPlaneParts, type Mast
 /** Whether each component of one master works. An `Answer` is yes, no or unknown. */
 export interface MasterComponentHealth {
   readonly host: string;
-  /** Its etcd member votes and has a leader. */
+  /** Its etcd member is a voting member, and has a leader. */
   readonly votes: Answer;
   readonly apiServer: Answer;
   readonly scheduler: Answer;
@@ -62,7 +62,7 @@ export const assessMasterLosses = (plane: ControlPlane): MasterLoss[] =>
 /** The maximum number of simultaneous losses that is checked, to bound the combinations. */
 const maxLosses = 3;
 
-/** How many arbitrary masters can be lost. */
+/** How many masters the cluster can lose at once, whichever they are. */
 export function countTolerableLosses(plane: ControlPlane): number {
   const hosts = plane.masters.map(({ host }) => host);
   const survives = (lost: readonly string[], from: number, remainingLosses: number): boolean =>

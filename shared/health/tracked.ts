@@ -19,12 +19,12 @@ import { startupProbePatches } from '../templates/startup-probes.ts';
 import { sysctlFile } from '../templates/sysctl.ts';
 import { unmanagedNics } from '../templates/unmanaged-nics.ts';
 
-/** A file that Barque or kubeadm wrote on a node. */
+/** A file that Barque or kubeadm wrote on a node, and that the health check tracks for drift. */
 export interface TrackedFile {
   readonly path: string;
   /**
    * Only `config` is compared and copied. The others must exist: a `credential` is renewed on the node and never copied, a
-   * `program` (a binary) is too large to hash at every status, and `cni` is written by the pod network's own pod.
+   * `program` (a binary) is too large to hash in every health check, and `cni` is written by the pod network's own pod.
    */
   readonly kind: 'config' | 'credential' | 'program' | 'cni';
   /** The unit or static pod that reads it; absent if only tools do. */
@@ -174,7 +174,7 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
   ];
 }
 
-/** The files of steps that an operator may skip. */
+/** The files of the deployment steps that the user may skip: the backup and renewal timers, and the registry. */
 function skippableFiles(spec: ClusterSpec): TrackedFile[] {
   const timerFiles = ({ script, service, timer }: typeof scheduledBackups | typeof autoRenewal): TrackedFile[] =>
     config(timer, script, unitPath(service), unitPath(timer));

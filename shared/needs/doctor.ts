@@ -19,9 +19,9 @@ import { ignoresVerification, effectiveCapabilities } from '../spec/system-verif
 import { systemId } from '../catalog/systems/all.ts';
 
 /**
- * Checks whether a bundle can install a spec on these hosts, before anybody travels to the site: every image that the spec's
- * manifests and `kubeadm config images list` name, on every architecture; the versions of binaries; OS packages for each system;
- * and hosts that cannot run this Kubernetes version.
+ * Checks whether a bundle can install a spec on these hosts, before it is taken to the air-gapped network: every image that
+ * the spec's manifests and `kubeadm config images list` name, on every architecture; the versions of binaries; OS packages for
+ * each system; and hosts that cannot run this Kubernetes version.
  */
 export function findBundleProblems(manifest: BundleManifest, spec: ClusterSpec, hosts: readonly InventoryHost[]): Problem[] {
   const hostArches = distinctArches(hosts);

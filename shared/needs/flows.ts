@@ -3,7 +3,7 @@ import type { Clients } from '../components/component.ts';
 import type { ClusterSpec, Role } from '../spec/cluster-spec.ts';
 import { listeningPorts } from '../spec/ports.ts';
 
-/** Traffic that a host of the cluster receives from elsewhere. */
+/** Inbound traffic that a host's firewall must allow. */
 export type Flow = { readonly clients: Clients } & (
   | { readonly protocol: 'tcp' | 'udp'; readonly port: number }
   /** IP protocols 112 and 4, which have no ports. */

@@ -7,18 +7,18 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 /**
  * The images of the CNI and the applications, by repository or name.
  * @param bundle provides the manifests that name the images; without it, those images are omitted
- * @param running the images of an existing cluster: a joining node needs the CNI image tags that the cluster runs
+ * @param runningImages the images of an existing cluster: a joining node needs the CNI image tags that the cluster runs
  * @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit`
  */
 export function podImages(
   { network, applications }: ClusterSpec,
   bundle?: BundleManifest,
-  running: readonly string[] = [],
+  runningImages: readonly string[] = [],
 ): readonly string[] {
   const { manifest } = resolveNetwork(network.plugin);
   const needed = manifest && bundle ? listManifestPods(bundle, manifest).images : componentRepositories(network.plugin.kind);
   const stripTag = (name: string) => name.replace(/:[^/:]+$/, '');
-  const cniImages = needed.map((name) => running.find((one) => stripTag(one) === stripTag(name)) ?? name);
+  const cniImages = needed.map((name) => runningImages.find((one) => stripTag(one) === stripTag(name)) ?? name);
   return [...new Set([...cniImages, ...(bundle ? applications.flatMap((one) => resolveApplication(one).images(bundle)) : [])])];
 }
 

@@ -38,9 +38,9 @@ export function parseInventory(text: string, path: string): Inventory {
   throw unusable([...(issue?.path.map(String) ?? []), issue?.message ?? ''].join(': ').slice(0, 200));
 }
 
-/** The architectures of the hosts, as far as bundles support them. */
+/** The hosts' CPU architectures, except those that bundles do not support. */
 export const distinctArches = (hosts: readonly InventoryHost[]): Arch[] =>
   [...new Set(hosts.map((host) => host.arch))].flatMap((one) => arch.safeParse(one).data ?? []).sort();
 
-/** The hosts' systems, as a bundle names them: debian12, rocky9. */
+/** The hosts' operating systems, as a bundle names them: debian12, rocky9. */
 export const distinctSystems = (hosts: readonly InventoryHost[]): string[] => [...new Set(hosts.map(systemId))].sort();

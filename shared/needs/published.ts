@@ -3,7 +3,7 @@ import type { ComponentImage } from '../components/component.ts';
 import { endpointChoices, componentImages, type NetworkId } from '../components/chosen.ts';
 import { kubeadmTags, type Release, tags } from '../catalog/releases.ts';
 
-/** An image of the catalogue. */
+/** A container image that a bundle build downloads from an upstream registry. */
 export interface PublishedImage {
   /** With its tag. */
   readonly name: string;

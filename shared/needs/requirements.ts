@@ -15,7 +15,7 @@ export interface SelectedComponent {
 /** What is known of a host, from a probe or from an inventory. */
 export type KnownHost = Pick<HostFacts, 'kernel' | 'cpuLevel'> & { readonly name: string };
 
-/** The components with these names. Other names, such as those of a site's own applications, have no requirements. */
+/** The components with these names. Other names, such as those of the user's own applications, have no requirements. */
 export const findComponents = (network: string | undefined, addOns: readonly string[] = []): SelectedComponent[] => [
   ...networkChoices
     .filter(({ id }) => id === network)

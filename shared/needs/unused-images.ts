@@ -18,7 +18,7 @@ export function unusedImages(
     name !== cniManifest && networkChoices.some(({ published }) => published?.url.endsWith(`/${name}`));
   const listRepositories = (isChosen: boolean): string[] => [
     ...all.filter(({ id }) => chosen.has(id) === isChosen).flatMap(({ images }) => images.map(({ repository }) => repository)),
-    // only the manifests of other CNIs count as unused: any other manifest may be the operator's own
+    // only the manifests of other CNIs count as unused: any other manifest may be the user's own
     ...parts.flatMap((part) =>
       part.kind === 'file' && isOtherCniManifest(part.name) !== isChosen ? manifestRepositories(part.text) : [],
     ),

@@ -20,21 +20,21 @@ import { kubernetesPaths, type OwnedPaths, installationPaths, statePaths } from 
 import type { ObservedCluster } from './operation.ts';
 import { removalPhase } from '../plan/phases.ts';
 
-const noLeftovers = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
+const cleanUp = (what: NoLeftoversResource['what'], ...targets: string[]): NoLeftoversResource => ({
   kind: 'no-leftovers',
   what,
   of: targets,
 });
-const removeNetworkInterfaces = (...names: string[]) => noLeftovers('cards', ...names);
-const removeIptablesRules = (prefixPattern: string) => noLeftovers('rules', prefixPattern, layout.containerdSocket);
-const restoreOriginalFiles = noLeftovers('files');
-const restoreOriginalSysctls = noLeftovers('settings');
+const removeNetworkInterfaces = (...names: string[]) => cleanUp('cards', ...names);
+const removeIptablesRules = (prefixPattern: string) => cleanUp('rules', prefixPattern, layout.containerdSocket);
+const restoreOriginalFiles = cleanUp('files');
+const restoreOriginalSysctls = cleanUp('settings');
 const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
 
 /** The cluster that a host is removed from; `cluster` is its uid. */
 type CleanupTarget = Pick<ObservedCluster, 'spec' | 'cluster' | 'record'>;
 
-const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => noLeftovers('tree', ...paths));
+const removeTrees = (owned: readonly OwnedPaths[]): Resource[] => owned.map((paths) => cleanUp('tree', ...paths));
 
 /** Barque cleans only hosts whose marker file has this cluster's uid. */
 const hasClusterMarker = ({ cluster }: Pick<ObservedCluster, 'cluster'>, { facts }: SiteNode): boolean =>
@@ -53,7 +53,7 @@ export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: re
   const backups: Resource[] = node.master
     ? [
         { kind: 'moved-path', from: layout.backups, to: preservedBackupsPath(cluster) },
-        noLeftovers('tree', preservedBackupsPath(cluster), '*.part'),
+        cleanUp('tree', preservedBackupsPath(cluster), '*.part'),
       ]
     : [];
   return [
@@ -80,22 +80,22 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
   return [
     // the kubelet first, because it would restart the stopped pods
     noService(layout.kubeletUnit),
-    noLeftovers('pods', layout.containerdSocket),
+    cleanUp('pods', layout.containerdSocket),
     removeIptablesRules('KUBE-|CNI-'),
     ...resolveNetwork(network.plugin).hostCleanup,
     removeNetworkInterfaces('kube-ipvs0'),
     noService(layout.etcdUnit),
-    ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
+    ...registryChoices.flatMap(({ leftovers: cleanup }) => cleanup.filter(({ kind }) => kind === 'no-service')),
     ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
     ...['barque-time.service', resolveRuntime(runtime).unit].map(noService),
     // only these subdirectories: an administrator may have mounted other file systems next to them
     ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map(
-      (directory) => noLeftovers('mounts', directory),
+      (directory) => cleanUp('mounts', directory),
     ),
-    ...(storage.kubelet === defaultStorage.kubelet ? [noLeftovers('mounts', `${storage.kubelet}/plugins`)] : []),
-    noLeftovers('mounts', `${layout.run}/containerd`),
-    noLeftovers('routes', network.podSubnet),
-    noLeftovers('firewall', firewallPaths.script),
+    ...(storage.kubelet === defaultStorage.kubelet ? [cleanUp('mounts', `${storage.kubelet}/plugins`)] : []),
+    cleanUp('mounts', `${layout.run}/containerd`),
+    cleanUp('routes', network.podSubnet),
+    cleanUp('firewall', firewallPaths.script),
     noService(firewallUnit),
   ];
 }
@@ -110,10 +110,11 @@ const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   })),
   ...(spec.time.source === 'host' ? [] : resetChronyServers(node.facts)),
   ...restoreOtherCnis(spec, node),
+  // removes the SSH keys for root logins between nodes
   ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
   // re-enables the fstab and sysctl lines that Barque commented out
-  noLeftovers('swap', disabledLinePrefix),
-  noLeftovers('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
+  cleanUp('swap', disabledLinePrefix),
+  cleanUp('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
   restoreOriginalFiles,
   restoreOriginalSysctls,
 ];

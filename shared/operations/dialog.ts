@@ -36,9 +36,9 @@ export interface OperationSwitch {
 export interface Dialog<Request> extends Readonly<Record<Language, DialogTexts<Request>>> {
   readonly fields?: readonly DialogField<FieldName<Request>>[];
   readonly operationSwitch?: OperationSwitch;
-  /** Warnings that only add detail to the impact, such as lists of paths. They are folded. */
+  /** Warnings that only add detail to the impact, such as lists of paths. They are shown collapsed. */
   readonly foldedWarnings?: readonly ProblemCode[];
-  /** The plan can be saved as a change request. */
+  /** The plan can be exported as a change request document, for approval. */
   readonly offersChangeRequest?: true;
 }
 

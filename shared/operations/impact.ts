@@ -1,4 +1,4 @@
-// What every confirmation begins with: what is lost, what is kept, and how long the run takes and what it interrupts.
+// The impact summary in an operation's confirmation prompt: what is lost, what is kept, the duration, and what is interrupted.
 import { z } from 'zod';
 import type { Language, LocalizedText } from '../model/language.ts';
 import type { Step } from '../plan/plan.ts';
@@ -14,7 +14,7 @@ export const impact = z.strictObject({
   interrupted: text.optional(),
   /** The estimated duration. */
   seconds: z.number().min(0),
-  /** How to get back to the previous state, for the change request. */
+  /** How to roll back, for the change request document. */
   rollback: text.optional(),
   /**
    * Why a name must be typed before the run starts; absent if a click is enough. `outage`: workloads stop, or those of several
@@ -26,7 +26,7 @@ export const impact = z.strictObject({
 });
 export type Impact = z.infer<typeof impact>;
 
-/** What an operation knows of its plan when it describes its impact. */
+/** The properties of a plan that its impact is derived from. */
 export interface PlanFacts {
   /** The steps that change something. */
   readonly steps: readonly Pick<Step, 'id' | 'title' | 'phase' | 'host' | 'risk'>[];
@@ -119,7 +119,7 @@ const messages = {
   },
 };
 
-/** The three lines, each with its label. */
+/** The rows of the impact summary (lost, kept and duration), each with its label. */
 export function impactRows({ lost, kept, interrupted, seconds }: Impact, language: Language): [label: string, text: string][] {
   const { labels, nothingLost, nothingInterrupted, duration } = messages[language];
   return [

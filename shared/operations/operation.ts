@@ -40,7 +40,7 @@ export interface ObservedCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly observed: Observed;
-  /** The spec that the operator has given; `spec` has the recorded settings. */
+  /** The desired spec, as the user gave it; `spec` has the recorded settings. */
   readonly wanted?: ClusterSpec | undefined;
   /** The bundle that the request names, if it names one. */
   readonly bundle?: BundleManifest | undefined;
@@ -112,8 +112,8 @@ export interface Planner<Request, Result extends PlannedOperation = PlannedOpera
   readonly toleratesClusterState?: (state: StateKind, request: Request) => boolean;
   /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
   readonly queries?: (cluster: ObservedCluster, request: Request) => readonly HostQuery[];
-  /** Builds the plan; `answerTo` looks up the result of one of `queries`. */
-  readonly plan: (cluster: ObservedCluster, request: Request, answerTo: AnswerTo) => Result;
+  /** Builds the plan; `resultOf` looks up the result of one of `queries`. */
+  readonly plan: (cluster: ObservedCluster, request: Request, resultOf: AnswerTo) => Result;
 }
 
 /** The name of a run, and its titles while it runs and after it has ended. */
@@ -143,8 +143,8 @@ export interface Operation<Request> {
   readonly variantOf?: (request: Request) => string | undefined;
   readonly display?: RunDisplay;
   /**
-   * What its confirmation begins with, in the UI and on the command line, and whether a name must be typed. Every operation that
-   * asks for confirmation declares it (impact.test.ts).
+   * The impact summary for its confirmation prompt, in the UI and on the command line, and whether a name must be typed. Every
+   * operation that asks for confirmation declares it (impact.test.ts).
    */
   readonly impact?: DescribeImpact<Request>;
   /** The states of the cluster in which it may start; absent if that depends on the spec. */
@@ -197,7 +197,7 @@ export interface Operation<Request> {
   readonly successMessage?: (request: Request, success: RunSuccess) => LocalizedText | undefined;
 }
 
-/** An operation whose plan follows from the observed cluster alone. It needs code in the engine only to extend a run (preparers.ts). */
+/** An operation planned from the observed cluster alone. It needs code in the engine only to extend a run (preparers.ts). */
 export interface ClusterOperation<Request> extends Operation<Request> {
   readonly allowedIn: readonly StateKind[];
   /** Loaded on demand: the UI needs every definition at start-up, but no planner. */

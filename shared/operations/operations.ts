@@ -1,4 +1,5 @@
-// The operations: one line each, with the name that their requests have in `operation`. `leave` removes nodes.
+// All operations, each exported under the stored name in its request's `operation` field. `deploy` is an apply, `leave` removes
+// nodes, and `move` and `move-nodes` change IP addresses.
 export { backUpOperation as 'back-up' } from './backup/definition.ts';
 export { changeEndpointOperation as 'change-endpoint' } from './move/rolling/definition.ts';
 export { defragOperation as defrag } from './defrag/definition.ts';

@@ -15,8 +15,8 @@ export interface HostQueryResult {
 export type AnswerTo = (query: HostQuery) => HostQueryResult;
 
 /** Indexes results by their queries, so that no planner depends on their order. */
-export function indexAnswers(answers: readonly (readonly [HostQuery, HostQueryResult | undefined])[]): AnswerTo {
+export function indexAnswers(queryResults: readonly (readonly [HostQuery, HostQueryResult | undefined])[]): AnswerTo {
   const key = ({ host, argv }: HostQuery): string => JSON.stringify([host, argv]);
-  const results = new Map(answers.map(([query, result]) => [key(query), result]));
+  const results = new Map(queryResults.map(([query, result]) => [key(query), result]));
   return (query) => results.get(key(query)) ?? { status: 127, output: '' };
 }

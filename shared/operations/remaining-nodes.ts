@@ -87,7 +87,7 @@ const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { 
 /** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
 export function updateRemainingNodes(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
   const { nodes, unreachable, trust: nodeSshKeys, spec, first: firstMaster } = site;
-  // SSH trust between nodes is not updated while some are unreachable, because their keys would be dropped
+  // the SSH keys between nodes are not updated while some nodes are unreachable, because their keys would be dropped
   const trustSteps = nodeSshKeys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: removalPhase,
@@ -108,7 +108,7 @@ export function updateRemainingNodes(site: Site, removesMasters: boolean, needs:
   return [...all, ...healthChecksAfter(site, all)];
 }
 
-/** The steps that a removal leaves to the next apply, because they replace a pod with one of the bundle. */
+/** The steps that a removal defers to the next apply, because they replace a pod and so need the bundle's image. */
 export const listStepsNeedingBundle = (site: Site, removesMasters: boolean): StepDraft[] =>
   stepsListingNodes(site, removesMasters).filter(({ membership }) => membership.needsBundle);
 

@@ -4,18 +4,18 @@ import type { ObservedCluster } from './operation.ts';
 
 /**
  * Marks hosts whose disks were wiped as unreachable in the observed cluster. They answer over SSH, but have none of a node's
- * files (`signs`), so an operation has nothing to start or change there.
+ * files, so an operation has nothing to start or change there.
  */
 export function excludeWipedHosts(cluster: ObservedCluster): ObservedCluster {
-  const { nodes, masters, workers, unreachable, first, observed } = cluster;
-  const hostsWithFiles = new Set(observed.hosts.filter(({ signs }) => signs.length > 0).map(({ host }) => host));
+  const { nodes, masters, workers, unreachable, first: firstMaster, observed } = cluster;
+  const hostsWithFiles = new Set(observed.hosts.filter(({ signs: nodeFiles }) => nodeFiles.length > 0).map(({ host }) => host));
   const hasFiles = ({ name }: SiteNode) => hostsWithFiles.has(name);
   return {
     ...cluster,
     nodes: nodes.filter(hasFiles),
     masters: masters.filter(hasFiles),
     workers: workers.filter(hasFiles),
-    first: [first, ...masters].find(hasFiles) ?? first,
+    first: [firstMaster, ...masters].find(hasFiles) ?? firstMaster,
     unreachable: [...unreachable, ...nodes.filter((node) => !hasFiles(node))],
   };
 }

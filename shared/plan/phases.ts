@@ -7,6 +7,7 @@ interface PhaseLabel extends LocalizedText {
 
 /** The phases of all runs: first those of a deployment, in the order of a manual installation. */
 export const phaseLabels = {
+  // exchanges the SSH keys for root logins between nodes
   trust: { en: 'trust', zh: '信任', headings: { en: ['Trust', 'Trust'], zh: ['信任', '信任'] } },
   check: { en: 'preflight', zh: '预检', headings: { en: ['Check', 'Preflight'], zh: ['预检', '预检'] } },
   prepare: { en: 'prepare', zh: '准备', headings: { en: ['Prep', 'Prepare'], zh: ['准备', '准备'] } },

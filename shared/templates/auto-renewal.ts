@@ -295,7 +295,7 @@ ExecStart=/bin/sh ${autoRenewal.script}
 TimeoutStartSec=7200
 `;
 
-/** Also after each boot: a site may be off at night, and a power cut may have interrupted a renewal. */
+/** Also after each boot: the hosts may be off at night, and a power cut may have interrupted a renewal. */
 export const renewalTimer = `[Unit]
 Description=Renewals of this master's certificates (Barque)
 

@@ -315,8 +315,8 @@ export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, { storage }: NamedN
   etcd.topology === 'stacked' && mountPoints.includes(storage.etcd) ? [preflightError('DirAvailable', storage.etcd)] : [];
 
 /**
- * The `--ignore-preflight-errors` for retrying an interrupted attempt: exactly the errors that its own leftovers
- * cause, and no other (kubeadm's preflight/checks.go: InitNodeChecks, JoinNodeChecks, addCommonChecks).
+ * The `--ignore-preflight-errors` for retrying an interrupted attempt: exactly the errors that its own residual files and
+ * processes cause, and no other (kubeadm's preflight/checks.go: InitNodeChecks, JoinNodeChecks, addCommonChecks).
  */
 export function ignoredOnRetry(attempt: KubeadmAttempt, { spec }: Pick<Cluster, 'spec'>, node: NamedNode): readonly string[] {
   const file = (path: string) => preflightError('FileAvailable', path);

@@ -2,7 +2,7 @@ import { formatSize } from '../../model/text/size.ts';
 import { list } from '../../problems/define.ts';
 import { discardEditsRemedy, finding, moveRemedy, repairRemedy, replaceNodeRemedy } from './define.ts';
 
-/** Findings of the health check about one host. */
+/** Findings of the health check about one host. The texts of each: its title, the observation, the impact and the remedies. */
 export const hostHealthProblems = {
   'health.host-unreachable': finding<{ node: 'ready' | 'other' }>(
     (p) =>

@@ -15,6 +15,7 @@ import {
 /** The steps that restart a master's API server, or the etcd member that it depends on. */
 const apiRestarts = [settings.changeControlPlane, settings.switchEncryption, changeQuota];
 
+/** What an apply loses, keeps and interrupts, for its confirmation prompt. */
 export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | undefined }> = ({ discardEdits }, plan) => {
   const { steps, masters, isNewCluster, typicalSeconds } = plan;
   if (isNewCluster)
@@ -65,7 +66,7 @@ export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | und
     lost: sentences(discardEdits === true && manualEditsLost),
     kept: everythingKept,
     interrupted: restarts && sentences(restarts, podsKeepRunning),
-    // the lab's scenario `hardening` takes about this long for each restart, with its health checks
+    // measured in the lab test `hardening`: each restart takes about this long, with its health checks
     seconds: Math.max(typicalSeconds, 40 * restartCount + 10 * kubelets.length),
     // a worker can be removed again without a trace; a master changes the quorum of etcd
     risk: changesPodNetwork ? 'outage' : addsMaster ? 'irreversible' : undefined,

@@ -38,6 +38,7 @@ export const backUp: Planner<BackUpRequest> = {
       : existing
         ? planSnapshotDeletion(cluster, existing.host)
         : planBackup(cluster, name);
+    // `refused` holds the problems that block the backup
     const drafts = 'refused' in planned ? [] : planned;
     return {
       refused: 'refused' in planned ? [planned.refused] : [],
@@ -75,8 +76,9 @@ const planSnapshotDeletion = ({ masters }: ObservedCluster, host: string): StepD
 /** Downloads the newest scheduled snapshot, unless the workspace already has it. */
 function planFetch(cluster: ObservedCluster, getResult: AnswerTo): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
-  const { newest, unknown } = findScheduled(cluster, getResult);
-  if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
+  const { newest, unknown: unqueriedHosts } = findScheduled(cluster, getResult);
+  if (newest === undefined && unqueriedHosts.length > 0)
+    return { refused: problem('backup.scheduled-unknown', { hosts: unqueriedHosts }) };
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
   if (backups.some(({ name }) => name === newest.name)) return [];
@@ -113,8 +115,8 @@ const findScheduled = ({ masters, unreachable, observed }: ObservedCluster, getR
   );
 
 /** Warns if the newest scheduled snapshot is old, or if a master that did not answer may have a newer one. */
-function fetchWarnings({ spec, observed }: ObservedCluster, { newest, unknown }: ScheduledSnapshots): Problem[] {
-  const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
+function fetchWarnings({ spec, observed }: ObservedCluster, { newest, unknown: unqueriedHosts }: ScheduledSnapshots): Problem[] {
+  const warnings = unqueriedHosts.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unqueriedHosts })];
   if (newest === undefined) return warnings;
   const { name, host } = newest;
   // snapshots stay when the schedule is switched off

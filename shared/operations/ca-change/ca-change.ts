@@ -45,7 +45,7 @@ export interface CaState {
   readonly isResumed?: boolean;
   /** A workspace that was recovered from the masters lacks the key of an external etcd's CA. */
   readonly lacksEtcdKey?: boolean;
-  /** Since when pods get the new CA, in ms since the epoch. */
+  /** When the new CA was published to the pods, in ms since the epoch. */
   readonly trustedAt?: number | undefined;
 }
 
@@ -63,24 +63,24 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
   queries: (cluster, request) =>
     needsAllAtOnce(cluster, caState) ? [] : [dnsQuery(cluster), ...preflightQueries(cluster, phaseOf(request))],
   toleratesClusterState: () => caState.isExpired === true || caState.isResumed === true,
-  plan: (cluster, request, answerTo) => {
+  plan: (cluster, request, resultOf) => {
     const phase = phaseOf(request);
     const isAllAtOnce = needsAllAtOnce(cluster, caState);
     const hasEtcdKey = caState.lacksEtcdKey !== true;
     const leaves = listLeafCertificates(cluster).filter(({ signer }) => hasEtcdKey || signer !== 'etcd');
     const context: PhaseContext = { site: cluster, phase, leaves, hasEtcdKey };
     const { requestedAt } = request;
-    const hasDns = answerTo(dnsQuery(cluster)).output.trim() !== '';
+    const hasDns = resultOf(dnsQuery(cluster)).output.trim() !== '';
     const { steps } = inSequence(
       [
-        isAllAtOnce ? cluster.nodes.map((node) => updateAtOnce(context, node)) : updateMastersInTurn(context),
+        isAllAtOnce ? cluster.nodes.map((node) => updateAtOnce(context, node)) : rollingUpdateMasters(context),
         [publishCaStep(cluster, cluster.first, requestedAt)],
-        isAllAtOnce ? restartAgentsAtOnce(context, requestedAt) : restartAgentsInTurn(context, requestedAt),
+        isAllAtOnce ? restartAgentsAtOnce(context, requestedAt) : rollingRestartAgents(context, requestedAt),
         hasDns ? [restartDns(cluster, requestedAt)] : [],
       ].map((stage) => ({ steps: stage })),
     );
     return {
-      ...checkCaChange(cluster, request, { ...caState, isAllAtOnce }, answerTo),
+      ...checkCaChange(cluster, request, { ...caState, isAllAtOnce }, resultOf),
       leaves,
       steps: ignoreUnmanagedNodes(cluster, [...steps, ...healthChecksAfter(cluster, steps)]),
       notes: () => describeImpact(phase, isAllAtOnce),
@@ -91,7 +91,7 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
   },
 });
 
-/** Whether the cluster is down, or its members refuse each other, so that no rolling update is possible. */
+/** Whether the cluster is down, or its components reject each other's certificates, so that no rolling update is possible. */
 const needsAllAtOnce = ({ state, observed }: ObservedCluster, { isExpired = false, isResumed = false }: CaState): boolean =>
   isExpired ||
   state.kind === states.credentialsRejected ||
@@ -108,8 +108,8 @@ function ignoreUnmanagedNodes(cluster: ObservedCluster, steps: readonly StepDraf
   return steps.map((step) => ({ ...step, resources: step.resources.map(ignore) }));
 }
 
-/** Always in the same order, so that a resumed run first finishes the master that was interrupted. */
-function updateMastersInTurn(context: PhaseContext): StepDraft[] {
+/** Updates one master at a time, always in the same order, so that a resumed run first finishes the interrupted master. */
+function rollingUpdateMasters(context: PhaseContext): StepDraft[] {
   const { site, leaves, phase } = context;
   return rollingUpdate(
     site,
@@ -131,7 +131,7 @@ function updateMastersInTurn(context: PhaseContext): StepDraft[] {
   );
 }
 
-/** The kubelet comes before the static pods: with an expired certificate it does not start them. */
+/** Updates a node without a rolling update. The kubelet is first: with an expired certificate it does not start static pods. */
 function updateAtOnce(context: PhaseContext, node: SiteNode): StepDraft {
   const { site, leaves } = context;
   if (!node.master) return { phase: 'certificates', kind: kinds.updateKubelet, node, resources: kubeletUpdate(context, node) };
@@ -154,13 +154,18 @@ function updateAtOnce(context: PhaseContext, node: SiteNode): StepDraft {
 }
 
 /** Restarts the kubelet, and then the node's system containers that use the API. */
-function restartAgents(context: PhaseContext, node: SiteNode, requestedAt: string, more: readonly string[] = []): Resource[] {
+function restartAgents(
+  context: PhaseContext,
+  node: SiteNode,
+  requestedAt: string,
+  extraContainers: readonly string[] = [],
+): Resource[] {
   const { spec } = context.site;
   const { apiWatchers = [], namespaces } = resolveNetwork(spec.network.plugin);
   // while an aggregated API is unavailable, no namespace can be deleted
   const aggregated = spec.applications.flatMap(({ kind }) => (kind === 'metrics-server' ? [kind] : []));
   const containers = [
-    ...['kube-proxy', ...apiWatchers, ...more].map((container) => ({ namespace: 'kube-system', container })),
+    ...['kube-proxy', ...apiWatchers, ...extraContainers].map((container) => ({ namespace: 'kube-system', container })),
     ...[...namespaces, ...aggregated].map((namespace) => ({ namespace })),
   ];
   return [
@@ -179,7 +184,7 @@ export const restartAgentsAtOnce = (context: PhaseContext, requestedAt: string):
   }));
 
 /** A tenth of the workers at a time: some kubelet versions report their pods as not Ready for a moment after a restart. */
-function restartAgentsInTurn(context: PhaseContext, requestedAt: string): StepDraft[] {
+function rollingRestartAgents(context: PhaseContext, requestedAt: string): StepDraft[] {
   const { site } = context;
   const batch = Math.ceil(site.nodes.length / 10);
   return rollingUpdate(
@@ -194,29 +199,29 @@ function restartAgentsInTurn(context: PhaseContext, requestedAt: string): StepDr
   );
 }
 
-const dns = ({ layout }: SiteNode, verb: string, ...args: readonly string[]): string[] =>
+const kubectlOnCoreDns = ({ layout }: SiteNode, verb: string, ...args: readonly string[]): string[] =>
   kubectl(layout, '--namespace', 'kube-system', verb, 'deployment', 'coredns', ...args);
 
-/** Prints nothing if the site has removed CoreDNS. */
-const dnsQuery = ({ first }: ObservedCluster): HostQuery => ({
-  host: first.name,
-  argv: dns(first, 'get', '--ignore-not-found', '-o', 'name'),
+/** Prints nothing if the user has removed CoreDNS. */
+const dnsQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
+  host: firstMaster.name,
+  argv: kubectlOnCoreDns(firstMaster, 'get', '--ignore-not-found', '-o', 'name'),
 });
 
 /** Replaces CoreDNS's pods in a rolling update, as `kubectl rollout restart` does, so that DNS keeps answering. */
-function restartDns({ first, nodes }: ObservedCluster, requestedAt: string): StepDraft {
+function restartDns({ first: firstMaster, nodes }: ObservedCluster, requestedAt: string): StepDraft {
   const annotation = 'barque/ca-published';
   const patch = { spec: { template: { metadata: { annotations: { [annotation]: requestedAt } } } } };
   return {
     phase: 'network',
     kind: kinds.restartDns,
-    node: first,
+    node: firstMaster,
     resources: [
       {
         kind: 'command',
         unit: 'ca-dns',
-        argv: dns(first, 'patch', `--patch=${JSON.stringify(patch)}`),
-        done: dns(first, 'get', '-o', `jsonpath={.spec.template.metadata.annotations.${annotation}}`),
+        argv: kubectlOnCoreDns(firstMaster, 'patch', `--patch=${JSON.stringify(patch)}`),
+        done: kubectlOnCoreDns(firstMaster, 'get', '-o', `jsonpath={.spec.template.metadata.annotations.${annotation}}`),
         donePrints: requestedAt,
         timeoutSeconds: 60,
         undo: 'none-needed',

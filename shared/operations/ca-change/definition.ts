@@ -47,7 +47,7 @@ export const extendCaOperation = clusterOperation(extendCaRequest, {
 interface PhaseTexts {
   readonly action: string;
   readonly result: string;
-  /** What the operator does afterwards. */
+  /** What the user must do afterwards. */
   readonly next: string;
 }
 

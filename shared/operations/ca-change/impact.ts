@@ -11,6 +11,7 @@ const lost: Readonly<Partial<Record<CaPhase, LocalizedText>>> = {
   undo: { en: 'Kubeconfigs that were issued during the rotation stop working.', zh: '轮换期间签发的 kubeconfig 将失效。' },
 };
 
+/** What a phase of a CA extension or rotation loses, keeps and interrupts, for its confirmation prompt. */
 export const caChangeImpact: DescribeImpact<CaChangeRequest> = (request, plan) => {
   const phase = phaseOf(request);
   return {

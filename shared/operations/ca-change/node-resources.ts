@@ -20,8 +20,8 @@ import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.
 import { nodeCertificates, type RestartSite, staticPods } from '../planner/restart.ts';
 import { controlPlanePods, kubeletResources, registryResources } from '../renew/resources.ts';
 
-// What one phase installs and restarts on a node. During a rotation, the workspace's CA certificates are bundles: first the
-// certificate that signs, then the other one.
+// What one phase of a CA extension or rotation installs and restarts on a node. During a rotation, the workspace's CA files are
+// PEM bundles of the old and the new certificate, with the signing one first.
 
 export interface PhaseContext {
   readonly site: RestartSite;
@@ -35,7 +35,7 @@ export interface PhaseContext {
 /** Holds the request time of the latest phase, once the new CA is published. The kubelet restarts when it changes. */
 export const publishedMarker = `${barqueFiles.state}/ca-published`;
 
-/** The name under which the first certificate of the Kubernetes CA's bundle is resolved. */
+/** The placeholder name for the signing (first) certificate in the Kubernetes CA's PEM bundle. */
 export const signingCertificate = 'pki.kubernetes-signer.crt';
 
 const certificateFile = (path: string, name: string): FileResource => ({
@@ -56,14 +56,14 @@ export function etcdFiles({ site: { spec }, leaves, hasEtcdKey }: PhaseContext, 
     mode: 0o600,
     content: [secret(etcdAuthority.key)],
   } as const;
-  const authority =
+  const caFiles =
     spec.etcd.topology === 'stacked'
       ? certificatePair(`${node.layout.kubernetesPki}/etcd`, 'ca', etcdAuthority)
       : [
           certificateFile(etcdClientPki(spec, node.layout).ca, etcdAuthority.certificate),
           ...(spec.certificates.autoRenew === true && hasEtcdKey ? [renewalKey] : []),
         ];
-  return [...authority, ...nodeCertificates(leaves, node, 'etcd').flatMap(leafCertificateFiles)];
+  return [...caFiles, ...nodeCertificates(leaves, node, 'etcd').flatMap(leafCertificateFiles)];
 }
 
 /** The other CAs, the service account keys and the control plane's leaf certificates on a master. */
@@ -88,7 +88,7 @@ export function nodeCaFiles({ spec }: RestartSite, { master, layout }: SiteNode)
   ];
 }
 
-/** Gives the kubelet and containerd the CA and the kubelet its certificates, and restarts it. */
+/** Installs the CA for the kubelet and containerd, and the kubelet's own certificates; then restarts the kubelet. */
 export function kubeletUpdate({ site, leaves }: PhaseContext, node: SiteNode): Resource[] {
   const { spec } = site;
   const { layout } = node;

@@ -12,10 +12,10 @@ import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 import { unmanagedNodes } from '../upgrade/preflight.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
 
-const listQuery = ({ first }: ObservedCluster, type: string, selector: string, fields = ''): HostQuery => ({
-  host: first.name,
+const listQuery = ({ first: firstMaster }: ObservedCluster, type: string, selector: string, fields = ''): HostQuery => ({
+  host: firstMaster.name,
   argv: kubectl(
-    first.layout,
+    firstMaster.layout,
     ...['get', type, '--all-namespaces', '--field-selector', selector, '-o'],
     `jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name}${fields}{"\\n"}{end}`,
   ),
@@ -40,8 +40,8 @@ export const preflightQueries = (cluster: ObservedCluster, phase: CaPhase): Host
 const objectLine = /^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253})( .*)?$/gm;
 const maxNames = 20;
 
-/** The site's pods that mount a service account token, and have a container that started before `time`. */
-function listPodsStartedBefore({ spec, first }: ObservedCluster, output: string, time: number): string[] {
+/** The user's pods that mount a service account token, and have a container that started before `time`. */
+function listPodsStartedBefore({ spec, first: firstMaster }: ObservedCluster, output: string, time: number): string[] {
   const restartedByBarque = [
     ...resolveNetwork(spec.network.plugin).namespaces.map((namespace) => `${namespace}/`),
     ...(systemWorkloads(spec) ?? []).map((name) => `kube-system/${name}-`),
@@ -49,25 +49,25 @@ function listPodsStartedBefore({ spec, first }: ObservedCluster, output: string,
   ];
   return [...output.matchAll(objectLine)].flatMap(([, name = '', details = '']) => {
     const words = details.split(' ');
-    const isStale = words.some((word) => /^\d{4}-/.test(word) && Date.parse(word) < time + first.facts.skewMs);
+    const isStale = words.some((word) => /^\d{4}-/.test(word) && Date.parse(word) < time + firstMaster.facts.skewMs);
     const usesApi = words.includes('/var/run/secrets/kubernetes.io/serviceaccount');
     return isStale && usesApi && !restartedByBarque.some((prefix) => name.startsWith(prefix)) ? [name] : [];
   });
 }
 
-const listed = (code: 'ca.pods-not-restarted' | 'ca.token-secrets', names: readonly string[]): Problem[] =>
+const reportObjects = (code: 'ca.pods-not-restarted' | 'ca.token-secrets', names: readonly string[]): Problem[] =>
   names.length === 0 ? [] : [problem(code, { names: names.slice(0, maxNames), count: names.length })];
 
-/** @param trustedAt undefined if no pod is known to have got the new CA */
+/** Warns about pods that started before the new CA was published. @param trustedAt when that was; undefined if unknown */
 const checkPods = (cluster: ObservedCluster, { status, output }: HostQueryResult, trustedAt = Infinity): Problem[] =>
   status === 0
-    ? listed('ca.pods-not-restarted', listPodsStartedBefore(cluster, output, trustedAt))
+    ? reportObjects('ca.pods-not-restarted', listPodsStartedBefore(cluster, output, trustedAt))
     : [problem('ca.not-listed', { objects: 'pods' })];
 
 function checkTokenSecrets({ status, output }: HostQueryResult): Problem[] {
   if (status !== 0) return [problem('ca.not-listed', { objects: 'secrets' })];
   const names = [...output.matchAll(objectLine)].map(([, name = '']) => name);
-  return listed('ca.token-secrets', names);
+  return reportObjects('ca.token-secrets', names);
 }
 
 interface Conditions {
@@ -76,12 +76,12 @@ interface Conditions {
   readonly trustedAt?: number | undefined;
 }
 
-/** The blockers and warnings of a phase. */
+/** The preflight check of a phase of a CA extension or rotation: its blockers (`refused`) and warnings. */
 export function checkCaChange(
   cluster: ObservedCluster,
   request: CaChangeRequest,
   { isAllAtOnce, isResumed = false, trustedAt }: Conditions,
-  answerTo: AnswerTo,
+  resultOf: AnswerTo,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const phase = phaseOf(request);
   const { state, unreachable, masters } = cluster;
@@ -107,8 +107,8 @@ export function checkCaChange(
       ...unreachable.filter(mayBeSkipped).map(({ name: host }) => problem('ca.node-skipped', {}, { host })),
       ...(allowsUnmanaged && phase !== 'undo' ? unmanagedProblems : []),
       ...(phase === 'undo' || listKubeNodes(cluster).length > 0 ? [] : [problem('ca.not-listed', { objects: 'nodes' })]),
-      ...(phase === 'switch' ? checkPods(cluster, answerTo(podsQuery(cluster)), trustedAt) : []),
-      ...(phase === 'drop' ? checkTokenSecrets(answerTo(tokenSecretsQuery(cluster))) : []),
+      ...(phase === 'switch' ? checkPods(cluster, resultOf(podsQuery(cluster)), trustedAt) : []),
+      ...(phase === 'drop' ? checkTokenSecrets(resultOf(tokenSecretsQuery(cluster))) : []),
     ],
   };
 }

@@ -1,11 +1,11 @@
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 const command = (phase: string): string => (phase === 'extend' ? 'barque certs extend-ca' : `barque certs rotate-ca ${phase}`);
-const shown = ({ names, count }: { names: readonly string[]; count: number }, separator?: string): string =>
+const formatNames = ({ names, count }: { names: readonly string[]; count: number }, separator?: string): string =>
   `${list(names, separator)}${count > names.length ? ` … (${count})` : ''}`;
 
 /** What is unknown if a type of object cannot be listed, and what to do about it. */
-const unlisted = {
+const listFailureTexts = {
   nodes: {
     en: ['whether nodes have joined without Barque', 'Afterwards, reset such nodes and join them again'],
     zh: ['是否有未通过 Barque 加入的节点', '完成之后，请重置此类节点并重新加入集群'],
@@ -20,6 +20,7 @@ const unlisted = {
   },
 } as const;
 
+/** Errors and warnings of a CA extension or rotation. */
 export const caChangeProblems = {
   'ca.change-unfinished': kind<{ phase: string; state: 'paused' | 'unfinished'; next: readonly string[] }>({
     retry: false,
@@ -175,7 +176,7 @@ export const caChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'These pods mount a service account token, and may trust only the old CA',
-      found: shown(p),
+      found: formatNames(p),
       expected: 'a restart of each pod that uses the Kubernetes API, since most programs read the CA only once',
       remedies: [
         'Restart them before the switch phase, for example with kubectl rollout restart',
@@ -184,7 +185,7 @@ export const caChangeProblems = {
     }),
     zh: (p) => ({
       what: '以下 Pod 挂载了 ServiceAccount 令牌，可能只信任旧 CA',
-      found: shown(p, '、'),
+      found: formatNames(p, '、'),
       expected: '访问 Kubernetes API 的 Pod 均已重启，因为多数程序只读取一次 CA',
       remedies: ['请在切换前重启，例如使用 kubectl rollout restart', '不访问 API 的 Pod 无需重启'],
     }),
@@ -193,18 +194,18 @@ export const caChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'These Secrets hold long-lived tokens, which stop working if the old key signed them',
-      found: shown(p),
+      found: formatNames(p),
       expected: 'tokens that were issued after the switch phase',
       remedies: ['Delete each Secret and recreate it without data, then give the new token to its users'],
     }),
     zh: (p) => ({
       what: '以下 Secret 含有长期令牌；由旧密钥签发的令牌将失效',
-      found: shown(p, '、'),
+      found: formatNames(p, '、'),
       expected: '切换之后签发的令牌',
       remedies: ['请删除各 Secret，以空数据重新创建，再将新令牌交给使用方'],
     }),
   }),
-  'ca.not-listed': kind<{ objects: keyof typeof unlisted }>({
+  'ca.not-listed': kind<{ objects: keyof typeof listFailureTexts }>({
     retry: true,
     en: (p) => ({
       what: `Cannot determine ${unlisted[p.objects].en[0]}`,
@@ -213,10 +214,10 @@ export const caChangeProblems = {
       remedies: [unlisted[p.objects].en[1]],
     }),
     zh: (p) => ({
-      what: `无法确定${unlisted[p.objects].zh[0]}`,
+      what: `无法确定${listFailureTexts[p.objects].zh[0]}`,
       found: `未能从 API 获取 ${p.objects} 列表`,
       expected: 'API 服务器正常应答',
-      remedies: [unlisted[p.objects].zh[1]],
+      remedies: [listFailureTexts[p.objects].zh[1]],
     }),
   }),
   'ca.old-kubeconfigs': kind<{ users: readonly string[] }>({

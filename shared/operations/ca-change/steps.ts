@@ -1,5 +1,7 @@
 import type { StepKind } from '../../plan/step-kind.ts';
 
+// The steps of a CA extension or rotation. A `title` is the step's stored id.
+
 export const updateControlPlane: StepKind = {
   title: 'ca-control-plane',
   label: { en: 'install the CA certificates and restart the control plane', zh: '安装 CA 并重启控制平面' },

@@ -1,4 +1,4 @@
-import { isServing } from '../../cluster/state.ts';
+import { isServing, unavailableNodes } from '../../cluster/state.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
 import type { EtcdView } from '../../model/observed.ts';
 import { barqueFiles } from '../../model/layout.ts';
@@ -130,7 +130,7 @@ function buildSteps(cluster: ObservedCluster, members: readonly Member[], reques
 /** A worker that was already not Ready must not fail the defragmentation. */
 function excludeUnhealthyWorkers(cluster: ObservedCluster): ObservedCluster {
   const { state, nodes, unreachable } = cluster;
-  const unhealthyHosts = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
+  const unhealthyHosts = new Set(unavailableNodes(state).map(({ host }) => host));
   const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);
   return {
     ...cluster,

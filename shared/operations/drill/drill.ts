@@ -33,15 +33,15 @@ import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { simulatedNote } from './example.ts';
 
-/** A fault outlasts the outage budget by this much, so that an outage that ends only when the fault heals fails the drill. */
+/** A fault outlasts the outage budget by this much, so an outage that lasts until the fault is reverted fails the drill. */
 const marginSeconds = 5;
 const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
 type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
 
-const imagesQuery = ({ first }: ObservedCluster): HostQuery => ({
-  host: first.name,
-  argv: ctr(first.layout, 'images', 'ls', '--quiet'),
+const imagesQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
+  host: firstMaster.name,
+  argv: ctr(firstMaster.layout, 'images', 'ls', '--quiet'),
 });
 
 /** Plans a failover drill: injects one fault after the other, each into a cluster that has just passed its health checks. */
@@ -50,7 +50,7 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
   needsEndpointHosts: true,
   queries: (cluster) => [servicesQuery(cluster), imagesQuery(cluster), ...preflightQueries(cluster)],
   plan: (cluster, request, queryResult) => {
-    const { spec, first, nodes } = cluster;
+    const { spec, first: firstMaster, nodes } = cluster;
     const { nodes: dnsHostnames } = parseDnsPlacement(queryResult(dnsQuery(cluster)).output);
     const worker = cluster.workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? cluster.workers[0];
     const endpointHosts = desiredEndpointHosts(cluster);
@@ -84,7 +84,7 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
     const step = (kind: StepKind, resources: readonly Resource[]): StepDraft => ({
       phase: 'drill',
       kind,
-      node: first,
+      node: firstMaster,
       resources,
     });
     const startTestPods = step(kinds.startTestPods, [
@@ -92,7 +92,7 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
       ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
     ]);
     const healthChecks = buildHealthChecks(cluster);
-    const deleteTestPods = step(kinds.deleteTestPods, deleteProbeResources(first.layout));
+    const deleteTestPods = step(kinds.deleteTestPods, deleteProbeResources(firstMaster.layout));
     // named after the cluster, because the master that runs these steps need not be the fault's target
     const injections = faults.map((one) => ({
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
@@ -104,7 +104,7 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
       ...unknownServices,
     ];
     // simulated hosts have no traffic, so they get no test pods and no faults
-    if (isPracticeHost(first.facts))
+    if (isPracticeHost(firstMaster.facts))
       return {
         refused: [...invalidRequest, ...checkQuorum(cluster)],
         warnings: [],
@@ -115,8 +115,8 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
         recordOnSuccess: (record) => record,
       };
     const cleanup = {
-      ifStarted: stepId(kinds.startTestPods, first),
-      unlessSucceeded: stepId(kinds.deleteTestPods, first),
+      ifStarted: stepId(kinds.startTestPods, firstMaster),
+      unlessSucceeded: stepId(kinds.deleteTestPods, firstMaster),
       timeoutSeconds: 60,
     };
     const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
@@ -127,13 +127,13 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
         ...invalidRequest,
         ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), queryResult),
       ],
-      warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
+      warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: firstMaster.name })] : [],
       steps: inOrder([startTestPods, ...injections, deleteTestPods]),
       cleanup: [
         ...[...nodes, ...endpointHosts]
           .filter(({ name }) => affectedHosts(faults).has(name))
-          .map((node): CleanupStep => ({ ...step(kinds.healFault, [healCommand]), node, ...cleanup })),
-        { ...deleteTestPods, target: { name: `${first.name}@cleanup` }, ...cleanup },
+          .map((node): CleanupStep => ({ ...step(kinds.healFault, [revertFaultCommand]), node, ...cleanup })),
+        { ...deleteTestPods, target: { name: `${firstMaster.name}@cleanup` }, ...cleanup },
       ],
       setup,
       notes: () => buildNotes(setup, faults, worker),
@@ -161,7 +161,7 @@ function checkFaultsSupported(
 }
 
 function buildSetup(
-  { spec, nodes, first, endpointHosts }: ObservedCluster,
+  { spec, nodes, first: firstMaster, endpointHosts }: ObservedCluster,
   { ordered: requestedAt }: DrillRequest,
   probeNodes: readonly SiteNode[],
   probes: DrillSetup['probes'],
@@ -178,7 +178,7 @@ function buildSetup(
     isBalanced: vip === undefined || backendResources !== undefined,
     vip: vip ?? virtualService?.address,
     endpointHosts: desiredEndpointHosts({ spec, endpointHosts }).map(toDrillNode),
-    etcd: { pki: etcdClientPki(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },
+    etcd: { pki: etcdClientPki(spec, firstMaster.layout), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
     podSubnet: spec.network.podSubnet,
@@ -192,10 +192,10 @@ const buildHealthChecks = (cluster: ObservedCluster): HealthCheckResource[] => [
   ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter(isHealthCheck)),
 ];
 
-const healCommand: Resource = {
+const revertFaultCommand: Resource = {
   kind: 'command',
   unit: 'heal-fault',
-  // the timer may have healed the fault already
+  // the timer may have reverted the fault already
   argv: ['sh', '-c', 'sh "$0"; true', healScript],
   done: ['test', '!', '-e', faultDirectory],
   timeoutSeconds: 30,

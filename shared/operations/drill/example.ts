@@ -5,7 +5,7 @@ import { type FaultResult, probeResult } from '../run/fault-result.ts';
 import { buildDrillProbes, periodsMs } from './probes.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 
-/** Stands where a real result names the node that sent the probes. No node can have this name. */
+/** The placeholder for the name of the node that sent the probes. No node can have this name. */
 const simulatedSender = '(simulator)';
 
 export const isSimulated = ({ from }: Pick<FaultResult, 'from'>): boolean => from === simulatedSender;
@@ -29,16 +29,16 @@ const exampleOutages: Readonly<Record<FaultName, readonly [onNew: number, onReus
 };
 const recoveryMs = 3000;
 
-export function exampleResult(setup: DrillSetup, fault: FaultName, victim: DrillNode, injectedAt: number): FaultResult {
+export function exampleResult(setup: DrillSetup, fault: FaultName, faultTarget: DrillNode, injectedAt: number): FaultResult {
   const { budget, seconds, nodes, vip, isBalanced } = setup;
-  const [onNew, onReused] = victim.master ? exampleOutages[fault] : [0, 0];
+  const [onNew, onReused] = faultTarget.master ? exampleOutages[fault] : [0, 0];
   const healedAt = injectedAt + seconds * 1000;
   const endedAt = healedAt + recoveryMs;
-  const survivor = nodes.find((node) => node.master && node !== victim) ?? victim;
+  const unaffectedMaster = nodes.find((node) => node.master && node !== faultTarget) ?? faultTarget;
   return {
-    ...{ fault, host: victim.name, from: simulatedSender, isBalanced, injectedAt, healedAt, recoveredAt: endedAt, endedAt },
-    holders: vip === undefined ? undefined : [survivor.name],
-    probes: buildDrillProbes(setup, survivor, victim, '').map(({ id, kind, periodMs = periodsMs.other }) => {
+    ...{ fault, host: faultTarget.name, from: simulatedSender, isBalanced, injectedAt, healedAt, recoveredAt: endedAt, endedAt },
+    holders: vip === undefined ? undefined : [unaffectedMaster.name],
+    probes: buildDrillProbes(setup, unaffectedMaster, faultTarget, '').map(({ id, kind, periodMs = periodsMs.other }) => {
       const outageMs = kind !== 'api' ? 0 : id.endsWith('-reused') ? onReused : onNew;
       const samples = Array.from({ length: Math.floor((endedAt - injectedAt) / periodMs) }, (_, index) => {
         const at = injectedAt + index * periodMs;

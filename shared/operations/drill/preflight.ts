@@ -31,7 +31,7 @@ export const preflightQueries = (cluster: ObservedCluster): HostQuery[] => [
 
 /**
  * Finds what blocks a failover drill: visible reasons why the cluster would not survive the loss of a master, and anything that
- * would keep an injected fault from healing.
+ * would keep an injected fault from being reverted.
  * @param isolated the hosts whose network may be cut
  * @param resultOf returns the result of one of the `preflightQueries`
  */

@@ -12,7 +12,7 @@ export const drillRequest = z.object({
   faults: z.array(z.enum(timedFaults)).max(timedFaults.length).optional(),
   /** A node that is rebooted at the end, without a drain. */
   reboot: z.string().optional(),
-  /** A node whose power the operator cuts at the end. */
+  /** A node whose power the user cuts at the end. */
   unplug: z.string().optional(),
   /** Skips the backup that precedes a reboot or a power cut. */
   skipBackup: z.boolean().optional(),

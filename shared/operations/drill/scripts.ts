@@ -5,6 +5,7 @@ import { barqueFiles } from '../../model/layout.ts';
 
 /** Exists on a host while a fault is active. A reboot ends every fault, and also deletes this directory. */
 export const faultDirectory = `${barqueFiles.run}/fault`;
+/** The script that reverts the active fault. */
 export const healScript = `${faultDirectory}/heal`;
 const armedMarker = `${faultDirectory}/armed`;
 const unit = 'barque-heal';
@@ -75,8 +76,8 @@ export const rebootHost: FaultCommands = {
 };
 
 /**
- * Builds the script that injects a fault. It first arms a systemd timer, in the same process, so that the fault heals whatever
- * happens to Barque or its connection. If any part fails, the script undoes the others.
+ * Builds the script that injects a fault. It first arms a systemd timer, in the same process, so that the fault is reverted
+ * whatever happens to Barque or its connection. If any part fails, the script undoes the others.
  */
 export function buildInjectionScript(parts: readonly FaultCommands[], seconds: number): string {
   const undo = parts.toReversed().flatMap((part) => part.undo);

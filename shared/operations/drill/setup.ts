@@ -11,6 +11,7 @@ export interface DrillNode {
 
 /** The settings that all injected faults of a failover drill share. */
 export interface DrillSetup {
+  /** The longest outages that pass. */
   readonly budget: DrillBudget;
   /** How long a fault lasts. */
   readonly seconds: number;
@@ -29,6 +30,6 @@ export interface DrillSetup {
   readonly podSubnet: string;
   /** The namespace of the test pods, and of the objects that the probes write. */
   readonly namespace: string;
-  /** The probes for DNS and for the operator's Services. */
+  /** The probes for DNS and for the user's Services. */
   readonly probes: readonly Probe[];
 }

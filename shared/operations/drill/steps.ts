@@ -1,7 +1,7 @@
 import { type FaultName, faultNames, faultLabels } from '../../plan/resources/fault.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 
-// The steps of a failover drill: start test pods, inject and heal each fault, and delete the pods.
+// The steps of a failover drill: start test pods, inject and revert each fault, and delete the pods.
 
 export const startTestPods: StepKind = {
   title: 'start-drill-pods',

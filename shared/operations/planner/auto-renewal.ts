@@ -14,9 +14,9 @@ const { directory, script, kubeadmConfig, etcdAuthorityKey, service, timer } = a
 
 /** Installs the timer that renews each master's certificates, if the spec enables `autoRenew`. */
 export function renewalTimers(site: Site): StepDraft[] {
-  const { spec, masters, first } = site;
+  const { spec, masters, first: firstMaster } = site;
   if (spec.certificates.autoRenew !== true) return [];
-  const authority: Resource[] = [
+  const etcdCaKeyResources: Resource[] = [
     { kind: 'directory', path: `${directory}/pki`, mode: 0o700 },
     { kind: 'file', path: etcdAuthorityKey, mode: 0o600, content: [secret(pkiNames.etcdAuthority.key)] },
   ];
@@ -24,10 +24,10 @@ export function renewalTimers(site: Site): StepDraft[] {
     phase: 'add-ons',
     kind,
     node,
-    needs: [stepId(nodesReady, first)],
+    needs: [stepId(nodesReady, firstMaster)],
     resources: [
       { kind: 'directory', path: directory, mode: 0o700 },
-      ...(spec.etcd.topology === 'external' ? authority : []),
+      ...(spec.etcd.topology === 'external' ? etcdCaKeyResources : []),
       { kind: 'file', path: kubeadmConfig, mode: 0o600, content: renewalDocuments(spec, node) },
       { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPki(spec, layout)) },
       { kind: 'file', path: unitPath(service), mode: 0o644, content: renewalService },

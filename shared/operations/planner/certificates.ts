@@ -16,8 +16,8 @@ const keyPairFiles = (paths: { readonly certificate: string; readonly key: strin
 ];
 
 /** A certificate beside its key, with the file names of kubeadm and etcd. */
-export const certificatePair = (directory: string, name: string, names: PairNames, ending = 'crt'): FileResource[] =>
-  keyPairFiles({ certificate: `${directory}/${name}.${ending}`, key: `${directory}/${name}.key` }, names);
+export const certificatePair = (directory: string, name: string, names: PairNames, extension = 'crt'): FileResource[] =>
+  keyPairFiles({ certificate: `${directory}/${name}.${extension}`, key: `${directory}/${name}.key` }, names);
 
 /**
  * Whether the cluster is bootstrapped. From then on an apply does not change leaf certificates, because they are renewed one
@@ -33,13 +33,13 @@ export const preservesLeafCertificates = (site: Site, node: SiteNode): boolean =
 
 /** The leaf certificates of a master. kubeadm uses existing files instead of issuing its own. */
 const leafCertificates = (site: Site, node: SiteNode): FileResource[] =>
-  listKubeadmLeaves(site).flatMap(({ names, on }) =>
-    on.host === node.name
-      ? keyPairFiles(on.storage, names).map((file) => ({ ...file, unlessPresent: preservesLeafCertificates(site, node) }))
+  listKubeadmLeaves(site).flatMap(({ names, on: location }) =>
+    location.host === node.name
+      ? keyPairFiles(location.storage, names).map((file) => ({ ...file, unlessPresent: preservesLeafCertificates(site, node) }))
       : [],
   );
 
-/** The self-signed trust anchor for pods, next to the `ca.crt` that the company's CA signed. */
+/** The self-signed trust anchor for pods, next to the `ca.crt` that the corporate CA signed. */
 const trustAnchor: FileResource = {
   kind: 'file',
   path: layout.kubernetesAnchor,

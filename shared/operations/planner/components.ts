@@ -44,6 +44,7 @@ export function endpoint(site: Site): StepDraft[] {
     const restartResources = runningEndpointResources(site, node, resources);
     return {
       ...draft,
+      // the resources to apply again when masters join or are removed
       membership: {
         dependsOn: 'masters',
         ...(canReload ? { resources: peers(context, node) } : { resources: restartResources, needsBundle: true }),

@@ -95,14 +95,14 @@ function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
   const all = listCustomValidityLeaves(site);
   return (node) => {
     const unlessPresent = preservesLeafCertificates(site, node);
-    const files = all.filter(({ on }) => on.host === node.name).flatMap(leafCertificateFiles);
+    const files = all.filter(({ on: location }) => location.host === node.name).flatMap(leafCertificateFiles);
     if (files.length === 0) return [];
     return [{ kind: 'directory', path: layout.kubeletPki, mode: 0o755 }, ...files.map((file) => ({ ...file, unlessPresent }))];
   };
 }
 
 function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
-  const { spec, first } = site;
+  const { spec, first: firstMaster } = site;
   const argv = [
     kubeadm,
     'init',
@@ -110,8 +110,8 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     layout.kubeadmConfig,
     '--skip-token-print',
     ...ignorePreflightFlag([
-      ...preflightErrorsOnFirstRun(site, first),
-      ...ignoredPreflightErrorsForCgroupV1(spec, 'init', first.facts),
+      ...preflightErrorsOnFirstRun(site, firstMaster),
+      ...ignoredPreflightErrorsForCgroupV1(spec, 'init', firstMaster.facts),
     ]),
   ];
   const command: CommandResource = {
@@ -119,7 +119,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     unit: 'kubeadm',
     argv,
     // runs instead of `argv` after an interrupted attempt
-    resumeWith: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
+    resumeWith: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, firstMaster)}`] }],
     // `done` succeeds once the command has completed: init installs the add-ons last
     done: kubectl(
       layout.adminConf,
@@ -135,13 +135,20 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     undo: 'irreversible',
   };
   const needs = [
-    ...[core.certificates, core.kubernetes, core.controlPlaneImages].map((kind) => stepId(kind, first)),
-    ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),
-    ...stepIds(endpoint(site).filter(({ node }) => node === first)),
+    ...[core.certificates, core.kubernetes, core.controlPlaneImages].map((kind) => stepId(kind, firstMaster)),
+    ...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, firstMaster)] : []),
+    ...stepIds(endpoint(site).filter(({ node }) => node === firstMaster)),
     ...stepIds(reconcileEndpointHosts(site)),
   ];
-  const files = [...configuration(site, first, kubeadmInit), ...leafFiles];
-  return { phase: 'control-plane', kind: core.init, node: first, needs, risk: 'irreversible', resources: [...files, command] };
+  const files = [...configuration(site, firstMaster, kubeadmInit), ...leafFiles];
+  return {
+    phase: 'control-plane',
+    kind: core.init,
+    node: firstMaster,
+    needs,
+    risk: 'irreversible',
+    resources: [...files, command],
+  };
 }
 
 /** A command that prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
@@ -157,10 +164,10 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
  * reads all of etcd, and clients would notice two doing so at once.
  */
 function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft {
-  const { spec, scope, first } = site;
+  const { spec, scope, first: firstMaster } = site;
   const external = spec.etcd.topology === 'external';
   const isSequential = !external || scope.kind === 'reconcile';
-  const predecessor = isSequential && previous !== first ? stepId(core.join, previous) : stepId(core.init, first);
+  const predecessor = isSequential && previous !== firstMaster ? stepId(core.join, previous) : stepId(core.init, firstMaster);
   const needs = [
     predecessor,
     ...[core.certificates, core.kubernetes, core.images].map((kind) => stepId(kind, node)),
@@ -190,11 +197,16 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
  * Stacked etcd: waits until etcd can accept a member, because kubeadm fails and leaves a learner
  * behind if another member is unreachable.
  */
-const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
+const beforeJoining = ({ spec, first: firstMaster }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
     ? { kind: 'absent', path: layout.etcdFounding }
     : healthCheck(
-        { name: 'etcd-accepts-member', queriedMaster: first.name, member: memberName(node), pki: etcdClientPki(spec, layout) },
+        {
+          name: 'etcd-accepts-member',
+          queriedMaster: firstMaster.name,
+          member: memberName(node),
+          pki: etcdClientPki(spec, layout),
+        },
         60,
       );
 

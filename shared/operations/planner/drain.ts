@@ -76,12 +76,12 @@ export function checkDrain(
   resultOf: AnswerTo,
   { losePods = false, isHostLost = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
-  const answer = (argv: readonly string[]): HostQueryResult => resultOf({ host: master, argv });
-  const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
-  const nodeImages = parseNodeImages(answer(nodeImagesQuery(layout)).output);
+  const queryResult = (argv: readonly string[]): HostQueryResult => resultOf({ host: master, argv });
+  const [volumes, budgets] = [queryResult(volumesQuery(layout)), queryResult(budgetsQuery(layout))];
+  const nodeImages = parseNodeImages(queryResult(nodeImagesQuery(layout)).output);
   // `leave.` is the prefix of the problem codes of a drain or a node removal
   const problems = nodes.flatMap(({ name: host, hostname }): Problem[] => {
-    const pods = answer(podsQuery(layout, hostname)).output;
+    const pods = queryResult(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);
     const eviction = isHostLost ? undefined : analyzeEviction(pods, budgets.output);
     const { barePods = [], emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
@@ -99,13 +99,13 @@ export function checkDrain(
       ...(images.length > 0 ? [problem('leave.local-images', { images }, { host })] : []),
     ];
   });
-  const podAnswers = [
+  const podResults = [
     ['poddisruptionbudgets', budgets] as const,
-    ...nodes.map(({ hostname }) => ['pods', answer(podsQuery(layout, hostname))] as const),
+    ...nodes.map(({ hostname }) => ['pods', queryResult(podsQuery(layout, hostname))] as const),
   ];
   return {
     refused: [
-      ...failedQueryProblems([['persistentvolumes', volumes], ...(isHostLost ? [] : podAnswers)]),
+      ...failedQueryProblems([['persistentvolumes', volumes], ...(isHostLost ? [] : podResults)]),
       ...problems.filter(({ code }) => code === 'leave.bare-pods'),
     ],
     warnings: problems.filter(({ code }) => code !== 'leave.bare-pods'),
@@ -132,18 +132,18 @@ export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
   ],
 });
 
-/** Warns about nodes that are already cordoned and will stay cordoned. @param answer to `cordonsQuery` */
-export function cordonedNodeWarnings(answer: HostQueryResult): Problem[] {
-  const nodes = [...answer.output.matchAll(/^([a-z0-9.-]{1,253}) true\/$/gm)].map(([, name = '']) => name);
+/** Warns about nodes that are already cordoned and will stay cordoned. @param queryResult from `cordonsQuery` */
+export function cordonedNodeWarnings(queryResult: HostQueryResult): Problem[] {
+  const nodes = [...queryResult.output.matchAll(/^([a-z0-9.-]{1,253}) true\/$/gm)].map(([, name = '']) => name);
   return nodes.length === 0 ? [] : [problem('node.stays-cordoned', { nodes })];
 }
 
 /**
  * Moves nodes that an interrupted rolling update left cordoned to the front: their workloads may lack a replica.
- * @param answer to `cordonsQuery`
+ * @param queryResult from `cordonsQuery`
  */
-export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) => DrainedNode, answer: HostQueryResult): T[] {
-  const unfinished = new Set(answer.output.split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
+export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) => DrainedNode, queryResult: HostQueryResult): T[] {
+  const unfinished = new Set(queryResult.output.split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
   const isUnfinished = (update: T): number => Number(unfinished.has(nodeOf(update).hostname));
   return updates.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
 }
@@ -198,14 +198,14 @@ export function sequentialDrains(
   });
 }
 
-type ListAnswer = readonly [kind: Parameters<typeof isListOf>[0], answer: HostQueryResult];
+type ListResult = readonly [kind: Parameters<typeof isListOf>[0], result: HostQueryResult];
 
-function failedQueryProblems(answers: readonly ListAnswer[]): Problem[] {
-  const failed = answers.filter(([kind, answer]) => answer.status !== 0 || !isListOf(kind, answer.output));
+function failedQueryProblems(results: readonly ListResult[]): Problem[] {
+  const failed = results.filter(([kind, queryResult]) => queryResult.status !== 0 || !isListOf(kind, queryResult.output));
   if (failed.length === 0) return [];
   const evidence = failed.flatMap(
-    ([, answer]) =>
-      answer.errors
+    ([, queryResult]) =>
+      queryResult.errors
         ?.trim()
         .split('\n')
         .at(-1)
@@ -218,7 +218,7 @@ function failedQueryProblems(answers: readonly ListAnswer[]): Problem[] {
 }
 
 /**
- * The labels on nodes that Barque has cordoned: during a rolling update, or until the operator uncordons them
+ * The labels on nodes that Barque has cordoned: during a rolling update, or until the user uncordons them
  * (`maintenance`). A label is set and removed in the same request as the cordon, so the two stay consistent after any
  * interruption.
  */

@@ -137,19 +137,19 @@ const catchUpTimeoutSeconds = 3600;
  * sequentially, because etcd allows one learner at a time.
  */
 function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefined): StepDraft[] {
-  const { spec, first } = site;
+  const { spec, first: firstMaster } = site;
   const change = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): EtcdMemberResource => ({
     kind: 'etcd-member',
     member: memberName(node),
     wanted,
-    pki: etcdClientPki(spec, first.layout),
+    pki: etcdClientPki(spec, firstMaster.layout),
     timeoutSeconds,
   });
   return [
     {
       phase: 'etcd',
       kind: core.etcdAddLearner,
-      node: first,
+      node: firstMaster,
       target: node,
       needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdPromoteLearner, previous)])],
       // a node with data only has to be in the member list; one without must be a learner that has never run
@@ -158,7 +158,7 @@ function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefi
     {
       phase: 'etcd',
       kind: core.etcdPromoteLearner,
-      node: first,
+      node: firstMaster,
       target: node,
       needs: [stepId(core.etcd, node)],
       resources: [change('voter', catchUpTimeoutSeconds)],

@@ -6,9 +6,9 @@ import { flowsToRole } from '../../needs/flows.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 
-/** Opens a node's firewalls for cluster traffic. Empty if none is active, or if the spec leaves them to the operator. */
+/** Opens a node's firewalls for cluster traffic. Empty if none is active, or if the spec leaves them to the user. */
 export const nodeFirewallResources = (site: Site, node: SiteNode): Resource[] =>
-  // `leave`: the operator manages the firewall
+  // `leave`: the user manages the firewall
   site.spec.firewall === 'leave' || node.facts.firewalls.length === 0
     ? []
     : firewallResources(node.facts.firewalls, nodeFirewallRules(site, node));

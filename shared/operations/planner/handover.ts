@@ -23,7 +23,9 @@ export function handoverSteps(site: Site): StepDraft[] {
   const { spec, first: firstMaster, nodes, cluster, scope } = site;
   // add-on binaries are transferred through the host's blob store
   const addOns = addOnStepOutlines(site);
-  const registryLeftovers = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
+  const unusedRegistryCleanup = registryChoices
+    .filter(({ id }) => id !== spec.registry?.kind)
+    .flatMap(({ leftovers: cleanup }) => cleanup);
   const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
   const systemPodsCheck = stepId(healthChecks.systemPodsReady, firstMaster);
   return nodes.flatMap((node): StepDraft[] => {
@@ -45,7 +47,7 @@ export function handoverSteps(site: Site): StepDraft[] {
         { kind: 'absent', path: layout.etcdFounding },
         ...legacyKeyBackups(node).map((path) => ({ kind: 'absent', path }) as const),
         ...restoreOtherCnis(spec, node),
-        ...(node.master ? registryLeftovers : []),
+        ...(node.master ? unusedRegistryCleanup : []),
         ...(node.master && spec.backup === undefined ? removeScheduledBackup : []),
         ...(node.master ? [...removeRenewalTimer(site), applied] : []),
         ...(node.master && (scope.kind === 'create' || scope.joining.has(node.name))

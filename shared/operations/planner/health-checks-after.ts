@@ -12,7 +12,7 @@ import { healthCheck } from './restart.ts';
 
 /**
  * Plans the health checks that follow `steps`: nodes, system pods, etcd, the VIP and endpoint hosts (dedicated load balancers).
- * They run on `first`, a reachable master. The etcd check is skipped while any master is unreachable.
+ * They run on a reachable master. The etcd check is skipped while any master is unreachable.
  * @param podOptions `onlyOnHosts` if nodes that joined without Barque may lose the API
  */
 export function healthChecksAfter(
@@ -20,7 +20,7 @@ export function healthChecksAfter(
     spec,
     nodes,
     masters,
-    first,
+    first: firstMaster,
     unreachable,
     endpointHosts,
   }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'endpointHosts'>,
@@ -32,7 +32,7 @@ export function healthChecksAfter(
   const checkStep = (kind: StepKind, check: HealthCheck, timeoutSeconds: number): StepDraft => ({
     phase: 'verify',
     kind,
-    node: first,
+    node: firstMaster,
     needs,
     risk: 'read-only',
     resources: [healthCheck(check, timeoutSeconds)],
@@ -45,13 +45,13 @@ export function healthChecksAfter(
       : [
           checkStep(
             healthCheckKinds.etcdHealth,
-            { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, first.layout) },
+            { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, firstMaster.layout) },
             60,
           ),
         ]),
     ...(vip === undefined
       ? []
       : [checkStep(healthCheckKinds.singleVip, { name: 'single-vip', address: vip, hosts: masters.map((m) => m.name) }, 60)]),
-    ...verifyEndpointHosts({ spec, masters, first, endpointHosts }, needs),
+    ...verifyEndpointHosts({ spec, masters, first: firstMaster, endpointHosts }, needs),
   ];
 }

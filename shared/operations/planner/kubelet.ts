@@ -53,16 +53,16 @@ export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] 
  * Plans one step per node that checks that its kubelet is running and healthy. The check is not part of the `kubeadm init` or
  * `kubeadm join` step, because those steps are irreversible.
  */
-export const kubeletCheckSteps = ({ spec, nodes, first }: Site): StepDraft[] =>
+export const kubeletCheckSteps = ({ spec, nodes, first: firstMaster }: Site): StepDraft[] =>
   nodes.map((node) => {
     const probe = kubeletHealthProbe(spec, node.layout);
     return {
       phase: node.master ? 'control-plane' : 'workers',
       kind: core.kubelet,
       node,
-      needs: node === first ? [stepId(core.init, node), stepId(core.images, node)] : [stepId(core.join, node)],
+      needs: node === firstMaster ? [stepId(core.init, node), stepId(core.images, node)] : [stepId(core.join, node)],
       resources: [
-        // kubeadm configured and started the kubelet, so no files are watched; `serves` is the readiness probe
+        // kubeadm configured and started the kubelet, so no files are watched
         { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { readinessProbe: probe }) },
       ],
     };

@@ -9,10 +9,10 @@ import { kubectl } from '../../model/host-layout.ts';
 const dns = 'kube-system/kube-dns';
 
 /** The query that `planMonitoring` needs: each Service with its cluster IP and its first TCP port. */
-export const servicesQuery = ({ first }: Pick<ObservedCluster, 'first'>): HostQuery => ({
-  host: first.name,
+export const servicesQuery = ({ first: firstMaster }: Pick<ObservedCluster, 'first'>): HostQuery => ({
+  host: firstMaster.name,
   argv: [
-    ...kubectl(first.layout, 'get', 'services', '--all-namespaces', '-o'),
+    ...kubectl(firstMaster.layout, 'get', 'services', '--all-namespaces', '-o'),
     'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.clusterIP} {.spec.ports[?(@.protocol=="TCP")].port}{"\\n"}{end}',
   ],
 });
@@ -22,11 +22,11 @@ export const servicesQuery = ({ first }: Pick<ObservedCluster, 'first'>): HostQu
  * names. `refused` has a blocker for each of those Services that does not exist.
  */
 export function planMonitoring(
-  { spec, workers, masters, first }: ObservedCluster,
+  { spec, workers, masters, first: firstMaster }: ObservedCluster,
   { services = [] }: MonitorFields,
   getQueryResult: AnswerTo,
 ): { readonly monitoring: Monitoring; readonly refused: readonly Problem[] } {
-  const { status, output } = getQueryResult(servicesQuery({ first }));
+  const { status, output } = getQueryResult(servicesQuery({ first: firstMaster }));
   const listed = output.matchAll(/^(\S+) (\d{1,3}(?:\.\d{1,3}){3}) (\d{1,5})\b/gm);
   const found = new Map([...listed].map(([, name, address = '', port]) => [name, { address, port: Number(port) }]));
   const resolver = found.get(dns);

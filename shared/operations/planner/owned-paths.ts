@@ -26,8 +26,8 @@ const keyPairs = (...stems: string[]): string[] =>
   withRenewalTempFiles(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
 
 const controlPlaneManifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
-const endpointManifests = endpointChoices.flatMap(({ leftovers }) =>
-  leftovers.flatMap((one) => (one.kind === 'absent' && parentOf(one.path) === layout.staticPods ? [baseName(one.path)] : [])),
+const endpointManifests = endpointChoices.flatMap(({ leftovers: cleanup }) =>
+  cleanup.flatMap((one) => (one.kind === 'absent' && parentOf(one.path) === layout.staticPods ? [baseName(one.path)] : [])),
 );
 const endpointNames = (directory: 'config' | 'run'): string[] =>
   endpointChoices.flatMap(({ ownedNames }) => ownedNames?.[directory] ?? []);
@@ -155,9 +155,9 @@ export const statePaths: readonly OwnedPaths[] = [
 
 /** The directories whose entries are recorded before a node first uses them, so that a reset keeps those entries. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
-  const { hostCleanup: cniLeftovers } = resolveNetwork(spec.network.plugin);
-  const directoryLeftovers = cniLeftovers.filter(({ what }) => what === 'tree');
-  const cniDirectories = directoryLeftovers.flatMap(({ of: pathAndEntries }) => pathAndEntries.slice(0, 1));
+  const { hostCleanup: cniCleanup } = resolveNetwork(spec.network.plugin);
+  const directoryCleanup = cniCleanup.filter(({ what }) => what === 'tree');
+  const cniDirectories = directoryCleanup.flatMap(({ of: pathAndEntries }) => pathAndEntries.slice(0, 1));
   const all = [
     ...[...kubernetesPaths(spec, node), ...installationPaths(spec)].map(([directory]) => directory),
     ...cniDirectories,

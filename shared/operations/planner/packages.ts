@@ -23,8 +23,8 @@ export function packages(site: Site): StepDraft[] {
 }
 
 /**
- * Lets root on a joining master run kubectl. As a link, it follows admin.conf through renewals and moves. Nothing checks or repairs
- * it later, so masters that joined without it stay as they are.
+ * Lets root on a joining master run kubectl. As a link, it follows admin.conf through renewals and IP address changes. Nothing
+ * checks or repairs it later, so masters that joined without it stay as they are.
  */
 function kubernetesWithKubeconfig(site: Site, node: SiteNode): StepDraft {
   const step = kubernetes(site, node);

@@ -21,7 +21,7 @@ import { trust } from './trust.ts';
 import { verify } from './verify.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 
-/** A master may be registered before it has the CNI's images, and its kubelet must not try to pull them. */
+/** The CNI waits for its images: a master may be registered before it has them, and its kubelet must not try to pull them. */
 const networkAfterImages = (site: Site): StepDraft[] =>
   network(site).map((draft) => ({
     ...draft,

@@ -90,8 +90,8 @@ function timeSyncStep(site: Site, node: SiteNode): PrepareStep {
  */
 export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
   const last = (node: SiteNode) => stepId(optionalSteps(site, node).at(-1)?.kind ?? core.prepare, node);
-  const first = last(site.first);
-  return (node) => [...new Set([last(node), first])];
+  const firstMasterStep = last(site.first);
+  return (node) => [...new Set([last(node), firstMasterStep])];
 }
 
 export const etcHostsBlocks = ({ facts }: SiteNode, lines: readonly string[]): Resource[] =>
@@ -113,7 +113,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
     : [{ kind: 'hostname', hostname: node.hostname } as const]),
   ...etcHostsBlocks(node, lines),
   // an earlier attempt may have left another endpoint's static pod, which the kubelet would start
-  ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers }) => leftovers),
+  ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers: cleanup }) => cleanup),
   ...disableOtherCnis(site.spec, node),
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedNics(findChoice(networkChoices, site.spec.network.plugin.kind).nicPrefixes), mode: 0o644 },

@@ -63,7 +63,7 @@ data:
           `jsonpath={.metadata.annotations.${annotation}}`,
         ),
         donePrints: requestedAt,
-        // the endpoint may still be moving to a master that has just started
+        // the endpoint may still be failing over to a master that has just started
         retryOn: { text: 'connect', times: 10, pauseSeconds: 3 },
         timeoutSeconds: 60,
         undo: 'none-needed',

@@ -12,7 +12,7 @@ import type { StepDraft } from './step.ts';
 const { script, service, timer } = scheduledBackups;
 
 /** Installs the timer that takes etcd snapshots on each master, if the spec enables backups. */
-export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
+export function scheduledBackup({ spec, masters, first: firstMaster }: Site): StepDraft[] {
   const { backup } = spec;
   if (backup === undefined) return [];
   const backupFiles = ({ facts }: SiteNode) => [
@@ -26,7 +26,7 @@ export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
       phase: 'add-ons',
       kind,
       node,
-      needs: [stepId(nodesReady, first)],
+      needs: [stepId(nodesReady, firstMaster)],
       resources: [
         { kind: 'directory', path: layout.backups, mode: 0o700 },
         ...files.map((file) => ({ kind: 'file', ...file }) as const),

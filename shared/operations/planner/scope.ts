@@ -75,9 +75,9 @@ function stepsForExistingCluster(
   const { joining, startedMembers, settings, skippedSteps: skipped } = scope;
   const hasChanged = { nodes: joining.size > 0, masters: masters.some(({ name }) => joining.has(name)), always: true };
   const kinds = new Set<StepKind>([...settings].flatMap((setting) => stepsBySetting[setting] ?? []));
-  // handover removes what is no longer in the spec, and stores the new spec on the masters
+  // the final cleanup step (`handover`) removes what is no longer in the spec, and stores the new spec on the masters
   if (settings.size > 0) kinds.add(core.handover);
-  // a node that is offline would lose its lines in the list of trusted keys
+  // the SSH key exchange (`trust`) needs all nodes: an offline node would lose its lines in authorized_keys
   if (joining.size > 0 && unreachable.length === 0) kinds.add(core.trust);
   const selected = drafts.flatMap((draft): StepDraft[] => {
     const { kind, phase, membership } = draft;
@@ -109,8 +109,8 @@ function stepsForExistingCluster(
 }
 
 /** If nothing changes, no system pod is pending, so the pod check need not wait for the node check. */
-function parallelizeChecks({ first }: Site, healthChecks: readonly StepDraft[]): StepDraft[] {
-  const [nodes, pods] = [stepId(nodesReady, first), stepId(systemPodsReady, first)];
+function parallelizeChecks({ first: firstMaster }: Site, healthChecks: readonly StepDraft[]): StepDraft[] {
+  const [nodes, pods] = [stepId(nodesReady, firstMaster), stepId(systemPodsReady, firstMaster)];
   return healthChecks.map((draft) => {
     if (draft.kind === systemPodsReady) return { ...draft, needs: [] };
     return draft.needs?.includes(pods) === true ? { ...draft, needs: [nodes, ...draft.needs] } : draft;
@@ -128,7 +128,7 @@ function joinAfterStoredSettings(steps: readonly StepDraft[], changes: readonly 
  * nodes miss the new host names, and the SSH key exchange needs all nodes.
  */
 export function deferredForUnreachable(site: Site): StepId[] {
-  const { unreachable, nodes, masters, scope, trust } = site;
+  const { unreachable, nodes, masters, scope, trust: nodeSshKeys } = site;
   if (scope.kind !== 'reconcile' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
   const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handover, node));
   if (scope.joining.size === 0) return handovers;
@@ -146,7 +146,7 @@ export function deferredForUnreachable(site: Site): StepId[] {
   return [
     ...handovers,
     ...unreachable.flatMap((node) => kindsFor(node).map((kind) => stepId(kind, node))),
-    ...(trust === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node))),
+    ...(nodeSshKeys === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node))),
   ];
 }
 

@@ -13,14 +13,14 @@ export function sortTopologically(steps: readonly Step[]): Step[] {
       else dependants.set(need, [s]);
     }
   }
-  const ordered: Step[] = steps.filter((s) => s.needs.length === 0);
-  for (const s of ordered) {
+  const sorted: Step[] = steps.filter((s) => s.needs.length === 0);
+  for (const s of sorted) {
     for (const dependant of dependants.get(s.id) ?? []) {
       const remaining = (waiting.get(dependant.id) ?? 0) - 1;
       waiting.set(dependant.id, remaining);
-      if (remaining === 0) ordered.push(dependant);
+      if (remaining === 0) sorted.push(dependant);
     }
   }
-  if (ordered.length !== steps.length) throw new Error('the plan has a cycle');
-  return ordered;
+  if (sorted.length !== steps.length) throw new Error('the plan has a cycle');
+  return sorted;
 }

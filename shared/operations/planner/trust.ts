@@ -19,12 +19,13 @@ export const trustPaths = {
   knownHosts: `${home}/known_hosts`,
 } as const;
 
-/** The facts to gather from each node: whether it has the SSH key, which must be removed once the spec disables trust. */
+/** The facts to gather from each node: whether it has the SSH key, which is removed once the spec disables `mutualTrust`. */
 export const trustNeeds: FactsNeeds = { paths: [trustPaths.key] };
 
 /**
- * Sets up SSH trust between the nodes, if the spec enables it: each node receives a key that all others accept, and all host
- * keys. Otherwise it removes the trust from the nodes that have it.
+ * Sets up passwordless root SSH between the nodes, if the spec enables `mutualTrust`: each node receives a key that all others
+ * accept, and all host keys. Otherwise it removes the keys from the nodes that have them.
+ * @param site its `trust` has each node's public SSH key; undefined if `mutualTrust` is off
  */
 export function trust(site: Pick<Site, 'nodes' | 'trust'>): StepDraft[] {
   const blocks = sshConfigBlocks(site);
@@ -47,19 +48,19 @@ const privateKeyResources = ({ name }: SiteNode): Resource[] => [
   { kind: 'file', path: trustPaths.key, mode: 0o600, content: [secret(nodeTrustKey(name))] },
 ];
 
-/** The managed blocks in authorized_keys, known_hosts and the SSH config: the same on every node, and empty if trust is off. */
-function sshConfigBlocks({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
+/** The managed blocks in authorized_keys, known_hosts and the SSH config: the same on every node, and empty without keys. */
+function sshConfigBlocks({ nodes, trust: publicKeys }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
   const block = (path: string, lines: readonly string[]): Resource => ({
     kind: 'text-block',
     path,
     block: 'barque',
-    lines: trust === undefined ? [] : lines,
+    lines: publicKeys === undefined ? [] : lines,
   });
   const names = nodes.flatMap(sshHostNames);
   return [
     block(
       trustPaths.authorizedKeys,
-      nodes.flatMap(({ name }) => [trust?.get(name)].flatMap((key) => (key === undefined ? [] : [`${key} barque ${name}`]))),
+      nodes.flatMap(({ name }) => [publicKeys?.get(name)].flatMap((key) => (key === undefined ? [] : [`${key} barque ${name}`]))),
     ),
     block(
       trustPaths.knownHosts,

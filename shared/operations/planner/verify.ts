@@ -38,7 +38,7 @@ export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' 
 });
 
 /** The certificate files on the nodes, with their expected validity. */
-const certificatePlaces = (site: Site): CertificateLocation[] =>
+const certificateLocations = (site: Site): CertificateLocation[] =>
   listCertificateLocations(site).map(({ host, path, as: format, group }) => {
     const days = expectedValidityDays(group, site.spec.certificates);
     return { host, path, as: format, ...(days !== undefined && { days }) };
@@ -67,32 +67,32 @@ function balancerChecks({ spec, masters, unreachable, scope }: Site, needs: read
 
 /** Phase 14: the health checks of the cluster, run on the first master. */
 export function verify(site: Site): StepDraft[] {
-  const { spec, nodes, masters, first } = site;
+  const { spec, nodes, masters, first: firstMaster } = site;
   const { vip } = resolveEndpoint(spec.endpoint);
   const { vxlanPort } = resolveNetwork(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
   const checkStep = (kind: StepKind, check: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
     kind,
-    node: first,
+    node: firstMaster,
     needs,
     risk: 'read-only',
     resources: [healthCheck(check, timeoutSeconds)],
   });
   // only in a new cluster: nodes that join later restart nothing elsewhere
   const spreadsDns = site.scope.kind === 'create' && nodes.length > 1;
-  const ready = [stepId(healthChecks.nodesReady, first)];
+  const ready = [stepId(healthChecks.nodesReady, firstMaster)];
   return [
     checkStep(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
       ...joined,
-      ...stepIds(endpoint(site).filter(({ node }) => node !== first)),
+      ...stepIds(endpoint(site).filter(({ node }) => node !== firstMaster)),
       ...stepIds(reconcileEndpointHosts(site)),
       ...stepIds(network(site)),
     ]),
     checkStep(healthChecks.systemPodsReady, systemPodsReady(site), ready),
     checkStep(
       healthChecks.etcdHealth,
-      { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, first.layout) },
+      { name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, firstMaster.layout) },
       ready,
       60,
     ),
@@ -104,14 +104,14 @@ export function verify(site: Site): StepDraft[] {
     // in clusters from an earlier Barque version, some certificates are valid for a year regardless of the spec; `certs list`
     // shows them
     ...(site.scope.kind === 'create'
-      ? [checkStep(healthChecks.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
+      ? [checkStep(healthChecks.certificateValidity, { name: 'certificate-validity', places: certificateLocations(site) }, ready)]
       : []),
     ...resolveRegistry(spec.registry).healthChecks(componentContext(site)),
     {
       phase: 'verify',
       kind: healthChecks.podNetwork,
-      node: first,
-      needs: [stepId(healthChecks.systemPodsReady, first)],
+      node: firstMaster,
+      needs: [stepId(healthChecks.systemPodsReady, firstMaster)],
       resources: [
         // reschedules a CoreDNS pod if all are on one node
         ...(spreadsDns ? [healthCheck({ name: 'dns-spread' }, 60)] : []),

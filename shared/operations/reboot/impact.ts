@@ -3,6 +3,7 @@ import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, sentences,
 import type { RebootRequest } from './request.ts';
 import { reboot } from './steps.ts';
 
+/** What a rolling reboot loses, keeps and interrupts, for its confirmation prompt. */
 export const rebootImpact: DescribeImpact<RebootRequest> = (request, plan) => {
   const nodes = targetsOf(plan, reboot);
   const { en, zh } = nameNodes(nodes);

@@ -55,15 +55,15 @@ export const reboot: Planner<RebootRequest> = {
     ...selectNodes(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
     ...drainQueries(cluster.first, selectNodes(cluster, request)),
   ],
-  // `answerTo` returns the result of one of the queries above; the problems in `refused` block the run
-  plan: (cluster, request, answerTo) => {
-    const cordons = answerTo(cordonsQuery(cluster.first));
+  // `resultOf` returns the result of one of the queries above; the problems in `refused` block the run
+  plan: (cluster, request, resultOf) => {
+    const cordons = resultOf(cordonsQuery(cluster.first));
     const nodes = selectNodes(cluster, request);
-    const requested = nodes.filter((node) => answerTo(requestedQuery(node, request)).status === 0);
-    const rebooted = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
+    const requested = nodes.filter((node) => resultOf(requestedQuery(node, request)).status === 0);
+    const rebooted = requested.filter((node) => resultOf(pendingQuery(node)).status === 1);
     const drain = drainPolicy(cluster, request);
     const drainFindings = drain
-      ? checkDrain(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
+      ? checkDrain(cluster.first, nodes, resultOf, { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
     const remaining = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter(
       (node) => !rebooted.includes(node),
@@ -84,9 +84,9 @@ export const reboot: Planner<RebootRequest> = {
       ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: stepIds(nodeSteps.slice(-1)) },
       resources: [{ kind: 'absent', path: progressDirectory }],
     }));
-    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, answerTo);
+    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, resultOf);
     const isResumed = requested.length > 0;
-    const unready = findUnreadyPods(cluster, answerTo, isResumed);
+    const unready = findUnreadyPods(cluster, resultOf, isResumed);
     return {
       refused: [
         ...unknownNodes(cluster, request.nodes ?? []),

@@ -8,16 +8,16 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   allowedIn: [states.running, states.degraded],
   // resuming an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
-  // `gone` is true for a permanently lost host, and `replaced` if another host takes its place
-  successMessage: ({ gone }) =>
-    gone === 'replaced'
+  // the request's `gone` is true for a permanently lost host, and `replaced` if another host takes its place
+  successMessage: ({ gone: hostLoss }) =>
+    hostLoss === 'replaced'
       ? {
           en: 'Lost node removed. The new host joins with the next apply.',
           zh: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
         }
       : undefined,
-  resultingCondition: (request, { joining }) => {
-    const nodes = request.gone === 'replaced' ? request.nodes.filter((name) => joining.includes(name)) : [];
+  resultingCondition: ({ gone: hostLoss, nodes: removedNodes }, { joining }) => {
+    const nodes = hostLoss === 'replaced' ? removedNodes.filter((name) => joining.includes(name)) : [];
     return nodes.length > 0 ? { kind: 'replacement-unfinished', nodes } : undefined;
   },
   impact: removeNodeImpact,
@@ -25,7 +25,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
     en: { name: 'Removal of nodes', running: 'Removing nodes', success: 'Nodes removed', failed: 'The removal stopped' },
     zh: { name: '移除节点', running: '正在移除节点', success: '节点已移除', failed: '移除已停止' },
   },
-  variantOf: ({ gone }) => (gone === 'replaced' ? 'replace' : undefined),
+  variantOf: ({ gone: hostLoss }) => (hostLoss === 'replaced' ? 'replace' : undefined),
   variants: {
     replace: {
       en: {
@@ -67,12 +67,13 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
     },
     zh: {
       buttonLabel: '移除…',
-      confirm: ({ gone }) => (gone === 'replaced' ? '替换节点' : '移除节点'),
-      title: ({ nodes, gone }) => (gone === 'replaced' ? `替换 ${nodes.join('、')} 的主机` : `将 ${nodes.join('、')} 移出集群`),
-      description: ({ gone }) =>
-        gone === 'replaced'
+      confirm: ({ gone: hostLoss }) => (hostLoss === 'replaced' ? '替换节点' : '移除节点'),
+      title: ({ nodes, gone: hostLoss }) =>
+        hostLoss === 'replaced' ? `替换 ${nodes.join('、')} 的主机` : `将 ${nodes.join('、')} 移出集群`,
+      description: ({ gone: hostLoss }) =>
+        hostLoss === 'replaced'
           ? '先对新主机进行预检，再移除失效的节点，并让新主机以相同的角色、配置和登录方式加入。'
-          : gone === true
+          : hostLoss === true
             ? '该主机视为永久失效：不经排空直接删除节点，也不清理主机。'
             : '先将其上的 Pod 迁移到其他节点，然后清理主机，并从集群中移除该节点。',
     },

@@ -2,25 +2,26 @@ import { removeEtcdMember } from '../../plan/steps/node-lifecycle.ts';
 import { type DescribeImpact, lostByDrain, nameNodes, sentences, targetsOf } from '../impact.ts';
 import type { RemoveNodeRequest } from './request.ts';
 
+/** What a node removal loses, keeps and interrupts, for its confirmation prompt. */
 export const removeNodeImpact: DescribeImpact<RemoveNodeRequest> = (request, plan) => {
-  const { nodes, gone = false } = request;
+  const { nodes, gone: hostLoss = false } = request;
+  const [isHostAvailable, isReplacement] = [hostLoss === false, hostLoss === 'replaced'];
   const { en, zh } = nameNodes(nodes);
   const masterCount = targetsOf(plan, removeEtcdMember).length;
   return {
-    lost:
-      gone === false
-        ? sentences({ en: `Kubernetes and its files on ${en}.`, zh: `${zh}上的 Kubernetes 及其文件。` }, lostByDrain(request))
-        : {
-            en: `The pods that ran on ${en}, and access to local volumes there.`,
-            zh: `${zh}上原有的 Pod；其本地卷也将无法再访问。`,
-          },
+    lost: isHostAvailable
+      ? sentences({ en: `Kubernetes and its files on ${en}.`, zh: `${zh}上的 Kubernetes 及其文件。` }, lostByDrain(request))
+      : {
+          en: `The pods that ran on ${en}, and access to local volumes there.`,
+          zh: `${zh}上原有的 Pod；其本地卷也将无法再访问。`,
+        },
     kept: sentences(
       { en: 'The other nodes and their pods.', zh: '其他节点及其上的 Pod。' },
-      gone === false && { en: 'Mounted disks and your own files on the host.', zh: '主机上挂载的磁盘和您自己的文件。' },
-      gone === 'replaced' && { en: 'The node’s name, roles and settings.', zh: '该节点的名称、角色和配置。' },
+      isHostAvailable && { en: 'Mounted disks and your own files on the host.', zh: '主机上挂载的磁盘和您自己的文件。' },
+      isReplacement && { en: 'The node’s name, roles and settings.', zh: '该节点的名称、角色和配置。' },
     ),
     interrupted: sentences(
-      gone === false
+      isHostAvailable
         ? { en: 'Evicted pods are recreated on other nodes.', zh: '被驱逐的 Pod 会在其他节点上重建。' }
         : { en: 'Controllers recreate the lost pods on other nodes.', zh: '控制器会在其他节点上重建丢失的 Pod。' },
       masterCount > 0 && {
@@ -28,8 +29,8 @@ export const removeNodeImpact: DescribeImpact<RemoveNodeRequest> = (request, pla
         zh: 'etcd 移除成员时，API 可能短暂停顿。',
       },
     ),
-    // as in the lab's scenarios `remove-worker` and `members`; a replacement includes the join
-    seconds: gone === 'replaced' ? 110 : Math.max(plan.typicalSeconds, 35, 60 * masterCount),
+    // measured in the lab tests `remove-worker` and `members`; a replacement includes the join
+    seconds: isReplacement ? 110 : Math.max(plan.typicalSeconds, 35, 60 * masterCount),
     risk: 'data-loss',
     node: nodes.length === 1 ? nodes[0] : undefined,
   };

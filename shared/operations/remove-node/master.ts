@@ -49,7 +49,7 @@ export function loadBalancerWarnings({ spec }: ObservedCluster, { name, nodeAddr
 
 /**
  * Plans the steps before a master's host is cleaned: it releases the VIP and the etcd leadership, and its etcd member is removed.
- * @param host undefined if the host is gone
+ * @param host undefined if the host is permanently lost
  */
 export function removeMasterSteps(
   cluster: ObservedCluster,

@@ -74,7 +74,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
         ...(areHostsLost(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
       steps: site === undefined || blockers.length > 0 ? [] : unready.ignoreInSteps(buildSteps(cluster, site, request, nodes)),
-      ...(request.gone === 'replaced' && { replaced: request.nodes }),
+      ...(isReplacement(request) && { replaced: request.nodes }),
       recordOnSuccess: (record) => {
         const updated = { ...recordWithoutNodes(record, request.nodes), ...(lostAddresses && { gone: [...lostAddresses] }) };
         const { left: pendingSteps = [] } = updated;
@@ -86,11 +86,13 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
   },
 };
 
-const areHostsLost = ({ gone = false }: RemoveNodeRequest): boolean => gone !== false;
+/** The request's `gone` is true for permanently lost hosts, and `replaced` if other hosts take their place. */
+const areHostsLost = ({ gone: hostLoss = false }: RemoveNodeRequest): boolean => hostLoss !== false;
+const isReplacement = ({ gone: hostLoss }: RemoveNodeRequest): boolean => hostLoss === 'replaced';
 
-function removesLastWorker({ nodes, unreachable }: ObservedCluster, { nodes: names, gone }: RemoveNodeRequest): boolean {
+function removesLastWorker({ nodes, unreachable }: ObservedCluster, request: RemoveNodeRequest): boolean {
   const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);
-  return gone !== 'replaced' && workers.length > 0 && workers.every(({ name }) => names.includes(name));
+  return !isReplacement(request) && workers.length > 0 && workers.every(({ name }) => request.nodes.includes(name));
 }
 
 const selectNodes = ({ nodes, unreachable }: ObservedCluster, request: RemoveNodeRequest): NamedNode[] =>
@@ -183,12 +185,12 @@ const deleteNodeStep = ({ first: firstMaster, spec }: Site, target: NamedNode, n
 /** The record of the cluster without these nodes. */
 export function recordWithoutNodes(record: ClusterRecord, names: readonly string[]): ClusterRecord {
   const remains = ({ name }: { readonly name: string }) => !names.includes(name);
-  const { left: pendingSteps = [] } = record;
+  const { left: pendingSteps = [], founder: bootstrapMasterName } = record;
   const nodes = record.nodes.filter(remains);
-  const bootstrapMaster = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
+  const bootstrapMaster = nodes.find(({ name }) => name === bootstrapMasterName) ?? nodes.find(({ master }) => master);
   return {
     ...record,
-    founder: bootstrapMaster?.name ?? record.founder,
+    founder: bootstrapMaster?.name ?? bootstrapMasterName,
     nodes,
     spec: { ...record.spec, nodes: record.spec.nodes.filter(remains) },
     left: pendingSteps.filter((step) => !names.some((name) => step.endsWith(`/${name}`))),

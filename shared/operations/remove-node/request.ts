@@ -17,7 +17,7 @@ export const removeNodeRequest = z.object({
   successor: z
     .object({
       bundle: z.string(),
-      /** The preflight findings that the operator has accepted. */
+      /** The preflight findings that the user has accepted. */
       accepted: z.array(acceptance),
       allowUnsigned: z.boolean().optional(),
       /** The spec to apply, as YAML; by default the spec of the removal. */

@@ -1,6 +1,9 @@
 import { everythingKept, type Impact, type PlanFacts, podsKeepRunning, rollingApiRestart, sentences } from '../impact.ts';
 
-/** Needs no plan, because the dialog shows it before any host is contacted. @param updatedMasters those that get certificates */
+/**
+ * What a certificate renewal keeps and interrupts. It needs no plan, because the dialog shows it before any host is contacted.
+ * @param updatedMasters the number of masters that get certificates
+ */
 export const renewalImpact = (cluster: Pick<PlanFacts, 'masters' | 'isApiUp'>, updatedMasters: number): Impact => ({
   kept: sentences(everythingKept, {
     en: 'The CAs do not change, so existing kubeconfigs work until they expire.',
@@ -13,6 +16,6 @@ export const renewalImpact = (cluster: Pick<PlanFacts, 'masters' | 'isApiUp'>, u
         : { en: 'All masters restart their control plane at once.', zh: '所有 master 同时重启控制平面。' }),
     podsKeepRunning,
   ),
-  // as in the lab's scenario `renew`
+  // measured in the lab test `renew`
   seconds: Math.max(30, 50 * updatedMasters),
 });

@@ -5,7 +5,7 @@ import { barqueFiles } from '../../model/layout.ts';
 
 /** A group of hosts on which a renewal makes the same changes. */
 export interface RenewalHostGroup {
-  /** The nodes by their names in the spec, in the order in which they are changed; empty for the operator's own certificates. */
+  /** The nodes by their names in the spec, in the order in which they are changed; empty for the workspace's certificates. */
   readonly hosts: readonly string[];
   /** How many certificates each node gets. */
   readonly certificates: number;
@@ -30,7 +30,7 @@ export function renewalOutline(cluster: LeafCluster, renewal: Renewal): RenewalH
   const groups = new Map<string, RenewalHostGroup>();
   const masters = cluster.nodes.filter((node) => node.master);
   const hosts = [...masters, ...cluster.nodes.filter((node) => !node.master)].map(({ name }) => name);
-  // undefined stands for the operator's own certificates, which are on no host
+  // undefined stands for the certificates that are only in the workspace, on no host
   for (const host of [...hosts, undefined]) {
     const hostLeaves = leaves.filter(({ on: location }) => location?.host === host);
     if (hostLeaves.length === 0) continue;

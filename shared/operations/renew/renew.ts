@@ -22,11 +22,11 @@ export type RenewalStrategy = (typeof renewalStrategies)[number];
 
 /**
  * Selects the leaf certificates that a renewal replaces. A certificate shared by several nodes (the API servers' client
- * certificate for external etcd) is renewed only if all of them are selected, and the operator's own only if all nodes are.
+ * certificate for external etcd) is renewed only if all of them are selected, and the workspace's own only if all nodes are.
  */
 export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): Leaf[] {
   const leaves = listLeafCertificates({ spec, nodes }).filter((leaf) => renewal.groups.includes(leaf.group));
-  // `on` is where a certificate is installed; undefined for the operator's own
+  // `on` is where a certificate is installed; undefined if it is only in the workspace
   const hostsSharing = (leaf: Leaf) =>
     leaves.flatMap(({ names, on: location }) =>
       names.certificate === leaf.names.certificate && location ? [location.host] : [],

@@ -36,7 +36,7 @@ const command = (argv: readonly string[], skipCheck: readonly string[], expected
 /** Cleans kubeadm's output: with patches, it mixes log lines into the YAML, and omits the line break after one `---`. */
 const yamlOnly = commandLine(['sed', '-e', '/^\\[[a-z]*\\] /d', '-e', 's/^---\\([a-z]\\)/---\\n\\1/']);
 
-/** Creates the objects that a command prints. Existing objects keep the operator's edits, and make kubectl exit with an error. */
+/** Creates the objects that a command prints. Existing objects keep the user's edits, and make kubectl exit with an error. */
 function createObjects(site: Site, printCommand: readonly string[], namespace: string, object: string): CommandResource {
   const create = commandLine(kubectl(site, '', 'create', `--field-manager=${fieldManager}`, '-f', '-'));
   const exists = kubectl(site, namespace, 'get', object, '-o', 'name');

@@ -277,14 +277,14 @@ function restoreStep(
  * @param seconds how long to wait for transient findings to clear
  */
 export const healthGate = (
-  { first }: Pick<Site, 'first'>,
+  { first: firstMaster }: Pick<Site, 'first'>,
   after: readonly StepDraft[],
   skippedHosts: readonly string[],
   seconds: number,
 ): StepDraft => ({
   phase: 'verify',
   kind: clusterHealthy,
-  node: first,
+  node: firstMaster,
   needs: stepIds(after),
   risk: 'read-only',
   resources: [healthCheck({ name: 'cluster-healthy', excused: skippedHosts }, seconds)],

@@ -1,6 +1,7 @@
 import { type DescribeImpact, nameNodes, sentences } from '../impact.ts';
 import type { ResetRequest } from './request.ts';
 
+/** What a reset of some or all hosts loses and keeps, for its confirmation prompt. */
 export const resetImpact: DescribeImpact<ResetRequest> = ({ nodes }, plan) => {
   const hostFiles = { en: 'Mounted disks, OS packages and your own files.', zh: '挂载的磁盘、操作系统软件包和您自己的文件。' };
   const common = { seconds: plan.typicalSeconds, risk: 'data-loss' } as const;

@@ -6,7 +6,7 @@ import { restoreImpact } from './impact.ts';
 
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
-  // if the masters' data has diverged, the operator may choose a backup instead
+  // if the masters' data has diverged, the user may choose a backup instead
   allowedIn: [
     states.absent,
     states.running,

@@ -30,13 +30,13 @@ const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
 
 /**
  * Refuses a restore that would leave out masters that may still be running: they would continue as a second cluster.
- * @param answers the results of `memberQuery`, by the name of the queried master
+ * @param memberStatuses the results of `memberQuery`, by the name of the queried master
  * @param isResumed whether an interrupted restore is resumed; the API then shows stale Node objects from the backup
  */
 export function checkExcludedMasters(
   { observed: { hosts }, record }: ObservedCluster,
   excluded: readonly string[],
-  answers: ReadonlyMap<string, HostQueryResult>,
+  memberStatuses: ReadonlyMap<string, HostQueryResult>,
   isResumed: boolean,
 ): Problem[] {
   const isReady = (name: string): boolean =>
@@ -45,8 +45,9 @@ export function checkExcludedMasters(
         api?.kind === apiResponded && api.nodes.some((node) => node.ready && node.name === identityOf(record, name)?.hostname),
     );
   return excluded.flatMap((host) => {
-    const answer = answers.get(host);
-    const isRunning = hosts.some((view) => view.host === host && view.etcd) || (answer !== undefined && !isDown(answer));
+    const memberStatus = memberStatuses.get(host);
+    const isRunning =
+      hosts.some((view) => view.host === host && view.etcd) || (memberStatus !== undefined && !isDown(memberStatus));
     return isRunning || (!isResumed && isReady(host)) ? [problem('restore.still-running', {}, { host })] : [];
   });
 }

@@ -1,5 +1,6 @@
 import { type DescribeImpact, sentences } from '../impact.ts';
 
+/** What an etcd restore loses, keeps and interrupts, for its confirmation prompt. */
 export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
   lost: {
     en: 'Every change to Kubernetes objects since the backup. Objects that were deleted since then come back.',
@@ -16,7 +17,7 @@ export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
     en: 'The API is unavailable during the restore. Pods that are not in the backup are terminated; the others keep running.',
     zh: '期间 API 不可用。备份中没有的 Pod 会被终止，其余 Pod 继续运行。',
   },
-  // as in the lab's scenario `restore`
+  // measured in the lab test `restore`
   seconds: Math.max(plan.typicalSeconds, 105),
   risk: 'data-loss',
 });

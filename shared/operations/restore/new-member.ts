@@ -20,7 +20,7 @@ export interface MemberRestore {
   readonly size: number;
   /** When the restore was requested, in the format of a backup's name. */
   readonly requestedAt: string;
-  /** How much higher than the snapshot's revision that of the restored members is. */
+  /** The amount that is added to the snapshot's revision (etcdutl's `--bump-revision`). */
   readonly revisionBump: bigint;
 }
 

@@ -26,8 +26,8 @@ const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.e
  * restored yet.
  */
 export const restore: Planner<RestoreRequest> = {
-  queries: (found) => {
-    const cluster = excludeWipedHosts(found);
+  queries: (observedCluster) => {
+    const cluster = excludeWipedHosts(observedCluster);
     return [
       ...cluster.masters.flatMap((node) =>
         [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
@@ -39,8 +39,8 @@ export const restore: Planner<RestoreRequest> = {
       unreadyPodsQuery(cluster.first),
     ];
   },
-  plan: (found, { backup: backupName, ordered: requestedAt, cluster: confirmedName }, resultOf) => {
-    const cluster = excludeWipedHosts(found);
+  plan: (observedCluster, { backup: backupName, ordered: requestedAt, cluster: confirmedName }, resultOf) => {
+    const cluster = excludeWipedHosts(observedCluster);
     const { backups, spec, nodes, record } = cluster;
     const backup = backups.find(({ name }) => name === backupName);
     const emptyPlan = { warnings: [], steps: [], recordOnSuccess: (current: ClusterRecord) => current };
@@ -135,6 +135,7 @@ function chooseRevision(
   requestedAt: string,
   isResumed: boolean,
 ): bigint {
+  // `ordered` is the stored name of a restore's request time
   if (lastRestore?.ordered === requestedAt) return BigInt(lastRestore.revision);
   // an earlier release started this restore, and computed the revision from the backup alone
   if (isResumed) return revisionAfterRestore(backup, requestedAt, []);
@@ -208,17 +209,17 @@ const findImmutableChanges = (backup: Backup, record: ClusterRecord): string[] =
 const headroomBytes = 256 * 1024 * 1024;
 
 function findBlockers(
-  found: ObservedCluster,
+  observedCluster: ObservedCluster,
   backup: Backup,
   masters: readonly SiteNode[],
   pending: readonly SiteNode[],
 ): Problem[] {
-  const { cluster, record } = found;
+  const { cluster, record } = observedCluster;
   if (backup.cluster !== cluster) return [problem('restore.other-cluster', { found: backup.cluster, expected: cluster })];
   const immutableChanges = findImmutableChanges(backup, record);
   if (immutableChanges.length > 0) return [problem('restore.other-settings', { paths: immutableChanges })];
   if (masters.length === 0) return [problem('restore.no-master', {})];
-  const unreadable = checkSecretsReadable(found, backup);
+  const unreadable = checkSecretsReadable(observedCluster, backup);
   if (unreadable.length > 0) return unreadable;
   return pending.flatMap((node) => checkDiskSpace(node, backup));
 }
@@ -236,7 +237,7 @@ function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapsh
 
 /** Warns about what is lost, and about the masters that are excluded. */
 function describeConsequences(
-  { backup, masters, requestedAt, joined, gone }: RestoreContext,
+  { backup, masters, requestedAt, joined, gone: removedNodes }: RestoreContext,
   excludedMasters: readonly string[],
 ): Problem[] {
   const backupTime = new Date(parseBackupTime(backup.name)).toISOString();
@@ -247,7 +248,7 @@ function describeConsequences(
       made: backupTime,
       joined: joinedNames,
       // a node whose host was replaced is in the backup under its former host name, and was not removed
-      gone: gone.filter(
+      gone: removedNodes.filter(
         (hostname) => !backup.record.nodes.some((node) => node.hostname === hostname && joinedNames.includes(node.name)),
       ),
       kept: previousDataPaths,

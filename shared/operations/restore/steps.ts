@@ -42,8 +42,8 @@ export interface RestoreContext {
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
-/** Whether the backup's system objects name other addresses than the cluster has: it has moved since. */
-const hasMovedSince = ({ spec, nodes }: ObservedCluster, { backup: { record }, joined }: RestoreContext): boolean =>
+/** Whether the endpoint's or a node's IP address has changed since the backup, whose system objects are then stale. */
+const hasNewAddressesSinceBackup = ({ spec, nodes }: ObservedCluster, { backup: { record }, joined }: RestoreContext): boolean =>
   record.spec.endpoint.address !== spec.endpoint.address ||
   nodes.some(
     (node) =>
@@ -73,7 +73,7 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ...['coredns', 'kube-proxy', ...(network.apiWatchers ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
   ];
-  const updatesAddresses = hasMovedSince(cluster, context) ? [coordinator] : [];
+  const updatesAddresses = hasNewAddressesSinceBackup(cluster, context) ? [coordinator] : [];
   const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
   const pods = isExternal ? controlPlane : (['etcd', ...controlPlane] as const);
 

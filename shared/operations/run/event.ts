@@ -5,7 +5,7 @@ import type { Availability } from './availability.ts';
 import type { FaultName } from '../../plan/resources/fault.ts';
 import type { FaultResult } from './fault-result.ts';
 
-/** The result of a step; `skipped` if somebody decided to continue without it. */
+/** The result of a step: `satisfied` if nothing had to change, and `skipped` if the user chose to continue without it. */
 export type Outcome = 'satisfied' | 'changed' | 'skipped' | 'failed' | 'cancelled';
 
 /** Everything that can happen in a run (one execution of a plan). The types and keys are stored in journals. */
@@ -32,10 +32,10 @@ export type RunEventBody =
   | { readonly type: 'step-output'; readonly step: StepId; readonly line: string }
   /** What a running step waits for, as a health check reports it (`nodes-ready: w1`). */
   | { readonly type: 'step-waiting'; readonly step: StepId; readonly what: string }
-  /** A fault was injected; it heals by itself. */
+  /** A fault was injected; it is reverted automatically. */
   | { readonly type: 'fault-injected'; readonly step: StepId; readonly fault: FaultName; readonly host: string }
   | { readonly type: 'fault-measured'; readonly step: StepId; readonly result: FaultResult }
-  /** The step is left out: who decided that, and when (ms since the epoch). */
+  /** The step is skipped: who decided that, and when (ms since the epoch). */
   | { readonly type: 'step-skipped'; readonly step: StepId; readonly by: string; readonly decided: number }
   | { readonly type: 'step-finished'; readonly step: StepId; readonly outcome: Outcome; readonly problems: readonly Problem[] }
   | {

@@ -1,6 +1,8 @@
 import type { FaultName } from '../../plan/resources/fault.ts';
 import { type Availability, type Outage, AvailabilityTracker } from './availability.ts';
 
+// The measurements of a failover drill, which injects faults into a cluster while it sends probe requests.
+
 /** A probe request that was answered or timed out. Times are in ms since the epoch. */
 export interface TimedSample {
   readonly sent: number;
@@ -25,6 +27,7 @@ export interface FaultResult {
   /** Whether a load balancer was between that node and the API servers. */
   readonly isBalanced: boolean;
   readonly injectedAt: number;
+  /** When the fault was reverted. */
   readonly healedAt: number;
   /** When the health checks passed again; absent if they did not. */
   readonly recoveredAt?: number | undefined;

@@ -14,7 +14,7 @@ export function reduce(state: RunState, event: RunEvent): RunState {
   switch (event.type) {
     case 'run-started':
       return {
-        ...buildInitialState(event.steps.map(onItsNode)),
+        ...buildInitialState(event.steps.map(attributeToTargetNode)),
         status: 'running',
         run: event.run,
         cluster: event.cluster,
@@ -24,7 +24,7 @@ export function reduce(state: RunState, event: RunEvent): RunState {
         at: lastEventAt,
       };
     case 'cleanup-started':
-      return { ...withSteps(state, event.steps.map(onItsNode)), at: lastEventAt };
+      return { ...withSteps(state, event.steps.map(attributeToTargetNode)), at: lastEventAt };
     case 'step-started':
       return updateStep(state, lastEventAt, event.step, (step) => ({
         ...step,
@@ -94,8 +94,8 @@ export function reduce(state: RunState, event: RunEvent): RunState {
   }
 }
 
-/** Moves a step from the host that runs it to the node in its id, which is `TITLE/NODE` or `TITLE/NODE@STAGE`. */
-function onItsNode(step: StepSummary): StepSummary & Pick<StepState, 'runsOn'> {
+/** Attributes a step to the target node in its id (`TITLE/NODE` or `TITLE/NODE@STAGE`), instead of the host that runs it. */
+function attributeToTargetNode(step: StepSummary): StepSummary & Pick<StepState, 'runsOn'> {
   const { id, title, host } = step;
   const [node = host] = id.startsWith(`${title}/`) ? id.slice(title.length + 1).split('@') : [];
   return node === host ? step : { ...step, host: node, runsOn: host };

@@ -59,7 +59,7 @@ export function findStepWithProblem({ steps }: Pick<RunState, 'steps'>, problem:
 export const failedStepsOfSameKind = ({ steps }: Pick<RunState, 'steps'>, { title }: Pick<StepState, 'title'>): StepState[] =>
   [...steps].filter((step) => step.status === 'failed' && step.title === title);
 
-/** The steps that an operator chose to skip. */
+/** The steps that the user chose to skip. */
 export const skippedSteps = ({ steps, counts }: Pick<RunState, 'steps' | 'counts'>): StepState[] =>
   counts.skipped === 0 ? [] : [...steps].filter((step) => step.status === 'skipped');
 

@@ -1,6 +1,6 @@
 import type { Step, StepId } from '../../plan/plan.ts';
 
-/** Somebody's decision to continue without a step. */
+/** A user's decision to continue without a step. */
 export interface Skip {
   readonly step: StepId;
   /** `user@machine`. */
@@ -13,7 +13,7 @@ export interface Skip {
 export const stepTitleFromId = (step: StepId): string => step.slice(0, step.indexOf('/'));
 
 /**
- * Returns the skipped steps of a plan by id: those that the operator chose to skip, and their health checks. Decisions about
+ * Returns the skipped steps of a plan by id: those that the user chose to skip, and their health checks. Decisions about
  * steps that are not in the plan or must not be skipped are ignored.
  * @param steps in the order of the plan
  */

@@ -17,7 +17,7 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
       en: 'All pods and the API are down until the cluster is started again.',
       zh: '再次启动集群之前，所有 Pod 和 API 均不可用。',
     },
-    // as in the lab's scenario `shutdown`
+    // measured in the lab test `shutdown`
     seconds: Math.max(typicalSeconds, 105),
     risk: 'outage',
   }),

@@ -18,8 +18,8 @@ import { startNode } from './steps.ts';
 export const start: Planner<StartRequest> = {
   awaitsHosts: true,
   toleratesClusterState: () => true,
-  plan: (found) => {
-    const cluster = excludeWipedHosts(found);
+  plan: (observedCluster) => {
+    const cluster = excludeWipedHosts(observedCluster);
     const steps = cluster.nodes.map((node): StepDraft => ({
       phase: 'power',
       kind: startNode,
@@ -30,8 +30,8 @@ export const start: Planner<StartRequest> = {
       // no blockers
       refused: [],
       warnings: [
-        ...found.unreachable.map(({ name }) => problem('start.unreached', {}, { host: name })),
-        ...wipedHostWarnings(found),
+        ...observedCluster.unreachable.map(({ name }) => problem('start.unreached', {}, { host: name })),
+        ...wipedHostWarnings(observedCluster),
       ],
       steps: [...steps, ...healthChecksAfter(cluster, steps)],
       recordOnSuccess: (record) => record,

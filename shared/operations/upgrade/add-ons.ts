@@ -39,8 +39,8 @@ const objectQuery = (name: SystemPod): string[] => [
   'json',
 ];
 
-export const addOnQueries = ({ first }: Pick<Site, 'first'>): HostQuery[] =>
-  (['kube-proxy', 'coredns'] as const).map((name) => ({ host: first.name, argv: objectQuery(name) }));
+export const addOnQueries = ({ first: firstMaster }: Pick<Site, 'first'>): HostQuery[] =>
+  (['kube-proxy', 'coredns'] as const).map((name) => ({ host: firstMaster.name, argv: objectQuery(name) }));
 
 const container = z.object({
   name: z.string(),
@@ -58,12 +58,12 @@ interface ImageChange {
   readonly warning?: Problem;
 }
 
-/** An add-on is left alone if the operator has deleted it, or has set a newer or a custom image. */
-function planImageChange({ spec, bundle, first }: Site, name: SystemPod, getQueryResult: AnswerTo): ImageChange {
+/** An add-on is left alone if the user has deleted it, or has set a newer or a custom image. */
+function planImageChange({ spec, bundle, first: firstMaster }: Site, name: SystemPod, getQueryResult: AnswerTo): ImageChange {
   const { object, repository } = systemPods[name];
-  const { status, output } = getQueryResult({ host: first.name, argv: objectQuery(name) });
+  const { status, output } = getQueryResult({ host: firstMaster.name, argv: objectQuery(name) });
   if (!listKubeadmAddOns(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
-  const { name: image } = requireImage(bundle, archOf(first), repository);
+  const { name: image } = requireImage(bundle, archOf(firstMaster), repository);
   const containers = workload.safeParse(tryParseJson(output)).data?.spec.template.spec.containers ?? [];
   if (containers.length === 0) return { image };
   const current = containers.find((one) => one.name === name);
@@ -92,7 +92,7 @@ export const customImageWarnings = (site: Site, getQueryResult: AnswerTo): Probl
  * add-ons. Each is rolled out before the next.
  */
 export function addOnStages(site: Site, getQueryResult: AnswerTo): Stage[] {
-  const { spec, first, nodes } = site;
+  const { spec, first: firstMaster, nodes } = site;
   const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
   const rollOut = (label: string): Stage => ({
     label,
@@ -100,7 +100,7 @@ export function addOnStages(site: Site, getQueryResult: AnswerTo): Stage[] {
       {
         phase: 'verify',
         kind: rolledOut,
-        node: first,
+        node: firstMaster,
         risk: 'read-only',
         resources: [
           healthCheck({ name: 'rolled-out', namespaces, only: systemWorkloads(spec) }, rolloutTimeoutSeconds(nodes.length)),
@@ -129,7 +129,7 @@ export function addOnStages(site: Site, getQueryResult: AnswerTo): Stage[] {
   ];
 }
 
-/** Sets the image with a strategic merge patch of one container, which preserves the operator's other changes. */
+/** Sets the image with a strategic merge patch of one container, which preserves the user's other changes. */
 function setImage(name: SystemPod, image: string, extraFields: JsonObject = {}): CommandResource {
   const { object } = systemPods[name];
   const patch = { spec: { template: { spec: { containers: [{ name, image, ...extraFields }] } } } };
@@ -144,11 +144,11 @@ function setImage(name: SystemPod, image: string, extraFields: JsonObject = {}):
   };
 }
 
-function proxyStage({ spec, first }: Site, { image, current }: ImageChange): Stage {
+function proxyStage({ spec, first: firstMaster }: Site, { image, current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
   const hasOwnResources = Object.keys(current?.resources ?? {}).length > 0;
   const resources = [setImage('kube-proxy', image, hasOwnResources ? {} : kubeProxyResources(spec))];
-  return { steps: [{ phase: 'add-ons', kind: kinds.upgradeAddOns, node: first, resources }] };
+  return { steps: [{ phase: 'add-ons', kind: kinds.upgradeAddOns, node: firstMaster, resources }] };
 }
 
 /**

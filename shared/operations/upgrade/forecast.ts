@@ -6,7 +6,10 @@ import type { StepDraft } from '../planner/step.ts';
 import type { UpgradePath } from './path.ts';
 import { upgradeEtcd } from './steps.ts';
 
-/** What an operator must know to schedule an upgrade. @param drainCount the number of nodes that are drained */
+/**
+ * The notes for scheduling an upgrade: its versions, drains and point of no return.
+ * @param drainCount the number of nodes that are drained
+ */
 export function buildUpgradeNotes(
   { from, kubernetes, etcdFrom, etcd }: UpgradePath,
   drainCount: number,
@@ -38,7 +41,7 @@ export function buildUpgradeNotes(
   ];
 }
 
-/** For a staged upgrade, whose own impact is shown only in the maintenance window. */
+/** The upgrade's estimated duration, shown when it is staged: its full impact is shown only in the maintenance window. */
 export function upgradeDurationNote(steps: readonly StepDraft[]): LocalizedText {
   const minutes = Math.ceil(
     criticalPathMs(steps.map((draft) => ({ ...step(draft, 0), ms: draft.kind.typicalMs ?? 0 }))) / 60_000,

@@ -13,6 +13,7 @@ import {
 import type { UpgradeRequest } from './request.ts';
 import { upgradeControlPlane, upgradeEtcd } from './steps.ts';
 
+/** What an upgrade loses, keeps and interrupts, for its confirmation prompt. */
 export const upgradeImpact: DescribeImpact<UpgradeRequest> = (request, plan) => {
   const drained = targetsOf(plan, drain);
   const isIrreversible = plan.steps.some(({ risk }) => risk === 'irreversible');

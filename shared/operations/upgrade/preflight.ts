@@ -192,7 +192,7 @@ export function checkRemovedApis(cluster: ObservedCluster, version: string, resu
   });
 }
 
-/** The workloads that are down while their only pod moves. */
+/** The workloads that are down while their only pod is rescheduled. */
 export function singleReplicaWarnings(cluster: ObservedCluster, resultOf: AnswerTo): Problem[] {
   const workloads = [...resultOf(workloadsQuery(cluster)).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm)].map(
     ([, name = '']) => name,

@@ -9,7 +9,7 @@ import type { InstalledVersions } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
-// What the operator must do by hand before an upgrade: Kubernetes' urgent upgrade notes, and kubelet flags set outside the spec.
+// What the user must do by hand before an upgrade: Kubernetes' urgent upgrade notes, and kubelet flags set outside the spec.
 
 const draResources = ['resourceclaims', 'resourceclaimtemplates', 'resourceslices'];
 

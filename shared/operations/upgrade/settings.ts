@@ -10,7 +10,7 @@ import { type Entry, entriesAt, parseFeatureGate, type RemovedSetting, removedSe
 // An apply is refused during an unfinished upgrade, and never changes kubeadm's init and join settings. So an upgrade corrects
 // these settings itself.
 
-/** The paths under `merge.kubeadm` that an upgrade takes from the operator's spec. */
+/** The paths under `merge.kubeadm` that an upgrade takes from the desired spec. */
 const correctablePaths = ['cluster.apiServer', 'cluster.controllerManager', 'cluster.scheduler', 'kubelet'];
 /** Exceptions within those paths: they need a new certificate, or a reset of the kubelet's state. */
 const excludedPaths = ['cluster.apiServer.certSANs', 'kubelet.cpuManagerPolicy', 'kubelet.memoryManagerPolicy'];
@@ -46,7 +46,7 @@ function withSetting(spec: ClusterSpec, keyPath: string, value: Json | undefined
   return { ...spec, merge: { ...spec.merge, kubeadm } };
 }
 
-/** Merges the correctable settings of the operator's spec into the recorded (last applied) spec. */
+/** Merges the correctable settings of the desired spec into the recorded (last applied) spec. */
 function mergeCorrections(recorded: ClusterSpec, desired: ClusterSpec): ClusterSpec {
   const onlyDeletes = (keyPath: string): boolean => {
     const before = flagsAt(recorded, keyPath).map(String);
@@ -59,7 +59,7 @@ function mergeCorrections(recorded: ClusterSpec, desired: ClusterSpec): ClusterS
   return excludedPaths.reduce((spec, keyPath) => withSetting(spec, keyPath, valueAt(recorded, keyPath)), merged);
 }
 
-/** The spec without a removed setting. A list of flags stays a list, as the operator's own spec has it. */
+/** The spec without a removed setting. A list of flags stays a list, as the user's own spec has it. */
 function dropSetting(spec: ClusterSpec, { kind, name, path }: RemovedSetting): ClusterSpec {
   const keyPath = path.slice(prefix.length);
   const filterValue = (key: string, value: Json): Json | undefined => {
@@ -97,7 +97,7 @@ export interface UpgradeSettings {
   readonly warnings: readonly Problem[];
 }
 
-/** Takes the operator's corrections, and drops the immutable settings that the new Kubernetes version has removed. */
+/** Takes the user's corrections, and drops the immutable settings that the new Kubernetes version has removed. */
 export function upgradeSettings(
   recorded: ClusterSpec,
   desired: ClusterSpec,

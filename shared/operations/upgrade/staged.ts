@@ -34,9 +34,9 @@ export const stagedQueries = (nodes: readonly SiteNode[]): HostQuery[] =>
 
 const imageName = /^\w[\w.:/@-]{0,500}$/gm;
 
-/** Parses the output of `stagedQueries` for one node. `answerTo` looks up the result of a query. */
-export function parseStaged(node: SiteNode, answerTo: AnswerTo): Staged {
-  const [files, images] = [answerTo(binariesQuery(node)), answerTo(imagesQuery(node))];
+/** Parses the output of `stagedQueries` for one node. `resultOf` looks up the result of a query. */
+export function parseStaged(node: SiteNode, resultOf: AnswerTo): Staged {
+  const [files, images] = [resultOf(binariesQuery(node)), resultOf(imagesQuery(node))];
   return {
     binaries: (files.output.match(/^[0-9a-f]{64}$/gm) ?? []).map((hex) => `${stagingDirectory}/${hex}`),
     images: (images.status === 0 && images.output.match(imageName)) || [],
@@ -44,17 +44,17 @@ export function parseStaged(node: SiteNode, answerTo: AnswerTo): Staged {
 }
 
 /** The names of a node's pinned images, staged or not; undefined if containerd does not respond. */
-export function parsePinnedImages(node: SiteNode, answerTo: AnswerTo): ReadonlySet<string> | undefined {
-  const { status, output } = answerTo(pinnedQuery(node));
+export function parsePinnedImages(node: SiteNode, resultOf: AnswerTo): ReadonlySet<string> | undefined {
+  const { status, output } = resultOf(pinnedQuery(node));
   return status === 0 ? new Set(output.match(imageName)) : undefined;
 }
 
 /** Makes the steps install staged binaries from the staging directory, instead of transferring them again. */
-export const useStagedBinaries = (steps: readonly StepDraft[], answerTo: AnswerTo): StepDraft[] =>
+export const useStagedBinaries = (steps: readonly StepDraft[], resultOf: AnswerTo): StepDraft[] =>
   steps.map((step) => ({
     ...step,
     resources: step.resources.map((resource) =>
-      resource.kind === 'binary' && parseStaged(step.node, answerTo).binaries.includes(stagedPath(resource))
+      resource.kind === 'binary' && parseStaged(step.node, resultOf).binaries.includes(stagedPath(resource))
         ? { ...resource, store: stagingDirectory }
         : resource,
     ),

@@ -1,5 +1,7 @@
 import type { StepKind } from '../../plan/step-kind.ts';
 
+// The steps of an upgrade. A `title` is the step's stored id. Staging copies images and binaries to the nodes ahead of time.
+
 const kind = (title: string, en: string, zh: string, typicalMs: number): StepKind => ({ title, label: { en, zh }, typicalMs });
 
 export const stage = kind('stage-upgrade', 'import the new images', '导入新镜像', 30_000);

@@ -25,5 +25,6 @@ export const binary: ResourceKind<BinaryResource> = {
   format: ({ path, installed }) => `binary ${path} ${installed}`,
   action: { en: 'installs binaries', zh: '安装程序' },
   undoHint: { en: 'Remove the binaries.', zh: '删除程序。' },
+  // `install_program` is a shell function of the runbook's script
   shell: ({ path, blob }) => `install_program ${commandLine([path, blobFile(blob.digest), blob.compression])}`,
 };

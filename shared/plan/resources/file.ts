@@ -25,6 +25,7 @@ export const file: ResourceKind<FileResource> = {
   deferredValues: ({ content }) => deferredValueNames(content),
   shell: ({ path, mode, content, unlessPresent }) => {
     // a secret is never readable by group or others, whatever mode the plan has
+    // `put MODE PATH` is the runbook's shell function that writes stdin to a file
     const put = `${printCommands(content)} | put ${(containsSecret(content) ? mode & 0o700 : mode).toString(8)} ${quoted(path)}`;
     return unlessPresent ? `if [ ! -e ${quoted(path)} ]; then\n${put}\nfi` : put;
   },

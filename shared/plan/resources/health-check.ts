@@ -68,7 +68,7 @@ export type HealthCheck =
     }
   /** If all DNS pods are on one node, one of them is deleted, so that the scheduler may choose another node. */
   | { readonly name: 'dns-spread' }
-  /** `barque status` reports only advisory findings. Transient findings are waited out, except on the `excused` hosts. */
+  /** `barque status` reports only advisory findings. It waits for transient findings to clear, except on the `excused` hosts. */
   | { readonly name: 'cluster-healthy'; readonly excused: readonly string[] }
   /** All DNS pods are of the latest version of their Deployment, and available. */
   | { readonly name: 'dns-rolled-out' }

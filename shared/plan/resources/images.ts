@@ -24,6 +24,7 @@ export const images: ResourceKind<ImagesResource> = {
   },
   undoHint: { en: "Deleting containerd's directory removes the images.", zh: '镜像随 containerd 的目录一并删除。' },
   chineseTerms: { pinned: '已固定', unpinned: '未固定' },
+  // `import_image` is a shell function of the runbook's script
   shell: (resource) =>
     resource.images
       .map(({ name, digest, blobs }) => `import_image ${commandLine([name, blobFile(digest), ...blobs.map(blobFile)])}`)

@@ -1,7 +1,7 @@
 import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A copy of the snapshot of that etcd member whose log is the newest. Which one that is, is known only during the run. */
+/** A copy of the snapshot from the etcd member with the newest Raft log. That member is determined during the run. */
 export interface NewestSnapshotResource {
   readonly kind: 'newest-snapshot';
   readonly path: string;

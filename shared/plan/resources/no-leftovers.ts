@@ -3,13 +3,13 @@ import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * The kinds of leftovers that are cleaned from a host when it is removed from a cluster. node/helper/clean.sh documents each kind
- * and its arguments.
+ * The kinds of residual state that are cleaned from a host when it is removed from a cluster. node/helper/clean.sh documents each
+ * kind and its arguments.
  */
 export type Leftovers =
   'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
-/** Leftovers of a cluster that must be removed from a host. The `Leftovers` values are stored names. */
+/** Residual state of a cluster that must be removed from a host. The values of `what` are stored names. */
 export interface NoLeftoversResource {
   readonly kind: 'no-leftovers';
   readonly what: Leftovers;
@@ -31,6 +31,7 @@ const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) =>
   // network interfaces
   cards: (names) => names.map((name) => `ip link delete ${quoted(name)} 2>/dev/null || :`).join('\n'),
   routes: ([subnet = '']) => `ip -4 route flush root ${quoted(subnet)}`,
+  // iptables rules
   rules: ([prefixes = '']) => `iptables-save | grep -vE ${quoted(prefixes)} | iptables-restore`,
   firewall: ([script = '']) => `: >${quoted(script.replace(/[^/]*$/, 'rules'))}\nsh ${quoted(script)}`,
   // restores the original files

@@ -1,7 +1,7 @@
 import { releasedCheckName } from './health-check.ts';
 import type { KindName, Resource } from './resource.ts';
 
-// Journals, the contract and `--json` keep the names that were released. The rest of the code uses the names on the left.
+// Maps the names in the code (left) to the released names (right), which journals, the UI's API contract and `--json` must keep.
 
 const kindNames: Readonly<Partial<Record<string, string>>> = {
   'health-check': 'proof',

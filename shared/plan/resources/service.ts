@@ -2,8 +2,8 @@ import { quoted } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A systemd unit that is enabled and, with `started`, has been started since the files in `watch` last changed. With `serves`, it
- * must also pass a readiness probe.
+ * A systemd unit that is enabled and, with `started`, has been started since the files in `watch` last changed. It must also pass
+ * its `readinessProbe`, if it has one.
  */
 export interface ServiceResource {
   readonly kind: 'service';

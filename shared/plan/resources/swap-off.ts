@@ -19,5 +19,6 @@ export const swapOff: ResourceKind<SwapResource> = {
     'swap units': '交换空间单元',
     none: '无',
   },
+  // `swap_off` is a shell function of the runbook's script
   shell: () => 'swap_off /etc/fstab',
 };

@@ -2,13 +2,14 @@ import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * The system objects of Kubernetes have the current addresses. Before the kubelets start, `update` patches them and deletes the
- * system pods on the host network; admission webhooks skip these objects from then on. `finish` waits for the new pods, and ends that.
+ * The system objects (kubeadm-config, kube-proxy, cluster-info and the CNI) have the current IP addresses. Before the kubelets
+ * start, `update` patches them, exempts them from admission webhooks, and deletes the system pods on the host network. `finish`
+ * waits for the new pods, and removes the exemption.
  */
 export interface SystemAddressesResource {
   readonly kind: 'system-addresses';
   readonly stage: 'update' | 'finish';
-  /** The file on this master that has `id` once the stage is done. The objects do not show whether their pods were recreated. */
+  /** A file on this master with `id` once the stage is done: the objects do not show whether their pods were recreated. */
   readonly marker: string;
   readonly id: string;
   /** The URL of this master's API server. */

@@ -18,6 +18,7 @@ export const firewall: StepKind = {
   label: { en: 'open firewall ports', zh: '放行防火墙' },
 };
 
+/** Exchanges the SSH keys for root logins between nodes. */
 export const trust: StepKind = {
   title: 'trust',
   label: { en: 'SSH between nodes', zh: '节点间 SSH 互信' },
@@ -118,6 +119,7 @@ export const kubelet: StepKind = {
   typicalMs: 300,
 };
 
+/** The final cleanup of an apply. */
 export const handover: StepKind = {
   title: 'hand-over',
   label: { en: 'clean up', zh: '清理' },

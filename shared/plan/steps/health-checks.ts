@@ -1,5 +1,7 @@
 import { notVerified, type StepKind } from '../step-kind.ts';
 
+// The steps that verify a cluster. A `title` is the step's stored id.
+
 export const nodesReady: StepKind = {
   title: 'nodes-ready',
   label: { en: 'verify: every node is Ready', zh: '验证：所有节点 Ready' },

@@ -83,7 +83,8 @@ export const updateNodeLists: StepKind = {
   label: { en: 'update the node lists', zh: '更新本机的节点列表' },
   typicalMs: 300,
 };
-/** While the record lists this step of a node as pending, the node may have files with old addresses. */
+
+/** Changes a node's IP address. While the cluster's record lists this step as pending, the node may have old addresses. */
 export const moveNode: StepKind = {
   title: 'move-node',
   label: { en: 'stop the containers, and write the new addresses and certificates', zh: '停止容器，写入新 IP 和证书' },

@@ -1,6 +1,8 @@
 import { returnMasterToService } from './renewal.ts';
 import type { StepKind } from '../step-kind.ts';
 
+// The steps that apply changed settings to a running cluster. A `title` is the step's stored id.
+
 export const storeSettings: StepKind = {
   title: 'store-settings',
   label: { en: 'update kubeadm’s stored cluster configuration', zh: '为 kubeadm 保存集群的新设置' },

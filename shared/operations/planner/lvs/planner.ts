@@ -46,7 +46,7 @@ function reconcile(site: Site): StepDraft[] {
   const joining = desiredDirectors.filter((host) => !running.includes(host));
   const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
     ...{ phase: 'endpoint', kind, node, resources },
-    membership: { dependsOn: 'always', resources },
+    membership: { dependsOn: 'always', resources }, // also applied to an existing cluster
   });
   return chainSteps([
     ...joining.map((node) => step(directorSteps.prepare, node, markerResources(cluster))),
@@ -160,7 +160,6 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
     { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },
     {
       ...{ kind: 'service', unit: directorUnit, started: true, watch: [] },
-      // the readiness probe
       readinessProbe: { argv: ['sh', script, 'ready'], restart: true, timeoutSeconds: 60 },
     },
     {

@@ -24,7 +24,7 @@ export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: rea
 }
 
 /** Sets the topology and instance type labels of new nodes through the API. They are never passed as kubelet flags. */
-export const topologyLabels = ({ nodes, first }: Site): StepDraft[] =>
+export const topologyLabels = ({ nodes, first: firstMaster }: Site): StepDraft[] =>
   nodes.flatMap((node): StepDraft[] => {
     const labels = Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label)));
     if (Object.keys(labels).length === 0) return [];
@@ -32,8 +32,8 @@ export const topologyLabels = ({ nodes, first }: Site): StepDraft[] =>
     return [
       {
         phase: node.master ? 'control-plane' : 'workers',
-        ...{ kind: kinds.changeLabels, node: first, target: node },
-        needs: [stepId(node === first ? core.init : core.join, node)],
+        ...{ kind: kinds.changeLabels, node: firstMaster, target: node },
+        needs: [stepId(node === firstMaster ? core.init : core.join, node)],
         resources: [{ kind: 'labels', node: node.hostname, labels, ...noTaintsOrRemovals }],
       },
     ];

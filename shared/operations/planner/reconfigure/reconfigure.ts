@@ -43,14 +43,14 @@ const kubeletConfigSettings: readonly MutableSetting[] = ['hardening', 'merge.ku
  * @param before all other steps of the plan that change nodes; they run first
  */
 export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile' }>, before: readonly StepId[]): StepDraft[] {
-  const { spec, nodes, masters, first, unreachable } = site;
+  const { spec, nodes, masters, first: firstMaster, unreachable } = site;
   const { settings, joining, brokenMasters } = scope;
   const hasChanged = (...candidates: readonly MutableSetting[]) => candidates.some((setting) => settings.has(setting));
   const isExisting = ({ name }: NamedNode) => !joining.has(name);
   const stepOnFirstMaster = (kind: StepKind, needs: readonly StepId[], resources: readonly Resource[]): StepDraft => ({
     phase: 'control-plane',
     kind,
-    node: first,
+    node: firstMaster,
     needs,
     resources,
   });
@@ -135,7 +135,7 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile
 export const rolloutTimeoutSeconds = (nodes: number): number => 120 + 45 * nodes;
 
 /** Verifies that the DaemonSets changed by these steps have rolled out to every node; empty if there are none. */
-export function rolloutCheckSteps({ spec, nodes, first }: Site, steps: readonly StepDraft[]): StepDraft[] {
+export function rolloutCheckSteps({ spec, nodes, first: firstMaster }: Site, steps: readonly StepDraft[]): StepDraft[] {
   const daemonSetSteps = steps.filter(({ kind, phase }) => kind === kinds.changeKubeProxy || phase === 'network');
   if (daemonSetSteps.length === 0) return [];
   const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
@@ -143,7 +143,7 @@ export function rolloutCheckSteps({ spec, nodes, first }: Site, steps: readonly 
     {
       phase: 'verify',
       kind: healthChecks.rolledOut,
-      node: first,
+      node: firstMaster,
       needs: stepIds(daemonSetSteps),
       risk: 'read-only',
       resources: [

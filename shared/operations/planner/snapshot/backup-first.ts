@@ -6,7 +6,7 @@ import { formatBackupName, parseBackupTime } from '../../../cluster/backups/back
 
 export interface BackupFirstOptions {
   readonly policy: BackupPolicy;
-  /** The operator has chosen to continue without a backup. */
+  /** The user has chosen to continue without a backup. */
   readonly skipBackup: boolean;
   /** When this request was first attempted, if it is resumed; in ms since the epoch. */
   readonly firstAttemptAt: number | undefined;

@@ -122,7 +122,7 @@ export function verifyAndSaveSteps(
       needs: [stepId(canVerify ? steps.verifySnapshot : steps.takeSnapshot, node)],
       resources: [
         { kind: 'backup', name, path },
-        // this also removes leftovers of interrupted backups
+        // this also removes the residual files of interrupted backups
         { kind: 'absent', path: barqueFiles.snapshots },
       ],
     },
