@@ -9,7 +9,7 @@ const path = z.string().regex(/^(?!.*(?:^|\/)\.\.?(?:\/|$))[A-Za-z0-9][A-Za-z0-9
 const imagePackage = z.strictObject({
   name: z.string(),
   version: z.string(),
-  /** Below `https://deb.debian.org/`. */
+  /** Relative to `https://deb.debian.org/`. */
   path: z.string().regex(/^debian(-security)?\/pool\/[A-Za-z0-9._+~%\/-]+\.deb$/),
   digest,
   size: z.int().positive(),

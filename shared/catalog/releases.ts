@@ -11,8 +11,8 @@ export const release = z.strictObject({
   /** The last day of upstream's support (https://kubernetes.io/releases/). */
   endOfLife: z.iso.date(),
   /**
-   * The minimum kernel of kubeadm's own check (k8s.io/system-validators), and what happens below it: up to 1.33 kubeadm refuses,
-   * from 1.34 on it warns.
+   * The minimum kernel (`least`) of kubeadm's own check (k8s.io/system-validators), and what happens on an older one (`below`):
+   * up to 1.33 kubeadm refuses, from 1.34 on it warns.
    */
   kernel: z.strictObject({ least: z.string().regex(/^\d+\.\d+$/), below: z.enum(['refused', 'warned']) }),
   /** The minimum cgroup version: the kubelet refuses v1 from 1.35 on, unless `failCgroupV1: false` is set. */

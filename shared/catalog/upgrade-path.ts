@@ -1,6 +1,9 @@
 import { kubeadmTags, latestPatchVersion, findRelease, releases } from './releases.ts';
 
-/** A kubelet may be three minor versions behind the API servers (https://kubernetes.io/releases/version-skew-policy/), and is upgraded once. */
+/**
+ * The most minor versions that one upgrade may span: each kubelet is upgraded only once, and may be three minor versions behind
+ * the API servers (https://kubernetes.io/releases/version-skew-policy/).
+ */
 export const maxMinorSkew = 3;
 
 /** Extracts `3.6.5` from `v3.6.5-0`. */
@@ -21,18 +24,18 @@ export function compareVersions(a: string, b: string): number {
 }
 
 /**
- * Before etcd is upgraded to its next minor version, every member must run at least the patch `least`, which is newer than
+ * Before etcd is upgraded to its next minor version, every member must run at least the patch `minimum`, which is newer than
  * kubeadm's (https://etcd.io/docs/v3.7/upgrades/). The bundle provides `version` for that.
  */
 const etcdIntermediates = [
-  { least: '3.5.32', version: '3.5.35' },
-  { least: '3.6.11', version: '3.6.16' },
+  { minimum: '3.5.32', version: '3.5.35' },
+  { minimum: '3.6.11', version: '3.6.16' },
 ] as const;
 
 /** The etcd version that a member must run before `to`; undefined if it can be upgraded directly. */
 export const intermediateEtcdVersion = (from: string, to: string): string | undefined =>
   etcdIntermediates.find(
-    ({ least }) => minorOf(least) === minorOf(from) && minorOf(least) < minorOf(to) && compareVersions(from, least) < 0,
+    ({ minimum }) => minorOf(minimum) === minorOf(from) && minorOf(minimum) < minorOf(to) && compareVersions(from, minimum) < 0,
   )?.version;
 
 /** The name in a bundle of a binary in an intermediate version. */

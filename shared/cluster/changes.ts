@@ -63,7 +63,7 @@ const createScope = (initStarted: boolean, healthyMasters: Iterable<string> = []
   healthyMasters: new Set(healthyMasters),
 });
 
-/** The stored values of `ClusterState.kind`. */
+/** Readable names for the stored values of `ClusterState.kind`. A state's `said` holds the evidence from the hosts. */
 const stateKinds = { partlyDeployed: 'begun', running: 'standing', unresponsive: 'silent' } as const;
 
 /**
@@ -209,7 +209,7 @@ export const changedSettings = (spec: ClusterSpec, record: ClusterRecord): Diffe
     return wanted !== undefined && wanted !== JSON.stringify(recordedHostname);
   });
 
-// by change policy, what the operator can do instead; `not-yet`: this version cannot apply the change
+// the workaround to suggest for each change policy; `not-yet`: this version cannot apply the change
 const workarounds = { never: 'new-cluster', 'not-yet': 'change-back', rejoin: 'rejoin' } as const;
 
 const refuseIfImmutable = (difference: Difference, policy: ChangePolicy): Problem[] =>

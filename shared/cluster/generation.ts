@@ -29,7 +29,7 @@ function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): b
   const [oldest] = generations;
   const predatesHistory =
     oldest && generations.length === maxGenerations && other.number < oldest.number && other.run <= oldest.run;
-  return predatesHistory === true || generations.some((own) => isSame(own, other));
+  return predatesHistory === true || generations.some((known) => isSame(known, other));
 }
 
 /** The generations on the masters that are not ancestors of the record, oldest first. */
@@ -50,8 +50,8 @@ export function nextGeneration(
 }
 
 /**
- * The paths of the cluster settings that differ between two specs. Ignores what is local to an operator: SSH access and secret
- * names.
+ * The paths of the cluster settings that differ between two specs. Ignores what is local to one copy of the workspace: SSH
+ * access and secret names.
  */
 export const changedSettingPaths = (previous: ClusterSpec, next: ClusterSpec): string[] =>
   diffSpecs(
@@ -105,8 +105,8 @@ export function recordsDiffer(a: ClusterRecord | undefined, b: ClusterRecord | u
 export function unrecordedNodes({ nodes }: ClusterRecord, { hosts }: Observed): string[] {
   const known = new Set(nodes.map(({ hostname }) => hostname));
   // the nodes according to each API server that responded
-  const live = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
-  return [...new Set(live.map(({ name }) => name))].filter((name) => !known.has(name));
+  const liveNodes = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
+  return [...new Set(liveNodes.map(({ name }) => name))].filter((name) => !known.has(name));
 }
 
 /** The spec on the masters, if an earlier release has applied it from another copy of the workspace. */
@@ -121,12 +121,12 @@ export function findSpecAppliedElsewhere(
   const current = replicas.filter(({ host }) => !skippedSteps.includes(stepId(handover, { name: host })));
   const specs = [...new Set(current.flatMap(({ applied }) => applied ?? []))];
   const recorded = new Set(record.nodes.map(({ name }) => name));
-  const live = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0];
+  const liveNodes = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0];
   const isKnown = (applied: ClusterSpec): boolean =>
-    [record.spec, ...(record.attempted ?? [])].some((own) => changedSettingPaths(own, applied).length === 0) &&
+    [record.spec, ...(record.attempted ?? [])].some((known) => changedSettingPaths(known, applied).length === 0) &&
     applied.nodes.every(
       ({ name, address, nodeAddress = address }) =>
-        recorded.has(name) || live?.some((node) => node.address === nodeAddress) === false,
+        recorded.has(name) || liveNodes?.some((node) => node.address === nodeAddress) === false,
     );
   return specs.some(isKnown) ? undefined : specs[0];
 }
@@ -156,12 +156,12 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
 }
 
 function unrecordedMembers({ nodes, left: pendingSteps = [] }: ClusterRecord, { hosts }: Observed): Problem[] {
-  // the record has a moving master's new address before etcd does
-  const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
+  // while a master's IP address is being changed, the record has the new address before etcd does
+  const readdressedMasters = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
   const names = hosts
     .flatMap(({ etcd }) => etcd?.members ?? [])
     .filter(({ peerAddresses }) => !nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)))
-    .filter(({ name }) => !moving.some(({ hostname }) => hostname === name))
+    .filter(({ name }) => !readdressedMasters.some(({ hostname }) => hostname === name))
     .map(({ name, peerAddresses }) => name || peerAddresses.join(' '));
   return names.length === 0 ? [] : [problem('cluster.added-elsewhere', { nodes: [...new Set(names)] })];
 }

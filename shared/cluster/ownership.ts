@@ -9,7 +9,7 @@ export interface ExistingObject {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  /** Whether Barque or its runbook applied it, or the operator has transferred it to Barque. */
+  /** Whether Barque or its runbook applied it, or the user has transferred it to Barque. */
   readonly isOwn: boolean;
   /** Whether it is the default StorageClass or IngressClass. */
   readonly isDefault: boolean;

@@ -48,7 +48,7 @@ export const clusterRecord = z.strictObject({
   spec: clusterSpec,
   /** Partially applied specs: later runs started to apply them to the existing nodes, and did not finish. */
   attempted: z.array(clusterSpec).optional(),
-  /** The steps that the operator skipped. The next apply retries them. */
+  /** The ids of the steps that the user skipped. The next apply retries them. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
   /**
    * Addresses of masters and endpoint hosts (dedicated load balancers) that were removed while powered off. They may return, and

@@ -48,7 +48,7 @@ export interface Site extends SurveyedSite {
   readonly bundle: BundleManifest;
   /** The nodes that are only workers. */
   readonly workers: readonly SiteNode[];
-  /** The public SSH key of each node by its name, if the nodes should trust each other: `ecdsa-sha2-nistp256 AAAA…`. */
+  /** For root SSH between nodes (`mutualTrust`): each node's public key by its name, `ecdsa-sha2-nistp256 AAAA…`. */
   readonly trust?: ReadonlyMap<string, string> | undefined;
   /** The master that bootstraps the cluster; on an existing cluster, a master that answers. */
   readonly first: SiteNode;
@@ -56,7 +56,7 @@ export interface Site extends SurveyedSite {
   readonly bootstrapMaster: Pick<NamedNode, 'name' | 'nodeAddress'>;
   /** What the plan may change: it creates a cluster, or reconciles an existing one. */
   readonly scope: Scope;
-  /** The operator's timeout multiplier; the plan applies it to kubeadm's timeouts. */
+  /** The user's timeout multiplier; the plan applies it to kubeadm's timeouts. */
   readonly timeoutFactor?: number | undefined;
   /** The images of an existing cluster's DaemonSets, if nodes join it. */
   readonly daemonSetImages?: readonly string[] | undefined;

@@ -78,7 +78,9 @@ const hasClusterTrace = (host: HostView): boolean => isMember(host) || host.kube
 
 /** Whether the host has a cluster's files, etcd member or API server. Having once started kubeadm is not enough. */
 const isMember = (host: HostView): boolean =>
-  host.signs.length > 0 || host.etcd !== undefined || hasAnsweringApi(host) || host.api?.kind === 'refuses';
+  hasNodeFiles(host) || host.etcd !== undefined || hasAnsweringApi(host) || host.api?.kind === 'refuses';
+
+const hasNodeFiles = ({ signs: nodeFiles }: HostView): boolean => nodeFiles.length > 0;
 
 /**
  * Derives the state of a workspace's cluster from what was observed on its hosts. Pure.
@@ -99,7 +101,8 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
   const hasAnyTrace = known.some(hasClusterTrace);
   const completed = isDeployed(record) || known.some((host) => host.completed);
   if (!completed) {
-    const hasInitStarted = record?.stage === 'founding' || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
+    const isBootstrapping = record?.stage === 'founding';
+    const hasInitStarted = isBootstrapping || known.some((host) => host.kubeadmStarted || hasAnsweringApi(host));
     if (allReached && !hasAnyTrace) return notDeployed;
     return partlyDeployed(hasInitStarted);
   }

@@ -304,7 +304,7 @@ export function etcdWarnings({ etcd }: Pick<ClusterStatus, 'etcd'>): Problem[] {
 /** Whether the health check found no faults; recommendations do not count. */
 export const isHealthy = ({ health }: Pick<ClusterStatus, 'health'>): boolean => health?.verdict === 'healthy';
 
-/** The stored names of the cluster states that this file tests for. */
+/** Readable names for the stored cluster states that this file tests for. */
 const stateKinds = { partlyDeployed: 'begun', running: 'standing', degraded: 'degraded', unresponsive: 'silent' } as const;
 
 /** Whether the API answers and etcd has quorum. */

@@ -1,5 +1,6 @@
-// The kubectl commands that give the system objects new addresses. Each function takes what kubectl has printed, and returns no
-// command for an object that is up to date.
+// The kubectl commands that update Kubernetes' own objects (ConfigMaps, the CNI, Nodes, host network pods) after the IP addresses
+// of the nodes or of the API endpoint have changed. Each function takes kubectl's output, and returns no command for an object
+// that is up to date.
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { tryParseJson } from '../model/text/json.ts';
@@ -9,7 +10,7 @@ import type { SystemAddressesResource } from '../plan/resources/system-addresses
 /** The arguments of a kubectl command. */
 export type KubectlArgs = readonly string[];
 
-/** Not Barque's usual field manager, which would mark the operator's webhooks as Barque's objects. */
+/** Not Barque's usual field manager, which would mark the user's webhooks as Barque's objects. */
 export const addressFieldManager = 'barque-addresses';
 
 interface Operation {
@@ -152,7 +153,7 @@ const withTemplate = z.object({
   spec: z.object({ template: z.object({ spec: z.object({ containers, initContainers: containers }) }) }),
 });
 
-/** The JSON pointers of the variables that name another endpoint. */
+/** The JSON pointers of the KUBERNETES_SERVICE_HOST variables whose value is not `address`. */
 const findOldVariables = ({ spec: { template } }: z.infer<typeof withTemplate>, address: string): string[] =>
   Object.entries(template.spec).flatMap(([field, list]) =>
     list.flatMap(({ env }, container) =>
@@ -184,7 +185,7 @@ const revision = z.object({
   data: z.unknown().optional(),
 });
 
-/** A rollback to such a revision would cut the CNI off from the API. */
+/** Deletes the CNI's ControllerRevisions that have the old endpoint: a rollback to one would cut the CNI off from the API. */
 export const deleteOldRevisions = (output: string, { endpoint, cni }: SystemAddressesResource): KubectlArgs[] =>
   parseItems(output, revision).flatMap(({ metadata: { name, namespace = '', ownerReferences }, data }) => {
     const template = withTemplate.safeParse(data).data;
@@ -192,7 +193,7 @@ export const deleteOldRevisions = (output: string, { endpoint, cni }: SystemAddr
     return isOld ? [['delete', '-n', namespace, '--ignore-not-found', '--', 'controllerrevision', name]] : [];
   });
 
-/** These pods read the endpoint from a ConfigMap when they start. */
+/** Restarts workloads in kube-system whose pods read the endpoint from a ConfigMap only when they start. */
 export const restartApps = (apps: readonly string[]): KubectlArgs => [
   ...['rollout', 'restart', 'daemonsets,deployments'],
   ...['-n', 'kube-system', `--selector=k8s-app in (${apps.join()})`],
@@ -218,14 +219,17 @@ export const nodesQuery: KubectlArgs = [
 
 const nodeAddresses = z.array(z.object({ type: z.string(), address: z.string() }));
 
-/** A kubelet takes the IP of host network pods from its Node, and may read that before it has updated it. */
+/**
+ * Patches each Node's InternalIP, and removes stale Calico annotations. A kubelet takes the IP of host network pods from its Node
+ * object, and may do so before it has updated that object itself.
+ */
 export function updateNodes(output: string, { nodes }: SystemAddressesResource): KubectlArgs[] {
   const addresses = new Map(nodes.map(({ hostname, nodeAddress }) => [hostname, nodeAddress]));
-  const taken = new Set(addresses.values());
+  const nodeIps = new Set(addresses.values());
   return parseColumns(output).flatMap(([name = '', reported = '', annotation = '']) => {
     const address = addresses.get(name);
-    const announced = annotation.replace(/\/\d+$/, '');
-    const isOldAnnotation = address === undefined ? taken.has(announced) : announced !== '' && announced !== address;
+    const annotatedIp = annotation.replace(/\/\d+$/, '');
+    const isOldAnnotation = address === undefined ? nodeIps.has(annotatedIp) : annotatedIp !== '' && annotatedIp !== address;
     const current = nodeAddresses.safeParse(tryParseJson(reported)).data ?? [];
     const value = current.map((one) => (one.type === 'InternalIP' && address !== undefined ? { ...one, address } : one));
     const isOldStatus = JSON.stringify(value) !== JSON.stringify(current);
@@ -286,7 +290,10 @@ function deletePods(pods: readonly { readonly namespace: string; readonly name: 
   });
 }
 
-/** Deletes the mirror pods and the DaemonSets' pods on the host network: a pod's variables never change. No kubelet has to confirm it. */
+/**
+ * Deletes the mirror pods and the DaemonSets' pods on the host network, because a pod's environment is immutable. The deletion is
+ * forced, so no kubelet has to confirm it.
+ */
 export const deleteSystemPods = (output: string, resource: SystemAddressesResource): KubectlArgs[] =>
   deletePods(
     parsePods(output, resource).filter(

@@ -8,7 +8,7 @@ import { ManifestError } from '../model/text/yaml-documents.ts';
 import { yaml } from '../model/text/yaml.ts';
 import type { ComponentContext } from './component.ts';
 
-/** A manifest that comes with the bundle: upstream's, or the operator's own. */
+/** A manifest that comes with the bundle: upstream's, or the user's own. */
 export interface BundledManifest<Context = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'nodes'>> {
   /** Its name in the bundle. */
   readonly file: string;

@@ -12,7 +12,7 @@ export interface FieldLabels {
   readonly hint?: LocalizedText;
   /** The texts for its choices. */
   readonly choices?: Readonly<Record<string, LocalizedText>>;
-  /** Whether it is among the advanced settings, which most sites leave unchanged. */
+  /** Whether it is among the advanced settings, which most users leave unchanged. */
   readonly advanced?: true;
 }
 
@@ -114,6 +114,7 @@ export interface ComponentContext<Node extends ComponentNode = ComponentNode> {
   readonly merge: { readonly containerd: JsonObject };
 }
 
+/** A current or former master, as a VRRP peer or a load balancer backend. */
 export interface Peer extends Pick<ComponentNode, 'nodeAddress'> {
   /** Whether it was removed from the cluster. */
   readonly gone?: true;

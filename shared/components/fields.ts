@@ -27,7 +27,7 @@ export function readType(type: unknown): Pick<Field, 'type' | 'defaultValue' | '
   return { type: type instanceof z.ZodNumber ? 'number' : 'text', defaultValue: '', choices: [] };
 }
 
-/** The draft key of a component's setting, prefixed with its id to keep it apart from other components: `clusterPort`. */
+/** A setting's key in the draft (the wizard's form state), prefixed with its component's id to keep it unique: `clusterPort`. */
 export const prefixedKey = ({ id }: Component, key: string): string => `${id}${key.charAt(0).toUpperCase()}${key.slice(1)}`;
 
 /** Reads a component's form values from their prefixed keys in a draft. */

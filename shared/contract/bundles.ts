@@ -5,7 +5,7 @@ import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { path, publicKey } from './scalars.ts';
 
-/** Calls that open and verify bundles on the operator's machine. */
+/** Calls that open and verify bundles (offline installation packages) on the local machine. */
 export const bundles = {
   /**
    * Reads and checks the manifest; accepted preflight blockers refer to the bundle by its digest. Everything else is computed

@@ -93,7 +93,7 @@ export const savedBackup = z.strictObject({
 });
 export type SavedBackup = z.infer<typeof savedBackup>;
 
-/** Calls about the clusters on the operator's machine and their workspaces. */
+/** Calls about the clusters that this machine manages, and their workspaces (one state directory each). */
 export const clusters = {
   /** Clusters that were created or opened here before; the newest first. */
   'clusters.list': call(

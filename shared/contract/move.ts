@@ -6,17 +6,17 @@ import { call, stream } from './define.ts';
 import { operationPreview } from './operations.ts';
 import { path } from './scalars.ts';
 
-/** Changes the addresses of a cluster's nodes, or its endpoint. */
+/** Calls for a "move" (`barque move`): changing the IP addresses of a cluster's nodes, or its control plane endpoint. */
 export const move = {
   /**
-   * Reads the new addresses, and plans the move. The request comes before its plan. Changes nothing. Without addresses it plans
-   * the rest of an unfinished move.
+   * Parses the new addresses, and plans the change. Streams the `request` for `move.begin`, then the plan. Changes nothing.
+   * Without addresses it plans the rest of an unfinished address change.
    * @throws `move.*`, `check.*`, `ssh.*`
    */
   'move.preview': stream(
     z.strictObject({
       dir: path,
-      /** On each line a node and its new address, an old and a new address or network, or an address alone. */
+      /** Each line has a node and its new address, an old and a new address or network, or only an address. */
       list: z.string().max(limits.listCharacters),
       /** The endpoint's new address; empty if it stays, or follows from the list. */
       vip: z.string().max(300),
@@ -32,6 +32,6 @@ export const move = {
       z.strictObject({ type: z.literal('request'), request: anyMoveRequest }),
     ]),
   ),
-  /** Starts a previewed move as a run, and returns at once. `runs.resume` continues an interrupted one. */
+  /** Starts a previewed address change as a run, and returns at once. `runs.resume` continues an interrupted one. */
   'move.begin': call(z.strictObject({ dir: path, request: anyMoveRequest }), z.strictObject({ run: z.string() })),
 };

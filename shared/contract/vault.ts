@@ -37,7 +37,7 @@ export const vault = {
     z.strictObject({ to: path, secrets: z.int(), leftOut: z.array(z.string()) }),
   ),
   /**
-   * Permanently erases the cluster's private keys and the operator's passwords on this machine. `confirmed` is the cluster's name
+   * Permanently erases the cluster's private keys and the stored passwords on this machine. `confirmed` is the cluster's name
    * as the operator typed it.
    */
   'vault.forget': call(

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { problem } from '../problems/problem-schema.ts';
 
+// The message protocol between the UI and the engine (the back end), over Electron's message port or a WebSocket.
+
 /** One end of a channel between the UI and the engine: whole messages of JSON data, in order. */
 export interface Port {
   readonly send: (message: unknown) => void;

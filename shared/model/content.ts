@@ -7,7 +7,7 @@ import type { EtcdMemberName } from './etcd-member.ts';
 export type DeferredValue =
   | { readonly secret: string; readonly encoding: Encoding }
   | { readonly certificate: string; readonly encoding: Encoding }
-  /** The value of ETCD_INITIAL_CLUSTER for a joining etcd member: the current members plus the member `queryInitialCluster`. */
+  /** The value of ETCD_INITIAL_CLUSTER for a joining etcd member: the current members plus the member `membersWith`. */
   | { readonly membersWith: EtcdMemberName; readonly encoding: Encoding };
 export type Encoding = 'utf8' | 'base64';
 

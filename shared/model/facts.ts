@@ -89,8 +89,8 @@ export const hostFacts = z.strictObject({
   defaultRoute: z.strictObject({ card: text, gateway: text }).optional(),
   listeners: z.array(listener),
   /**
-   * The host's clock in ms since the epoch, read in the middle of the probe; `skewMs` is its difference from the operator's
-   * clock.
+   * The host's clock in ms since the epoch, read in the middle of the probe; `skewMs` is its difference from the local
+   * machine's clock.
    */
   clockMs: z.number().int(),
   skewMs: z.number().int(),

@@ -15,8 +15,8 @@ export const inventoryHost = z.strictObject({
 export type InventoryHost = z.infer<typeof inventoryHost>;
 
 /**
- * What an air-gapped site needs in a bundle. `barque probe` writes this file on site, and `barque bundle build --for` reads it on
- * a machine with internet access.
+ * The requirements of air-gapped hosts for a bundle. `barque probe` writes this file inside the air gap, and
+ * `barque bundle build --for` reads it on a machine with internet access.
  */
 export const inventory = z.strictObject({
   schema: z.literal('barque-inventory/v1'),

@@ -9,12 +9,12 @@ const kubeconfigs = [
   '/etc/kubernetes/kubelet.conf',
 ];
 
-/** Root's SSH key for the other nodes, if the spec enables mutual trust. */
+/** Root's private key for passwordless SSH between nodes, if the spec sets `mutualTrust`. */
 // Existing nodes use this name. ssh detects the key type from the content.
 export const nodeTrustKeyFile = '/root/.ssh/barque_ed25519';
 
 /**
- * Whether a file on a node may contain a private key: a kubeconfig, anything in a pki directory, or the SSH key for mutual trust.
+ * Whether a file on a node may contain a private key: a kubeconfig, anything in a pki directory, or root's node-to-node SSH key.
  * Such files are never backed up, so that replacing or removing one destroys the old key.
  */
 export const mayContainKeys = (path: string): boolean =>

@@ -18,9 +18,9 @@ export const barqueFiles = {
   baseline: '/var/lib/barque/baseline.json',
   /** While this file exists, an etcd member may start without data: the cluster is bootstrapping, or the member is joining. */
   etcdFounding: '/var/lib/barque/etcd-founding',
-  /** etcd snapshots in transit to or from the operator's machine. */
+  /** etcd snapshots in transit to or from the machine that runs Barque. */
   snapshots: '/var/lib/barque/snapshots',
-  /** How far the latest move to new addresses has got on this host. */
+  /** Progress markers of the latest IP address change (`barque move`) on this host. */
   move: '/var/lib/barque/move',
   /** The scheduled etcd snapshots of a master. */
   backups: '/var/lib/barque/backups',
@@ -93,7 +93,10 @@ export const layout = {
   superAdminConf: '/etc/kubernetes/super-admin.conf',
 } as const;
 
-/** Where a restore or a move keeps a static pod's manifest while the pod is stopped. Either may follow an unfinished other. */
+/**
+ * Where a static pod's manifest is kept while the pod is stopped. A restore and an IP address change share this path, because
+ * either may start while the other is unfinished.
+ */
 export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
 
 /** The path of a unit file that Barque writes. */

@@ -84,7 +84,7 @@ export const hostView = z.strictObject({
   machineId: z.string().max(4096).optional(),
   /** Only for masters. */
   etcd: etcdView.optional(),
-  /** On a master: paths of certificates that have expired or are not valid yet, by the operator's clock. */
+  /** On a master: paths of certificates that have expired or are not valid yet, by the local machine's clock. */
   expired: z.array(text).max(10).optional(),
   api: apiView.optional(),
 });
@@ -92,7 +92,7 @@ export type HostView = z.infer<typeof hostView>;
 
 /** The observed state of a cluster, gathered with one request per host. */
 export const observed = z.strictObject({
-  /** Milliseconds since the epoch, by the operator's clock. */
+  /** Milliseconds since the epoch, by the local machine's clock. */
   at: z.number().int(),
   hosts: z.array(hostView).max(limits.nodes),
 });

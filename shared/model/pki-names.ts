@@ -29,7 +29,7 @@ export const pkiNames = {
   frontProxyClient: (master: string) => pair(`pki.front-proxy-client.${master}`),
   controllerManager: (master: string) => credential(`pki.controller-manager.${master}`),
   scheduler: (master: string) => credential(`pki.scheduler.${master}`),
-  /** The administrator's kubeconfig on a master; the operator's own is `admin`. */
+  /** The administrator's kubeconfig on a master; the one for the user's machine is `admin`. */
   masterAdmin: (master: string) => credential(`pki.admin.${master}`),
   /** The registry on the masters. */
   registry: (master: string) => pair(`pki.registry.${master}`),
@@ -49,7 +49,7 @@ export const userCertificate = (user: string): string => `pki.user.${user}.crt`;
 /** User certificates are not renewed with the cluster's; a new one is issued on request. */
 export const isUserCertificate = (name: string): boolean => name.startsWith('pki.user.') && name.endsWith('.crt');
 
-/** The secret with a node's SSH key for the other nodes; the public key is derived from it. */
+/** The name of the secret with a node's private key for SSH between nodes; the public key is derived from it. */
 export const nodeTrustKey = (node: string): string => `pki.ssh.${node}.key`;
 
 /** If the company's CA signed the Kubernetes CA: a self-signed certificate with the same name and the same key. */

@@ -7,7 +7,7 @@ import type { LocalizedText } from './language.ts';
  * - `deploy`: the deployment steps apply it, so it can also change during an unfinished deployment;
  * - `api`: an apply changes it through the Kubernetes API alone, so nodes may be offline;
  * - `{ with }`: it is applied together with the setting at that path;
- * - `operators-own`: the operator may change it freely, because nothing on the existing nodes depends on it;
+ * - `operators-own`: the user may change it freely, because nothing on the existing nodes depends on it;
  * - `not-yet`: it could be changed, but this version does not support that;
  * - `never`: it is immutable.
  */

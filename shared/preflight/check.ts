@@ -47,7 +47,7 @@ export interface Check<SiteType extends SurveyedSite = Site> {
   readonly name: LocalizedText;
   /** The paths, binaries and addresses to probe for; the results are `present`, `programs` and `answering` in the facts. */
   readonly needs?: FactsNeeds;
-  /** Whether the check applies to this site (default: yes). Reports must not list a check that does not apply as passed. */
+  /** Whether the check applies to this cluster (default: yes). Reports must not list a check that does not apply as passed. */
   readonly appliesTo?: (site: SiteType) => boolean;
   readonly run: (site: SiteType) => readonly Omit<Finding, 'check'>[];
   /** Commands that resolve the problem on its host. The operator reviews them and runs them as root. None may lose data. */

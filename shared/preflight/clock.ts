@@ -16,7 +16,7 @@ const warningMs = 1_000;
 const toSeconds = (ms: number) => Math.round(ms / 100) / 10;
 
 /**
- * Clocks: if all hosts agree with each other and differ from the operator's machine, that machine's clock is wrong. A single host
+ * Clocks: if all hosts agree with each other and differ from the local machine, the local machine's clock is wrong. A single host
  * that differs from the median of all hosts is wrong itself.
  */
 export const clock: HostCheck = {
@@ -27,7 +27,7 @@ export const clock: HostCheck = {
     const needsClock = (node: SiteNode) => !isExistingNode(node) && spec.time.source === 'host';
     const skews = nodes.map((node) => node.facts.skewMs).sort((a, b) => a - b);
     const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
-    const operatorFindings =
+    const localClockFindings =
       Math.abs(median) >= blockerMs
         ? [
             (isFatalSkew(median) && nodes.some(needsClock) ? refusal : blocker)(
@@ -42,7 +42,7 @@ export const clock: HostCheck = {
       if (isFatalSkew(node.facts.skewMs) && needsClock(node)) return [refusal(skewProblem)];
       return [Math.abs(offsetMs) >= blockerMs ? blocker(skewProblem) : warning(skewProblem)];
     });
-    return [...operatorFindings, ...hostFindings];
+    return [...localClockFindings, ...hostFindings];
   },
   remedy: ({ code }) => (code === 'check.clock' ? ['timedatectl set-ntp true', 'timedatectl status'] : []),
 };

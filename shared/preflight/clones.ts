@@ -6,8 +6,8 @@ import { hashRevision } from '../model/text/revision.ts';
 import { isExistingNode } from './joined.ts';
 
 /**
- * Cloned machines have the same machine-id and everything that is derived from it (kubeadm requires a "unique product_uuid and
- * MAC address").
+ * Detects cloned machines. They share a machine-id and everything that is derived from it (kubeadm requires a "unique
+ * product_uuid and MAC address").
  */
 export const clones: HostCheck = {
   id: 'clones',

@@ -7,7 +7,7 @@ const links = [
   '/etc/systemd/system/timers.target.wants/nm-cloud-setup.timer',
 ];
 
-/** Cloud images of the Red Hat family add routing rules that hide the routes to pods (rancher/rke2#1053). */
+/** Warns of nm-cloud-setup: on Red Hat family cloud images, its routing rules hide the routes to pods (rancher/rke2#1053). */
 export const cloudSetup: HostCheck = {
   id: 'cloud-setup',
   name: { en: 'nm-cloud-setup', zh: 'nm-cloud-setup' },

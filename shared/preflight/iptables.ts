@@ -2,7 +2,8 @@ import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
 /**
- * Either back end works, since kube-proxy follows the host, but not both at once, and not early nft versions (kubernetes#82361).
+ * Warns of DROP rules in the inactive iptables back end (legacy or nft), and of early nft versions (kubernetes#82361). Either
+ * back end alone works, since kube-proxy uses the host's.
  */
 export const iptables: HostCheck = {
   id: 'iptables',

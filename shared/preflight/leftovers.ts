@@ -3,7 +3,7 @@ import { defaultStorage, type NodeStorage } from '../spec/resolve.ts';
 import { type HostCheck, refusal } from './check.ts';
 import { layout } from '../model/layout.ts';
 
-/** Files that an earlier or another cluster leaves on a host. */
+/** Residual files that show that a host is or was a node of some cluster. */
 export const leftoverPaths = [
   '/etc/kubernetes/admin.conf',
   '/etc/kubernetes/kubelet.conf',
@@ -15,7 +15,7 @@ export const leftoverPaths = [
   '/etc/k0s',
 ] as const;
 
-/** Leftovers below the spec's storage directories, which an earlier cluster may have used too. */
+/** Residual files in the spec's storage directories, which an earlier cluster may have used too. */
 const dataPaths = ({ etcd, kubelet }: NodeStorage): readonly string[] => [`${etcd}/member`, `${kubelet}/pki`];
 
 /** The kubelet deletes every entry of these directories that belongs to none of its pods. `/*` matches any entry. */
@@ -46,7 +46,9 @@ export const leftovers: HostCheck = {
       const paths = new Set([...leftoverPaths, ...dataPaths(node.storage), ...(writesEtcdKeys ? etcdKeys : [])]);
       const found = [...paths].filter((path) => node.facts.present.includes(path));
       if (found.length > 0) return [refusal(problem('check.leftovers', { paths: found }, { host: node.name }))];
-      const used = prunedPaths(node.storage).filter((path) => node.facts.present.includes(path));
-      return used.map((path) => refusal(problem('check.directory-in-use', { path: path.slice(0, -2) }, { host: node.name })));
+      const nonEmptyDirectories = prunedPaths(node.storage).filter((path) => node.facts.present.includes(path));
+      return nonEmptyDirectories.map((path) =>
+        refusal(problem('check.directory-in-use', { path: path.slice(0, -2) }, { host: node.name })),
+      );
     }),
 };

@@ -1,7 +1,10 @@
 import { problem } from '../problems/problem.ts';
 import { type HostCheck, warning } from './check.ts';
 
-/** Kylin V10 and Anolis OS 8 on arm64 have pages of 64 KiB (docs/systems.md). Kubernetes does not mind, but applications may. */
+/**
+ * Warns of memory pages larger than 4 KiB, such as the 64 KiB of Kylin V10 and Anolis OS 8 on arm64 (docs/systems.md). Kubernetes
+ * works with them, but applications may not.
+ */
 export const pageSize: HostCheck = {
   id: 'page-size',
   name: { en: 'Memory page size', zh: '内存页大小' },

@@ -10,9 +10,9 @@ export const podNetwork: HostCheck = {
   name: { en: 'Leftovers from previous CNIs', zh: '以前的 Pod 网络' },
   needs: { paths: [kubeletConf] },
   run: ({ spec, cluster, nodes }) => {
-    const { configuration, hostCleanup: traces } = resolveNetwork(spec.network.plugin);
-    // `traces` is what a CNI leaves on a host; `cards` are network interfaces
-    const bridges = traces.flatMap(({ what, of: names }) => (what === 'cards' ? names : []));
+    const { configuration, hostCleanup } = resolveNetwork(spec.network.plugin);
+    // the network interfaces (`cards`) among the things that are deleted when this CNI is uninstalled
+    const bridges = hostCleanup.flatMap(({ what, of: names }) => (what === 'cards' ? names : []));
     return nodes
       .filter(({ facts }) => !isJoined(facts, cluster))
       .flatMap(({ name: host, facts }) => {

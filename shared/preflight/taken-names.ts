@@ -12,7 +12,7 @@ const registries = new Set(Object.values(repositories).map((repository) => repos
 /**
  * Returns what already uses a node's host name (a path in the spec, or a description), or undefined if it is free. The name goes
  * into every node's /etc/hosts and into certificates, so a host must not be able to pick a name and receive traffic for something
- * else. A name that the operator gave the node explicitly may be used elsewhere in the spec.
+ * else. A name that the user gave the node explicitly may be used elsewhere in the spec.
  */
 export function findNameConflict(site: SurveyedSite, node: SiteNode): string | undefined {
   const name = node.hostname;

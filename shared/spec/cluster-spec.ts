@@ -698,6 +698,6 @@ type Paths<T> = T extends readonly unknown[] | string | number | boolean | undef
 /** The path of a setting in the spec or in a node: `network.nodePorts`, `labels`. */
 export type SettingPath = Paths<ClusterSpec> | Paths<NodeSpec>;
 
-/** The settings that only affect the operator's machine, and therefore take effect without an apply. */
+/** The settings that only affect the local machine, and therefore take effect without an apply. */
 export const localSettings = ({ drill }: ClusterSpec): Pick<ClusterSpec, 'drill'> => ({ ...(drill && { drill }) });
 export const withoutLocalSettings = ({ drill: _local, ...applied }: ClusterSpec): ClusterSpec => applied;

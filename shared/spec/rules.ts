@@ -118,7 +118,7 @@ const reservedRanges = ['0.0.0.0/8', '127.0.0.0/8', '224.0.0.0/3'];
 
 /**
  * Node addresses and networks must not be in a reserved range. SSH addresses are exempt, because they may point to a forwarded
- * port on the operator's machine.
+ * port on the local machine.
  */
 function checkReservedAddresses(spec: ClusterSpec): Problem[] {
   const { podSubnet, serviceSubnet } = spec.network;

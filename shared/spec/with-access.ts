@@ -31,7 +31,7 @@ export function withCurrentAccess(applied: ClusterSpec, current: ClusterSpec, ex
 
 /**
  * Replaces or removes the secret references in a spec that was read from a host. Otherwise a compromised host could have the
- * operator's SSH key sent to an address of its choice, as the registry's password.
+ * user's SSH key sent to an address of its choice, as the registry's password.
  */
 export function withoutLogins(hostSpec: ClusterSpec, localSpec: ClusterSpec): ClusterSpec {
   const { registry } = hostSpec;

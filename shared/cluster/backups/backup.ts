@@ -83,9 +83,9 @@ export function inferBackupVersion({ schema, name, kubernetes = [], record }: Ba
   const { version } = record.spec.kubernetes;
   if (schema === 'barque-backup/v3') return kubernetes.at(-1) ?? version;
   const times = new Set(all.map((one) => parseBackupTime(one.name)));
-  let hops = 0;
-  while (times.has(parseBackupTime(name) - hops - 1)) hops++;
-  return hops === 0 ? version : `1.${minorOf(version) + hops}`;
+  let minorsUpgraded = 0;
+  while (times.has(parseBackupTime(name) - minorsUpgraded - 1)) minorsUpgraded++;
+  return minorsUpgraded === 0 ? version : `1.${minorOf(version) + minorsUpgraded}`;
 }
 
 /** Whether a backup was taken by the timer on a master. Such names have no milliseconds. */

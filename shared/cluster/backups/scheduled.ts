@@ -23,7 +23,7 @@ export interface ScheduledSnapshots {
 
 type Listing = Readonly<{ status: number; output: string }>;
 
-/** How far a master's clock may be ahead of the operator's, in ms. */
+/** How far a master's clock may be ahead of the local machine's, in ms. */
 const maxSkewMs = 15 * 60_000;
 /** The exit status of ls for a directory that does not exist. */
 const missingDirectoryStatus = 2;

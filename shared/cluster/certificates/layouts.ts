@@ -36,7 +36,7 @@ export function kubeadmLayout(cluster: LeafCluster): LayoutFile[] {
 }
 
 function leafFiles({ on: location, names }: Leaf): LayoutFile[] {
-  // skips the operator's certificate, which is on no node, and the kubelet's combined certificate and key (`bundle`)
+  // skips the admin client certificate that is on no node, and the kubelet's combined certificate and key (`bundle`)
   if (location === undefined || location.storage.as === 'bundle') return [];
   if (location.storage.as === 'kubeconfig')
     return names.kubeconfig === undefined

@@ -36,7 +36,7 @@ export interface Leaf {
   readonly names: PairNames;
   readonly signer: Signer;
   readonly identity: LeafIdentity;
-  /** The node (by its name in the spec) and the location on it; undefined for the operator's certificate. */
+  /** The node (by its name in the spec) and the location on it; undefined for the user's admin client certificate. */
   readonly on: { readonly host: string; readonly storage: LeafStorage } | undefined;
 }
 
@@ -49,7 +49,7 @@ export interface LeafCluster {
 /** The kubelet's client certificate: a link to the latest one, with a name that the kubelet chose. */
 export const kubeletClientCertPath = ({ kubeletPki }: HostLayout): string => `${kubeletPki}/kubelet-client-current.pem`;
 
-/** Every certificate of a cluster except CAs: first those of the masters, then the kubelets', then the operator's. */
+/** Every certificate of a cluster except CAs: the masters', then the kubelets', then the user's admin certificate. */
 export function listLeafCertificates(cluster: LeafCluster): Leaf[] {
   const masters = cluster.nodes.filter((node) => node.master);
   return [
@@ -64,14 +64,14 @@ export function listLeafCertificates(cluster: LeafCluster): Leaf[] {
       group: 'kubeconfigs',
       names: pkiNames.admin,
       signer: 'kubernetes',
-      // kubeadm 1.29 and later bind this group to cluster-admin; the operator's kubeconfig uses it with every version
+      // kubeadm 1.29 and later bind this group to cluster-admin; the user's kubeconfig uses it with every version
       identity: client('kubernetes-admin', 'kubeadm:cluster-admins'),
       on: undefined,
     },
   ];
 }
 
-/** Whether the masters renew a certificate automatically. They never renew the kubelets' or the operator's. */
+/** Whether the masters renew a certificate automatically. They never renew the kubelets' or the user's. */
 export const isAutoRenewed = ({ certificates }: ClusterSpec, { on, group }: Pick<Leaf, 'on' | 'group'>): boolean =>
   certificates.autoRenew === true && on !== undefined && group !== 'kubelet';
 

@@ -30,6 +30,7 @@ export function selectLeavesToIssue(
   newGroups: readonly LeafGroup[] = [],
 ): WantedLeaf[] {
   const isDeployed = stage === 'standing';
+  const isBootstrapping = stage === 'founding';
   const preinstalled = new Set(listPreinstalledLeaves(cluster).map(({ names }) => names.certificate));
   const customValidity = new Set(listCustomValidityLeaves(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
@@ -40,7 +41,7 @@ export function selectLeavesToIssue(
       return stage === 'preparing' || joining.has(location.host) ? 'before-expiry' : 'never';
     if (customValidity.has(names.certificate)) {
       if (stage === 'preparing' || joining.has(location.host)) return 'before-expiry';
-      return stage === 'founding' ? 'never' : undefined;
+      return isBootstrapping ? 'never' : undefined;
     }
     // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
     if (group === 'etcd') return isDeployed && !joining.has(location.host) ? undefined : 'after-expiry';

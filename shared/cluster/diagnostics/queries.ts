@@ -16,8 +16,8 @@ import {
 /** Masks the secrets in a free text. Names are not masked: they are needed for further queries. */
 type Mask = (text: string) => string;
 
-/** A line for each item, with tabs between its fields. Only the last field may be free text. */
-const get = (what: readonly string[], fields: readonly string[]): string[] => [
+/** `kubectl get` arguments that print a tab-separated line for each item. Only the last field may be free text. */
+const getArgs = (what: readonly string[], fields: readonly string[]): string[] => [
   ...['get', ...what, '--output'],
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`,
 ];
@@ -49,22 +49,22 @@ const claimKind = 'PersistentVolumeClaim';
 
 /** The events of claims have a query of their own: a missing StorageClass is reported with the type Normal. */
 const contextQueries = (scope: readonly string[]): string[][] => [
-  get(['events', ...scope, '--field-selector', `involvedObject.kind=${claimKind}`], eventFields),
-  get(['persistentvolumeclaims', ...scope], claimFields),
-  get(['nodes'], nodeFields),
+  getArgs(['events', ...scope, '--field-selector', `involvedObject.kind=${claimKind}`], eventFields),
+  getArgs(['persistentvolumeclaims', ...scope], claimFields),
+  getArgs(['nodes'], nodeFields),
 ];
 
 /** kubectl's arguments for the input of `parseFailures`. */
 export const failureQueries: readonly string[][] = [
-  get(['pods', '--all-namespaces'], podFields('?(@.ready==false)')),
-  get(['events', '--all-namespaces', '--field-selector', 'type=Warning'], eventFields),
+  getArgs(['pods', '--all-namespaces'], podFields('?(@.ready==false)')),
+  getArgs(['events', '--all-namespaces', '--field-selector', 'type=Warning'], eventFields),
   ...contextQueries(['--all-namespaces']),
 ];
 
 /** kubectl's arguments for the input of `parsePodDetails`. */
 export const podQueries = (namespace: string, name: string): string[][] => [
-  get(['pods', '--namespace', namespace, '--field-selector', `metadata.name=${name}`], podFields('*')),
-  get(
+  getArgs(['pods', '--namespace', namespace, '--field-selector', `metadata.name=${name}`], podFields('*')),
+  getArgs(
     ['events', '--namespace', namespace, '--field-selector', `involvedObject.kind=Pod,involvedObject.name=${name}`],
     eventFields,
   ),
@@ -88,8 +88,8 @@ const parseObjects = <T>(field: string, item: z.ZodType<T>): T[] =>
 const isName = (text: string): boolean => objectName.safeParse(text).success;
 const parseTime = (text: string): number | undefined => Date.parse(text) || undefined;
 const [shortText, longText] = [hostText(253), hostText(1000)];
-const word = (text: string): string => shortText.parse(text);
-const sentence = (text: string, mask: Mask): string => longText.parse(mask(text));
+const sanitizeShortText = (text: string): string => shortText.parse(text);
+const sanitizeMessage = (text: string, mask: Mask): string => longText.parse(mask(text));
 
 const text = z.string().catch('');
 const counter = z.int().min(0).max(1e9).catch(0);
@@ -165,7 +165,11 @@ const parseEvents = (answer: string): RawEvent[] =>
     .sort((a, b) => (b.at ?? 0) - (a.at ?? 0));
 
 const sanitizeEvent = ({ namespace, kind, name, at, isWarning, reason, message, count }: RawEvent, mask: Mask) => ({
-  ...{ namespace: word(namespace), kind: word(kind), name: word(name), reason: word(reason), message: sentence(message, mask) },
+  namespace: sanitizeShortText(namespace),
+  kind: sanitizeShortText(kind),
+  name: sanitizeShortText(name),
+  reason: sanitizeShortText(reason),
+  message: sanitizeMessage(message, mask),
   ...{ isWarning, count, ...(at !== undefined && { at }) },
 });
 
@@ -179,7 +183,7 @@ const eventsOf = (events: readonly RawEvent[], kind: string, object: Pick<Pod, '
       (event.uid === object.uid || !event.uid.includes('-')),
   );
 
-/** The newest event of each reason, as lines. The kubelet uses `Failed` for the cause and for its repetition, so all are kept. */
+/** The newest event of each reason, as lines. All `Failed` events are kept: the kubelet uses it for the cause and for retries. */
 const eventLines = (events: readonly RawEvent[]): string[] =>
   events
     .filter((event, index) => event.reason === 'Failed' || events.findIndex(({ reason }) => reason === event.reason) === index)
@@ -196,7 +200,7 @@ interface Context {
 }
 
 function parseContext([events = '', claimEvents = '', claims = '', nodes = '']: readonly string[], mask: Mask): Context {
-  const ofClaims = parseEvents(claimEvents);
+  const parsedClaimEvents = parseEvents(claimEvents);
   return {
     events: parseEvents(events),
     claims: parseRows(claims, claimFields.length).flatMap((row): UnboundClaim[] => {
@@ -205,11 +209,11 @@ function parseContext([events = '', claimEvents = '', claims = '', nodes = '']: 
       const created = parseTime(createdAt);
       return [
         {
-          ...{ namespace, name, status: word(phase), size: word(size) },
+          ...{ namespace, name, status: sanitizeShortText(phase), size: sanitizeShortText(size) },
           ...(created !== undefined && { created }),
-          ...(storageClass !== '' && { storageClass: word(storageClass) }),
-          // an earlier reason no longer holds
-          evidence: eventLines(eventsOf(ofClaims, claimKind, { namespace, name, uid }).slice(0, 1)),
+          ...(storageClass !== '' && { storageClass: sanitizeShortText(storageClass) }),
+          // only the newest event: the reasons of earlier ones no longer apply
+          evidence: eventLines(eventsOf(parsedClaimEvents, claimKind, { namespace, name, uid }).slice(0, 1)),
         },
       ];
     }),
@@ -241,7 +245,7 @@ function podStatusText(pod: Pod): string {
   return phase === 'Running' && !isReady ? 'NotReady' : phase;
 }
 
-/** What explains a container that is not ready: how it ended last, and why it waits. */
+/** Describes a container that is not ready: its last exit, and why it is waiting. */
 function containerLines({ name, state: { waiting, terminated }, lastState }: Container): string[] {
   const exit = terminated ?? (waiting?.reason === 'CrashLoopBackOff' ? lastState.terminated : undefined);
   return [
@@ -250,7 +254,7 @@ function containerLines({ name, state: { waiting, terminated }, lastState }: Con
   ];
 }
 
-/** Events are kept for an hour, so only those count that can explain the state that the container is in now. */
+/** The event reasons that can explain a container's current state. Events are kept for an hour, so others may be stale. */
 function relevantReasons({ state: { waiting, running } }: Container): RegExp {
   if (running) return /^Unhealthy$/;
   if (waiting?.reason.includes('Image') === true) return /^(Failed|ErrImageNeverPull|InspectFailed)$/;
@@ -260,15 +264,15 @@ function relevantReasons({ state: { waiting, running } }: Container): RegExp {
 
 function collectEvidence(pod: Pod, { events, claims, unreadyNodes }: Context): string[] {
   if (pod.isReady || pod.phase === 'Succeeded') return [];
-  const own = pod.message === '' ? [] : [`${pod.reason}: ${pod.message}`];
+  const statusLines = pod.message === '' ? [] : [`${pod.reason}: ${pod.message}`];
   const nodeMessage = pod.phase === 'Failed' ? undefined : unreadyNodes.get(pod.node ?? '');
-  // what such a node reported last about the containers may be outdated
+  // the container statuses from a NotReady node may be stale
   if (nodeMessage !== undefined) return [`node ${pod.node ?? ''} is NotReady: ${nodeMessage}`];
   const unready = [...pod.initContainers.filter((one) => !hasCompleted(one)), ...pod.containers].filter(({ ready }) => !ready);
   const reasons = unready.map(relevantReasons);
   const relevant = eventsOf(events, 'Pod', pod).filter(({ reason }) => reasons.some((pattern) => pattern.test(reason)));
   return [
-    ...own,
+    ...statusLines,
     ...(pod.unscheduled ? [`${pod.unscheduled.reason}: ${pod.unscheduled.message}`] : []),
     ...claims
       .filter(({ namespace, name }) => namespace === pod.namespace && pod.claims.includes(name))
@@ -282,9 +286,9 @@ function summarizePod(pod: Pod, context: Context): PodSummary {
   const { namespace, name, node, created, isReady, initContainers, containers } = pod;
   return {
     ...{ namespace, name, isReady, ...(node !== undefined && { node }), ...(created !== undefined && { created }) },
-    status: word(podStatusText(pod)),
+    status: sanitizeShortText(podStatusText(pod)),
     restarts: [...initContainers, ...containers].reduce((sum, { restartCount }) => sum + restartCount, 0),
-    evidence: collectEvidence(pod, context).map((line) => sentence(line, context.mask)),
+    evidence: collectEvidence(pod, context).map((line) => sanitizeMessage(line, context.mask)),
   };
 }
 
@@ -303,7 +307,7 @@ export function parseFailures([pods = '', ...others]: readonly string[], at: num
     pods: failing.slice(0, maxListed).map((pod) => summarizePod(pod, context)),
     claims: claims
       .slice(0, maxListed)
-      .map((claim) => ({ ...claim, evidence: claim.evidence.map((line) => sentence(line, mask)) })),
+      .map((claim) => ({ ...claim, evidence: claim.evidence.map((line) => sanitizeMessage(line, mask)) })),
     warnings: events.slice(0, maxListed).map((event) => sanitizeEvent(event, mask)),
   };
 }
@@ -320,8 +324,14 @@ export function parsePodDetails([pods = '', ...others]: readonly string[], mask:
       const exit = state.terminated ?? lastState.terminated;
       const at = parseTime(exit?.finishedAt ?? '');
       return {
-        ...{ name, image: word(image), isReady: ready, status: word(containerStatusText(container)), restarts: restartCount },
-        ...(exit && { lastExit: { code: exit.exitCode, reason: word(exit.reason), ...(at !== undefined && { at }) } }),
+        name,
+        image: sanitizeShortText(image),
+        isReady: ready,
+        status: sanitizeShortText(containerStatusText(container)),
+        restarts: restartCount,
+        ...(exit && {
+          lastExit: { code: exit.exitCode, reason: sanitizeShortText(exit.reason), ...(at !== undefined && { at }) },
+        }),
       };
     }),
     events: eventsOf(context.events, 'Pod', pod)

@@ -5,7 +5,7 @@ import { parseNewHostFacts } from './new-host.ts';
 import type { FactsQuery } from './query.ts';
 import { sectionLines, oneLine, wholeNumber, type Sections } from './sections.ts';
 
-/** The host's clock in ms, read between two times of the operator's clock. */
+/** The host's clock in ms, with the local machine's time before (`sentMs`) and after (`receivedMs`) reading it. */
 export interface ClockReading {
   readonly hostMs: number;
   readonly sentMs: number;

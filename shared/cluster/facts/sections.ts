@@ -1,7 +1,7 @@
 /** The sections of raw probe output, by name. A section is missing if the host has no such file or binary. */
 export type Sections = ReadonlyMap<string, string>;
 
-/** The largest section that is accepted from a host, in characters: the helper sends no more of a file. */
+/** The largest section that is accepted from a host, in characters: Barque's script on the host sends no more of a file. */
 const MAX_SECTION_LENGTH = 262_144;
 
 /** Splits probe output at the lines `MARKER NAME`. */

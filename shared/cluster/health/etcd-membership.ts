@@ -62,7 +62,7 @@ export function obstaclesToNewMember({ members, states }: Pick<Membership, 'memb
     });
 }
 
-/** The next action for a member: none, an etcdctl command, or waiting for what blocks it. */
+/** The next action for a member: none, an etcdctl command, or waiting until the `unmet` conditions hold. */
 export type NextChange =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'change'; readonly args: readonly string[] }
@@ -97,9 +97,9 @@ export function planMemberChange(desired: DesiredMember, membership: Membership)
   switch (wanted) {
     case 'listed': {
       if (desired.movedFrom === undefined) return add();
-      const moved = members.find(({ name }) => name === member.name);
-      return moved
-        ? { kind: 'change', args: ['member', 'update', moved.id, `--peer-urls=${etcdPeerUrl(member.address)}`] }
+      const readdressedMember = members.find(({ name }) => name === member.name);
+      return readdressedMember
+        ? { kind: 'change', args: ['member', 'update', readdressedMember.id, `--peer-urls=${etcdPeerUrl(member.address)}`] }
         : wait(waitReason.notInMemberList(member.name));
     }
     case 'unstarted':

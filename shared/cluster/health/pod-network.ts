@@ -1,5 +1,7 @@
 import { dump } from 'js-yaml';
 
+// The pod network test: a DaemonSet whose pods check DNS, pod-to-pod and Service traffic. Its objects are named `proof`.
+
 const testNamespace = 'barque-proof'; // the namespace of the pod network test
 
 /** The kubectl arguments that print the names of all namespaces. */

@@ -72,9 +72,9 @@ function countByWorkload(pods: readonly WorkloadPod[]): Map<string, number> {
 
 /** For each workload with a pod on `node`, the number of its Ready pods in the whole cluster. */
 export function readyReplicas(pods: readonly WorkloadPod[], node: string): Replicas {
-  const here = countByWorkload(pods.filter((pod) => pod.node === node));
+  const countsOnNode = countByWorkload(pods.filter((pod) => pod.node === node));
   return Object.fromEntries(
-    [...countByWorkload(pods.filter(({ isReady }) => isReady))].filter(([workload]) => here.has(workload)),
+    [...countByWorkload(pods.filter(({ isReady }) => isReady))].filter(([workload]) => countsOnNode.has(workload)),
   );
 }
 

@@ -60,7 +60,7 @@ export const membershipProblems = {
       ],
     }),
   }),
-  // The host was removed earlier and never cleaned. `paths`: its leftover files.
+  // The host was removed earlier and never cleaned. `paths`: its residual files.
   'cluster.left-before': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({

@@ -38,7 +38,7 @@ export interface EndpointPart {
   readonly hosts?: (masters: readonly Peer[]) => readonly string[];
   /** Whether the endpoint is reachable only from the nodes; other clients use a master's address. */
   readonly isNodeLocal?: true;
-  /** The address of the external load balancer, which has to know every master. */
+  /** The address of the external load balancer, which needs every master as a backend. */
   readonly balancer?: string;
   /** Present if dedicated load balancers (`extraHosts`) hold the VIP. */
   readonly virtualService?: VirtualService;

@@ -41,7 +41,7 @@ export interface NetworkPart {
   /** The manifest that it needs from the bundle; absent if Barque generates it. Its images are in the bundle too. */
   readonly manifest?: BundledManifest;
   /**
-   * What the plugin leaves on a host, in addition to what all pod networks leave. It is removed when the host leaves the cluster.
+   * The plugin's residual interfaces, rules and files, besides those of every CNI. Deleted from hosts that are removed.
    */
   readonly hostCleanup: readonly NoLeftoversResource[];
   /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */

@@ -36,7 +36,7 @@ export interface RegistryPart {
   readonly tls?: {
     readonly certificate: string;
     readonly key: string;
-    /** The step that installs it on a master. The operator may have skipped it. */
+    /** The step that installs it on a master. The user may have skipped it. */
     readonly installStep: StepKind;
     /** Makes the registry use a renewed certificate, and verifies that it does. */
     readonly afterRenewal: (node: ComponentNode) => readonly Resource[];
@@ -49,7 +49,7 @@ export const registry = <const Id extends string, Schema extends z.ZodObject>(
     /** The description that is shown for this choice. */
     readonly about: LocalizedText;
     /**
-     * Removes the registry from a master when the spec no longer has it. On a master without it, these resources are satisfied.
+     * Removes the registry from a master when the spec no longer has it. On a master without it, these resources change nothing.
      */
     readonly leftovers: readonly Resource[];
   },

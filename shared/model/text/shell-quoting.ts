@@ -5,7 +5,7 @@ export const quoted = (word: string): string => (/^[\w./:=@%+,-]+$/.test(word) ?
 export const commandLine = (argv: readonly string[]): string => argv.map(quoted).join(' ');
 
 /**
- * Quotes an argument of a command that the operator pastes into their own shell: sh, cmd.exe or PowerShell. All three accept double
+ * Quotes an argument of a command that the user pastes into a local shell: sh, cmd.exe or PowerShell. All three accept double
  * quotes. A Windows path always gets them, because cmd.exe has no others; any other word gets single quotes if sh would expand it.
  */
 export function quotedForOperator(word: string): string {
@@ -17,7 +17,7 @@ export function quotedForOperator(word: string): string {
   return /["$`!\\]/.test(word) ? quoted(word) : `"${word}"`;
 }
 
-/** Joins arguments into a command line for the operator's own shell. Commands for the hosts use `commandLine`. */
+/** Joins arguments into a command line for the user's local shell. Commands for the hosts use `commandLine`. */
 export const operatorCommandLine = (argv: readonly string[]): string => argv.map(quotedForOperator).join(' ');
 
 /** Formats a one-line shell comment without control characters. */

@@ -65,7 +65,7 @@ interface Budget {
   /** For the size of the values with their aliases expanded. */
   expanded: number;
   /** For parsing a document again after its indentation was corrected. */
-  reread: number;
+  reparse: number;
 }
 const nodeCost = 8;
 const maxDepth = 200;
@@ -76,7 +76,7 @@ const maxDepth = 200;
  * @throws {ManifestError}
  */
 export function parseYamlDocuments(input: string): YamlDocument[] {
-  const budget = { expanded: nodeCost * input.length + 2 ** 22, reread: 4 * input.length + 2 ** 25 };
+  const budget = { expanded: nodeCost * input.length + 2 ** 22, reparse: 4 * input.length + 2 ** 25 };
   // concatenated files may each have a byte-order mark
   const text = input
     .replace(/\r\n?/g, '\n')
@@ -122,10 +122,10 @@ function load(text: string, start: number, budget: Budget): { readonly values: u
       const at = bracesLine >= 0 ? bracesLine : Math.min(mark?.line ?? 0, lines.length - 1);
       const isUnderIndented = reason === 'deficient indentation';
       if (isUnderIndented) openingLine ??= Math.max(at - 1, 0);
-      budget.reread -= source.length;
+      budget.reparse -= source.length;
       if (isUnderIndented ? (lines[at] ?? '').trim() === '' : reason.startsWith('unexpected end of the'))
         throw new ManifestError(start + (openingLine ?? at), 'a quote or a bracket is not closed');
-      if (!isUnderIndented || budget.reread < 0) throw new ManifestError(start + at, reason);
+      if (!isUnderIndented || budget.reparse < 0) throw new ManifestError(start + at, reason);
       const depth = lines.slice(0, at).reduce((max, line) => Math.max(max, line.search(/[^ -]/)), 0);
       const content = (lines[at] ?? '').trimStart();
       source = lines.with(at, `${' '.repeat(depth + 1)}${content}`).join('\n');

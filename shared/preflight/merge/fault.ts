@@ -4,7 +4,10 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Peer } from '../../spec/resolve.ts';
 import { formatSpecPath } from '../../spec/shape.ts';
 
-/** A faulty override in the spec's `merge` section. Its problem names only keys, because a value may be a secret. */
+/**
+ * A faulty override in the spec's `merge` section (raw kubeadm and containerd settings). Its problem names only keys, because a
+ * value may be a secret.
+ */
 export interface MergeFinding {
   readonly problem: Problem;
   /** Whether it is sure to break the cluster or Barque's operations. Otherwise it is a warning. */

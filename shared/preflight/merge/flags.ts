@@ -10,7 +10,9 @@ import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { minor } from '../../templates/kubeadm.ts';
 import type { MergeFinding, MergeInput } from './fault.ts';
 
-/** Where each component's flags are, below `merge.kubeadm`. */
+// Checks the flags, feature gates and admission plugins in the spec's kubeadm overrides (`merge.kubeadm`).
+
+/** The path of each component's flags, relative to `merge.kubeadm`. */
 const flagPaths: readonly (readonly [configPath: string, program: KubernetesBinary])[] = [
   ['cluster.apiServer.extraArgs', 'kube-apiserver'],
   ['cluster.controllerManager.extraArgs', 'kube-controller-manager'],

@@ -96,7 +96,7 @@ function etcd({ spec }: MergeInput): ManagedKey[] {
 
 const localEtcd = ['https://127.0.0.1:2379'];
 
-/** The cluster's own members work as endpoints, with a slower failover. Any others are another cluster's data. */
+/** The cluster's own members work as endpoints, with a slower failover. Any other endpoint belongs to another cluster. */
 function allowOwnMembers(spec: ClusterSpec): Partial<ManagedKey> {
   const memberUrls = [...localEtcd, ...masters(spec).map(({ nodeAddress }) => `https://${nodeAddress}:2379`)];
   return { mayWork: (value) => splitItems(value).every((url) => memberUrls.includes(url)) };
@@ -131,7 +131,10 @@ function controlPlane({ spec }: MergeInput): ManagedKey[] {
   ];
 }
 
-/** A node-local cache has a link-local address, and a cluster with CoreDNS disabled has its own DNS service. */
+/**
+ * The rule for the kubelet's cluster DNS address. Another address may work: a node-local DNS cache has a link-local one, and a
+ * cluster with CoreDNS disabled has its own DNS service.
+ */
 function dnsAddress({ network, merge }: ClusterSpec): [string, ManagedKey['equivalents'], Partial<ManagedKey>] {
   const address = clusterDns(network.serviceSubnet);
   const { cluster, init } = merge.kubeadm;

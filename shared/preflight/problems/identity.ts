@@ -1,6 +1,6 @@
 import { kind, list } from '../../problems/define.ts';
 
-/** Invalid or duplicate host names and machine-ids, and leftovers of other clusters. */
+/** Invalid or duplicate host names and machine-ids, and residual files of other clusters. */
 export const identityProblems = {
   'check.hostname-duplicate': kind<{ hostname: string; nodes: readonly string[] }>({
     retry: false,

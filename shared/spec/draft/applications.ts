@@ -15,14 +15,14 @@ type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPoo
 const cniManifestNames = new Set(networkChoices.map(({ published }) => published?.url.split('/').at(-1)));
 
 /**
- * Whether a bundle part is this upstream manifest, in any version. The operator's own file may have the same name, but has no source.
+ * Whether a bundle part is this upstream manifest, in any version. The user's own file may have the same name, but has no source.
  */
 const isUpstreamManifest = (part: BundlePart, { url }: PublishedFile) =>
   part.kind === 'file' && part.source !== undefined && url.endsWith(`/${part.name}`);
 const isAddOnManifest = (part: BundlePart) =>
   addOnChoices.some(({ manifests }) => manifests.some((one) => isUpstreamManifest(part, one)));
 
-/** Lists the add-ons in a bundle. An image without a licence does not count: it came with one of the operator's manifests. */
+/** Lists the add-ons in a bundle. An image without a licence does not count: it came with one of the user's manifests. */
 export const listBundledAddOns = (bundle: BundleManifest): readonly string[] =>
   addOnChoices
     .filter(({ manifests }) => manifests.every((one) => bundle.parts.some((part) => isUpstreamManifest(part, one))))

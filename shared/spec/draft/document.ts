@@ -200,13 +200,14 @@ function buildRegistry({ registry }: Draft): JsonObject {
   if (kind !== 'external') return formToSettings(chosen, readPrefixedValues(chosen, registry), { text, number });
   const [password] = registrySecrets({ registry });
   const ca = registry.ca.trim();
-  const plainHttp = registry.trust === 'none';
+  const { trust: tlsVerification } = registry;
+  const plainHttp = tlsVerification === 'none';
   return {
     kind,
     ...text('address', registry.address),
     ...number('port', registry.port === '' && plainHttp ? String(defaultRegistryPort(registry)) : registry.port),
     ...text('project', registry.project),
-    ...(registry.trust === 'ca' ? { ca: ca === '' ? '' : `${ca}\n` } : {}),
+    ...(tlsVerification === 'ca' ? { ca: ca === '' ? '' : `${ca}\n` } : {}),
     ...(plainHttp ? { plainHttp } : {}),
     ...(password ? { login: { ...userField(registry.user), secret: password.name } } : {}),
     ...text('tokenHost', registry.tokenHost ?? ''),

@@ -84,7 +84,7 @@ export const registryDraft = z
     address: rawText,
     port: rawText,
     project: rawText,
-    /** Who signed its certificate: a CA that every host trusts, or the one in `ca`; `none` for plain HTTP. */
+    /** How its TLS certificate is verified: with the hosts' system CAs (`hosts`), or the CA in `ca`; `none` for plain HTTP. */
     trust: z.enum(['hosts', 'ca', 'none']),
     /** PEM. */
     ca: z.string().max(65_536),
@@ -123,7 +123,7 @@ const explicitFields = {
   name: rawText,
   /** Set if the nodes are only to be probed, without a cluster. */
   purpose: z.literal('survey').optional(),
-  /** The bundle's path on the operator's machine. */
+  /** The bundle's path on the local machine. */
   bundle: rawText,
   kubernetes: rawText,
   etcd: z.enum(['external', 'stacked']),
@@ -222,7 +222,7 @@ export const emptyNode = (key: string): NodeDraft => ({
   storageRoot: '',
 });
 
-/** An empty draft with the defaults that most sites use. */
+/** An empty draft with the defaults that suit most clusters. */
 export const emptyDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
   schema: 'barque-draft/v1',
   name,

@@ -115,14 +115,14 @@ function registryDraft(registry: RegistrySettings): RegistryDraft {
     return { ...noRegistry, ...Object.fromEntries(formValues), kind: registry.kind };
   }
   const { kind, address, port, project, ca, plainHttp, login, tokenHost } = registry;
-  const trust = plainHttp ? 'none' : ca === undefined ? 'hosts' : 'ca';
+  const tlsVerification = plainHttp ? 'none' : ca === undefined ? 'hosts' : 'ca';
   return {
     ...noRegistry,
     kind,
     address,
-    port: blankIfDefault(defaultRegistryPort({ trust }), port),
+    port: blankIfDefault(defaultRegistryPort({ trust: tlsVerification }), port),
     project,
-    trust,
+    trust: tlsVerification,
     ca: ca ?? '',
     ...(login && { user: login.user, secret: login.secret }),
     ...(tokenHost !== undefined && { tokenHost }),

@@ -14,7 +14,7 @@ export interface ImportedLogin {
   readonly password?: string | undefined;
   /** The private key itself. */
   readonly key?: string | undefined;
-  /** The path of a key file, which only the operator can open. */
+  /** The path of a key file, which only the user can open. */
   readonly keyFile?: string | undefined;
   /** The key is in an SSH agent. */
   readonly agent?: boolean | undefined;

@@ -52,7 +52,7 @@ export const metallb = application({
   resolve: ({ addresses }) => {
     const part = fromManifest({
       file,
-      // kubeadm excludes masters from load balancers; where they are the only nodes, nobody would answer
+      // kubeadm excludes masters from load balancers; where they are the only nodes, no speaker would answer ARP
       changes: () => [withContainer('speaker', 'speaker', { variables: {}, args: ['--ignore-exclude-lb'] })],
     });
     const header = { apiVersion: 'metallb.io/v1beta1', metadata: { name: 'barque', namespace: 'metallb-system' } };

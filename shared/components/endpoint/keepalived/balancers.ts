@@ -15,7 +15,7 @@ interface VipBalancer {
   readonly paths: readonly [pod: string, ...string[]];
   readonly pod: (options: BalancerPod) => string;
   /** Builds its configuration files for a master, and a reload, whose `noted` is the file that holds the loaded revision. */
-  readonly configured: (settings: Settings, masters: readonly Peer[], node: Peer) => Resource[];
+  readonly configResources: (settings: Settings, masters: readonly Peer[], node: Peer) => Resource[];
   /** The health page that Keepalived's check queries. */
   readonly healthPage?: HealthPage;
 }
@@ -29,7 +29,7 @@ export const balancers: Readonly<Record<'haproxy' | 'nginx', VipBalancer>> = {
     name: haproxy.name,
     paths: [haproxyPaths.pod, haproxyPaths.config],
     pod: (options) => haproxyPod(haproxy, options),
-    configured: (...args) => {
+    configResources: (...args) => {
       const { text, revision } = balancerConfiguration(...args);
       return [
         { kind: 'file', path: haproxyPaths.config, mode: 0o644, content: text },
@@ -42,7 +42,7 @@ export const balancers: Readonly<Record<'haproxy' | 'nginx', VipBalancer>> = {
     name: nginx.name,
     paths: [nginxFiles.pod, nginxFiles.config, nginxFiles.script, nginxFiles.masters],
     pod: (options) => balancerPod(nginx, ['sh', nginxFiles.script], options),
-    configured: (settings, masters, node) => {
+    configResources: (settings, masters, node) => {
       const { text, revision } = nginxMasters(masters);
       return [
         { kind: 'file', path: nginxFiles.config, mode: 0o644, content: nginxConfig(settings) },

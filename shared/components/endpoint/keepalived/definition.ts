@@ -192,7 +192,7 @@ const keepalivedReload = (...args: ConfigArgs): Resource => ({
 });
 
 /** The configuration and reload of the load balancer, if there is one. */
-const balancerConfigResources = (...args: ConfigArgs): Resource[] => findBalancer(args[0])?.configured(...args) ?? [];
+const balancerConfigResources = (...args: ConfigArgs): Resource[] => findBalancer(args[0])?.configResources(...args) ?? [];
 
 /** Installs the selected load balancer, and removes the others. */
 function balancerResources(

@@ -5,7 +5,7 @@ import { keepalivedDirectory, keepalivedRun, type Settings } from './keepalived.
 
 /** HAProxy beside Keepalived: a pod of its own, so that Keepalived is not restarted when HAProxy is added or removed. */
 export const balancer: Balancer = {
-  // not `haproxy`: kubeadm's guides use haproxy.yaml for the operator's own static pod
+  // not `haproxy`: kubeadm's guides use haproxy.yaml for the user's own static pod
   name: 'keepalived-haproxy',
   directory: keepalivedDirectory,
   run: keepalivedRun,

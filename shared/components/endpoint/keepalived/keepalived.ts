@@ -57,7 +57,7 @@ export interface Settings {
  * - The check fails after two failed requests, 0.6 s apart, and VRRP needs another 0.7 s (3 adverts and the skew). An election in
  *   etcd delays at most one answer, so it has no effect.
  * - A refused connection needs no second request. Keepalived sees the file `api-ended` change at once, enters the FAULT state, and its
- *   advert with priority 0 lets a backup take over after the skew alone. It is only a pulse, so that some master has the VIP even
+ *   advert with priority 0 lets a backup take over after the skew alone. FAULT is brief, so that some master has the VIP even
  *   if no API server runs.
  * - Two backups may take the VIP at the same moment, until one of them yields. If the loser sent the last gratuitous ARP,
  *   clients would send to it for 5 s, until the winner's next one (seen in one of twenty failovers). So gratuitous ARP is

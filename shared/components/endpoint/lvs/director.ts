@@ -39,7 +39,7 @@ export interface DirectorMembers {
  *   killed API server is down: the restarted server accepts connections long before it answers them.
  * - `alpha`: a master gets requests only once it has passed both checks.
  * - `rr`: least-connections scheduling would send all new connections to a master that was just lost.
- * - `lvs_flush` removes what a killed Keepalived has left. A reload keeps the table and its connections.
+ * - `lvs_flush` removes the IPVS entries of a killed Keepalived. A reload keeps the table and its connections.
  */
 export function directorConfiguration(service: VirtualService, members: DirectorMembers, node: ComponentNode): Configuration {
   const { address, port, virtualRouterId } = service;

@@ -116,7 +116,7 @@ export const keepCniPlugins = (daemonSet: string): ManifestChange =>
   withContainer(daemonSet, 'install-cni', { variables: { SKIP_CNI_BINARIES: 'bandwidth,host-local,loopback,portmap,tuning' } });
 
 /**
- * What calico-node leaves on a host, to be removed when the host leaves the cluster. In clusters of earlier Barque releases,
+ * Deletes calico-node's rules, mounts and files when a host is removed from the cluster. In clusters of earlier Barque releases,
  * Calico's installer has also replaced common CNI plugins.
  */
 export const calicoCleanupResources: readonly NoLeftoversResource[] = [

@@ -17,7 +17,7 @@ const ports = z
   .refine((text) => parsePorts(text).every(({ port }) => port <= 65_535));
 
 /**
- * The bridges and tunnels of known CNIs. A leftover interface keeps its address, so pods would not start once the host has
+ * The bridges and tunnels of known CNIs. A stale interface keeps its address, so pods would not start once the host has
  * another pod CIDR.
  */
 const knownNics = ['cni0', 'flannel.1', 'vxlan.calico', 'weave', 'vxlan-6784', 'kube-bridge', 'cilium_vxlan', 'cilium_host'];
@@ -29,7 +29,7 @@ const removeFile = (directory: string, name: string): NoLeftoversResource => ({
   of: [directory, name],
 });
 
-/** Any other pod network: the operator's own manifest, applied as it is. */
+/** Any other pod network: the user's own manifest, applied as it is. */
 export const manifest = network({
   id: 'manifest',
   schema: z.strictObject({

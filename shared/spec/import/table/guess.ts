@@ -177,7 +177,7 @@ function nameAfter(after: readonly Word[], isUserAtAddress: boolean, conventions
   if (isOnlyRole(word)) return conventions.areRolesNames || word.role === next?.role ? word : undefined;
   if (word.role !== undefined) return word;
   // after a role, or after `root@10.0.0.11`, it may be a password
-  const isSure =
+  const isUnambiguous =
     previous?.role === undefined ? !isUserAtAddress || next?.role !== undefined : !isUserAtAddress && conventions.hasSeveralRows;
-  return isSure && looksLikeName(word) ? word : undefined;
+  return isUnambiguous && looksLikeName(word) ? word : undefined;
 }

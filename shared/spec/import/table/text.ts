@@ -36,13 +36,13 @@ const separateValues = (text: string): string =>
 function convertDrawnTable(text: string): string {
   const lines = text.split(/\r\n?|\n/);
   // in Markdown, the outer bars may be missing
-  const isRuled = lines.some((line) => /^[\s|:-]+$/.test(line) && line.includes('-') && line.includes('|'));
-  const isDrawn = (line: string) => /^\s*[|│].*[|│]\s*$/.test(line) || (isRuled && line.includes('|'));
-  if (!lines.some(isDrawn)) return text;
+  const hasSeparatorRow = lines.some((line) => /^[\s|:-]+$/.test(line) && line.includes('-') && line.includes('|'));
+  const hasBars = (line: string) => /^\s*[|│].*[|│]\s*$/.test(line) || (hasSeparatorRow && line.includes('|'));
+  if (!lines.some(hasBars)) return text;
   return lines
     .map((line) => (/^[\s|│+=:─┼├┤┌┐└┘┬┴-]*$/.test(line) ? '' : line))
     .map((line) =>
-      isDrawn(line)
+      hasBars(line)
         ? line
             .trim()
             .replace(/^[|│]|[|│]$/g, '')
