@@ -20,7 +20,7 @@ const storedBuild = z.strictObject({
   end: buildProgress.pick({ state: true, built: true, problems: true }).optional(),
 });
 
-/** The released name of the state of a running build. */
+/** The stored value of `state` while a build runs. */
 const inProgress = 'going-on';
 const noBuild: BuildProgress = { state: 'none', done: 0, total: 0, rate: 0, problems: [] };
 

@@ -6,6 +6,7 @@ import { Feed, progressStream } from './feed.ts';
 
 type VerifyProgress = Output<'bundles.verify'>;
 
+/** The engine's `bundles.*` calls: read a bundle (the offline archive of images and binaries) and verify it. */
 export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles> => ({
   'bundles.open': async ({ path }, signal) => {
     const { manifest, digest } = await inspectBundle(path, signal);

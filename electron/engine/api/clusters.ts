@@ -20,7 +20,7 @@ export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
       const entries = await Promise.all((await applicationFile.recent()).map((dir) => summariseRecent(engine, dir)));
       const clusters = entries.flatMap((entry) => ('problems' in entry ? [] : [entry]));
       clusters.sort((a, b) => b.created.localeCompare(a.created));
-      // `adopt.list` has the adopted clusters
+      // adopted clusters (installed by another tool) are listed by `adopt.list` instead
       const unusable = entries
         .filter((entry) => 'problems' in entry)
         .filter(({ problems }) => problems[0]?.code !== 'adopt.unsupported');

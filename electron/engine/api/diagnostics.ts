@@ -13,7 +13,7 @@ import { openClusterAccess } from './operator.ts';
 const minPauseMs = 15_000;
 const linesPerItem = 500;
 
-/** The engine's calls for failing workloads, logs and terminals. They share the connections of the cluster's status. */
+/** The engine's calls for failing workloads, logs and terminals. They reuse the status poller's SSH connections. */
 export function diagnosticsCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof diagnostics> {
   const open = async (dir: string, emit: Parameters<typeof openClusterAccess>[2], signal: AbortSignal) =>
     openDiagnostics(await openClusterAccess(engine, dir, emit, signal), (host) => engine.observers.get(dir)?.connectionTo(host));
@@ -45,6 +45,7 @@ export function diagnosticsCalls(engine: EngineState): Pick<EngineApi<AbortSigna
         };
         await readLog(await open(dir, emit, abort), request, emitLines, abort);
       }, signal),
+    // makes the workloads of a simulated cluster fail or recover
     'diagnostics.practise': async ({ dir, isFailing }) => {
       (await engine.practiceHosts.get(await engine.clusters.get(dir))).setFailingWorkloads(isFailing);
       return {};

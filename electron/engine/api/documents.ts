@@ -8,6 +8,7 @@ import { buildWorkbook } from '../reports/documents/workbook.ts';
 import { wordTemplate } from '../reports/documents/word-templates.ts';
 import { changeRequestDocument } from '../reports/documents/change-request.ts';
 
+/** The engine's `documents.*` calls, which generate Word and Excel files and read node lists from Excel. */
 export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents> => ({
   'documents.nodeTemplate': async ({ language }) => {
     const { name, content } = await nodeTemplate(language);

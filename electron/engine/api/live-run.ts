@@ -31,7 +31,7 @@ export interface LiveRunOptions {
   readonly afterSuccess?: (() => Promise<unknown>) | undefined;
 }
 
-/** What a run is doing before its first step, as reported in `doing` events. */
+/** A run's stage before its first step, as reported to the UI in `doing` events. */
 type PreparationStage = Extract<RunFollowEvent, { type: 'doing' }>['what'];
 
 /** A run (one execution of an operation) in this process. It continues whether or not anybody watches. */
@@ -74,14 +74,14 @@ export class LiveRun {
       this.#preparationStage = what;
       this.#notifyChange();
     };
-    const operator = { ...createUiOperator(questions, signal, { show, onClosed }, simulatedTransport), timeoutFactor };
+    const connectionInputs = { ...createUiOperator(questions, signal, { show, onClosed }, simulatedTransport), timeoutFactor };
     const { run, request, ended, notified } = await startRun(
       {
         ...{ workspace, spec, speed, until, language },
         request: newRequest,
         yaml: newRequest.spec,
         skipped: newRequest.skipped,
-        openConnection: () => openConnectionContext(workspace, operator, signal),
+        openConnection: () => openConnectionContext(workspace, connectionInputs, signal),
         pausing: this.#pause,
         writesErrorsToJournal: true, // the UI reads errors from the journal
       },

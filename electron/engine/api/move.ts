@@ -9,7 +9,7 @@ import { progressStream } from './feed.ts';
 import { openClusterAccess } from './operator.ts';
 import { enqueuePreview } from './plans.ts';
 
-/** The engine calls that preview and start a move to new addresses. */
+/** The engine calls that preview and start a change of the nodes' IP addresses or the VIP (`barque move`). */
 export const moveCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof move> => ({
   'move.preview': ({ dir, ...input }, signal) =>
     progressStream<Output<'move.preview'>>(

@@ -3,6 +3,7 @@ import type { notify } from '../../../shared/contract/notify.ts';
 import { testWebhook } from '../use-cases/notifications.ts';
 import type { EngineState } from './engine-state.ts';
 
+/** The engine call that sends a test message to a cluster's webhook. */
 export const notifyCalls = ({ clusters, file }: EngineState): Pick<Calls<AbortSignal>, keyof typeof notify> => ({
   'notify.test': async ({ dir }, signal) => {
     await testWebhook(await clusters.get(dir), (await file.settings()).language, signal);

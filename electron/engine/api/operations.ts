@@ -31,6 +31,7 @@ async function buildSpecText(workspace: Workspace, request: OperationRequest): P
   return isDeepStrictEqual(current.merge, merge) ? text : yamlOf({ ...current, merge });
 }
 
+/** The engine calls that preview and start operations on a deployed cluster, such as upgrade, node replacement and rollback. */
 export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
   'operations.preview': ({ dir, order: request }, signal) =>
     progressStream<OperationPreview>(async (emit, abort) => {

@@ -26,11 +26,11 @@ export async function prepareConnections(
   signal: AbortSignal,
 ): Promise<ConnectionContext> {
   const show = (question: Question) => emit({ type: 'question', question });
-  const operator = createUiOperator(questions, signal, { show }, await practiceHosts.ensureRunning(workspace));
-  return openConnectionContext(workspace, operator, signal);
+  const connectionInputs = createUiOperator(questions, signal, { show }, await practiceHosts.ensureRunning(workspace));
+  return openConnectionContext(workspace, connectionInputs, signal);
 }
 
-/** An `Operator` (the user who answers host key and login prompts) that shows each prompt in the UI and waits for the answer. */
+/** Creates prompt handlers that show each host key and login prompt in the UI, and wait for the user's answer. */
 export function createUiOperator(
   questions: Questions,
   signal: AbortSignal,

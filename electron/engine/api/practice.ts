@@ -42,12 +42,14 @@ export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, key
       onHost(host).disableUnit(layout.kubeletUnit);
       return {};
     },
+    // moves all hosts to another subnet, for practising an IP address change
     'practice.move': async ({ dir }) => {
       const { all, spares, readdress } = await getHosts(dir);
       const [from, to] = all[0]?.nodeAddress.startsWith('10.90.') ? ['10.90', '10.91'] : ['10.91', '10.90'];
       await readdress(new Map([...all, ...spares].map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
       return { prefix: `${from}.0.0/16=${to}.0.0/16` };
     },
+    // changes the IP address of one host
     'practice.readdress': async ({ dir, host }) => {
       const { all, spares, readdress } = await getHosts(dir);
       const current = [...all, ...spares].find(({ name }) => name === host)?.nodeAddress ?? '';

@@ -46,6 +46,7 @@ const batchIntervalMs = 33;
 /** How often the journal of another process's run is read, in ms. */
 const pollIntervalMs = 500;
 
+/** The engine's `runs.*` calls: start, resume, pause, cancel and stream runs. A run is one execution of an operation. */
 export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof runs> => {
   const { clusters, runs: live, cleanups } = engine;
   const logs = new StepLogs();

@@ -18,16 +18,16 @@ export async function probeEndpointHosts(
   signal: AbortSignal,
   addresses: readonly string[] = [],
 ): Promise<EndpointHost[]> {
-  const rows = endpointHostsAsNodes(spec, ...earlierSpecs);
-  const found = await concurrently(rows, Math.max(1, rows.length), async (row): Promise<EndpointHost[]> => {
-    const node = nodes.get(row.name);
+  const hostSpecs = endpointHostsAsNodes(spec, ...earlierSpecs);
+  const found = await concurrently(hostSpecs, Math.max(1, hostSpecs.length), async (hostSpec): Promise<EndpointHost[]> => {
+    const node = nodes.get(hostSpec.name);
     if (node === undefined) return [];
-    const { program, probe } = declarationOfHost(row.name);
+    const { program, probe } = declarationOfHost(hostSpec.name);
     // `leftoverPaths` exist only if the host is or was a Kubernetes node
     const query = { programs: probe.programs, paths: [program, ...leftoverPaths], addresses };
     const { facts, answers } = await probeWith(node, query, [run(10, probe.command)], signal);
     const [{ status, output }] = answers;
-    return [{ ...buildSiteNode(spec, row, facts), probeOutput: status === 0 ? output : undefined }];
+    return [{ ...buildSiteNode(spec, hostSpec, facts), probeOutput: status === 0 ? output : undefined }];
   });
   return found.flat();
 }

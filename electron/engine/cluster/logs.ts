@@ -14,7 +14,7 @@ import type { Node } from '../node/node.ts';
 import { type CommandResult, read, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 
-/** Returns the last lines of a log at the first call, and the lines since the call before at every other. They are not sanitised. */
+/** Tails a log: the first call returns its last lines, and each later call the new ones. The lines are not sanitised. */
 export type LogReader = (node: Node, signal: AbortSignal) => Promise<string[]>;
 
 export interface LogLocation {
@@ -85,17 +85,17 @@ function fileReader(location: LogLocation, { name: log, matches, previous }: Fil
 
   return async (node, signal) => {
     const files = (await listLogFiles(node, location, signal)).filter(matches);
-    const wanted = files[previous ? 1 : 0];
+    const selected = files[previous ? 1 : 0];
     if (position === undefined) {
       const code = files.length === 0 ? 'logs.not-found' : 'logs.no-previous';
-      if (wanted === undefined) throw new ProblemError(problem(code, { log }, { host: node.host }));
-      return (await readFrom(node, wanted, 0, signal)).slice(-tail);
+      if (selected === undefined) throw new ProblemError(problem(code, { log }, { host: node.host }));
+      return (await readFrom(node, selected, 0, signal)).slice(-tail);
     }
-    if (previous || wanted === undefined) return [];
+    if (previous || selected === undefined) return [];
     const { path, inode, offset } = position;
     const current = files.find((file) => file.path === path && file.inode === inode && file.size >= offset);
-    // a container's last words come before the first line of its successor
+    // read the rest of the old file before the file of the restarted container
     const rest = current ? await readFrom(node, current, offset, signal) : [];
-    return current === wanted ? rest : [...rest, ...(await readFrom(node, wanted, 0, signal))];
+    return current === selected ? rest : [...rest, ...(await readFrom(node, selected, 0, signal))];
   };
 }

@@ -4,19 +4,22 @@ import type { Problem } from '../../../shared/problems/problem.ts';
 import { listHostKeys } from '../ssh/exchange-host-keys.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** Finds the nodes whose host keys were presented at other addresses than theirs. Barque has not logged in there. */
+/**
+ * Detects nodes whose IP address has changed: a rejected SSH connection presented a node's known host key at another address.
+ * Barque has not logged in at that address.
+ */
 export async function findMovedHosts(
   { knownHosts }: Workspace,
   { spec }: ClusterRecord,
   failures: readonly Problem[],
 ): Promise<MovedHost[]> {
-  const presented = failures.filter(({ code }) => code === 'ssh.host-key-changed' || code === 'ssh.host-key-refused');
-  if (presented.length === 0) return [];
+  const hostKeyFailures = failures.filter(({ code }) => code === 'ssh.host-key-changed' || code === 'ssh.host-key-refused');
+  if (hostKeyFailures.length === 0) return [];
   const nodes = new Map(spec.nodes.map((node) => [`[${node.address}]:${node.port}`, node]));
-  const trusted = await listHostKeys(knownHosts, [...nodes.keys()]);
-  return presented.flatMap(({ host = '', params }) => {
+  const knownKeys = await listHostKeys(knownHosts, [...nodes.keys()]);
+  return hostKeyFailures.flatMap(({ host = '', params }) => {
     const found = params['found'] ?? params['fingerprint'];
-    const [owner, other] = trusted.flatMap((key) => (key.fingerprint === found && nodes.get(key.host ?? '')) || []);
+    const [owner, other] = knownKeys.flatMap((key) => (key.fingerprint === found && nodes.get(key.host ?? '')) || []);
     // clones of one machine share their keys
     return owner && !other ? [{ host, node: owner.name, recorded: owner.address, address: String(params['address']) }] : [];
   });

@@ -74,7 +74,7 @@ async function observeWith(
   const facts = new Map<string, HostFacts>();
   const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (nodeSpec): Promise<HostView> => {
     const node = fleet.nodes.get(nodeSpec.name);
-    // `signs` are the paths on the host that a Kubernetes installation has left
+    // `signs` lists the files of a Kubernetes installation that exist on the host
     if (node === undefined) return { host: nodeSpec.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
     const result = await observeHost(spec, nodeSpec, node, { ...query, ...nodeQuery(nodeSpec) }, signal);
     facts.set(nodeSpec.name, result.facts);
@@ -92,8 +92,8 @@ async function observeHost(
 ): Promise<{ facts: HostFacts; view: HostView }> {
   const { master, nodeAddress, storage } = resolveNode(spec, nodeSpec);
   const { layout } = node;
-  const tracePaths = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
-  const paths = [...new Set([...query.paths, ...tracePaths, barqueFiles.completed, layout.etcdutl])];
+  const installationPaths = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
+  const paths = [...new Set([...query.paths, ...installationPaths, barqueFiles.completed, layout.etcdutl])];
   const probed = master
     ? await probeWith(node, { ...query, paths }, [queryCommand('kubeadm'), ...masterRequests(spec, layout, nodeAddress)], signal)
     : await probeWith(node, { ...query, paths }, [queryCommand('kubeadm')], signal);
@@ -105,7 +105,7 @@ async function observeHost(
       host: nodeSpec.name,
       reached: true,
       ...(facts.cluster !== undefined && { mark: facts.cluster }), // the cluster uid in the host's marker file
-      signs: tracePaths.filter((path) => facts.present.includes(path)),
+      signs: installationPaths.filter((path) => facts.present.includes(path)),
       completed: facts.present.includes(barqueFiles.completed), // the host has the marker of a finished deployment
       kubeadmStarted: kubeadm.state !== 'none',
       machineId: facts.machineId,

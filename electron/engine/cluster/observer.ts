@@ -29,7 +29,7 @@ export async function createClusterObserver(
   let unreachable: readonly Problem[] = [];
   /** Each node's address when it was first tried. */
   const addresses = new Map<string, string>();
-  const forget = (hosts: readonly string[]): void => {
+  const dropHosts = (hosts: readonly string[]): void => {
     for (const host of hosts) nodes.delete(host);
     unreachable = unreachable.filter(({ host = '' }) => !hosts.includes(host));
   };
@@ -39,13 +39,13 @@ export async function createClusterObserver(
       // a removed or replaced node must not be observed through its former host
       const hosts = withEndpointHosts(spec).nodes;
       const currentAddresses = new Map(hosts.map(({ name, address, port }) => [name, `${address} ${port}`]));
-      forget([...addresses].filter(([name, address]) => currentAddresses.get(name) !== address).map(([name]) => name));
+      dropHosts([...addresses].filter(([name, address]) => currentAddresses.get(name) !== address).map(([name]) => name));
       for (const [name, address] of currentAddresses) addresses.set(name, address);
       const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
       const untried = hosts.filter(({ name }) => !known.has(name));
       try {
-        await concurrently(untried, maxParallelHandshakes(spec), async (row) => {
-          nodes.set(row.name, await open(row, signal));
+        await concurrently(untried, maxParallelHandshakes(spec), async (nodeSpec) => {
+          nodes.set(nodeSpec.name, await open(nodeSpec, signal));
         });
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
@@ -54,7 +54,7 @@ export async function createClusterObserver(
       return queryClusterStatus(workspace, spec, { nodes, unreachable, reconnect, close }, signal);
     },
     connectionTo: (host) => nodes.get(host),
-    retryHosts: forget,
+    retryHosts: dropHosts,
     isBusy,
     close,
   };

@@ -40,7 +40,7 @@ export async function readReplicas(
     read(barqueFiles.record, MAX_FILE_BYTES),
     read(barqueFiles.applied, MAX_FILE_BYTES),
   ] as const;
-  // the masters mostly have the same text, and a large spec takes time to parse
+  // cached: the masters mostly have the same text, and a large spec is slow to parse
   const specs = new Map<string, ClusterSpec | undefined>();
   const parseSpec = (text: string): ClusterSpec | undefined => {
     if (!specs.has(text)) specs.set(text, clusterSpec.safeParse(tryParseYaml(text)).data);

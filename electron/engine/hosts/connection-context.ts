@@ -5,7 +5,7 @@ import { openHostKeys } from '../ssh/host-keys.ts';
 import { type Ask, Secrets } from '../secrets/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** The prompts and settings that a front end provides for connecting to hosts. */
+/** The prompt handlers, secrets and settings that the CLI or the UI provides for connecting to hosts. */
 export interface Operator extends Pick<
   ConnectOptions,
   'ask' | 'onFirstContact' | 'local' | 'simulatedTransport' | 'timeoutFactor'
@@ -31,11 +31,11 @@ export const currentUser = (): string => `${userInfo().username}@${hostname()}`;
 
 export async function openConnectionContext(
   workspace: Workspace,
-  operator: Operator,
+  inputs: Operator,
   signal: AbortSignal,
 ): Promise<ConnectionContext> {
-  const secrets = new Secrets(operator.given, workspace.vault, operator.askSecret, signal);
-  const { ask, onFirstContact, local, simulatedTransport, timeoutFactor } = operator;
+  const secrets = new Secrets(inputs.given, workspace.vault, inputs.askSecret, signal);
+  const { ask, onFirstContact, local, simulatedTransport, timeoutFactor } = inputs;
   return {
     connectOptions: {
       secrets: secrets.get,

@@ -171,7 +171,7 @@ function connectionLostError(
 ): ProblemError {
   const address = typeof last.params['address'] === 'string' ? last.params['address'] : host;
   const timedOut = last.params['reason'] !== 'closed';
-  const reason = timedOut ? 'silent' : 'closed';
+  const reason = timedOut ? 'silent' : 'closed'; // `silent`: the host stopped responding
   const params = { address, reason, attempts, seconds: Math.round(downtimeMs / 1000) } as const;
   return new ProblemError(problem('ssh.connection-lost', params, { host, evidence: last.evidence }));
 }

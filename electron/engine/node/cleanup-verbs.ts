@@ -5,17 +5,17 @@ import { requireSuccess, type NodeRequest } from './request.ts';
 const CLEAR_TIMEOUT_SECONDS = 600;
 
 /**
- * Lists one kind of a cluster's leftovers on a host, such as pods or mounts. The kind `others` lists the files that somebody
+ * Lists one kind of a cluster's residue on a host, such as pods, mounts or files. The kind `others` lists the files that somebody
  * else has changed since Barque wrote them; those are preserved.
  */
 export const queryLeftovers = (kind: Leftovers | 'others', args: readonly string[]): NodeRequest<string[]> => ({
-  verb: 'left', // lists the leftovers
+  verb: 'left', // the helper script's subcommand for listing residue
   args: [kind, ...args],
   seconds: 60,
   read: (answer) => requireSuccess(answer).toString('utf8').split('\n').slice(0, -1),
 });
 
-/** Removes a cluster's leftovers of one kind. */
+/** Removes one kind of a cluster's residue from a host. */
 export const removeLeftovers = (kind: Leftovers, args: readonly string[]): NodeRequest<void> => ({
   verb: 'clear',
   args: [kind, ...args],

@@ -8,7 +8,7 @@ import type { Node } from './node.ts';
 
 /**
  * A host's lease, which lets one run at a time change the host. `life`: the holder is connected (`alive`), disconnected with
- * commands still running (`busy`), or `gone`.
+ * commands still running (`busy`), or disconnected with none (`gone`).
  */
 export interface Lease {
   /** The workspace's uid. */

@@ -15,7 +15,7 @@ export interface Answer {
   readonly output: Buffer;
   /** The request's stderr, truncated. */
   readonly errors: Buffer;
-  /** When the answer arrived, in ms since the epoch by the operator's clock. */
+  /** When the answer arrived, in ms since the epoch by the local clock. */
   readonly at: number;
 }
 

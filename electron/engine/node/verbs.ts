@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { requireSuccess, type Answer, type NodeRequest, type Payload } from './request.ts';
 
-// One function for each request that a host can answer. Paths are absolute; digests are `sha256:<hex>`.
+// Request builders for the node helper, Barque's shell script on a host; a "verb" is one of its subcommands.
+// Paths are absolute; digests are `sha256:<hex>`.
 
 /** The timeout of a quick request. Only a very busy host comes near it. */
 const QUICK_SECONDS = 60;

@@ -70,9 +70,9 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   stage('survey'); // gather the host facts and the cluster's state
   const storedRecord = planner.allowsUnreachableTargets ? await readRecord(workspace.dir) : undefined;
   // a workspace from an older release has no record yet; every node in its spec counts as a member
-  const mayBeGone = (host: string) =>
+  const mayBeUnreachable = (host: string) =>
     planner.allowsUnreachableTargets && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
-  throwAll(connected.unreachable.filter(({ host = '' }) => extraHosts.includes(host) && !mayBeGone(host)));
+  throwAll(connected.unreachable.filter(({ host = '' }) => extraHosts.includes(host) && !mayBeUnreachable(host)));
   const deletedRecord = planner.worksOnDeleted ? await readResetRecord(workspace) : undefined;
   const optionalWorkers = new Set(
     planner.failsOnFaultyWorker ? [] : [...listWorkerNames(spec)].filter((name) => !extraHosts.includes(name)),
@@ -87,10 +87,10 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const accepted = acceptedFor(context.bundle.digest, context.accepted);
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
-  // the SSH keys with which root logs in between nodes (`mutualTrust`)
-  const trust = await ensureNodeTrust(workspace, record.spec);
+  // the keys for root's SSH logins between nodes, if the spec enables `mutualTrust`
+  const nodeSshKeys = await ensureNodeTrust(workspace, record.spec);
   const endpointHosts = recordedSpecs && (await probeEndpointHosts([spec, ...recordedSpecs], fleet.nodes, signal));
-  const site = { ...found.site, endpointHosts, trust: trust?.publicKeys };
+  const site = { ...found.site, endpointHosts, trust: nodeSshKeys?.publicKeys };
   const { health } = deletedRecord ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);
@@ -116,7 +116,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const storedPki = await (issue?.(site, planned) ?? loadClusterPki(workspace));
   const pki = () => {
     if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-    return { ...storedPki, secrets: { ...storedPki.secrets, ...trust?.secrets } };
+    return { ...storedPki, secrets: { ...storedPki.secrets, ...nodeSshKeys?.secrets } };
   };
   const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
   const snapshotStore = createSnapshotStore(workspace, cluster, fleet.nodes, request.operation);
@@ -227,7 +227,7 @@ const runAfter = (before: readonly StepDraft[], steps: readonly StepDraft[]): St
   ...steps.map((step) => ({ ...step, needs: [...before.map(({ kind, node }) => stepId(kind, node)), ...(step.needs ?? [])] })),
 ];
 
-/** A host that takes longer counts as unreachable. */
+/** The timeout of a planner's query; a host that takes longer counts as unreachable. */
 const querySeconds = 15;
 
 export async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<AnswerTo> {

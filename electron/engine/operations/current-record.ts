@@ -78,7 +78,7 @@ export async function refuseUnfinishedChange(workspace: Workspace): Promise<void
   refuseUnfinishedMove(await readRecord(workspace.dir));
 }
 
-/** @throws {ProblemError} `health.move-unfinished` for each master on which a move is pending */
+/** @throws {ProblemError} `health.move-unfinished` for each master with an unfinished IP address change */
 export function refuseUnfinishedMove(record: ClusterRecord | undefined): void {
   const { nodes = [], left: pendingSteps = [] } = record ?? {};
   const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));

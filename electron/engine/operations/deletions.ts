@@ -22,7 +22,7 @@ export async function listDeletionWarnings(
       .filter((step) => step.host === host)
       .flatMap(({ id }) => diffs.get(id) ?? [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
-    // the `no-leftovers` resources of kind `tree` delete directories; `of` is the path with its patterns
+    // `no-leftovers` resources remove the cluster's residue; `tree` deletes directories, and `of` is the path and its patterns
     const queries = pending.flatMap((resource) =>
       resource.kind === 'no-leftovers' && resource.what === 'tree' ? [queryLeftovers('tree', resource.of)] : [],
     );

@@ -38,7 +38,7 @@ export interface DeploymentOptions extends SecretSource {
 /** The stages of preparing a deployment: probe the hosts (`survey`), run preflight checks, plan, and diff against the hosts. */
 export type PreparationStage = 'survey' | 'check' | 'plan' | 'compare';
 
-/** What an operation adds to the runner for one run. */
+/** Hooks with which an operation, such as the failover drill, extends the runner for one run. */
 export interface RunExtension {
   readonly handlers: ResourceHandlers;
   /** Decides the run's result after its last step, before the clean-up. */
@@ -80,7 +80,7 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   readonly saveUntestedBackup?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
   /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
-  /** Finds what the operator has to know after a success. These are the problems of the run's result. */
+  /** Collects notices for the operator after a success. They are reported as the `problems` of the run's result. */
   readonly findNotices?: (signal: AbortSignal) => Promise<readonly Problem[]>;
   readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
 }

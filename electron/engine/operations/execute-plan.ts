@@ -62,6 +62,9 @@ export interface ExecutionOptions {
  */
 const limits = { perHost: 3, overall: 64, uploads: 4 };
 
+/** The stored value of the cluster record's `stage` once `kubeadm init` has started. */
+const initStartedStage = 'founding';
+
 /**
  * Executes a plan: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the handover
  * files into the workspace. If there is nothing to change, only the tests run. After a failure or cancellation the clean-up
@@ -272,7 +275,7 @@ function createStepRunner(
     }
     // the cluster may hold data from here on, so record the start of the bootstrap before kubeadm runs
     if (step.title === init.title) {
-      await store.save({ ...deployment.recordTransition.atBegin, stage: 'founding' });
+      await store.save({ ...deployment.recordTransition.atBegin, stage: initStartedStage });
       await store.replicate(signal);
     }
     const output = limitStepOutput((event) => emit({ ...event, step: step.id }));
@@ -285,7 +288,7 @@ function createStepRunner(
     const reconciled = await reconnector.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
     // changes from before a lost connection are not reported again afterwards
     const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
-    // releasing the VIP is no change of a resource, but the step that returns the master to service must follow it
+    // releasing the VIP changes no resource, but the later step that returns the master to service must still run
     const releasesVip = step.resources.some((resource) => isHealthCheck(resource) && resource.check.name === 'vip-released');
     if (outcome === 'changed' || releasesVip) touched.add(step.id);
     return outcome;

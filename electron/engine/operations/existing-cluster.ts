@@ -90,8 +90,9 @@ function refuseForeignHosts({ cluster }: Workspace, facts: Observation['facts'])
   throwAll(problems);
 }
 
-/** Picks the master to query about the cluster: the one that ran kubeadm init (`founder`) if it answers, else another. */
+/** Picks the master to query about the cluster: the bootstrap master (which ran kubeadm init) if it answers, else another. */
 export function pickMasterToQuery(observed: Observed, record: ClusterRecord | undefined): string | undefined {
   const answering = answeringMasters(observed);
-  return record !== undefined && answering.includes(record.founder) ? record.founder : answering[0];
+  const bootstrapMaster = record?.founder;
+  return bootstrapMaster !== undefined && answering.includes(bootstrapMaster) ? bootstrapMaster : answering[0];
 }

@@ -6,7 +6,7 @@ import { criticalPathMs } from '../../../shared/plan/plan.ts';
 import { saveBackup } from '../../../shared/plan/steps/backup.ts';
 import { type Deployment, isSatisfied, listChangingSteps } from './deployment.ts';
 
-/** Asks an operation for the impact of its plan. @returns undefined if there is nothing to do */
+/** Describes a plan's impact (downtime, data loss, duration) for the confirmation prompt; undefined if there is nothing to do. */
 export function describeImpact(request: AnyRequest, deployment: Deployment): Impact | undefined {
   const { plan, diffs, site, state } = deployment;
   const pending = new Set(plan.steps.filter((step) => !isSatisfied(diffs, step)));
@@ -18,7 +18,7 @@ export function describeImpact(request: AnyRequest, deployment: Deployment): Imp
     takesBackup: plan.steps.some(({ title }) => title === saveBackup.title),
     isNewCluster: site.scope.kind === 'create',
     isApiUp: state.kind === states.running || state.kind === states.degraded,
-    // with many hosts, the limits on concurrency take longer than the longest chain
+    // with many hosts, the concurrency limits make the run longer than its critical path
     typicalSeconds: Math.max(longestChainMs, estimateDuration([...pending])) / 1000,
   });
 }

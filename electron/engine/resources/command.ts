@@ -51,10 +51,10 @@ export const command: SequentialHandler<CommandResource> = {
       const state = observed.commands.get(resource.unit)?.state;
       return [{ aspect: 'done', found: state === 'running' ? 'running' : 'no', wanted: 'yes' }];
     }
-    const leftovers = (resource.inputs ?? []).filter(
+    const residualInputs = (resource.inputs ?? []).filter(
       (input) => (observed.paths.get(input.path)?.type ?? 'missing') !== 'missing',
     );
-    return leftovers.map((input) => ({ aspect: input.path, found: 'left over', wanted: 'missing' }));
+    return residualInputs.map((input) => ({ aspect: input.path, found: 'left over', wanted: 'missing' }));
   },
   watches: ({ watch = [] }) => watch,
   reconcile: reconcileCommand,

@@ -30,7 +30,8 @@ export async function renderAll(
 const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root) => `${root}/`);
 
 /**
- * An upgrade, a repair or a move rewrites these kubeadm files. Their previous content was never the host's own, so it is not backed up.
+ * An upgrade, a repair or an IP address change rewrites these kubeadm files. They did not exist before the deployment, so their
+ * previous content is not backed up.
  */
 const ownFiles: readonly string[] = [
   ...[layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig, layout.kubeletConfig, stateMarkerFiles.repair],

@@ -68,7 +68,7 @@ async function reconcile(
   const unpinned = resource.images.filter((image) => imageStatus(image, present) === 'unpinned').map((image) => image.name);
 
   /** Sends the remaining images from the operator's machine in one archive, without the blobs in `omit`. */
-  const importFromOperator = async (omit: ReadonlySet<string>) => {
+  const uploadAndImport = async (omit: ReadonlySet<string>) => {
     const archive = await ociArchive(unsent, blobs, omit, undefined);
     await node.request([importImages(socket, { ...archive, progress: progress.transfer(archive.size) })], signal);
   };
@@ -96,11 +96,11 @@ async function reconcile(
   }
   if (unsent.length > 0) {
     try {
-      await importFromOperator(existingBlobs);
+      await uploadAndImport(existingBlobs);
     } catch (error) {
       // blobs that belong to no image may be deleted by containerd's garbage collection before the import
       if (!isRejection(error) || existingBlobs.size === 0) throw error;
-      await importFromOperator(new Set());
+      await uploadAndImport(new Set());
     }
   }
   if (unpinned.length > 0) await node.request([pin(socket, unpinned)], signal);

@@ -4,8 +4,8 @@ import { differs, type SequentialHandler } from './kind.ts';
 import { leftoverKey } from './probes.ts';
 
 /**
- * Removes a cluster's leftovers from a host. As a `SequentialHandler`, these resources are applied one by one in plan order, because
- * something that is still in use cannot be removed.
+ * Removes a cluster's residue, such as pods, mounts and files, from a host. As a `SequentialHandler`, these resources are applied
+ * one by one in plan order, because something that is still in use cannot be removed.
  */
 export const noLeftovers: SequentialHandler<NoLeftoversResource> = {
   // a directory can be removed only after its contents
@@ -14,7 +14,7 @@ export const noLeftovers: SequentialHandler<NoLeftoversResource> = {
   differences: (resource, { observed }) => {
     const found = observed.leftovers.get(leftoverKey(resource)) ?? [];
     const [first = 'nothing'] = found;
-    // `left` is the released name of this difference
+    // `left` is the label under which a plan shows the residue
     return differs('left', found.length > 1 ? `${first} (${found.length})` : first, 'nothing');
   },
   reconcile: async ({ what: leftoverKind, of: targets }, { node, signal, emit }) => {

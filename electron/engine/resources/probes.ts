@@ -36,7 +36,7 @@ export interface Probes {
   readonly runs?: readonly ResourceQuery[];
   /** The containerd sockets whose images to list. */
   readonly images?: readonly string[];
-  /** Leftovers of a cluster to search for. */
+  /** Residue of a cluster to search for, such as pods, mounts and files. */
   readonly leftovers?: readonly LeftoverQuery[];
 }
 
@@ -88,7 +88,7 @@ export function buildProbeRequests(probes: readonly Probes[]): { requests: NodeR
   };
 
   const queries = new Map(collect((probe) => probe.runs).map((query) => [queryKey(query.argv), query]));
-  const leftoverRequests = new Map(
+  const residueRequests = new Map(
     collect((probe) => probe.leftovers).map((one) => [leftoverKey(one), queryLeftovers(one.what, one.of)]),
   );
   const leftovers = new Map<string, readonly string[]>();
@@ -127,7 +127,7 @@ export function buildProbeRequests(probes: readonly Probes[]): { requests: NodeR
       return run(query?.seconds ?? 0, query?.argv ?? []);
     }),
   };
-  requests.push(...[...leftoverRequests].map(([key, request]) => onResult(request, (found) => leftovers.set(key, found))));
+  requests.push(...[...residueRequests].map(([key, request]) => onResult(request, (found) => leftovers.set(key, found))));
   return { requests, observed };
 }
 

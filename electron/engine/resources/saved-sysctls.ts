@@ -3,7 +3,7 @@ import { savedSysctlsPath } from '../../../shared/plan/resources/saved-sysctls.t
 import { saveOriginalSysctls, sysctlPath } from '../node/verbs.ts';
 import { differs, type BatchedHandler } from './kind.ts';
 
-/** The resource kind `noted` (a stored name): saves a host's original sysctl values, so that they can be restored. */
+/** Saves a host's original sysctl values, so that they can be restored. Plans show this resource as `noted`. */
 export const savedSysctls: BatchedHandler<SavedSysctlsResource> = {
   probes: () => ({ files: [savedSysctlsPath] }),
   differences: ({ settings }, { observed }) => {

@@ -15,10 +15,13 @@ import type { ResourceContext } from './context.ts';
 import { differs, type SequentialHandler } from './kind.ts';
 
 const TIMEOUT_SECONDS = 240;
-/** A host has three channels. */
+/** Barque opens at most three SSH channels to a host. */
 const CONCURRENCY = 3;
 
-/** Gives the system objects the current addresses, through this master's own API server. */
+/**
+ * After an IP address change, updates the system objects (ConfigMaps, Nodes, the CNI's DaemonSet) and restarts the system pods,
+ * through this master's own API server.
+ */
 export const systemAddresses: SequentialHandler<SystemAddressesResource> = {
   probes: ({ marker }) => ({ files: [marker] }),
   differences: ({ marker, id }, { observed }) =>
@@ -27,7 +30,7 @@ export const systemAddresses: SequentialHandler<SystemAddressesResource> = {
 };
 
 /** A command has failed, or a condition is not met yet. The stage is tried again. */
-class NotDone extends Error {
+class RetryableError extends Error {
   constructor(
     readonly reason: string,
     readonly evidence: readonly string[] = [],
@@ -36,7 +39,7 @@ class NotDone extends Error {
   }
 }
 
-/** Runs kubectl commands, and returns their output in the same order. @throws {NotDone} */
+/** Runs kubectl commands, and returns their output in the same order. @throws {RetryableError} */
 type Kubectl = (commands: readonly objects.KubectlArgs[]) => Promise<string[]>;
 
 /** @throws {ProblemError} `resource.not-in-place` after the time limit, with kubectl's last error */
@@ -46,7 +49,7 @@ async function reconcile(resource: SystemAddressesResource, { node, signal, emit
       node.request([run(60, kubectl(node.layout, '--server', resource.server, ...args))], signal);
     const results = (await concurrently(commands, CONCURRENCY, send)).flat();
     const failed = results.find(({ status }) => status !== 0);
-    if (failed) throw new NotDone(unmet('api-silent'), extractEvidence(failed.errors, 10));
+    if (failed) throw new RetryableError(unmet('api-silent'), extractEvidence(failed.errors, 10));
     return results.map(({ output }) => output);
   };
   const deadline = new Deadline(TIMEOUT_SECONDS, node);
@@ -56,9 +59,9 @@ async function reconcile(resource: SystemAddressesResource, { node, signal, emit
       await node.request([put(resource.marker, 0o600, Buffer.from(`${resource.id}\n`), 'own')], signal);
       return;
     } catch (error) {
-      if (!(error instanceof NotDone || error instanceof ZodError)) throw error;
+      if (!(error instanceof RetryableError || error instanceof ZodError)) throw error;
       const { reason, evidence } =
-        error instanceof NotDone ? error : new NotDone(unmet('api-silent'), extractEvidence(error.message, 10));
+        error instanceof RetryableError ? error : new RetryableError(unmet('api-silent'), extractEvidence(error.message, 10));
       if (deadline.passed) {
         const params = { resource: nameOf(resource), aspect: 'done', found: 'no', wanted: 'yes' };
         throw new ProblemError(problem('resource.not-in-place', params, { host: node.host, evidence: [reason, ...evidence] }));
@@ -101,12 +104,12 @@ async function finish(resource: SystemAddressesResource, runKubectl: Kubectl): P
     ...namespaces.map(objects.daemonSetsQuery),
   ]);
   const [incomplete] = objects.listIncompleteDaemonSets(daemonSets.join(''), pods, nodes.split('\n').length - 1, resource);
-  if (incomplete !== undefined) throw new NotDone(unmet('not-ready', `daemonset/${incomplete}`));
+  if (incomplete !== undefined) throw new RetryableError(unmet('not-ready', `daemonset/${incomplete}`));
 
   const [webhooks = '', hostNetworkPods = ''] = await runKubectl([objects.webhooksQuery, objects.hostNetworkPodsQuery]);
   await runKubectl(objects.removeExemptions(webhooks));
   // the operator's policies may forbid this, and the cluster works without it
   await runKubectl(objects.deletePodsWithOldIp(hostNetworkPods, resource)).catch((error: unknown) => {
-    if (!(error instanceof NotDone)) throw error;
+    if (!(error instanceof RetryableError)) throw error;
   });
 }

@@ -22,7 +22,7 @@ const currentUser = (): LocalUser => {
 };
 
 /**
- * Opens a transport to the machine that Barque itself runs on, without SSH. For sites whose bastion does not allow forwarding.
+ * Opens a transport to the machine that Barque itself runs on, without SSH. For networks whose bastion does not allow forwarding.
  * @throws {ProblemError} `root.local`
  */
 export function openLocal(

@@ -15,9 +15,9 @@ export class Connection {
   readonly lost: Promise<Problem>;
   #lostBecause: Problem | undefined;
   #resolveLost: (problem: Problem) => void = () => {};
-  readonly #gone: Promise<void>;
-  #resolveGone: () => void = () => {};
-  #state: 'open' | 'closing' | 'gone' = 'open';
+  readonly #closed: Promise<void>;
+  #resolveClosed: () => void = () => {};
+  #state: 'open' | 'closing' | 'closed' = 'open';
   readonly #keepAliveTimer: NodeJS.Timeout;
 
   constructor(
@@ -27,7 +27,7 @@ export class Connection {
     keepAliveMs: number,
   ) {
     this.lost = new Promise((resolve) => (this.#resolveLost = resolve));
-    this.#gone = new Promise((resolve) => (this.#resolveGone = resolve));
+    this.#closed = new Promise((resolve) => (this.#resolveClosed = resolve));
     let missed = 0;
     // Ticks are counted instead of comparing clocks, so that a laptop that was suspended does not lose its connections. Any
     // received byte counts as an answer.
@@ -57,7 +57,7 @@ export class Connection {
 
   /** Resolves when the connection has ended, for any reason. */
   get whenClosed(): Promise<void> {
-    return this.#gone;
+    return this.#closed;
   }
 
   async close(): Promise<void> {
@@ -66,7 +66,7 @@ export class Connection {
       this.client.end();
       setTimeout(() => this.#end('closed'), CLOSE_TIMEOUT_MS).unref();
     }
-    await this.#gone;
+    await this.#closed;
   }
 
   /** `silent` means that the host stopped answering keepalives. */
@@ -75,12 +75,12 @@ export class Connection {
   }
 
   #end(reason: 'silent' | 'closed', evidence?: readonly string[]): void {
-    if (this.#state === 'gone') return;
+    if (this.#state === 'closed') return;
     clearInterval(this.#keepAliveTimer);
     if (this.#state === 'open') this.#lostBecause = this.#problem(reason, evidence);
-    this.#state = 'gone';
+    this.#state = 'closed';
     this.socket.destroy();
     if (this.#lostBecause !== undefined) this.#resolveLost(this.#lostBecause);
-    this.#resolveGone();
+    this.#resolveClosed();
   }
 }

@@ -38,7 +38,7 @@ export async function deleteBackup(workspace: Workspace, name: string): Promise<
   const lease = await takeLease(workspace.dir, 'backup delete');
   try {
     await requireDeletableBackup(workspace, name);
-    // the metadata first: without it, what an interruption leaves is no backup
+    // delete the metadata first, so that a half-deleted folder no longer counts as a backup
     for (const path of [join(folder, backupFiles.metadata), folder])
       await rm(path, { recursive: true }).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
   } finally {

@@ -23,7 +23,7 @@ export async function issuedCertificates(workspace: Workspace): Promise<Readonly
   return issued;
 }
 
-/** The CA extension or rotation that has begun and not ended, if there is one. */
+/** The CA extension or rotation in progress, if any. */
 export async function findCaChange({ dir }: Workspace): Promise<CaChange | undefined> {
   const change = await readCaChange(dir);
   return change && { phase: change.phase, isPaused: change.isPaused, startedAt: change.startedAt };

@@ -35,7 +35,9 @@ import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { ClusterAccess } from './session.ts';
 
-/** The new addresses as the operator has given them. They take precedence over those of the session's spec. */
+// `barque move` changes the IP addresses of a cluster's nodes and of its API endpoint. "Move" means such an address change here.
+
+/** The new addresses that the operator entered. They take precedence over those in the spec. */
 export interface MoveInput extends Pick<MoveRequest, 'skipUnreachable'>, RollingOptions {
   readonly list?: string | undefined;
   /** Each as `OLD/24=NEW/24`. */
@@ -46,8 +48,8 @@ export interface MoveInput extends Pick<MoveRequest, 'skipUnreachable'>, Rolling
 }
 
 /**
- * Builds the request of a move: a rolling update if the cluster runs and can keep running, and otherwise all addresses at once. An
- * unfinished move is continued: the same input, or none, gives the same request.
+ * Builds the request for an address change: a rolling update if the cluster is up and can stay up, and otherwise all addresses at
+ * once. An unfinished change is resumed: the same input, or none, gives the same request.
  * @throws {ProblemError} `move.*`, `spec.*`, `ssh.*`
  */
 export async function moveRequest(access: ClusterAccess, input: MoveInput, signal: AbortSignal): Promise<AnyMoveRequest> {
@@ -70,20 +72,24 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
 
   const unfinishedRolling = await findUnfinishedRollingMove(workspace, record);
   const strategy = unfinished?.strategy ?? chooseStrategy(record, targets);
-  const mayRoll = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
-  const runs = () => withVault(workspace, access, () => hasQuorum(withTargets(spec, targets), targets, connectOptions, signal));
-  if (unfinishedRolling || changesKind || (mayRoll && (await runs()))) {
+  const canBeRolling = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
+  const isClusterUp = () =>
+    withVault(workspace, access, () => hasQuorum(withTargets(spec, targets), targets, connectOptions, signal));
+  if (unfinishedRolling || changesKind || (canBeRolling && (await isClusterUp()))) {
     const namesEndpoint = input.endpointKind !== undefined || entries.some((entry) => 'name' in entry && entry.name === vipName);
     return rollingRequest(workspace, record, { hosts: targets.hosts, endpoint, namesEndpoint }, input, unfinishedRolling);
   }
   if (strategy === undefined) throw new ProblemError(problem('move.nothing', {}));
-  const ordered = unfinished?.ordered ?? formatBackupName(new Date());
-  return { operation: 'move', ordered, strategy, ...targets, skipUnreachable, discardEdits };
+  const requestedAt = unfinished?.ordered ?? formatBackupName(new Date());
+  return { operation: 'move', ordered: requestedAt, strategy, ...targets, skipUnreachable, discardEdits };
 }
 
 type Endpoint = ClusterSpec['endpoint'];
 
-/** Within its kind, only an endpoint's address changes. @throws {ProblemError} `move.endpoint-unsupported`, `move.unsupported` */
+/**
+ * Builds the new API endpoint. If its kind stays the same, only its address changes.
+ * @throws {ProblemError} `move.endpoint-unsupported`, `move.unsupported`
+ */
 function chooseEndpoint(current: Endpoint, given: Endpoint, { endpointKind }: MoveInput, targets: Targets): Endpoint {
   const kind = endpointKind ?? given.kind;
   const { from, to: address } = targets.endpoint;
@@ -110,12 +116,12 @@ function parseInput({ list = '', prefixes = [], vip = '' }: MoveInput, { nodes }
   return [...options, ...entries, ...(to === '' ? [] : [{ line: 0, kind: 'named', name: vipName, to } as const])];
 }
 
-/** The latest move of the whole cluster, if it has changed the workspace and has not finished. */
+/** The latest all-at-once address change, if it has changed the workspace and has not finished. */
 async function findUnfinishedMove(workspace: Workspace, record: ClusterRecord): Promise<MoveRequest | undefined> {
   const hasUnmovedMaster = listUnmovedNodes(record).some(({ master }) => master);
   for await (const { run, request, outcome } of listPastRuns(workspace)) {
     if (request.operation !== 'move') {
-      // only a finished move allows a rolling one
+      // a rolling address change can start only after an all-at-once one has finished
       if (anyMoveRequest.safeParse(request).success && (await hasChangedHosts(workspace, run))) return undefined;
       if (outcome === 'success' && !hasUnmovedMaster) return undefined;
     } else if (await hasChangedHosts(workspace, run)) {
@@ -127,7 +133,7 @@ async function findUnfinishedMove(workspace: Workspace, record: ClusterRecord): 
   return undefined;
 }
 
-/** Every node from its recorded address to that in the given spec. */
+/** Maps each node and the endpoint from its recorded address to its address in the given spec. */
 async function listInitialTargets(
   { workspace, spec }: ClusterAccess,
   record: ClusterRecord,
@@ -135,13 +141,13 @@ async function listInitialTargets(
 ): Promise<Targets> {
   const trustedKeys = await readTrustedKeys(workspace.knownHosts);
   const [stored, given] = [parseSpecOrThrow(await workspace.readSpec()), spec].map(
-    ({ nodes }) => new Map(nodes.map((row) => [row.name, locationOf(row)])),
+    ({ nodes }) => new Map(nodes.map((node) => [node.name, locationOf(node)])),
   );
   const earlier = new Map(unfinished?.hosts.map((host) => [host.name, host]));
   return {
-    hosts: record.spec.nodes.map((row) => {
-      const { name } = row;
-      const recorded = locationOf(row);
+    hosts: record.spec.nodes.map((node) => {
+      const { name } = node;
+      const recorded = locationOf(node);
       const { from = recorded, hostKeys = trustedKeys(recorded, stored?.get(name) ?? recorded) } = earlier.get(name) ?? {};
       return { name, from, to: given?.get(name) ?? recorded, hostKeys };
     }),

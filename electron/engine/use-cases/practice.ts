@@ -24,7 +24,7 @@ export async function withPractice<T>(
       const { spec, specYaml: yaml, bundle, credentials } = hosts;
       await workspace.vault.set(credentials.secret, credentials.password);
       await workspace.saveDraft({ ...specToDraft(spec), bundle });
-      const operator = {
+      const inputs = {
         // the secrets that the operator has supplied: none, because the password is in the vault
         given: new Map<string, string>(),
         askSecret: undefined,
@@ -33,7 +33,7 @@ export async function withPractice<T>(
         onFirstContact: (_: string, fingerprint: string) => hosts.all.some((host) => host.fingerprint === fingerprint),
         ask: () => Promise.resolve([]),
       };
-      return await work(await startSession({ workspace, spec, yaml }, operator, signal), bundle);
+      return await work(await startSession({ workspace, spec, yaml }, inputs, signal), bundle);
     } finally {
       await hosts.close();
     }

@@ -93,7 +93,7 @@ export async function planRollback(
           yaml: options.yaml,
           request: { operation: 'reset', cluster: restore.cluster } as const,
         };
-        // the notice `restore.way-back` (a released problem code) announces the rollback
+        // the notice `restore.way-back` announces the rollback
         return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: backup.name, version })] };
       }),
     );

@@ -67,7 +67,7 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
       : await readRequestedSettings(workspace, latest.id);
   const isDeployed = await wasDeployed(workspace);
   const storedCondition = await readClusterCondition(workspace).catch(() => undefined);
-  // the condition that earlier runs left (shut down, upgrade paused, ...) does not apply while a run is in progress
+  // the condition recorded by earlier runs (shut down, upgrade paused, ...) does not apply while a run is in progress
   const condition = latest?.live === true ? undefined : storedCondition;
   const wasReset = latest !== undefined && (await hasResetCluster(workspace, latest.id));
   const health = isDeployed ? await readLastCheck(workspace) : undefined;

@@ -19,9 +19,9 @@ export interface Session extends ClusterAccess {
 }
 
 /** Starts a session for an open workspace. No host is contacted yet. */
-export async function startSession(cluster: Cluster, operator: Operator, signal: AbortSignal): Promise<Session> {
+export async function startSession(cluster: Cluster, inputs: Operator, signal: AbortSignal): Promise<Session> {
   const deployed = await latestDeployRequest(cluster.workspace);
-  return { ...(await openConnectionContext(cluster.workspace, operator, signal)), ...cluster, lastDeployRequest: deployed };
+  return { ...(await openConnectionContext(cluster.workspace, inputs, signal)), ...cluster, lastDeployRequest: deployed };
 }
 
 export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {

@@ -39,7 +39,7 @@ export function healthForDocument(
   access: NonInteractiveAccess,
   signal: AbortSignal,
 ): Promise<CurrentHealth> {
-  const operator: Operator = {
+  const inputs: Operator = {
     ...access,
     askSecret: undefined,
     onFirstContact: () => false,
@@ -49,7 +49,7 @@ export function healthForDocument(
   };
   let connection: ConnectionContext | undefined;
   const status = async (abort: AbortSignal): Promise<ClusterStatus> => {
-    connection = await openConnectionContext(workspace, operator, abort);
+    connection = await openConnectionContext(workspace, inputs, abort);
     return withFleet(withEndpointHosts(spec), connection.connectOptions, abort, (fleet) =>
       queryClusterStatus(workspace, spec, fleet, abort),
     );

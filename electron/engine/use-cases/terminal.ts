@@ -20,13 +20,16 @@ const thisMachine: Desktop = { platform: process.platform, environment: process.
 /** What the terminal runs: ssh, or a shell with KUBECONFIG. */
 type Session = { readonly ssh: readonly string[] } | { readonly kubeconfig: string };
 
-/** A spec allows any user name, but ssh passes that of a jump host to a shell, and Windows has no safe quotes. Others are left out. */
+/**
+ * Whether a user name is safe on a command line; other names are omitted. A spec allows any name, but ssh passes a jump host's
+ * user name to a shell, and Windows has no safe quoting.
+ */
 const isPlainName = (user: string): boolean => /^\w[\w.@/#%+=~\\-]*$/.test(user);
 
 const formatHop = ({ user, address, port }: Pick<Bastion, 'user' | 'address' | 'port'>): string =>
   `${isPlainName(user) ? `${user}@` : ''}${address}:${port}`;
 
-/** ssh only reads a global known_hosts file, so it cannot change which keys Barque trusts. */
+/** Builds the ssh command. Barque's known_hosts is passed as the global file, which ssh never writes to. */
 function sshCommand({ address, port, access: { user, bastion } }: ResolvedNode, knownHosts: string): string[] {
   const direct = bastion?.login === undefined ? undefined : bastionLoginName(bastion.login, bastion, user, address);
   const to = bastion && direct !== undefined ? { ...bastion, user: direct } : { user, address, port };
@@ -105,7 +108,7 @@ async function prepareLaunch(cluster: Cluster, node: string | undefined, desktop
   return argv && { argv, variables: 'kubeconfig' in session ? { KUBECONFIG: session.kubeconfig } : {} };
 }
 
-/** The command that logs in to a node, or without one runs kubectl; for a shell on this machine. */
+/** The command line for a local shell: ssh to `node`, or kubectl if no node is given. */
 export async function describeTerminal(
   cluster: Cluster,
   node: string | undefined,
@@ -120,7 +123,7 @@ export async function describeTerminal(
   };
 }
 
-/** Opens a terminal that logs in to a node, or without one has KUBECONFIG set. Returns whether it was started. */
+/** Opens a terminal with ssh to `node`, or with KUBECONFIG set if no node is given. Returns whether it was started. */
 export async function openTerminal(cluster: Cluster, node: string | undefined, desktop = thisMachine): Promise<boolean> {
   const { argv: [program, ...args] = [], variables } = (await prepareLaunch(cluster, node, desktop)) ?? {};
   if (program === undefined) return false;

@@ -92,7 +92,7 @@ export async function openClusterAt({ file, dir }: ClusterLocation, create: bool
   }
 }
 
-/** The workspace in `dir`, if it is that of an adopted cluster. Any other problem with it is left to whoever opens it next. */
+/** Opens the workspace in `dir` if another tool installed its cluster ("adopted"). The next open reports any error. */
 export async function findAdoptedWorkspace(dir: string): Promise<Workspace | undefined> {
   const workspace = await openAnyWorkspace(dir).catch(() => undefined);
   return workspace && isAdopted(workspace) ? workspace : undefined;

@@ -32,7 +32,7 @@ export async function currentProcessIdentity(): Promise<ProcessIdentity> {
     readFirstLine('/proc/sys/kernel/random/boot_id'),
     readlink('/proc/self/ns/pid').catch(() => undefined),
   ]);
-  const started = status === 'gone' ? undefined : status.started;
+  const started = status === 'exited' ? undefined : status.started;
   return {
     pid: process.pid,
     machine: hostname(),
@@ -54,25 +54,25 @@ export async function hasProcessExited(other: ProcessIdentity, self: ProcessIden
   if (other.boot !== self.boot) return true;
   if (other.pidSpace !== self.pidSpace) return false;
   const found = await inspectProcess(other.pid);
-  if (found === 'gone') return true;
+  if (found === 'exited') return true;
   return found.started !== undefined && other.started !== undefined && found.started !== other.started;
 }
 
 /** What the operating system reports about a process id. A zombie process counts as ended. */
-async function inspectProcess(pid: number): Promise<'gone' | { readonly started: string | undefined }> {
+async function inspectProcess(pid: number): Promise<'exited' | { readonly started: string | undefined }> {
   if (process.platform === 'linux') {
     const stat = await readFirstLine(`/proc/${pid}/stat`);
     if (stat !== undefined) {
       // proc(5): `pid (name) state ...`; the name may contain spaces and parentheses; the start time is field 22.
       const [state = '', ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-      return state === 'Z' || state === 'X' ? 'gone' : { started: fields[18] };
+      return state === 'Z' || state === 'X' ? 'exited' : { started: fields[18] };
     }
   }
   try {
     process.kill(pid, 0);
   } catch (error) {
     // EPERM: it runs as another user.
-    if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return 'gone';
+    if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return 'exited';
   }
   return { started: process.platform === 'win32' ? await findExecutableName(pid) : await readStartTime(pid) };
 }

@@ -22,7 +22,7 @@ const record = caChange.extend({
   wasExpired: z.boolean(),
   /** In a rotation, the old and the new CAs. Their keys are in the vault (`rotationKeyName`). */
   rotation: z.strictObject({ old: certificates, new: certificates }).optional(),
-  /** Since when pods get the new CA, in ms since the epoch. */
+  /** When the cluster began to publish the new CA to pods, in ms since the epoch. */
   trustedAt: z.int().optional(),
 });
 /** The state of a CA extension or rotation, as stored in ca-change.json. */
@@ -39,7 +39,7 @@ export const readCaChange = (dir: string): Promise<CaChangeRecord | undefined> =
 export const saveCaChange = (dir: string, content: CaChangeRecord): Promise<void> =>
   writeDurably(fileOf(dir), `${JSON.stringify({ schema, ...content }, undefined, 2)}\n`, 0o600);
 
-/** Ends an extension or a rotation: erases the keys that do not sign, and then its state. */
+/** Ends an extension or a rotation: erases the vault's rotation keys, and then deletes ca-change.json. */
 export async function deleteCaChange({ dir, vault }: Workspace): Promise<void> {
   const keys = (await vault.names()).filter((name) => name.startsWith('pki.rotation.'));
   if (keys.length > 0) await vault.remove(keys);

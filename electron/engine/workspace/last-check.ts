@@ -38,7 +38,10 @@ export async function readLastCheck(workspace: Workspace): Promise<ClusterSummar
   const isBeforeRun = await hasRunSince(workspace, check.at);
   // that run may have taken a backup; a damaged one must not hide the cluster
   const backups = isBeforeRun ? await listBackupSummaries(workspace).catch(() => []) : [];
-  const backedUp = Math.max(check.backedUp ?? 0, backups.find(({ former }) => !former)?.at ?? 0);
+  const backedUp = Math.max(
+    check.backedUp ?? 0,
+    backups.find(({ former: isFromPreviousCluster }) => !isFromPreviousCluster)?.at ?? 0,
+  );
   const supportEnds = releases.find(({ minor }) => minor === minorOf(check.version ?? ''))?.endOfLife;
   return { ...check, isBeforeRun, ...(backedUp > 0 && { backedUp }), ...(supportEnds !== undefined && { supportEnds }) };
 }

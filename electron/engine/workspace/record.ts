@@ -33,7 +33,7 @@ export async function savePreviousRecord(workspace: Workspace, run: string): Pro
 export const hasChangedHosts = (workspace: Workspace, run: string): Promise<boolean> =>
   exists(previousRecordFile(workspace, run));
 
-/** The record as it was at `time` (formatted like a run's id): the copy that the first run after that time saved. */
+/** The cluster record as it was at `time` (formatted like a run's id): the copy that the first run after that time saved. */
 export async function readRecordAt(workspace: Workspace, time: string): Promise<ClusterRecord | undefined> {
   for (const run of await workspace.runs()) {
     const found = run > time ? await readOwnedJson(previousRecordFile(workspace, run), clusterRecord) : undefined;

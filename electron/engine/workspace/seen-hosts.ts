@@ -6,7 +6,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 
-const seenHosts = z.strictObject({
+const surveyedHostsFile = z.strictObject({
   schema: z.literal('barque-seen-hosts/v1'),
   hosts: z.array(probedHostSchema).max(limits.nodes),
 });
@@ -15,7 +15,7 @@ const fileOf = (dir: string) => join(dir, 'seen-hosts.json');
 
 /** The hosts' facts from their latest survey (a read-only probe); empty if no host was probed yet. */
 export const readSurveyedHosts = async (dir: string): Promise<StoredHostFacts[]> =>
-  (await readOwnedJson(fileOf(dir), seenHosts))?.hosts ?? [];
+  (await readOwnedJson(fileOf(dir), surveyedHostsFile))?.hosts ?? [];
 
 /**
  * Saves the facts of the surveyed hosts, and keeps the stored facts of the others in `allHosts`. An unreadable file is replaced.

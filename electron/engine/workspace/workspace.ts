@@ -75,7 +75,7 @@ export async function createWorkspace(
   const path = resolve(dir);
   await makeDirectory(path);
   const exists = () => new ProblemError(problem('workspace.exists', { path }));
-  if ((await listEntries(path)).some((name) => !leftoverFileName.test(name))) throw exists();
+  if ((await listEntries(path)).some((name) => !residualFileName.test(name))) throw exists();
   // Two processes that create the same workspace at the same time would give it two uids.
   const lease = await takeLease(path, 'create');
   try {
@@ -138,7 +138,7 @@ export const adoptCluster = ({ dir, cluster }: Workspace, identity: Pick<Cluster
   writeDurably(join(dir, 'cluster.json'), toJson({ ...cluster, ...identity }), 0o600);
 
 /** Files that an interrupted creation may have left. */
-const leftoverFileName = /^(pki|runs|exports|(cluster\.yaml|cluster\.json|draft\.json|lease\.json)(\..+)?)$/;
+const residualFileName = /^(pki|runs|exports|(cluster\.yaml|cluster\.json|draft\.json|lease\.json)(\..+)?)$/;
 
 class FolderWorkspace implements Workspace {
   readonly dir: string;

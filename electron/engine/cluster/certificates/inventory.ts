@@ -50,7 +50,7 @@ export async function collectCertificateInventory(
   return sortByExpiry([...found.flat(), ...workspaceEntries(spec, stored, authorities)]);
 }
 
-/** Certificates that only the workspace has: the administrator's, users', and the CAs. */
+/** Certificates that exist only in the workspace: the administrator's, users', and the CAs. */
 function workspaceEntries(
   { certificates }: ClusterSpec,
   stored: Readonly<Record<string, string>>,

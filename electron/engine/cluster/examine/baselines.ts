@@ -14,7 +14,7 @@ import { barqueFiles } from '../../../../shared/model/layout.ts';
 const storeTimeoutMs = 15_000;
 
 /**
- * Updates each node's drift baseline: the record of its files as Barque and kubeadm left them. A node that cannot store its
+ * Updates each node's drift baseline: the digests of its files as Barque and kubeadm wrote them. A node that cannot store its
  * baseline, for example on a full disk, does not fail the run: the health check then reports the baseline as missing, or shows
  * the run's files as manual edits.
  */

@@ -32,7 +32,7 @@ const configPaths = (files: readonly TrackedFile[]): string[] =>
   files.flatMap(({ kind, path }) => (kind === 'config' ? [path] : []));
 
 /**
- * The requests that detect drift on a node: they read its baseline (the files as Barque and kubeadm left them), and the current
+ * The requests that detect drift on a node: they read its baseline (the files as Barque and kubeadm wrote them), and the current
  * state of those files.
  * @param extraPaths further paths whose size is needed
  */

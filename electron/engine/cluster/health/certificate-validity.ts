@@ -11,10 +11,10 @@ import type { HealthProbe, Nodes } from './probe.ts';
  * kubelet replaces its certificate from kubeadm soon after it starts.
  */
 export const certificateValidity =
-  (nodes: Nodes, { places }: Extract<HealthCheck, { name: 'certificate-validity' }>): HealthProbe =>
+  (nodes: Nodes, { places: locations }: Extract<HealthCheck, { name: 'certificate-validity' }>): HealthProbe =>
   async (signal) => {
     const found = await concurrently([...nodes], Math.max(1, nodes.size), async ([host, node]) => {
-      const files = places.filter((place) => place.host === host);
+      const files = locations.filter((location) => location.host === host);
       return findMismatches(files, await readCertificateFiles(node, files, signal));
     });
     return truncateReasons(found.flat());

@@ -18,7 +18,7 @@ const pod = z.object({
 const podList = z.object({ items: z.array(pod).nullable() });
 
 /**
- * Checks static pods at their kubelet. After a kubelet's restart the mirror pods still show the status that its predecessor
+ * Checks static pods at their kubelet. After a kubelet's restart the mirror pods still show the status that the old kubelet
  * reported, while a new version may be about to replace the pods.
  */
 export function staticPodsReady(

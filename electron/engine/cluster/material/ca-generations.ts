@@ -8,7 +8,8 @@ import { type CaChangeRecord, deleteCaChange, readCaChange, rotationKeyName } fr
 import type { Workspace } from '../../workspace/workspace.ts';
 import { loadCertificates } from './cluster-material.ts';
 
-// A generation is a `ClusterPki` with nothing but the three CAs and the service account keys. A rotation has two.
+// Helpers for CA rotation. A CA generation is a `ClusterPki` with only the three CAs and the service account keys. During a
+// rotation an old and a new generation coexist.
 
 const certificateNames = [...Object.values(authorityNames).map(({ certificate }) => certificate), kubernetesAnchor];
 const keyNames = Object.values(authorityNames).map(({ key }) => key);
@@ -16,7 +17,7 @@ const keyNames = Object.values(authorityNames).map(({ key }) => key);
 const pick = (names: readonly string[], valueOf: (name: string) => string | undefined): Record<string, string> =>
   Object.fromEntries(names.flatMap((name) => [valueOf(name)].flatMap((value) => (value === undefined ? [] : [[name, value]]))));
 
-/** The generation that signs. */
+/** The generation that currently signs certificates: the first certificate of each CA file, and the CA keys. */
 export const signingGeneration = ({ certificates, secrets }: ClusterPki): ClusterPki => ({
   certificates: pick(certificateNames, (name) => splitPem(certificates[name] ?? '')[0]),
   secrets: pick(keyNames, (name) => secrets[name]),
@@ -33,7 +34,7 @@ export function loadGenerations({ secrets }: ClusterPki, rotation: NonNullable<C
   return { old: load('old'), new: load('new') };
 }
 
-/** Makes a generation the signer. Each certificate is followed by that of the generation that is only trusted, if there is one. */
+/** Makes `signer` the signing generation. Each CA file has its certificate first, then that of `trusted`, if given. */
 export const withSigner = (pki: ClusterPki, signer: ClusterPki, trusted?: ClusterPki): ClusterPki => ({
   certificates: {
     ...pki.certificates,

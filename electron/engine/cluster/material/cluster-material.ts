@@ -120,9 +120,11 @@ export async function readParent(
 const newGroups = ({ scope }: Site): LeafGroup[] =>
   scope.kind === 'reconcile' && scope.settings.has('registry') ? ['registry'] : [];
 
-/** `preparing` before kubeadm init, `founding` once it has started, `standing` on a deployed cluster. */
+/** The stored values of a deployment's stage, relative to `kubeadm init`. */
+const stages = { beforeInit: 'preparing', initStarted: 'founding', deployed: 'standing' } as const;
+
 const leafStage = ({ scope }: Site): LeafStage =>
-  scope.kind === 'reconcile' ? 'standing' : scope.initStarted ? 'founding' : 'preparing';
+  scope.kind === 'reconcile' ? stages.deployed : scope.initStarted ? stages.initStarted : stages.beforeInit;
 
 /** Saves new certificates and keys; they are synced to disk when the promise resolves. */
 export async function saveClusterPki(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {

@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { newKeyPair } from '../../ssh/ssh-key-pair.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 
-/** The SSH keys with which nodes log in to each other. */
+/** The SSH keys for passwordless root login between nodes (the spec's `mutualTrust`). */
 export interface NodeTrust {
   /** Public keys by the nodes' names in the spec: `ecdsa-sha2-nistp256 AAAA…`. */
   readonly publicKeys: ReadonlyMap<string, string>;

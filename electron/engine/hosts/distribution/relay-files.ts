@@ -32,7 +32,7 @@ export const renderSshConfig = ({ user, address, port }: Hop, directory: string)
     .map((line, i) => `${i === 0 ? '' : '  '}${line}\n`)
     .join('');
 
-/** A known_hosts file with only the next host. Its keys were read as root over the operator's connection. */
+/** A known_hosts file with only the next host. Its keys were read as root over Barque's own SSH connection. */
 export const renderKnownHosts = ({ hostKeys }: Pick<Hop, 'hostKeys'>): string =>
   hostKeys
     .flatMap((line) => {

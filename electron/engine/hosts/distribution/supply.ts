@@ -34,6 +34,10 @@ interface Waiter {
 /** The interval for polling the hosts' blob stores. It grows with the chain, because each poll loads the hosts. */
 const pollIntervalMs = (hosts: number): number => Math.max(400, 100 * hosts);
 const REQUEST_TIMEOUT_MS = 10_000;
+/** The `BlobOrigin` of blobs that are uploaded directly from the operator's machine. */
+const operatorMachine = 'operator';
+/** The `source` of a blob that a host receives over the network instead of reading it from its own blob store. */
+const networkSource = 'wire';
 /** A chain is abandoned after this many polls without new data. */
 const MAX_STALLED_POLLS = 150;
 /** The hosts of a chain must be ready to receive after this many polls. */
@@ -78,7 +82,7 @@ export class ChainDistributor implements BlobDistributor {
       const missing = new Set(this.#options.missingDigests.get(host));
       const distributed = digests.filter((digest) => missing.has(digest));
       if (distributed.length < digests.length || digests.length === 0) {
-        resolve({ from: 'operator' });
+        resolve({ from: operatorMachine });
         return;
       }
       if (this.#unreachable.delete(host) && !this.#signal.aborted) {
@@ -114,16 +118,16 @@ export class ChainDistributor implements BlobDistributor {
   };
 
   async #run(signal: AbortSignal): Promise<void> {
-    const { missingDigests: wants, members, blobs, key, senders, receivers } = this.#options;
-    const sizes = new Map([...wants.values()].flat().map((digest) => [digest, blobs.size(digest)]));
-    for (let round = 0, unexplainedFailures = 0; round < 2 * wants.size + 4 && unexplainedFailures < 3; round++) {
+    const { missingDigests, members, blobs, key, senders, receivers } = this.#options;
+    const sizes = new Map([...missingDigests.values()].flat().map((digest) => [digest, blobs.size(digest)]));
+    for (let round = 0, unexplainedFailures = 0; round < 2 * missingDigests.size + 4 && unexplainedFailures < 3; round++) {
       await this.#poll(undefined, signal);
-      const remaining = new Map([...wants].filter(([host]) => !this.#directUploadReasons.has(host)));
+      const remaining = new Map([...missingDigests].filter(([host]) => !this.#directUploadReasons.has(host)));
       const topology: ChainTopology = { senders, receivers, blocked: this.#blockedConnections };
       const chain = buildChain({ wants: remaining, sizes, storedBlobs: this.#storedBlobs }, topology);
       if (chain === undefined) return;
       const [head, second] = chain.links;
-      const needsNetworkTransfer = head?.items.some(({ source }) => source === 'wire') === true;
+      const needsNetworkTransfer = head?.items.some(({ source }) => source === networkSource) === true;
       if (head && !second && needsNetworkTransfer) {
         this.#fallBackToDirectUpload(head.host, 'no other host can relay to or from it');
         continue;
@@ -242,6 +246,6 @@ export class ChainDistributor implements BlobDistributor {
     progress?.(this.#receivedBytes(host, digests));
     if (digests.every((digest) => stored?.get(digest)?.complete)) notify({ from: 'store' });
     else if (!this.#running || this.#directUploadReasons.has(host))
-      notify({ from: 'operator', why: this.#directUploadReasons.get(host) });
+      notify({ from: operatorMachine, why: this.#directUploadReasons.get(host) });
   }
 }

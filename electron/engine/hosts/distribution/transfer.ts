@@ -95,8 +95,9 @@ async function runRelay(
       yield Buffer.from('.');
       if (previous) return;
       for (const { digest, from: offset, source } of link.items) {
-        const isSentByOperator = source === 'wire';
-        if (isSentByOperator) yield* skipBytes(blobs.open(digest), offset);
+        // the first host receives the blobs that it lacks from the operator's machine
+        const isReceivedOverNetwork = source === 'wire';
+        if (isReceivedOverNetwork) yield* skipBytes(blobs.open(digest), offset);
       }
     },
   };

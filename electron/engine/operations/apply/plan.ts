@@ -158,7 +158,8 @@ export async function prepareDeployment(
         : [...refused, ...fleet.unreachable, ...repairFirstHint],
     );
   throwAll(blockingUnreachable(fleet, scope));
-  const nodeTrust = await ensureNodeTrust(workspace, spec);
+  // the keys for root's SSH logins between nodes, if the spec enables `mutualTrust`
+  const nodeSshKeys = await ensureNodeTrust(workspace, spec);
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
@@ -175,11 +176,11 @@ export async function prepareDeployment(
     backedUp: backupSpecs,
     endpointHosts,
     timeoutFactor,
-    trust: nodeTrust?.publicKeys,
+    trust: nodeSshKeys?.publicKeys,
     ...(await queryWorkloads(baseSite, fleet, signal)),
   };
   const allFindings = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
-  // other findings on hosts of another cluster are irrelevant here
+  // on hosts of another cluster, only the check for residual files of an installation is relevant
   const findings = state.kind === 'foreign' ? allFindings.filter(({ check }) => check === 'leftovers') : allFindings;
   const blockers = unacceptedBlockers(findings, accepted);
   if (blockers.length > 0) options.blocked?.(blockers);
@@ -201,11 +202,11 @@ export async function prepareDeployment(
   refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), observation.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await readEncryptionKey(site, fleet, signal) : undefined;
-  const materialOptions = { workspace, site, secrets: options.secrets, keyInUse, keys };
-  const storedPki = await ensureClusterPki(materialOptions, now(), signal);
-  const reissuedPki = await reissueForChangedSans(storedPki, materialOptions, now(), signal);
+  const pkiContext = { workspace, site, secrets: options.secrets, keyInUse, keys };
+  const storedPki = await ensureClusterPki(pkiContext, now(), signal);
+  const reissuedPki = await reissueForChangedSans(storedPki, pkiContext, now(), signal);
   const pki = hasRepair ? await ensureRepairCertificates(repair, reissuedPki, signal) : reissuedPki;
-  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...nodeTrust?.secrets, ...registry?.deferredValues } };
+  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...nodeSshKeys?.secrets, ...registry?.deferredValues } };
   const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
     pki: () => deferredPki,
     signJoinCredential: async (node) => {
@@ -303,7 +304,7 @@ async function checkDeployedHealth(
   return checkCluster(workspace, withCurrentAccess(record.spec, spec, []), fleet, signal, { observation, record });
 }
 
-/** Whether every node has a baseline (file digests for drift detection) that no killed run has left unfinished (`pending`). */
+/** Whether every node has a baseline (file digests for drift detection), and no killed run left it half updated (`pending`). */
 const hasBaselines = (site: Site, { nodes }: Evidence): boolean =>
   nodes.length === site.nodes.length &&
   nodes.every(({ inspection: { baseline } }) => baseline !== undefined && baseline.pending === undefined);
@@ -345,7 +346,7 @@ function isSameScope(a: Scope, b: Scope): boolean {
   return isDeepStrictEqual(comparable(a), comparable(b));
 }
 
-/** The version of the etcd binary in the bundle. Unknown for stacked etcd, because an image tag proves nothing. */
+/** The version of the etcd binary in the bundle. Undefined for stacked etcd, because an image tag is not reliable. */
 const findEtcdVersion = (manifest: BundleManifest, { etcd }: ClusterSpec): string | undefined =>
   etcd.topology === 'external'
     ? (findBinary(manifest, etcdBinaryName, 'amd64') ?? findBinary(manifest, etcdBinaryName, 'arm64'))?.version

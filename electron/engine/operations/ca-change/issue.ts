@@ -16,7 +16,7 @@ import type { PrepareContext } from '../prepared-run.ts';
 
 const caRoles = ['etcd', 'kubernetes', 'front-proxy'] as const;
 
-/** Whether one of the CAs that sign has expired. */
+/** Whether any of the currently signing CAs has expired. */
 export const hasExpiredCa = ({ certificates }: ClusterPki, now: Date): boolean =>
   caRoles.some((role) => {
     const pem = certificates[authorityNames[role].certificate];
@@ -74,7 +74,7 @@ function extendGeneration(
   return withAnchor({ certificates: { ...certificates, ...Object.fromEntries(extended) }, secrets }, parent);
 }
 
-/** The CAs before and after an extension or a rotation. @param spec the applied one */
+/** The CAs before and after an extension or a rotation. @param spec the applied spec */
 export async function createGenerations(
   stored: ClusterPki,
   spec: ClusterSpec,
@@ -98,8 +98,8 @@ export async function createGenerations(
 export const signsWithNew = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
 
 /**
- * The cluster's certificates after a phase. The operator's own is signed by the new CA as soon as that is trusted, so that a
- * kubeconfig that is handed out at the first pause works from then on.
+ * Issues the certificates for one phase of a CA change. The admin certificate is signed by the new CA as soon as that CA
+ * is trusted, so that a kubeconfig that is handed out at the rotation's first pause keeps working afterwards.
  */
 export async function issueForPhase(
   stored: ClusterPki,
@@ -112,10 +112,10 @@ export async function issueForPhase(
     const [signer, other] = isNew ? [generations.new, generations.old] : [generations.old, generations.new];
     return withSigner(pki, signer, trustsBoth(phase) ? other : undefined);
   };
-  const own = leaves.filter(({ on }) => on === undefined);
-  const withOwn = await reissueLeafCertificates(signedBy(stored, phase !== 'undo'), spec, own, now, signal);
-  // the old generation may lack etcd's key, and the new one's must not take its place
-  const { [authorityNames.etcd.key]: _, ...secrets } = withOwn.secrets;
-  const onNodes = leaves.filter(({ on }) => on !== undefined);
-  return reissueLeafCertificates(signedBy({ ...withOwn, secrets }, signsWithNew(phase)), spec, onNodes, now, signal);
+  const adminLeaves = leaves.filter(({ on: nodePlacement }) => nodePlacement === undefined);
+  const withAdmin = await reissueLeafCertificates(signedBy(stored, phase !== 'undo'), spec, adminLeaves, now, signal);
+  // the old generation may lack the etcd CA's key; the new generation's key must not be paired with the old certificate
+  const { [authorityNames.etcd.key]: _, ...secrets } = withAdmin.secrets;
+  const nodeLeaves = leaves.filter(({ on: nodePlacement }) => nodePlacement !== undefined);
+  return reissueLeafCertificates(signedBy({ ...withAdmin, secrets }, signsWithNew(phase)), spec, nodeLeaves, now, signal);
 }

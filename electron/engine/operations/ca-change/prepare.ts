@@ -35,7 +35,7 @@ import { createGenerations, hasExpiredCa, issueForPhase, signsWithNew } from './
 const { kubernetesAuthority, etcdAuthority } = pkiNames;
 
 /** The certificates of a phase, and the CAs that they come from. */
-interface Issued {
+interface IssuedPki {
   readonly pki: ClusterPki;
   readonly generations: Generations;
 }
@@ -53,17 +53,18 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   const wasExpired = hasExpiredCa(stored, now) || (change?.wasExpired === true && !change.isPaused);
   refuseOutOfOrder(change, phase, wasExpired);
   if (phase === 'extend' && !change) await refuseUnfinishedCaChange(workspace);
-  const begun = change?.rotation && loadGenerations(stored, change.rotation);
-  const lacksEtcdKey = (phase === 'extend' || !signsWithNew(phase)) && !(etcdAuthority.key in (begun?.old ?? stored).secrets);
+  const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
+  const lacksEtcdKey =
+    (phase === 'extend' || !signsWithNew(phase)) && !(etcdAuthority.key in (rotationGenerations?.old ?? stored).secrets);
   if (lacksEtcdKey && (phase === 'extend' || phase === 'switch-back')) throw new ProblemError(problem('ca.no-etcd-key', {}));
   const isResumed = change !== undefined && !change.isPaused;
 
-  let issued: Issued | undefined;
+  let issued: IssuedPki | undefined;
   const issue = async (site: Site, { leaves }: PlannedCaChange): Promise<ClusterPki> => {
     refuseRenamedHosts({ site });
     refuseWrongClock(site.nodes.map(({ facts }) => facts));
     if (!(change?.phase === phase && change.isIssued && hasValidCertificates(stored, leaves, now))) {
-      const generations = begun ?? (await createGenerations(stored, site.spec, context, phase, isResumed, now));
+      const generations = rotationGenerations ?? (await createGenerations(stored, site.spec, context, phase, isResumed, now));
       issued = { generations, pki: await issueForPhase(stored, { spec: site.spec, phase, leaves }, generations, now, signal) };
     }
     const { certificates, secrets } = issued?.pki ?? stored;
@@ -80,14 +81,17 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     issue,
   );
   const { recordTransition, plan, spec } = deployment;
-  // other copies of the workspace learn from this that they must take the masters' certificates
+  // a changed `renewedAt` tells other copies of the workspace to import the masters' certificates
   const renewedAt = now.getTime();
   let current = change;
   return {
     ...prepared,
     deployment: {
       ...deployment,
-      warnings: [...deployment.warnings, ...(begun && phase === 'switch' ? oldKubeconfigWarnings(stored, begun) : [])],
+      warnings: [
+        ...deployment.warnings,
+        ...(rotationGenerations && phase === 'switch' ? oldKubeconfigWarnings(stored, rotationGenerations) : []),
+      ],
       recordTransition: {
         ...recordTransition,
         atBegin: { ...recordTransition.atBegin, renewedAt },
@@ -109,7 +113,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     afterSuccess: async () => {
       if (current && trustsBoth(phase))
         return saveCaChange(workspace.dir, { ...current, isPaused: true, trustedAt: current.trustedAt ?? Date.now() });
-      await forgetRefusedUsers(workspace, issued?.pki ?? stored);
+      await deleteRejectedUserCertificates(workspace, issued?.pki ?? stored);
       await deleteCaChange(workspace);
     },
   };
@@ -118,16 +122,16 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
 /** @throws {ProblemError} `ca.change-unfinished`, `ca.no-rotation` */
 function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, isExpired: boolean): void {
   // an expired CA cannot sign, and with all masters restarting at once the order does not matter
-  const isRescue = isExpired && change?.rotation !== undefined && change.phase !== 'drop' && phase === 'switch';
-  if (nextPhases(change).includes(phase) || isRescue) return;
+  const isExpiryRecovery = isExpired && change?.rotation !== undefined && change.phase !== 'drop' && phase === 'switch';
+  if (nextPhases(change).includes(phase) || isExpiryRecovery) return;
   throw new ProblemError(change ? unfinishedCaChange(change) : problem('ca.no-rotation', {}));
 }
 
-/** Stores a phase's certificates. Its state comes first, because that keeps an apply from installing them on all masters at once. */
+/** Stores a phase's certificates. The change is recorded first, so that an apply cannot install them on all masters at once. */
 async function saveIssued(
   workspace: Workspace,
   started: Omit<CaChangeRecord, 'isIssued'>,
-  { pki, generations }: Issued,
+  { pki, generations }: IssuedPki,
   stored: ClusterPki,
 ): Promise<CaChangeRecord> {
   const isRotation = started.phase !== 'extend';
@@ -164,8 +168,8 @@ function oldKubeconfigWarnings(stored: ClusterPki, generations: Generations): Fi
   return users.length === 0 ? [] : [{ check: 'rotate-ca', ...warning(problem('ca.old-kubeconfigs', { users })) }];
 }
 
-/** The workspace lists who has access, so it forgets the certificates that the cluster now refuses. */
-async function forgetRefusedUsers({ pki: directory, exports }: Workspace, pki: ClusterPki): Promise<void> {
+/** Deletes the user certificates that the cluster now rejects, because the stored certificates document who has access. */
+async function deleteRejectedUserCertificates({ pki: directory, exports }: Workspace, pki: ClusterPki): Promise<void> {
   for (const { name } of listUserCertificates(pki, pki).filter(({ isSigned }) => !isSigned))
     for (const path of [join(directory, name), join(exports, 'certificates', name)]) await rm(path, { force: true });
 }

@@ -2,6 +2,7 @@ import { withMember, withQuorum } from '../../simulator/etcd/etcdctl.ts';
 import { type RunningMember, listRunningMembers } from '../../simulator/etcd/members.ts';
 import { type Call, type SimulatedCommand, simulateDelay } from '../../simulator/program/program.ts';
 
+/** The simulator's implementation of the command that defragments etcd. */
 export const defragCommands: readonly SimulatedCommand[] = [
   { program: 'etcdctl', matches: (argv) => argv.includes('defrag'), run: withMember(withQuorum(defragment)) },
 ];

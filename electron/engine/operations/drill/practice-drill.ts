@@ -7,7 +7,7 @@ import { run } from '../../node/verbs.ts';
 import type { RunExtension } from '../deployment.ts';
 import { pickVictim } from './victim.ts';
 
-/** A drill on simulated hosts: it takes the time of a real one at the speed of practice, and reports example results. */
+/** A failover drill on simulated hosts: it lasts as long as a real one in simulated time, and reports example results. */
 export const practiceDrill = (setup: DrillSetup, nodes: Nodes): RunExtension => ({
   handlers: {
     fault: async (resource, { node, emit, signal }) => {

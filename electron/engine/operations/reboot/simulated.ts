@@ -1,6 +1,7 @@
 import { schedulePowerCycle } from '../../simulator/host/power.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 
+/** The simulator's implementation of the command that reboots a host. */
 export const rebootCommands: readonly SimulatedCommand[] = [
   { program: 'systemctl', matches: ([, verb]) => verb === 'reboot', run: reboot },
 ];

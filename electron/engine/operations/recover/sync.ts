@@ -129,7 +129,7 @@ function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly
   );
 }
 
-/** A spec from the masters with the operator's SSH settings. A node keeps the operator's address unless it has moved hosts. */
+/** A spec from the masters with the operator's SSH settings. A node keeps its local SSH address unless its IP address changed. */
 function withLocalSshSettings(replicated: ClusterSpec, currentSpec: ClusterSpec, extraHosts: readonly string[]): ClusterSpec {
   const isMoved = (specNode: ClusterSpec['nodes'][number]) =>
     replicated.nodes.some((node) => node.name === specNode.name && nodeAddressOf(node) !== nodeAddressOf(specNode));
@@ -205,7 +205,7 @@ async function importMasterPki(
   if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
   await deleteNodeCredentials(workspace, removed);
   await workspace.vault.remove(obsoleteKeys);
-  // what the masters do not give back is from the former CAs, and a repair must not install it
+  // a stored certificate that the masters lack was signed by the old CAs; reissue it, or a repair would install it
   const outdated = listLeafCertificates(site).filter(
     ({ names: { certificate } }) =>
       mismatched.length > 0 && certificate in certificates && !(certificate in masterPki.certificates),

@@ -87,13 +87,17 @@ async function checkSuccessor(
 }
 
 /** The problem codes that would still block the apply after the lost nodes are removed. */
-const persistentBlockers: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
+const persistentBlockers: readonly string[] = [
+  'spec.cannot-change',
+  'cluster.row-removed', // a node of the cluster is missing from the spec
+  'cluster.left-before', // a host was removed earlier and never cleaned
+];
 
 async function preflightSuccessors(
   { desiredSpec, record, atLostAddress, accepted, allowUnsigned = false }: PendingJoin,
   bundle: Bundle,
   connected: Fleet,
-  { workspace, who: operator, stage: reportStage }: PrepareContext,
+  { workspace, who: user, stage: reportStage }: PrepareContext,
   signal: AbortSignal,
 ): Promise<void> {
   const { uid, practice: isSimulated = false } = workspace.cluster;
@@ -125,7 +129,7 @@ async function preflightSuccessors(
   ];
   const allowed = acceptedFor(bundle.digest, [
     ...accepted,
-    ...(allowUnsigned ? unsignedBundleAcceptances(operator, bundle.digest) : []),
+    ...(allowUnsigned ? unsignedBundleAcceptances(user, bundle.digest) : []),
   ]);
   throwAll(unacceptedBlockers(findings, allowed).map((blocker) => blocker.problem));
 }

@@ -70,7 +70,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const isIssued = resumed !== undefined && hasValidCertificates(storedPki, leaves, now);
   // certificates may have expired since a rolling renewal began
   const strategy = previousStrategy === allAtOnce ? previousStrategy : chooseStrategy(found);
-  // a move cannot be finished with expired certificates
+  // an unfinished IP address change blocks only a rolling renewal, because it cannot be finished with expired certificates
   if (strategy === rolling) refuseUnfinishedMove(record);
   // an unresponsive master may first need repair by an apply, which an unfinished renewal would block
   if (!resumed && strategy === rolling && hasUnresponsiveMaster(found))
@@ -155,7 +155,7 @@ const chooseStrategy = ({ state, observation }: ExistingCluster): RenewalStrateg
 const maxClockSkewMs = 23 * 3_600_000;
 
 /**
- * Certificates are issued by the operator's clock. If it is ahead, valid certificates look expired and hosts reject new ones.
+ * Certificates are dated by the local clock. If it is ahead, valid certificates look expired and hosts reject new ones.
  * @throws {ProblemError} `check.operator-clock`
  */
 export function refuseWrongClock(facts: readonly HostFacts[]): void {
@@ -166,6 +166,7 @@ export function refuseWrongClock(facts: readonly HostFacts[]): void {
   throw new ProblemError(problem('check.operator-clock', params));
 }
 
+/** Whether a joined master's API server does not respond (`silent`). */
 const hasUnresponsiveMaster = ({ record: { nodes }, observation }: ExistingCluster): boolean =>
   observation.observed.hosts.some(
     ({ host, api }) => api?.kind === 'silent' && nodes.some(({ name, master, joined }) => name === host && master && joined),

@@ -136,7 +136,7 @@ export async function buildRepairDeployment(
   signal: AbortSignal,
 ): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
-  const { health, excludedHosts: excused } = repair;
+  const { health, excludedHosts } = repair;
   const { record, status } = health;
   const { refused: blockers } = repair;
   throwAll(blockers);
@@ -150,7 +150,7 @@ export async function buildRepairDeployment(
   const repairSteps = [...repair.steps, ...updateEndpointHosts(site, [])];
   const plan = buildPlan(site, [
     ...repairSteps,
-    healthGate(site, repairSteps, excused, repairSteps.length > 0 ? settleSeconds : 0),
+    healthGate(site, repairSteps, excludedHosts, repairSteps.length > 0 ? settleSeconds : 0),
   ]);
   // if the keys were erased after the handover, everything else can still be repaired
   const needsKeys = repairSteps.some(({ resources }) =>

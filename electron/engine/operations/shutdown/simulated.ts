@@ -1,6 +1,7 @@
 import { schedulePowerCycle } from '../../simulator/host/power.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 
+/** The simulator's implementation of the command that powers off a host. */
 export const shutdownCommands: readonly SimulatedCommand[] = [{ program: 'systemd-run', run: schedulePowerOff }];
 
 /** The delay before the power cycle. It is real time, whatever the simulation's speed, so that the run has ended by then. */

@@ -30,7 +30,7 @@ export const splitPem = (text: string): string[] =>
  */
 export const parseCertificatePem = memoized((pem) => new X509Certificate(pem));
 
-/** Whether a CA file has two certificates with the same subject, as during a rotation. A CA that a site has added has another. */
+/** Whether a CA file has two certificates with the same subject, as during a rotation. A CA added by hand has another subject. */
 export function isRotationBundle(text: string): boolean {
   try {
     const subjects = splitPem(text).map((pem) => parseCertificatePem(pem).subject);

@@ -17,7 +17,7 @@ import { statPaths, run } from '../../node/verbs.ts';
 
 /** The Kubernetes and etcd versions at the time of an etcd snapshot. They are not taken from the plan: upgrades change them. */
 export interface SnapshotSource {
-  /** In ms since the epoch, by the operator's clock. */
+  /** In ms since the epoch, by the local clock. */
   readonly takenAt: number;
   /** The versions in the masters' manifests, the oldest first; undefined if they are unknown. */
   readonly kubernetes: string[] | undefined;

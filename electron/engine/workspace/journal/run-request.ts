@@ -55,14 +55,9 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
   // whether a later run has changed the cluster, and whether any later run has succeeded
   let [wasChanged, hasLaterSuccess] = [false, false];
   for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
-    const {
-      resumable = 'until-changed',
-      readOnly,
-      supersedesEarlierRuns,
-      keepsEarlierRunsResumable: isTransparent,
-    } = operationOf(request);
+    const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, keepsEarlierRunsResumable } = operationOf(request);
     // such an operation only restores the previous state, so earlier runs stay resumable
-    if (isTransparent && !isOutdated) continue;
+    if (keepsEarlierRunsResumable && !isOutdated) continue;
     const succeeded = outcome === 'success';
     // an outdated run would bring back the settings that another copy of the workspace has changed
     if (isOutdated || (supersedesEarlierRuns && succeeded)) return undefined;

@@ -10,7 +10,7 @@ const records = z.strictObject({
   /** Absent while the keys are here. */
   erased: erasureRecord.optional(),
 });
-/** Who received copies of the cluster's keys, and whether the keys were erased here. For the report and for later questions. */
+/** Who received copies of the cluster's keys, and whether the keys were erased here. For the report and for audits. */
 export type KeyRecords = Omit<z.infer<typeof records>, 'schema'>;
 
 const fileOf = (dir: string) => join(dir, 'keys.json');
