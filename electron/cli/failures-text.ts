@@ -62,8 +62,13 @@ export function formatFailures({ at, counts, pods, claims, warnings }: Failures,
     cells: [`${namespace}/${name}`, status, storageClass, size],
     notes: explain(evidence),
   }));
-  const warningRows = warnings.slice(0, maxWarnings).map(({ at: seen, reason, kind, namespace, name, message }) => ({
-    cells: [seen === undefined ? '-' : formatAge(at - seen), reason, `${kind} ${namespace && `${namespace}/`}${name}`, message],
+  const warningRows = warnings.slice(0, maxWarnings).map(({ at: lastSeenAt, reason, kind, namespace, name, message }) => ({
+    cells: [
+      lastSeenAt === undefined ? '-' : formatAge(at - lastSeenAt),
+      reason,
+      `${kind} ${namespace && `${namespace}/`}${name}`,
+      message,
+    ],
     notes: [],
   }));
   return [

@@ -34,7 +34,7 @@ export function formatHealthAnswers({ works, masters, reboots }: HealthReport, l
     ),
     line(
       msg.reboot,
-      reboots.map(({ host, comesBack }) => [host, comesBack]),
+      reboots.map(({ host, comesBack: survivesReboot }) => [host, survivesReboot]),
     ),
   ];
 }

@@ -80,6 +80,7 @@ export const jsonLines = {
         skippable: z.boolean(),
         priority: z.number().describe('of steps that are ready, the highest runs first'),
         resources: z.array(z.object({ kind: z.string() })).describe('each with the settings of its kind; secrets only by name'),
+        // the diff of each resource
         judgements: z
           .array(
             z.strictObject({
@@ -221,6 +222,7 @@ export const jsonLines = {
     sent: bytes,
     present: bytes.describe('in bytes, that the registry had already'),
   }),
+  // for adopted clusters, which another tool deployed: the assessment, and the plan and steps of a maintenance ("care") action
   assessment: assessment.extend({ type: z.literal('assessment') }),
   'care-plan': carePreview.extend({ type: z.literal('care-plan') }),
   'care-step': careStep.extend({ type: z.literal('care-step') }),

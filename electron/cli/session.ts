@@ -62,7 +62,10 @@ export function buildSessionOptions(
 export const loadWorkspaceFromArgs = async (args: Arguments, create = false): Promise<Workspace> =>
   openWorkspaceAt(parseLocation(args), create);
 
-/** Like `loadWorkspaceFromArgs`, for a command that needs only the vault or the host keys, which an adopted cluster has too. */
+/**
+ * Like `loadWorkspaceFromArgs`, but also accepts the workspace of an adopted cluster (deployed by another tool). For commands
+ * that need only the vault or the host keys.
+ */
 export const loadAnyWorkspaceFromArgs = async (args: Arguments, create = false): Promise<Workspace> =>
   (args.workspace === undefined ? undefined : await findAdoptedWorkspace(args.workspace)) ?? loadWorkspaceFromArgs(args, create);
 

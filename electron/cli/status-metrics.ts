@@ -9,7 +9,7 @@ const escapeLabel = (text: string): string => text.replace(/[\\"]/g, '\\$&').rep
 
 /** Formats the status in Prometheus' text format. Unobserved values are NaN, which satisfies no comparison. */
 export function formatStatusMetrics(cluster: string, status: ClusterStatus): string {
-  const { at, health, expires, scheduled, etcd } = status;
+  const { at: checkedAt, health, expires: nextExpiry, scheduled: scheduledBackups, etcd } = status;
   const gauge = (name: string, help: string, samples: readonly Sample[]): string[] => [
     `# HELP barque_${name} ${help}`,
     `# TYPE barque_${name} gauge`,
@@ -26,10 +26,10 @@ export function formatStatusMetrics(cluster: string, status: ClusterStatus): str
     const key = JSON.stringify(labels);
     counts.set(key, [labels, (counts.get(key)?.[1] ?? 0) + 1]);
   }
-  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduledBackups?.latest?.at ?? 0);
   const members = etcd.filter((member) => 'version' in member);
   return [
-    ...gauge('status_timestamp_seconds', 'When the cluster was checked.', [[{}, at / 1000]]),
+    ...gauge('status_timestamp_seconds', 'When the cluster was checked.', [[{}, checkedAt / 1000]]),
     ...gauge('cluster_healthy', 'Whether the health check found nothing but advice.', [[{}, Number(isHealthy(status))]]),
     ...gauge('cluster_works', 'Whether API, DNS, pod network, nodes, disks and clocks work.', [
       [{}, values[health?.works ?? 'unknown']],
@@ -43,7 +43,7 @@ export function formatStatusMetrics(cluster: string, status: ClusterStatus): str
     ...gauge(
       'survives_reboot',
       'Whether this host would come back from a reboot.',
-      (health?.reboots ?? []).map(({ host, comesBack }) => [{ host }, values[comesBack]]),
+      (health?.reboots ?? []).map(({ host, comesBack: survivesReboot }) => [{ host }, values[survivesReboot]]),
     ),
     ...gauge(
       'findings',
@@ -58,7 +58,7 @@ export function formatStatusMetrics(cluster: string, status: ClusterStatus): str
     ...gauge(
       'certificate_expiry_timestamp_seconds',
       "When the first of the workspace's certificates expires.",
-      expires ? [[{}, Date.parse(expires.until) / 1000]] : [],
+      nextExpiry ? [[{}, Date.parse(nextExpiry.until) / 1000]] : [],
     ),
     ...gauge(
       'etcd_database_bytes',

@@ -144,11 +144,24 @@ const messages = {
 
 /** Formats the status of a cluster; faults are in capitals. */
 export function formatStatus(status: ClusterStatus, language: Language): string {
-  const { at, state, health, hosts, nodes, etcd, apiServers, vip, skipped, scheduled, etcdDisks, expires } = status;
+  const {
+    at,
+    state,
+    health,
+    hosts,
+    nodes,
+    etcd,
+    apiServers,
+    vip,
+    skipped: skippedSteps,
+    scheduled: scheduledBackups,
+    etcdDisks,
+    expires: nextExpiry,
+  } = status;
   const lastBackupAt = latestBackupTime(status);
   const msg = messages[language];
   const stateKey = deriveDisplayState(status);
-  const tolerated = toleratedFailures(status);
+  const toleratedFailureCount = toleratedFailures(status);
   const support = findUpstreamSupport(status);
   const row = (...cells: string[]) =>
     `  ${cells
@@ -223,18 +236,21 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       return [...(index === 0 ? [plural[language]] : []), row(one.host, describeHost(one)[language])];
     }),
     ...(lastBackupAt === undefined ? [] : [msg.backup, row(...backupTimeCells(lastBackupAt))]),
-    ...(scheduled === undefined ? [] : [msg.scheduled, ...scheduledRows(scheduled)]),
-    ...(tolerated === undefined ? [] : [msg.quorum, row(formatFailureTolerance(tolerated, language))]),
+    ...(scheduledBackups === undefined ? [] : [msg.scheduled, ...scheduledRows(scheduledBackups)]),
+    ...(toleratedFailureCount === undefined ? [] : [msg.quorum, row(formatFailureTolerance(toleratedFailureCount, language))]),
     ...(disks.length === 0 ? [] : [msg.disks, ...table('disks', disks)]),
-    ...(expires === undefined
+    ...(nextExpiry === undefined
       ? []
-      : [msg.expires, ...table('expires', [[formatTime(Date.parse(expires.until)), expires.certificate, expires.host ?? '']])]),
+      : [
+          msg.expires,
+          ...table('expires', [[formatTime(Date.parse(nextExpiry.until)), nextExpiry.certificate, nextExpiry.host ?? '']]),
+        ]),
     ...(support === undefined
       ? []
       : [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]),
-    ...(skipped.length === 0
+    ...(skippedSteps.length === 0
       ? []
-      : [msg.skipped, ...skipped.map((step) => `  ${step}  ${skipConsequence(stepTitleFromId(step), language) ?? ''}`)]),
+      : [msg.skipped, ...skippedSteps.map((step) => `  ${step}  ${skipConsequence(stepTitleFromId(step), language) ?? ''}`)]),
     // last, so that they stay on the screen
     ...(health ? formatFindings(health, language) : []),
     '',

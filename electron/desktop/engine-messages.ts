@@ -18,7 +18,7 @@ export type ToEngine = z.infer<typeof toEngine>;
 /** Messages from the engine's process to the application. */
 export const fromEngineProcess = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('busy'), busy: z.boolean() }),
-  /** A run is waiting for the operator to answer a prompt. */
+  /** A run is waiting for the user to answer a prompt. */
   z.strictObject({ type: z.literal('asked') }),
   /** Asks to encrypt or decrypt a key with the operating system's keyring, which only the main process can use. */
   z.strictObject({ type: z.literal('keep'), id, how: z.enum(['protect', 'recover']), bytes: base64 }),

@@ -30,7 +30,7 @@ export function restrictSession(session: Session, files: ReadonlyMap<string, Ser
   session.setPermissionRequestHandler((_contents, permission, decide) => decide(allowedPermissions.has(permission)));
   session.setPermissionCheckHandler((_contents, permission) => allowedPermissions.has(permission));
   session.setDevicePermissionHandler(() => false);
-  // Only files that the page itself created can be saved, to a place that the operator chooses.
+  // Only files that the page itself created can be saved, to a place that the user chooses.
   session.on('will-download', (event, item) => {
     if (!item.getURL().startsWith(ownBlobPrefix)) event.preventDefault();
   });

@@ -8,7 +8,7 @@ import { resolveFolders } from '../engine/use-cases/folders.ts';
 import { makeDirectory, writeDurably } from '../engine/util/durable-file.ts';
 import { serveWeb, type WebOptions } from './server.ts';
 
-/** The program that opens a page in the operator's browser; undefined without a display. */
+/** The program that opens a page in the user's browser; undefined without a display. */
 function findBrowserOpener(
   environment: NodeJS.ProcessEnv,
   platform: NodeJS.Platform,
@@ -56,7 +56,7 @@ export async function launchWeb({ version, ...options }: WebOptions & { readonly
     await engine.close();
     throw error;
   });
-  // a broken SSH session sends SIGHUP: let an active run finish, so that the operator can reconnect through a new tunnel
+  // a broken SSH session sends SIGHUP: let an active run finish, so that the user can reconnect through a new tunnel
   const onHangUp = () => {
     const terminate = () => process.emit('SIGTERM');
     if (!engine.busy()) terminate();

@@ -25,7 +25,7 @@ export interface WebHost {
 
 /** The largest message in bytes: enough for a draft with 2,000 nodes. */
 const maxMessageBytes = 16 * 1024 * 1024;
-/** The largest number of connections; one operator may have several tabs. */
+/** The largest number of connections; one user may have several tabs. */
 const maxConnections = 64;
 
 const pingIntervalMs = 30_000;

@@ -1,7 +1,7 @@
 import { useRef, type ReactElement } from 'react';
 
 /**
- * Lets the operator choose a local file. `choose` opens the operating system's dialog; the invisible `input` has to be rendered
+ * Lets the user choose a local file. `choose` opens the operating system's dialog; the invisible `input` has to be rendered
  * beside the button. The same file can be chosen again.
  */
 export function useChooseFile({
@@ -14,12 +14,12 @@ export function useChooseFile({
   readonly accept: string;
   readonly onFile: (file: File) => void;
 }): { readonly choose: () => void; readonly input: ReactElement } {
-  const ref = useRef<HTMLInputElement>(null);
+  const inputRef = useRef<HTMLInputElement>(null);
   return {
-    choose: () => ref.current?.click(),
+    choose: () => inputRef.current?.click(),
     input: (
       <input
-        ref={ref}
+        ref={inputRef}
         type="file"
         className="unseen"
         tabIndex={-1}

@@ -17,6 +17,7 @@ export function FormDialog({
   children,
 }: {
   readonly title: string;
+  /** The introductory sentence above the fields. */
   readonly lead?: string;
   readonly action: Action<readonly []>;
   /** The text of the button; by default the title. */

@@ -59,9 +59,9 @@ function parseChangedKey({ code, host, params }: Problem): (ChangedKey & { reado
   return typeof pinned === 'string' && typeof found === 'string' ? { host, address, port, pinned, found } : undefined;
 }
 
-/** Shows both fingerprints. The new key is only trusted after the operator has confirmed that the host itself shows it. */
+/** Shows both fingerprints. The new key is only trusted after the user has confirmed that the host itself shows it. */
 function CompareKeys({
-  changed,
+  changed: keyChange,
   onAccepted,
 }: {
   readonly changed: NonNullable<ReturnType<typeof parseChangedKey>>;
@@ -72,7 +72,7 @@ function CompareKeys({
   const [opened, setOpened] = useState(false);
   const [compared, setCompared] = useState(false);
   const accept = useAction(async () => {
-    await store.getState().acceptKey(changed);
+    await store.getState().acceptKey(keyChange);
     setOpened(false);
     onAccepted();
   });
@@ -87,15 +87,15 @@ function CompareKeys({
       <Button size="xs" variant="default" onClick={() => setOpened(true)}>
         {messages.compareKeys}
       </Button>
-      <Modal opened={opened} onClose={close} withCloseButton={false} size="lg" title={messages.keyChanged(changed.host)}>
+      <Modal opened={opened} onClose={close} withCloseButton={false} size="lg" title={messages.keyChanged(keyChange.host)}>
         <p>
           <Prose text={messages.keyChangedLead} />
         </p>
         <dl className="keys">
           <dt>{messages.keyBefore}</dt>
-          <dd className="mono">{changed.pinned}</dd>
+          <dd className="mono">{keyChange.pinned}</dd>
           <dt>{messages.keyNow}</dt>
-          <dd className="mono">{changed.found}</dd>
+          <dd className="mono">{keyChange.found}</dd>
         </dl>
         <Checkbox
           label={messages.keyCompared}

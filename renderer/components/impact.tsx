@@ -4,7 +4,10 @@ import { type Impact, impactRows, type NameGuard } from '../../shared/operations
 import { useLanguage, useMessages } from '../locales/language.tsx';
 import { operationDialogMessages } from '../locales/operations.ts';
 
-/** The three lines that every confirmation begins with. @param isStale while the plan is previewed again */
+/**
+ * The impact of an operation, shown first in every confirmation: what is lost, what is kept, and the duration and outage.
+ * @param isStale true while the plan is being recomputed
+ */
 export function ImpactSummary({ impact, isStale = false }: { readonly impact: Impact; readonly isStale?: boolean }) {
   return (
     <dl className="impact" data-risk={impact.risk} aria-busy={isStale}>
@@ -25,7 +28,7 @@ interface GuardProps {
   readonly takesFocus?: boolean;
 }
 
-/** The field in a dialog's action bar in which a risky run is confirmed by name. */
+/** The input in a dialog's action bar in which the user types the cluster's or node's name to confirm a risky operation. */
 export function GuardInput({ guard: { prompt, isNode }, value, onChange, takesFocus = false }: GuardProps) {
   const messages = useMessages(operationDialogMessages);
   const input = useRef<HTMLInputElement>(null);

@@ -28,7 +28,7 @@ interface Page {
 export interface LogLines {
   readonly total: number;
   readonly lineAt: (index: number) => Line | undefined;
-  /** Is told which lines are in view. */
+  /** Called with the indexes of the visible lines, to load them. */
   readonly loadLines?: (indexes: readonly number[]) => void;
   readonly readAll: (engine: Engine, signal: AbortSignal) => AsyncIterable<Page> | Iterable<Page>;
   readonly problems: readonly Problem[];
@@ -73,7 +73,7 @@ export function LogView({
   // Lines wrap, so their positions change as they load and when the window is resized. A match stays in view until the user
   // scrolls away.
   const [scrolledAwayFrom, setScrolledAwayFrom] = useState<typeof searchResult>(undefined);
-  const releaseMatch = () => setScrolledAwayFrom(searchResult);
+  const stopFollowingMatch = () => setScrolledAwayFrom(searchResult);
   const scrollTarget = following ? total - 1 : scrolledAwayFrom === searchResult ? -1 : (currentMatch ?? -1);
   const height = rows.getTotalSize();
   useEffect(() => {
@@ -171,10 +171,10 @@ export function LogView({
         aria-label={label ?? messages.log}
         aria-live="off"
         tabIndex={0}
-        onPointerDown={releaseMatch}
-        onKeyDown={releaseMatch}
+        onPointerDown={stopFollowingMatch}
+        onKeyDown={stopFollowingMatch}
         onWheel={(event) => {
-          releaseMatch();
+          stopFollowingMatch();
           if (event.deltaY < 0) setFollowing(false);
         }}
       >

@@ -1,4 +1,4 @@
-/** Saves a text as a file through the browser, to a place that the operator chooses. */
+/** Saves a text as a file through the browser, to a place that the user chooses. */
 export const saveText = (name: string, type: string, text: string): void => save(name, `${type};charset=utf-8`, [text]);
 
 const officeMimePrefix = 'application/vnd.openxmlformats-officedocument';

@@ -11,6 +11,7 @@ export const Screen = ({
   children,
 }: {
   readonly title: string;
+  /** The introductory sentence below the title. */
   readonly lead?: ReactNode;
   /** To the right of the heading. */
   readonly headerExtra?: ReactNode;

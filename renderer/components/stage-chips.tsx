@@ -5,7 +5,7 @@ import { lastHealthTone } from './last-health.ts';
 import { useNow } from './use-now.ts';
 import { clusterStateLabels } from '../../shared/cluster/problems/labels.ts';
 
-/** How far a cluster's workspace has got. `survey`: its hosts are only being probed, with no deployment planned yet. */
+/** A cluster's lifecycle stage. `survey`: its hosts are only being probed, with no deployment planned yet. */
 type DisplayStage = Stage | 'paused' | 'cancelled';
 
 const tones: Readonly<Record<DisplayStage, string>> = {
@@ -25,7 +25,13 @@ export function StageChips({
 }: {
   readonly cluster: Pick<ClusterSummary, 'stage' | 'stands' | 'run' | 'condition' | 'health'>;
 }) {
-  const { stage: stages, operationStatus: laterRun, verdicts, wasHealthy, neverChecked } = useMessages(welcomeMessages);
+  const {
+    stage: stageLabels,
+    operationStatus: runStatusLabels,
+    verdicts,
+    wasHealthy,
+    neverChecked,
+  } = useMessages(welcomeMessages);
   const language = useLanguage();
   const now = useNow(health !== undefined);
   // a `condition` (such as shut down or a paused upgrade) replaces the health; 'deleted' only until the next deployment starts
@@ -39,14 +45,14 @@ export function StageChips({
   const displayStage: DisplayStage = stage === 'running' && run?.paused === true ? 'paused' : isCancelled ? 'cancelled' : stage;
   const unfinishedRun =
     displayStage === 'survey' || displayStage === 'draft' || displayStage === 'finished' ? undefined : displayStage;
-  if (!isDeployed) return <span className={`chip ${tones[displayStage]}`}>{stages[displayStage]}</span>;
+  if (!isDeployed) return <span className={`chip ${tones[displayStage]}`}>{stageLabels[displayStage]}</span>;
   const colour = lastHealthTone(health, now);
   return (
     <>
       <span className={`chip ${colour}`}>
         {health === undefined ? neverChecked : colour === '' ? wasHealthy : verdicts[health.verdict]}
       </span>{' '}
-      {unfinishedRun && <span className={`chip ${tones[unfinishedRun]}`}>{laterRun[unfinishedRun]}</span>}
+      {unfinishedRun && <span className={`chip ${tones[unfinishedRun]}`}>{runStatusLabels[unfinishedRun]}</span>}
     </>
   );
 }

@@ -14,15 +14,15 @@ export function SupportButton() {
   const store = useClusterStore();
   const [opened, setOpened] = useState(false);
   const [hideAddresses, setHideAddresses] = useState(false);
-  // `missing` counts the unreachable hosts, whose logs are not in the support bundle
-  const [created, setCreated] = useState<{ readonly path: string; readonly missing: number } | undefined>(undefined);
+  // the logs of unreachable hosts are not in the support bundle
+  const [created, setCreated] = useState<{ readonly path: string; readonly unreachableCount: number } | undefined>(undefined);
   const create = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;
     setCreated(undefined);
     for await (const item of engine['support.make']({ dir, hideAddresses }, signal)) {
       if (item.type === 'question') store.getState().showQuestion(item.question);
       else {
-        setCreated({ path: item.path, missing: item.unreachable.length });
+        setCreated({ path: item.path, unreachableCount: item.unreachable.length });
         await saveExportByPath(engine, dir, item.path, signal);
       }
     }
@@ -49,8 +49,8 @@ export function SupportButton() {
           />
           <ProblemList problems={create.problems} />
           {created !== undefined && <SavedPath path={created.path} />}
-          {created !== undefined && created.missing > 0 && (
-            <p className="quiet">{messages.supportMissingHosts(created.missing)}</p>
+          {created !== undefined && created.unreachableCount > 0 && (
+            <p className="quiet">{messages.supportMissingHosts(created.unreachableCount)}</p>
           )}
           <div className="dialog-actions">
             <Button variant="default" onClick={() => setOpened(false)}>

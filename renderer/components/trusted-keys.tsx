@@ -7,7 +7,7 @@ import { BrowseButton } from './path-picker.tsx';
 import { ProblemList } from './problem-card.tsx';
 import { QueryResult, EmptyState } from './states.tsx';
 
-/** Lists the signing keys that the operator's machine trusts. Keys can be added from a file, and removed. */
+/** Lists the signing keys that this machine trusts. Keys can be added from a file, and removed. */
 export function TrustedKeys({ onChanged = () => undefined }: { readonly onChanged?: () => void }) {
   const messages = useMessages(trustMessages);
   const [keys, refetch] = useCall('keys', (engine, signal) => engine['keys.list']({}, signal));

@@ -6,14 +6,14 @@ interface ProblemTexts {
   readonly isNotice: typeof isNotice;
 }
 
-/** Until the texts have arrived, or if they never do, a problem is shown by its code. */
+/** The fallback while the texts are loading, or if loading fails: a problem is shown by its code. */
 const codesOnly: ProblemTexts = {
   explainForUi: ({ code }) => ({ what: code, found: '', expected: '', remedies: [] }),
   isNotice: () => true,
 };
 let loaded = codesOnly;
 
-/** The texts of all problems, for components of the first page. They are large, so they are fetched after it is drawn. */
+/** Lazy-loads the texts of all problems (Barque's errors and warnings), which are too large for the initial bundle. */
 export function useProblemTexts(): ProblemTexts {
   const [texts, setTexts] = useState(loaded);
   useEffect(() => {

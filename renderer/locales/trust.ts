@@ -27,7 +27,7 @@ const en = {
   remove: (key: string) => `Stop trusting ${key}`,
 };
 
-/** Signatures of bundles, and the keys that the operator trusts. */
+/** Signatures of bundles, and the keys that the user trusts. */
 export const trustMessages = dictionary({
   en,
   zh: {

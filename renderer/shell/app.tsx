@@ -18,7 +18,7 @@ const OpenCluster = lazyScreen(
 /** Renders the screen for the current route. */
 export function App() {
   const route = useRoute();
-  // fetched now, because they are needed most when Barque no longer answers
+  // preload the error texts: they are needed most once the server is unreachable, when they could no longer be loaded
   useProblemTexts();
   if (route.page === 'cluster')
     return (

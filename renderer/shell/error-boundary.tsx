@@ -5,7 +5,7 @@ import { useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
 
 interface Props {
-  /** When it changes, the children are tried again. */
+  /** Identifies the current screen; a change clears the error and renders the children again. */
   readonly screen: string;
   readonly children: ReactNode;
 }
@@ -15,7 +15,7 @@ interface State {
   readonly error?: string | undefined;
 }
 
-/** Without it, React empties the whole window when one screen throws. Only a class can catch that. */
+/** Shows an error if a screen throws; React would otherwise blank the whole window. Only a class component can catch that. */
 export class ErrorBoundary extends Component<Props, State> {
   override state: State = {};
 

@@ -25,7 +25,7 @@ export function Frame({
   const hash = routeToHash(route);
   // the run page shows its own notice, with the time of its last event
   const showsRun = route.page === 'cluster' && (route.step === 'deploy' || route.run !== undefined);
-  const isLost = useIsDisconnected() && !showsRun;
+  const showsDisconnectedNotice = useIsDisconnected() && !showsRun;
   const previousHash = useRef(hash);
   // a field in the URL focuses itself (`useFocusLinkedField`), and so does a handbook section
   const hasFocusTarget = 'chapter' in route ? route.section !== undefined : route.page === 'cluster' && route.field !== undefined;
@@ -41,7 +41,7 @@ export function Frame({
       <Header cluster={cluster} />
       {sidebar}
       <main className="main" ref={mainRef} tabIndex={-1}>
-        {isLost && (
+        {showsDisconnectedNotice && (
           <div className="lost">
             <DisconnectedNotice lastEventAt={0} />
           </div>

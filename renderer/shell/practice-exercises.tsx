@@ -40,7 +40,8 @@ export function PracticeExercises() {
     goTo({ page: 'cluster', dir });
     refresh();
   });
-  const move = useAction(async (engine, signal) => {
+  // the `move` operation changes addresses: here of all hosts, to another subnet
+  const moveSubnet = useAction(async (engine, signal) => {
     const { prefix } = await engine['practice.move']({ dir }, signal);
     goTo({ page: 'cluster', dir });
     refresh();
@@ -62,7 +63,7 @@ export function PracticeExercises() {
       accepted: [],
       services: [],
     });
-  const [failure] = [...inject.problems, ...move.problems, ...moveNode.problems];
+  const [failure] = [...inject.problems, ...moveSubnet.problems, ...moveNode.problems];
   return (
     <>
       <b className="exercises" role="status">
@@ -91,7 +92,7 @@ export function PracticeExercises() {
           <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => inject.run(nodes.at(-1), 'damage', 'isDamaged')}>
             {messages.loseRedundancy}
           </Menu.Item>
-          <Menu.Item disabled={!isDeployed || !openDialog || move.busy} onClick={() => move.run()}>
+          <Menu.Item disabled={!isDeployed || !openDialog || moveSubnet.busy} onClick={() => moveSubnet.run()}>
             {messages.move}
           </Menu.Item>
           <Menu.Item disabled={!isDeployed || !openDialog || moveNode.busy} onClick={() => moveNode.run()}>

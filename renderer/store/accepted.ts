@@ -4,7 +4,7 @@ import type { Acceptance } from '../../shared/spec/draft/draft.ts';
 import type { ClusterState } from './cluster.ts';
 import { useCluster } from './use-cluster.tsx';
 
-/** The preflight blockers that the operator has accepted for the current bundle; empty without a bundle. */
+/** The preflight blockers that the user has accepted for the current bundle; empty without a bundle. */
 export const currentAcceptances = ({ draft, bundle }: Pick<ClusterState, 'draft' | 'bundle'>): readonly Acceptance[] =>
   bundle.state === 'open' ? acceptedFor(bundle.digest, draft.accepted) : [];
 

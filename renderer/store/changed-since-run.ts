@@ -5,7 +5,7 @@ import { cachedSpec } from './use-spec.ts';
 
 /**
  * Whether the settings, the accepted blockers or the bundle differ from those of the latest run, so that resuming would repeat
- * what the operator has corrected. False while the bundle is not open.
+ * what the user has corrected. False while the bundle is not open.
  */
 export function hasChangedSinceRun({
   draft,

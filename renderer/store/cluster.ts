@@ -46,6 +46,7 @@ export type OperationDialogRequest =
   | OperationRequest
   | { readonly operation: 'add-nodes' }
   | { readonly operation: 'discard' }
+  // changes the cluster's addresses; `list` prefills the new ones
   | { readonly operation: 'move'; readonly list?: string }
   | { readonly operation: 'repair' }
   | { readonly operation: 'replace'; readonly node: string }
@@ -79,7 +80,7 @@ export interface ClusterState {
   readonly isDisconnected: boolean;
   /** Whether the latest plan was refused, with no edit or survey since. */
   readonly isPlanRefused: boolean;
-  /** Open questions to the operator, shown on every screen. */
+  /** Open questions to the user, shown on every screen. */
   readonly questions: readonly Question[];
 
   /** Reloads the names of the secrets in the vault. */
@@ -103,11 +104,11 @@ export interface ClusterState {
   readonly forgetHosts: (names: readonly string[]) => void;
   /** Removes the test results of the customer's registry after it was edited. */
   readonly forgetRegistry: () => void;
-  /** Shows a question to the operator. */
+  /** Shows a question to the user. */
   readonly showQuestion: (question: Question) => void;
   /** Answers a question; `null` declines. */
   readonly answer: (question: Question, answers: readonly string[] | null) => Promise<void>;
-  /** Replaces a host's known key after the operator has compared the new one, without asking again. */
+  /** Replaces a host's known key after the user has compared the new one, without asking again. */
   readonly acceptKey: (changed: ChangedKey) => Promise<void>;
   /** Records whether the latest plan was refused. */
   readonly setPlanRefused: (isPlanRefused: boolean) => void;
@@ -130,6 +131,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
   const store = createClusterStore(engine, summary, draft, signal);
   store.setState({ record: await loadRecord(engine, summary, signal) });
   if (draft.purpose === 'survey')
+    // `hosts.seen` returns the facts that the latest survey stored
     await engine['hosts.seen']({ dir }, signal).then(
       (storedHostFacts) => store.setState({ hosts: restoreSurveyedHosts(draft.nodes, storedHostFacts) }),
       (error: unknown) => store.setState({ surveyProblems: toProblems(error) }),

@@ -5,7 +5,7 @@ import type { Language } from '../../shared/model/language.ts';
 
 export type Theme = 'light' | 'dark';
 
-/** The operator's UI settings, which the engine stores. */
+/** The user's UI settings, which the engine stores. */
 export interface Preferences {
   readonly language: Language;
   readonly theme: Theme;

@@ -37,7 +37,7 @@ export function useStatusPolling(dir: string, isShown: boolean): LiveStatus {
   const hasOpenPrompt = useCluster(({ questions }) => questions.some(({ id }) => id === questionId));
   const [snapshot, setSnapshot] = useState<StatusSnapshot | undefined>(undefined);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
-  // `isAwaited`: the operator is waiting for the next status, so a loading indicator is shown
+  // `isAwaited`: the user is waiting for the next status, so a loading indicator is shown
   const [polling, setPolling] = useState({ attempt: 0, isEnabled: true, isAwaited: true, failures: 0 });
   const { attempt, isEnabled, isAwaited, failures } = polling;
   // `status.look` streams the polled status

@@ -33,7 +33,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   define('build', {
     about: { en: 'download everything that a cluster needs into one bundle file', zh: '下载全部内容并写入一个文件' },
     options: [
-      // `for` is the site's inventory file, `from` the version to upgrade from; `alone` leaves Kubernetes out
+      // `for` is the target hosts' inventory, `from` the version to upgrade from; `alone` leaves Kubernetes out
       ...(['for', 'kubernetes', 'from', 'network', 'arch', 'registry', 'add-on', 'image', 'chart', 'alone'] as const),
       extraFileOption,
       ...([

@@ -34,6 +34,7 @@ export const define = (definition: Omit<CommandDefinition, 'run'>, load: () => P
     const isMissing = name !== undefined && !existsSync(name);
     const dir = isMissing ? await (await import('../commands/list.ts')).resolveWorkspaceName(name, console) : args.workspace;
     const invocation = { arguments: { ...args, workspace: dir }, console, signal };
+    // an adopted cluster was deployed by another tool, so most commands have a separate implementation for it, or refuse
     const adopted = dir && (await (await import('../../engine/use-cases/workspaces.ts')).findAdoptedWorkspace(dir));
     const result =
       adopted &&

@@ -12,7 +12,8 @@ import { monitorFields, maxMonitoredServices } from '../../../shared/operations/
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { drillRequest } from '../../../shared/operations/drill/request.ts';
 
-const removeNodes = 'leave';
+/** The stored id of the operation that removes nodes. */
+const removeNodesOperation = 'leave';
 
 /** Lazily loads a command that runs the request that `buildRequest` builds from the arguments. */
 const operation = (buildRequest: RequestBuilder) => async (): Promise<Command> =>
@@ -73,7 +74,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     operation(({ operand, gone: isPermanentlyLost, 'lose-pods': losePods }) => {
       if (operand === undefined) throw missingArgumentError('NODE', '节点');
-      return { operation: removeNodes, nodes: operand.split(','), gone: isPermanentlyLost, losePods };
+      return { operation: removeNodesOperation, nodes: operand.split(','), gone: isPermanentlyLost, losePods };
     }),
   ),
   define(
@@ -195,6 +196,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     operation((args, requestedAt) => {
       if (args.run === '' || (args.run?.length ?? 0) > 4096)
         throw invalidValueError('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
+      // `ordered` is the stored name of the request time
       return { operation: 'reboot', ordered: requestedAt, nodes: args.node, command: args.run, ...parseRollingOptions(args) };
     }),
   ),
@@ -301,7 +303,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     operation(({ all, node }) => {
       if (all === node.length > 0) throw new UsageError({ en: '--node NODE or --all', zh: '请指定 --node 节点 或 --all' });
-      // `cluster` is filled in later with the name that the operator types to confirm
+      // `cluster` is filled in later with the name that the user types to confirm
       return all ? { operation: 'reset', cluster: '' } : { operation: 'reset', nodes: node };
     }),
   ),

@@ -13,10 +13,10 @@ export const allowlist: Command = async ({ arguments: args, console, signal }) =
   if (args.bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const spec = await loadSpecFromArgs(args);
   const { manifest } = await inspectBundle(args.bundle, signal);
-  const allowed = buildAllowlist(spec, manifest);
-  const { title, head, rows } = allowlistSheet(allowed, console.language);
+  const entries = buildAllowlist(spec, manifest);
+  const { title, head, rows } = allowlistSheet(entries, console.language);
   if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
-  if (args.json) console.print(jsonLine({ type: 'allowlist', allowed }));
+  if (args.json) console.print(jsonLine({ type: 'allowlist', allowed: entries }));
   else console.print(args.to === undefined ? formatTable([head, ...rows]) : `${args.to}\n`);
   return exit.success;
 };

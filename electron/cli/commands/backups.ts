@@ -16,7 +16,7 @@ const messages = {
     none: 'This workspace has no backup.',
     passed: 'passed',
     untested: 'not run',
-    former: (name: string) => `${name} (previous cluster)`,
+    fromPreviousCluster: (name: string) => `${name} (previous cluster)`,
     confirm: (name: string) => `Delete the backup ${name}? The cluster can no longer be restored to it.`,
     deleted: (name: string) => `The backup ${name} was deleted.`,
   },
@@ -25,7 +25,7 @@ const messages = {
     none: '此工作区中没有备份。',
     passed: '已通过',
     untested: '未执行',
-    former: (name: string) => `${name}（原集群）`,
+    fromPreviousCluster: (name: string) => `${name}（原集群）`,
     confirm: (name: string) => `删除备份 ${name}？之后无法再将集群恢复到该备份。`,
     deleted: (name: string) => `已删除备份 ${name}。`,
   },
@@ -36,7 +36,7 @@ export const backupList: Command = async ({ arguments: args, console }) => {
   const msg = messages[console.language];
   const backups = await listBackupSummaries(await loadWorkspaceFromArgs(args));
   const rows = backups.map((backup) => [
-    backup.former ? msg.former(backup.name) : backup.name,
+    backup.former ? msg.fromPreviousCluster(backup.name) : backup.name,
     formatTime(backup.at),
     describeBackupReason(backup, console.language),
     ...[backup.kubernetes, `${backup.nodes}`, formatSize(backup.size), backup.tested ? msg.passed : msg.untested],

@@ -11,7 +11,7 @@ export const bundleArguments = z.object({
   key: text,
   size: text,
   split: text,
-  /** The site's inventory file, written by `barque probe`. */
+  /** The inventory of the target hosts, written by `barque probe`. */
   for: text,
   kubernetes: text,
   /** The Kubernetes version to upgrade from. */

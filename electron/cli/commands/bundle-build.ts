@@ -59,8 +59,8 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
   if (network === undefined) throw invalidValueError(`--network ${requestedNetwork ?? ''}`, networkIds.join(' | '));
   if (requestedNetwork === 'manifest' && args.file === undefined) throw missingArgumentError('--file MANIFEST', '--file 清单');
   const addOns = args['add-on'] ?? [];
-  const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
-  if (unknown !== undefined) throw invalidValueError(`--add-on ${unknown}`, addOnIds.join(' | '));
+  const unknownAddOn = addOns.find((name) => !addOnIds.some((id) => id === name));
+  if (unknownAddOn !== undefined) throw invalidValueError(`--add-on ${unknownAddOn}`, addOnIds.join(' | '));
   const request: BuildRequest = {
     kubernetes: kubernetes.replace(/^v/, ''),
     from: args.from?.replace(/^v/, ''),

@@ -19,15 +19,17 @@ import type { Command } from './command.ts';
 
 /** `barque diagnose`: lists what is failing in all namespaces. Exits with 1 if a pod is not ready or a claim is not bound. */
 export const diagnose: Command = async ({ arguments: args, console, signal }) => {
-  const found = await readFailures(await openDiagnostics(await openSession(args, console, false, signal)), undefined, signal);
+  const failures = await readFailures(await openDiagnostics(await openSession(args, console, false, signal)), undefined, signal);
   const withCause = <T extends { readonly evidence: readonly string[] }>(object: T) => {
     const cause = findWorkloadCause(object.evidence)?.cause.id;
     return { ...object, ...(cause !== undefined && { cause }) };
   };
   if (args.json)
-    console.print(jsonLine({ type: 'failures', ...found, pods: found.pods.map(withCause), claims: found.claims.map(withCause) }));
-  else console.print(formatFailures(found, console.language));
-  return found.counts.pods + found.counts.claims === 0 ? exit.success : exit.failed;
+    console.print(
+      jsonLine({ type: 'failures', ...failures, pods: failures.pods.map(withCause), claims: failures.claims.map(withCause) }),
+    );
+  else console.print(formatFailures(failures, console.language));
+  return failures.counts.pods + failures.counts.claims === 0 ? exit.success : exit.failed;
 };
 
 const defaultTail = 200;
@@ -40,7 +42,7 @@ function parseTail(text = `${defaultTail}`): number {
 
 const isName = (text: string): boolean => objectName.safeParse(text).success;
 
-/** What the arguments of `logs` ask for: the logs that a node has, a service's log, or a pod's. @throws {UsageError} */
+/** Parses the target of `logs`: a node (to list its logs), a service on a node, or a pod. @throws {UsageError} */
 export function parseLogArguments({ operand, node: nodes, container, previous }: Arguments) {
   const [node] = nodes;
   if (nodes.length > 1) throw new UsageError({ en: '--node may be given only once', zh: '--node 只能指定一次' });
@@ -67,7 +69,7 @@ export function parseLogArguments({ operand, node: nodes, container, previous }:
 
 /** `barque logs [LOG]`: prints a service's or a pod's log from its node; without LOG, lists the logs of a node. */
 export const logs: Command = async ({ arguments: args, console, signal }) => {
-  const [wanted, tail] = [parseLogArguments(args), parseTail(args.tail)];
+  const [target, tail] = [parseLogArguments(args), parseTail(args.tail)];
   const access = await openDiagnostics(await openSession(args, console, false, signal));
   const print = async (node: string, source: LogSource) => {
     const onLines = (lines: readonly string[]) =>
@@ -75,11 +77,11 @@ export const logs: Command = async ({ arguments: args, console, signal }) => {
     await readLog(access, { node, source, tail, follow: args.follow }, onLines, signal);
     return exit.success;
   };
-  if (wanted.pod !== undefined) {
-    const { node, name } = await locatePodLog(access, wanted, signal);
+  if (target.pod !== undefined) {
+    const { node, name } = await locatePodLog(access, target, signal);
     return print(node, { ...name, previous: args.previous });
   }
-  const { node, service } = wanted;
+  const { node, service } = target;
   if (service !== undefined) return print(node, { service });
   const containers = await listLoggedContainers(access, node, signal);
   const isMaster = access.spec.nodes.some(({ name, roles }) => name === node && roles.includes('master'));

@@ -43,15 +43,15 @@ const searchPlaces = (): SearchPlaces => ({ config: resolveFolders(process.env).
 export function formatClusters(clusters: readonly ClusterSummary[], now: number, language: Language): string {
   const msg = messages[language];
   const rows = clusters.map(({ name, practice, dir, stands: isDeployed, condition, health }) => {
-    const { version = '-', supportEnds = '-', nodes, backedUp, expires } = health ?? {};
+    const { version = '-', supportEnds = '-', nodes, backedUp: lastBackupAt, expires: certificateExpiry } = health ?? {};
     const verdict = health ? healthLabels[language].verdicts[health.verdict] : isDeployed ? msg.unknown : msg.notDeployed;
     return [
       practice ? msg.practice(name) : name,
       (condition && clusterStateLabels[language][condition.kind]) ?? verdict,
       health ? `${msg.ago(formatAge(now - health.at))}${health.isBeforeRun ? msg.beforeRun : ''}` : '-',
       ...[version, supportEnds, nodes ? `${nodes.ready}/${nodes.all}` : '-'],
-      backedUp === undefined ? '-' : msg.ago(formatAge(now - backedUp)),
-      expires === undefined ? '-' : msg.daysLeft(Math.floor((Date.parse(expires) - now) / 86_400_000)),
+      lastBackupAt === undefined ? '-' : msg.ago(formatAge(now - lastBackupAt)),
+      certificateExpiry === undefined ? '-' : msg.daysLeft(Math.floor((Date.parse(certificateExpiry) - now) / 86_400_000)),
       dir,
     ];
   });
@@ -62,8 +62,8 @@ export function formatClusters(clusters: readonly ClusterSummary[], now: number,
 export const list: Command = async ({ arguments: args, console }) => {
   const { clusters, unusable } = await listKnownClusters(searchPlaces());
   if (args.json) {
-    const lines = clusters.map(({ name, dir, practice, stands, condition, health }) => ({
-      ...{ name, workspace: dir, practice, deployed: stands },
+    const lines = clusters.map(({ name, dir, practice, stands: deployed, condition, health }) => ({
+      ...{ name, workspace: dir, practice, deployed },
       ...(condition && { condition: condition.kind }),
       ...(health && { health }),
     }));

@@ -11,7 +11,10 @@ const pastePrompt = {
   zh: '请粘贴新 IP，每行一个节点，以空行结束：',
 };
 
-/** `barque move`. Running it again continues an unfinished move, or moves the workers that one has skipped. */
+/**
+ * `barque move`: changes the addresses of nodes, the VIP or the endpoint. Running it again resumes an unfinished address change,
+ * or updates the workers that an earlier one skipped.
+ */
 export const move: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const session = await openSession(args, console, false, signal);

@@ -15,7 +15,7 @@ import { promptClusterName, runInTerminal } from './run.ts';
 /** Builds a request from a command's arguments. `now` is the time, formatted like a backup's name. @throws {UsageError} */
 export type RequestBuilder = (args: Arguments, now: string) => AnyRequest;
 
-/** Creates the CLI command for an operation. If the request has a `cluster` field, the operator must type the cluster's name. */
+/** Creates the CLI command for an operation. If the request has a `cluster` field, the user must type the cluster's name. */
 export const operationCommand =
   (buildRequest: RequestBuilder): Command =>
   async (invocation) => {
@@ -76,10 +76,11 @@ export const restore: Command = async (invocation) => {
   const { operand, bundle } = args;
   if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
   const requestedAt = formatBackupName(new Date());
-  // `cluster` is the name that the operator types to confirm
+  // `cluster` is the name that the user types to confirm
   const unconfirmed = {
     operation: 'restore',
     backup: basename(operand),
+    // the stored name of the request time
     ordered: requestedAt,
     cluster: '',
   } as const;

@@ -6,14 +6,15 @@ import { jsonLine } from '../json-lines.ts';
 import { loadSpecFromArgs } from '../session.ts';
 import type { Command } from './command.ts';
 
-/** `barque ports`: lists the connections that the site's firewalls must allow, as a table or as a workbook. */
+/** `barque ports`: lists the connections that the firewalls must allow, as a table or as a workbook. */
 export const ports: Command = async ({ arguments: args, console }) => {
   const { language } = console;
   const spec = await loadSpecFromArgs(args);
   const { title, head, rows } = connectionSheet(spec, language);
   if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
   if (args.json) {
-    const addresses = (ends: readonly { readonly addresses: readonly string[] }[]) => ends.flatMap((end) => end.addresses);
+    const addresses = (endpoints: readonly { readonly addresses: readonly string[] }[]) =>
+      endpoints.flatMap((endpoint) => endpoint.addresses);
     const connections = listConnections(spec).map(({ from, to, protocol, port, why: purpose }) => {
       return { from: addresses(from), to: addresses(to), protocol, port, why: purpose[language] };
     });

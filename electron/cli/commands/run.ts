@@ -108,10 +108,10 @@ export async function runInTerminal(
     };
     const {
       run,
-      ended,
+      ended: completion,
       notified: notificationProblems,
     } = await startRun({ ...options, openConnection: () => Promise.resolve(session) }, listener, signal);
-    const end = await ended;
+    const end = await completion;
     if (end === 'declined') {
       progress.note(msg.declined);
       return exit.refused;
@@ -126,9 +126,9 @@ export async function runInTerminal(
       ).saveRunReport(session.workspace, request.operation, run);
       if (path !== undefined) progress.note(msg.report(path));
     }
-    const closing =
+    const closingLines =
       hasMoreRuns && end.outcome !== 'success' ? [msg.rerun] : await buildClosingLines(request, end, session, language, signal);
-    for (const line of closing) progress.note(line);
+    for (const line of closingLines) progress.note(line);
     return exit[end.outcome];
   } finally {
     progress.end();

@@ -110,9 +110,9 @@ export const vaultHandOver: Command = async (invocation) => {
   if (!isPlain) await vaults.openVault(workspace, vaultAccess(args, console, signal), signal);
   const passphraseFile = args['new-passphrase'] ?? (isPlain ? args.passphrase : undefined);
   const passphrase = newPassphrase(invocation, passphraseFile, msg.copyPassphrasePrompt);
-  const { record, leftOut } = await vaults.handOverKeys(workspace, { to: args.to, passphrase }, signal);
-  if (leftOut.length > 0) console.note(msg.backupsSkipped(leftOut.join(', ')));
-  if (args.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...leftOut] }));
+  const { record, leftOut: skippedBackups } = await vaults.handOverKeys(workspace, { to: args.to, passphrase }, signal);
+  if (skippedBackups.length > 0) console.note(msg.backupsSkipped(skippedBackups.join(', ')));
+  if (args.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...skippedBackups] }));
   else console.print(`${msg.copied(record.to, record.secrets)}\n`);
   return exit.success;
 };

@@ -8,7 +8,7 @@ import { formatByteSize, formatCount, formatTimeSpan } from '../../locales/forma
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { buildBundleMessages } from '../../locales/build-bundle.ts';
 
-/** The progress of a build. */
+/** The progress of a bundle build. */
 export function BuildInProgress({ build }: { readonly build: BuildProgress }) {
   const messages = useMessages(buildBundleMessages);
   const language = useLanguage();

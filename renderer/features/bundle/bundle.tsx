@@ -24,7 +24,7 @@ import { Signature } from './signature.tsx';
 import { WizardActions } from '../../components/wizard-actions.tsx';
 import { bundleStep } from '../../router/route.ts';
 
-/** The bundle for the cluster, its content, and the result of verifying it. The operator can continue while that runs. */
+/** The bundle for the cluster, its content, and the result of verifying it. The user can continue while that runs. */
 export function BundleScreen() {
   const messages = useMessages(wizardMessages);
   const common = useMessages(commonMessages);

@@ -14,7 +14,7 @@ import { trustMessages } from '../../locales/trust.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
 /**
- * The keys that signed a bundle, and whether they are trusted. To trust a key, the operator must confirm having compared it with
+ * The keys that signed a bundle, and whether they are trusted. To trust a key, the user must confirm having compared it with
  * the publisher's.
  */
 export function Signature({ path, manifest }: { readonly path: string; readonly manifest: BundleManifest }) {
@@ -101,7 +101,7 @@ function Signer({ signer, trusted, onChanged }: SignerProps) {
   );
 }
 
-/** A dialog that asks the operator to verify a signing key before trusting it. */
+/** A dialog that asks the user to verify a signing key before trusting it. */
 function TrustKey({
   signer,
   close,

@@ -47,11 +47,11 @@ export function Checks() {
   const record = useCluster((state) => state.record);
   const draft = useCluster((state) => state.draft);
   const accepted = useAccepted();
-  const surveying = useCluster((state) => state.surveying);
-  const surveyProblems = useCluster((state) => state.surveyProblems);
+  const isProbing = useCluster((state) => state.surveying);
+  const probeProblems = useCluster((state) => state.surveyProblems);
   const [grouping, setGrouping] = useState<Grouping>('severity');
-  const [fixing, setFixing] = useState(false);
-  const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
+  const [isFixDialogOpen, setFixDialogOpen] = useState(false);
+  const [findingsToAccept, setFindingsToAccept] = useState<IdenticalFindings | undefined>(undefined);
   const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
   const {
     findings,
@@ -125,7 +125,7 @@ export function Checks() {
           )}
           <Button
             variant={primaryAction === 'check' ? 'filled' : 'default'}
-            loading={surveying}
+            loading={isProbing}
             disabled={spec === undefined}
             onClick={() => probeHosts()}
           >
@@ -156,17 +156,17 @@ export function Checks() {
               className="end"
               size="xs"
               variant={primaryAction === 'fix' ? 'filled' : 'default'}
-              onClick={() => setFixing(true)}
+              onClick={() => setFixDialogOpen(true)}
             >
               {checksLabels.fix(fixes.length)}
             </Button>
           )}
         </div>
       )}
-      <ProblemList problems={surveyProblems} />
-      <UnreachableHosts problems={hostProblems} onRetry={probeHosts} isRetrying={surveying} />
+      <ProblemList problems={probeProblems} />
+      <UnreachableHosts problems={hostProblems} onRetry={probeHosts} isRetrying={isProbing} />
       {spec !== undefined && checkedCount === 0 && hostProblems.length === 0 && (
-        <EmptyState title={surveying ? messages.checking : messages.notChecked} lead={messages.notCheckedLead} />
+        <EmptyState title={isProbing ? messages.checking : messages.notChecked} lead={messages.notCheckedLead} />
       )}
       {spec !== undefined &&
         checkedCount > 0 &&
@@ -180,13 +180,13 @@ export function Checks() {
       <FindingGroups
         groups={groupFindings(findings, grouping, accepted, spec?.nodes.map(({ name }) => name) ?? [])}
         grouping={grouping}
-        surveying={surveying}
+        surveying={isProbing}
         survey={probeHosts}
-        accept={setAccepting}
+        accept={setFindingsToAccept}
       />
       {endOfLife && checkedCount > 0 && <ProblemCard problem={endOfLife} severity="warning" />}
       <CleanRemovedHostsButton problems={findings.map(({ problem }) => problem)} />
-      {connectivity && <ConnectionMatrix connectivity={connectivity} isTesting={surveying} onTest={() => probeHosts()} />}
+      {connectivity && <ConnectionMatrix connectivity={connectivity} isTesting={isProbing} onTest={() => probeHosts()} />}
       {spec !== undefined && checkedCount > 0 && uncheckedHosts.length === 0 && (
         <CheckResultsTable
           findings={findings}
@@ -197,8 +197,10 @@ export function Checks() {
           inapplicableChecks={inapplicableChecks}
         />
       )}
-      {fixing && <FixDialog fixes={fixes} autoFixes={autoFixes} findings={findings} close={() => setFixing(false)} />}
-      {accepting !== undefined && <AcceptDialog group={accepting} close={() => setAccepting(undefined)} />}
+      {isFixDialogOpen && (
+        <FixDialog fixes={fixes} autoFixes={autoFixes} findings={findings} close={() => setFixDialogOpen(false)} />
+      )}
+      {findingsToAccept !== undefined && <AcceptDialog group={findingsToAccept} close={() => setFindingsToAccept(undefined)} />}
     </Screen>
   );
 }

@@ -23,21 +23,21 @@ export function ConnectionMatrix({
 }) {
   const language = useLanguage();
   const messages = connectivityLabels[language];
-  const { notTestedYet: notTriedYet, testConnectivity: tryConnections } = useMessages(checksMessages);
+  const { notTestedYet, testConnectivity } = useMessages(checksMessages);
   const matrix = useMemo(
     () => (connectivity === 'not-tried' ? undefined : buildConnectivityMatrix(connectivity, language)),
     [connectivity, language],
   );
   const button = (
     <Button size="xs" variant="default" loading={isTesting} onClick={onTest}>
-      {tryConnections}
+      {testConnectivity}
     </Button>
   );
   if (matrix === undefined)
     return (
       <Panel title={messages.title} headerExtra={button}>
         <p>
-          <span className="chip">{notTriedYet}</span> {messages.lead}
+          <span className="chip">{notTestedYet}</span> {messages.lead}
         </p>
       </Panel>
     );

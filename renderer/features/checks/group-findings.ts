@@ -43,7 +43,7 @@ export function mergeFindingProblems([first, ...others]: IdenticalFindings): Pro
 }
 
 export interface FindingGroup {
-  /** A severity, a host (empty for the whole site), or a check's id. */
+  /** A severity, a host (empty for a cluster-wide finding), or a check's id. */
   readonly name: string;
   readonly cards: readonly IdenticalFindings[];
 }

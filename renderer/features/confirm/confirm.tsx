@@ -131,7 +131,7 @@ function PlanPreview() {
     const sheet = await engine['documents.changeSheet'](input, signal);
     saveBytes(sheet.name, [sheet.content]);
   });
-  const guard = currentPlan?.impact && nameGuard(currentPlan.impact, name, language);
+  const nameConfirmation = currentPlan?.impact && nameGuard(currentPlan.impact, name, language);
   return (
     <Screen
       title={isDeployed ? consoleLabels.settingsPages.confirm : titles.confirm}
@@ -156,7 +156,7 @@ function PlanPreview() {
           </Menu>
         )
       }
-      actionHint={guard?.prompt}
+      actionHint={nameConfirmation?.prompt}
       actions={
         <>
           {mayDiscard && (
@@ -167,7 +167,7 @@ function PlanPreview() {
           <Button variant="default" disabled={specText === ''} onClick={replan}>
             {messages.compareAgain}
           </Button>
-          {guard && (
+          {nameConfirmation && (
             <TextInput
               aria-label={messages.typeName}
               placeholder={messages.typeName}
@@ -176,7 +176,7 @@ function PlanPreview() {
             />
           )}
           <Button
-            disabled={currentPlan === undefined || !isConfirmed(guard, confirmation)}
+            disabled={currentPlan === undefined || !isConfirmed(nameConfirmation, confirmation)}
             loading={start.busy}
             onClick={() => start.run()}
           >

@@ -5,13 +5,13 @@ import { init, join } from '../../../shared/plan/steps/core.ts';
 /** The steps on one host. */
 export type HostSteps = NonEmptyGroup<PlannedStep>;
 
-const joins = (steps: HostSteps): boolean =>
+const isJoiningCluster = (steps: HostSteps): boolean =>
   steps.some(({ title, satisfied }) => !satisfied && (title === init.title || title === join.title));
 
 /** Splits a plan's steps by host, and groups hosts that have the same steps and resources, ignoring file contents. Hosts that join come first. */
 export const groupSimilarHosts = (steps: readonly PlannedStep[]): NonEmptyGroup<HostSteps>[] =>
   groupByKey(
-    groupByKey(steps, ({ host }) => [host]).sort((a, b) => Number(joins(b)) - Number(joins(a))),
+    groupByKey(steps, ({ host }) => [host]).sort((a, b) => Number(isJoiningCluster(b)) - Number(isJoiningCluster(a))),
     (hostSteps) => hostSteps.map(({ title, risk, satisfied, changes }) => [title, risk, satisfied, changes.map(changeKey)]),
   );
 

@@ -20,7 +20,7 @@ interface Props {
  */
 export function PlanFindings({ findings, onReplan }: Props) {
   const accepted = useAccepted();
-  const [accepting, setAccepting] = useState<IdenticalFindings | undefined>(undefined);
+  const [findingsToAccept, setFindingsToAccept] = useState<IdenticalFindings | undefined>(undefined);
   return (
     <>
       <FindingGroups
@@ -28,9 +28,9 @@ export function PlanFindings({ findings, onReplan }: Props) {
         grouping="severity"
         surveying={false}
         survey={onReplan}
-        accept={setAccepting}
+        accept={setFindingsToAccept}
       />
-      {accepting !== undefined && <AcceptDialog group={accepting} close={() => setAccepting(undefined)} />}
+      {findingsToAccept !== undefined && <AcceptDialog group={findingsToAccept} close={() => setFindingsToAccept(undefined)} />}
     </>
   );
 }

@@ -61,6 +61,7 @@ function Remedy({
     renew: button(messages.renew, () => ({ operation: 'renew', isResume: false })),
     defragment: button(operationButtonLabel('defrag', language), (requestedAt) => ({
       operation: 'defrag',
+      // the stored name of the request time
       ordered: requestedAt,
     })),
     repair: button(messages.repair, () => ({ operation: 'repair' })),

@@ -26,11 +26,11 @@ export function DownloadBackup({ backup: { name, at, size, path }, close }: Prop
     saveBytes(`${cluster}-backup-${name}.tar`, chunks);
     close();
   });
-  const fits = size <= maxDownloadBytes;
+  const isDownloadable = size <= maxDownloadBytes;
   const title = messages.title(formatDayAndTime(at, useLanguage()));
   return (
-    <FormDialog title={title} submitLabel={messages.submit} action={download} canSubmit={fits} close={close}>
-      {!fits && (
+    <FormDialog title={title} submitLabel={messages.submit} action={download} canSubmit={isDownloadable} close={close}>
+      {!isDownloadable && (
         <p>
           {messages.tooLarge} <code className="long">{path}</code>
         </p>
@@ -43,7 +43,7 @@ export function DownloadBackup({ backup: { name, at, size, path }, close }: Prop
   );
 }
 
-const deletion: Impact = {
+const deletionImpact: Impact = {
   lost: {
     en: 'This backup. The cluster can no longer be restored or rolled back to it.',
     zh: '该备份。之后无法再将集群恢复或回退到该备份。',
@@ -56,7 +56,7 @@ const deletion: Impact = {
   risk: 'data-loss',
 };
 
-/** Only for the newest backup, which a restore is most likely to need, must the cluster's name be typed. */
+/** Confirms the deletion of a backup. For the newest one, which a restore most likely needs, the cluster's name must be typed. */
 export function DeleteBackup({
   backup: { name, at },
   isNewest,
@@ -67,7 +67,7 @@ export function DeleteBackup({
   const language = useLanguage();
   const { dir, name: cluster } = useCluster(({ summary }) => summary);
   const [typed, setTyped] = useState('');
-  const guard = isNewest ? nameGuard(deletion, cluster, language) : undefined;
+  const nameConfirmation = isNewest ? nameGuard(deletionImpact, cluster, language) : undefined;
   const remove = useAction(async (engine, signal) => {
     await engine['backups.delete']({ dir, name }, signal);
     onDeleted();
@@ -80,12 +80,12 @@ export function DeleteBackup({
       submitLabel={messages.submit}
       action={remove}
       dangerous
-      canSubmit={isConfirmed(guard, typed)}
+      canSubmit={isConfirmed(nameConfirmation, typed)}
       close={close}
     >
-      <ImpactSummary impact={deletion} />
+      <ImpactSummary impact={deletionImpact} />
       {isNewest && <p className="banner warn">{messages.isNewest}</p>}
-      {guard && <GuardInput guard={guard} value={typed} onChange={setTyped} takesFocus />}
+      {nameConfirmation && <GuardInput guard={nameConfirmation} value={typed} onChange={setTyped} takesFocus />}
     </FormDialog>
   );
 }

@@ -67,14 +67,14 @@ export function Backups() {
 }
 
 /** The backup schedule as it was applied, regardless of the draft. */
-function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
+function Schedule({ scheduled: scheduledBackups }: Pick<ClusterStatus, 'scheduled'>) {
   const messages = useMessages(consoleMessages).backups;
   const statusLabels = useMessages(statusPageMessages);
   const networkLabels = useMessages(networkMessages);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const appliedSchedule = useCluster(({ record }) => record?.spec.backup);
-  const { latest, unknown: unreadableMasters, overdue } = scheduled ?? {};
+  const { latest, unknown: unreadableMasters, overdue } = scheduledBackups ?? {};
   return (
     <Panel
       title={networkLabels.backup}
@@ -101,7 +101,7 @@ function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
           ? messages.schedule(networkLabels.everyHours(Number.parseInt(appliedSchedule.interval, 10)), appliedSchedule.retention)
           : messages.noSchedule}
       </p>
-      {scheduled && (
+      {scheduledBackups && (
         <p className="quiet">
           {latest
             ? statusLabels.scheduled(formatDayAndTime(latest.at, language), latest.host)

@@ -22,7 +22,7 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
   // masters that are already lost are not listed
   const lostHostNames = lostHosts(status);
   const remainingMasters = masters.filter(({ host }) => !lostHostNames.has(host));
-  const eachStopsApi = remainingMasters.every(
+  const isEveryMasterRequired = remainingMasters.every(
     ({ survives, lacks: missingParts }) =>
       survives === 'no' && missingParts.some((part) => ['quorum', 'api-server', 'endpoint'].includes(part)),
   );
@@ -33,7 +33,7 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
       <HealthAnswer question={questions.works} answer={works} failureTone="bad" />
       <HealthAnswer question={questions.redundancy} answer={survivesMasterLoss}>
         {isWorking(status.state) &&
-          (toleratedFailures > 0 || eachStopsApi) &&
+          (toleratedFailures > 0 || isEveryMasterRequired) &&
           formatFailureTolerance(toleratedFailures, language)}
         {survivesMasterLoss !== 'yes' && (
           <ul>

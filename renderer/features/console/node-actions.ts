@@ -19,7 +19,7 @@ export function useNodeActions(rows: readonly NodeRow[]): NodeAction[] {
   // a node without a host name was already removed, or has not started to join
   if (first === undefined || rows.some(({ hostname }) => hostname === undefined)) return [];
   const nodes = rows.map(({ name }) => name);
-  const isGone = ({ isLost, reached }: NodeRow): boolean => isLost || !reached;
+  const isHostUnavailable = ({ isLost, reached: isReachable }: NodeRow): boolean => isLost || !isReachable;
   const maintenance = [
     ...(rows.some(({ isCordoned }) => !isCordoned) ? (['cordon'] as const) : []),
     ...(rows.some(({ isCordoned }) => isCordoned) ? (['uncordon'] as const) : []),
@@ -30,6 +30,7 @@ export function useNodeActions(rows: readonly NodeRow[]): NodeAction[] {
   }));
   const reboot: NodeAction = {
     label: operationButtonLabel('reboot', language),
+    // `ordered` is the stored name of the request time
     buildRequest: (requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes }),
   };
   const replacement: NodeAction = { label: replace, buildRequest: () => ({ operation: 'replace', node: first.name }) };
@@ -37,10 +38,10 @@ export function useNodeActions(rows: readonly NodeRow[]): NodeAction[] {
   const removal: NodeAction = {
     label: operationButtonLabel('leave', language),
     isDestructive: true,
-    buildRequest: () => ({ operation: 'leave', nodes, gone: isGone(first) }),
+    buildRequest: () => ({ operation: 'leave', nodes, gone: isHostUnavailable(first) }),
   };
   return [
     ...(rows.some(({ isLost }) => isLost) ? (rows.length === 1 ? [replacement] : []) : [...maintenance, reboot]),
-    ...(rows.every((row) => isGone(row) === isGone(first)) ? [removal] : []),
+    ...(rows.every((row) => isHostUnavailable(row) === isHostUnavailable(first)) ? [removal] : []),
   ];
 }

@@ -10,7 +10,7 @@ export interface NodeRow extends HostStatus {
   readonly state: NodeState;
   readonly version: string | undefined;
   readonly isCordoned: boolean;
-  /** Whether the host is gone or was reinstalled, so that the node can only be replaced or removed. */
+  /** Whether the host is unreachable or was reinstalled, so that the node can only be replaced or removed. */
   readonly isLost: boolean;
   /** The highest severity and the number of the node's findings, excluding advice. */
   readonly findings: { readonly severity: HealthFinding['severity']; readonly count: number } | undefined;

@@ -12,7 +12,7 @@ export function OperationButton({
   disabled = false,
   children,
 }: {
-  /** Returns the operation and the initial values of its dialog (a `Flow`). */
+  /** Returns the operation and the initial values of its dialog. */
   readonly buildRequest: (now: string) => OperationDialogRequest;
   /** `outline` marks a destructive action. */
   readonly variant?: 'default' | 'filled' | 'outline';

@@ -92,7 +92,7 @@ export function Overview() {
                 {consoleLabels.add.openDialogButton}
               </OperationButton>
               <TerminalButton />
-              {/* not while the cluster is healthy; unreachable hosts may take long to give any status */}
+              {/* address change: hidden if healthy, but shown before the first status, which unreachable hosts delay */}
               {(status === undefined || !isHealthy(status)) && (
                 <OperationButton buildRequest={() => ({ operation: 'move' })}>{consoleLabels.move}</OperationButton>
               )}
@@ -153,14 +153,16 @@ function StatusPanels({ status }: { readonly status: ClusterStatus }) {
   const { kind } = status.state;
   const isShutDown = deriveDisplayState(status) === 'shut-down';
   // the first finding of a cluster that is shut down only says so; any others say why it does not start
-  const found = (status.health?.findings ?? []).filter(({ problem }) => !isShutDown || problem.code !== 'health.cluster-state');
-  const findings = (!isShutDown || found.length > 0) && <Findings findings={found} />;
+  const healthFindings = (status.health?.findings ?? []).filter(
+    ({ problem }) => !isShutDown || problem.code !== 'health.cluster-state',
+  );
+  const findingsPanel = (!isShutDown || healthFindings.length > 0) && <Findings findings={healthFindings} />;
   return (
     <>
       {isExpectedToRun(status) && <WorkloadBanner status={status} />}
-      {!isHealthy(status) && findings}
+      {!isHealthy(status) && findingsPanel}
       {kind !== 'absent' && <Gauges status={status} />}
-      {isHealthy(status) && findings}
+      {isHealthy(status) && findingsPanel}
       {!isShutDown && <UnreachableHosts problems={status.problems} onRetry={refresh} isRetrying={isLoading} />}
       {!isShutDown && kind !== 'absent' && <ControlPlane status={status} />}
       {!isShutDown && (

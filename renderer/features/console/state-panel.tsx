@@ -73,11 +73,11 @@ function ObservedState({
   const isStale = isOutdated(live, now);
   const advice = isStale || running ? [] : recommendActions(status);
   // in these states the advice replaces the generic hint
-  const isExplained =
+  const hasSpecificAdvice =
     advice.some(({ kind }) => isRunningNormally(displayState) || !routineAdvice.includes(kind)) &&
     (isCoveredByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(displayState));
   const hasFaults = health !== undefined && listFaults(health).length > 0;
-  const suggested =
+  const genericHint =
     hasFaults && isCoveredByVerdict(status)
       ? messages.resolve
       : isRunningNormally(displayState) && isPending
@@ -116,7 +116,7 @@ function ObservedState({
         )}
         <dt>{messages.next}</dt>
         <dd>
-          {!isExplained && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : suggested)}{' '}
+          {!hasSpecificAdvice && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : genericHint)}{' '}
           {!isStale && !running && isUndeployed(displayState) && (
             <a href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
           )}

@@ -29,7 +29,7 @@ const en = {
   },
 };
 
-/** The texts of the console's pages that are not in the first load. */
+/** The texts of the lazy-loaded pages that manage a deployed cluster. */
 export const pageMessages = dictionary({
   en,
   zh: {

@@ -23,7 +23,7 @@ import { TerminalButton } from './terminal-button.tsx';
 import { answeringMaster, useFailures } from './use-failures.ts';
 import { diagnosticsMessages } from './words.ts';
 
-/** What is failing across the cluster, or the pod in the URL. */
+/** The diagnostics page: the failing workloads of the cluster, or the details of the pod in the URL. */
 export function Diagnostics() {
   const route = useRoute();
   const pod = route.page === 'cluster' ? route.pod : undefined;
@@ -38,7 +38,8 @@ function FailuresPage() {
   const { dir, practice: isSimulated } = useCluster(({ summary }) => summary);
   const { failures, problems, refresh } = useFailures(useLiveStatus().snapshot?.status);
   const hasFailingWorkloads = failures !== undefined && failures.counts.claims > 0;
-  const practise = useAction(async (engine, signal) => {
+  // on a simulated cluster, adds or deletes example workloads that fail
+  const toggleFailingWorkloads = useAction(async (engine, signal) => {
     await engine['diagnostics.practise']({ dir, isFailing: !hasFailingWorkloads }, signal);
     refresh();
   });
@@ -53,7 +54,7 @@ function FailuresPage() {
             {messages.refresh}
           </Button>
           {isSimulated && failures && (
-            <Button size="xs" variant="default" onClick={() => practise.run()}>
+            <Button size="xs" variant="default" onClick={() => toggleFailingWorkloads.run()}>
               {hasFailingWorkloads ? messages.practice.remove : messages.practice.add}
             </Button>
           )}
@@ -65,7 +66,7 @@ function FailuresPage() {
         {(status) => (
           <>
             <Findings findings={status.health ? listFaults(status.health) : []} />
-            <ProblemList problems={[...problems, ...practise.problems]} retry={refresh} />
+            <ProblemList problems={[...problems, ...toggleFailingWorkloads.problems]} retry={refresh} />
             {answeringMaster(status) === undefined ? (
               <EmptyState title={messages.noApi} lead={messages.noApiLead}>
                 <Button variant="default" component="a" href={routeToHash({ page: 'cluster', dir, step: 'logs' })}>

@@ -7,7 +7,7 @@ import { StatusLabel } from '../console/status-label.tsx';
 import { ListCount, PodLink } from './failing-pods.tsx';
 import { diagnosticsMessages } from './words.ts';
 
-/** An event; those of one object need not name it. */
+/** An event. Its object may be omitted if all events in the table are about the same one. */
 type Row = Omit<KubernetesEvent, 'kind' | 'namespace' | 'name'> & Partial<Pick<KubernetesEvent, 'kind' | 'namespace' | 'name'>>;
 
 /** Kubernetes' events, newest first. */

@@ -38,9 +38,9 @@ export function CauseSummary({
 }) {
   const { noCause } = useMessages(diagnosticsMessages);
   const language = useLanguage();
-  const found = findWorkloadCause(evidence);
-  if (found === undefined) return <span className="quiet">{evidence[0] ?? noCause}</span>;
-  const { what, remedies } = found.cause.messages[language](...found.captures);
+  const recognised = findWorkloadCause(evidence);
+  if (recognised === undefined) return <span className="quiet">{evidence[0] ?? noCause}</span>;
+  const { what, remedies } = recognised.cause.messages[language](...recognised.captures);
   return (
     <>
       <Prose text={what} />

@@ -27,11 +27,11 @@ function findLikelyLine(lines: readonly string[]): string[] {
 interface Props {
   readonly node: string;
   readonly source: LogSource;
-  /** Only then is a line marked as the cause: a running program logs errors that explain nothing. */
+  /** Whether the container has crashed. Only then is a line marked as the cause: a running program also logs harmless errors. */
   readonly hasCrashed?: boolean;
 }
 
-/** A log on a node, to which new lines are added while it is shown. `controls` choose the log. */
+/** Shows and follows a service's or container's log on a node. `controls` are the inputs that select the log. */
 export function HostLog({ controls, ...log }: Props & { readonly controls: ReactNode }) {
   const title = useMessages(diagnosticsMessages).log;
   const [attempt, setAttempt] = useState(0);

@@ -22,8 +22,8 @@ export function Logs() {
   const messages = useMessages(diagnosticsMessages);
   const route = useRoute();
   const hosts = useLiveStatus().snapshot?.status.hosts ?? [];
-  const named = hosts.find(({ name }) => route.page === 'cluster' && name === route.node);
-  const host = named ?? hosts.find(({ reached }) => reached) ?? hosts[0];
+  const linkedHost = hosts.find(({ name }) => route.page === 'cluster' && name === route.node);
+  const host = linkedHost ?? hosts.find(({ reached }) => reached) ?? hosts[0];
   return (
     <Screen
       layout="window"

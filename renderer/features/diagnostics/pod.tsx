@@ -30,12 +30,12 @@ export function PodPage({ namespace, name }: Pick<PodDetails, 'namespace' | 'nam
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const status = useLiveStatus().snapshot?.status;
-  const via = (status && answeringMaster(status)) ?? '';
+  const apiMaster = (status && answeringMaster(status)) ?? '';
   const [attempt, setAttempt] = useState(0);
   const [response, setResponse] = useState<{ readonly pod: PodDetails; readonly at: number } | undefined>(undefined);
   const stream = useStream(
-    via === '' ? '' : `${via} ${attempt}`,
-    (engine, signal) => engine['diagnostics.pod']({ dir, via, namespace, pod: name }, signal),
+    apiMaster === '' ? '' : `${apiMaster} ${attempt}`,
+    (engine, signal) => engine['diagnostics.pod']({ dir, via: apiMaster, namespace, pod: name }, signal),
     (item) =>
       item.type === 'question' ? store.getState().showQuestion(item.question) : setResponse({ ...item, at: Date.now() }),
   );
@@ -70,7 +70,7 @@ export function PodPage({ namespace, name }: Pick<PodDetails, 'namespace' | 'nam
         {(current) => {
           if (stream.state === 'failed') return <ProblemList problems={stream.problems} retry={refresh} />;
           if (pod) return <PodPanels pod={pod} status={current} />;
-          if (via !== '') return <Loading />;
+          if (apiMaster !== '') return <Loading />;
           return (
             <EmptyState title={messages.noApi} lead={messages.noApiLead}>
               <Button variant="default" component="a" href={routeToHash({ page: 'cluster', dir, step: 'logs' })}>

@@ -12,7 +12,7 @@ import { commonMessages } from '../../locales/shared.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { diagnosticsMessages } from './words.ts';
 
-/** A button for the operator's own terminal: ssh to a node, or without one kubectl with the cluster's kubeconfig. */
+/** A button and dialog with a command for the user's terminal: ssh to `node`, or else kubectl with the cluster's kubeconfig. */
 export function TerminalButton({ node }: { readonly node?: string }) {
   const messages = useMessages(diagnosticsMessages).terminal;
   const common = useMessages(commonMessages);

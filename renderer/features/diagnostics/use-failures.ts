@@ -22,16 +22,16 @@ const retryMs = 30_000;
 /** Polls what is failing in the cluster, while the page is visible and an API server answers. */
 export function useFailures(status: ClusterStatus | undefined): LiveFailures {
   const store = useClusterStore();
-  const via = (status && answeringMaster(status)) ?? '';
+  const apiMaster = (status && answeringMaster(status)) ?? '';
   const [attempt, setAttempt] = useState(0);
   const [failures, setFailures] = useState<Failures | undefined>(undefined);
   const stream = useStream(
-    useVisible() && via !== '' ? `${via} ${attempt}` : '',
-    (engine, signal) => engine['diagnostics.failures']({ dir: store.getState().summary.dir, via }, signal),
+    useVisible() && apiMaster !== '' ? `${apiMaster} ${attempt}` : '',
+    (engine, signal) => engine['diagnostics.failures']({ dir: store.getState().summary.dir, via: apiMaster }, signal),
     (item) => (item.type === 'question' ? store.getState().showQuestion(item.question) : setFailures(item.failures)),
   );
   const problems = stream.state === 'failed' ? stream.problems : undefined;
-  if ((via === '' || problems !== undefined) && failures !== undefined) setFailures(undefined);
+  if ((apiMaster === '' || problems !== undefined) && failures !== undefined) setFailures(undefined);
   const refresh = () => setAttempt((previous) => previous + 1);
   useEffect(() => {
     if (problems?.every(mayRetry) !== true) return undefined;

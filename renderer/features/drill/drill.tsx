@@ -43,7 +43,7 @@ export function Drill() {
   );
 }
 
-/** The optional last fault, which affects a whole host. For 'unplug' the operator cuts its power. */
+/** The optional last fault, which affects a whole host. For 'unplug' the user cuts its power. */
 const hostFaults = ['none', 'reboot', 'unplug'] as const;
 
 function FaultForm({ spec }: { readonly spec: ClusterSpec }) {
@@ -93,6 +93,7 @@ function FaultForm({ spec }: { readonly spec: ClusterSpec }) {
             disabled={!areValidServiceNames(services) || (faults.length === 0 && hostFault === 'none')}
             buildRequest={(requestedAt) => ({
               operation: 'drill',
+              // the stored name of the request time
               ordered: requestedAt,
               faults,
               services,

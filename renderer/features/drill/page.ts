@@ -1,4 +1,4 @@
-/** The drill's entry in router/console-pages.ts. */
+/** The failover drill's entry in router/console-pages.ts. */
 export const drillPage = {
   title: { en: 'Failover drill', zh: '故障切换测试' },
   help: ['operations', 'failover-drill'],

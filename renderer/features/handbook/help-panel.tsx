@@ -15,14 +15,14 @@ export function HelpPanel({ topic, close }: { readonly topic: Route; readonly cl
   const common = useMessages(commonMessages);
   const language = useLanguage();
   const chapters = useMemo(() => loadChapters(language), [language]);
-  const [shown, setShown] = useState({ route: topic, visits: 0 });
+  const [shown, setShown] = useState({ route: topic, navigationCount: 0 });
   const [query, setQuery] = useState('');
   const deferredQuery = useDeferredValue(query.trim());
   const isSearching = query !== '' && deferredQuery !== '';
   const { chapter: name, section: target } = 'chapter' in shown.route ? shown.route : {};
   const section = useMemo(() => (typeof target === 'string' ? findSectionIndex(name, target) : (target ?? 0)), [name, target]);
   const chapter = chapters.find((one) => one.name === name) ?? chapters[0];
-  // links stay in the panel, whose search is also that of the troubleshooting page
+  // handbook links open inside the panel; a link to the troubleshooting page focuses the panel's search, which is the same
   const followLink = (event: MouseEvent<HTMLElement>) => {
     const href = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : undefined;
     const route = parseRoute(href ?? '');
@@ -30,7 +30,7 @@ export function HelpPanel({ topic, close }: { readonly topic: Route; readonly cl
     event.preventDefault();
     if (route.page === 'troubleshooting') return event.currentTarget.querySelector('input')?.focus();
     setQuery('');
-    setShown({ route, visits: shown.visits + 1 });
+    setShown({ route, navigationCount: shown.navigationCount + 1 });
   };
   return (
     <aside
@@ -60,7 +60,7 @@ export function HelpPanel({ topic, close }: { readonly topic: Route; readonly cl
           <ChapterPage
             chapter={chapter}
             section={section}
-            scrollRequest={shown.visits}
+            scrollRequest={shown.navigationCount}
             resolveLink={(to) => resolveHandbookLink(chapters, chapter.name, to)}
           />
         )}

@@ -18,7 +18,7 @@ const maxExcerptLength = 180;
 /** Finds the sections that contain every search word or a synonym. Title matches rank highest, and exact words above synonyms. */
 export function findSections(chapters: readonly Chapter[], query: string): readonly SearchHit[] {
   const terms = parseSearchTerms(query);
-  // a pasted log is no question
+  // a query with too many terms is a pasted log
   if (terms.length === 0 || terms.length > maxTerms) return [];
   const scoreTerms = (text: string): number[] => {
     const lower = text.toLowerCase();
@@ -30,10 +30,10 @@ export function findSections(chapters: readonly Chapter[], query: string): reado
   const hits = chapters.flatMap((chapter) =>
     chapter.sections.flatMap((content, section) => {
       const [{ title }, text] = [content, sectionText(content)];
-      const anywhere = scoreTerms(`${chapter.title}\n${title}\n${text}`);
+      const termScores = scoreTerms(`${chapter.title}\n${title}\n${text}`);
       const hit = { chapter, section, title, excerpt: buildExcerpt(text, terms[0] ?? []) };
       const isTheTitle = title.toLowerCase() === query.trim().toLowerCase();
-      return anywhere.includes(0) ? [] : [{ hit, score: 10 * (sum(scoreTerms(title)) + Number(isTheTitle)) + sum(anywhere) }];
+      return termScores.includes(0) ? [] : [{ hit, score: 10 * (sum(scoreTerms(title)) + Number(isTheTitle)) + sum(termScores) }];
     }),
   );
   return hits.sort((a, b) => b.score - a.score).map(({ hit }) => hit);

@@ -21,7 +21,7 @@ import { moveDialogMessages } from './words.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
-/** The options that are offered after a refusal, each with its problem's code. */
+/** The options that override a refused plan, each with the code of the problem that it overrides. */
 const overrides = [
   ['skipUnreachable', 'move.worker-missing'],
   ['discardEdits', 'drift.edit-overwritten'],
@@ -33,13 +33,16 @@ const endpointKinds = endpointChoices.filter(({ extraHosts }) => !extraHosts);
 
 interface EndpointInput {
   readonly vip: string;
-  /** Absent while it is the cluster's kind. */
+  /** The new kind of endpoint; absent if it is unchanged. */
   readonly endpointKind?: EndpointId | undefined;
   readonly keepOldEndpoint: boolean;
 }
-const sameEndpoint: EndpointInput = { vip: '', keepOldEndpoint: false };
+const unchangedEndpoint: EndpointInput = { vip: '', keepOldEndpoint: false };
 
-/** Takes the new addresses, shows what a move to them would do, and starts it. Hosts are contacted only on request. */
+/**
+ * The dialog of the `move` operation, which changes the addresses of nodes or of the endpoint: prompts for the new addresses,
+ * previews the plan, and starts it. Hosts are contacted only on request.
+ */
 export function MoveDialog({ flow, close }: DialogProps<'move'>) {
   const messages = useMessages(moveDialogMessages);
   const { activities } = useMessages(operationDialogMessages);
@@ -48,7 +51,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const spec = useCluster(({ record }) => record?.spec);
-  const [input, setInput] = useState({ list: flow.list ?? '', ...sameEndpoint, ...noOverrides });
+  const [input, setInput] = useState({ list: flow.list ?? '', ...unchangedEndpoint, ...noOverrides });
   const [typedName, setTypedName] = useState('');
   const [attempt, setAttempt] = useState(0);
   // an edit cancels the check, so that a plan is never confirmed for other addresses than the visible ones
@@ -80,7 +83,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const { request, plan } = check ?? {};
-  const guard = plan?.impact && nameGuard(plan.impact, spec?.name ?? '', language);
+  const nameConfirmation = plan?.impact && nameGuard(plan.impact, spec?.name ?? '', language);
   const refusals = preview.state === 'failed' ? preview.problems : [];
   const isChecking = check !== undefined && plan === undefined && refusals.length === 0;
   return (
@@ -113,7 +116,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
         {plan !== undefined && <PlanDetails plan={plan} />}
         <ProblemList problems={start.problems} />
         <div className="dialog-actions">
-          {guard && <GuardInput guard={guard} value={typedName} onChange={setTypedName} />}
+          {nameConfirmation && <GuardInput guard={nameConfirmation} value={typedName} onChange={setTypedName} />}
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
@@ -124,7 +127,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
           ) : (
             <Button
               key="confirm"
-              disabled={!isConfirmed(guard, typedName)}
+              disabled={!isConfirmed(nameConfirmation, typedName)}
               loading={start.busy}
               onClick={() => start.run(request)}
             >

@@ -38,7 +38,7 @@ const mergeExample = `merge:
     kubelet: { maxPods: 250 }`;
 
 /**
- * Settings that most sites do not change: names and validity of certificates, ports, paths, and settings without their own field.
+ * Settings that most users do not change: names and validity of certificates, ports, paths, and settings without their own field.
  */
 export function Advanced(editing: DraftEditing) {
   const { draft, edit, errors } = editing;
@@ -57,7 +57,7 @@ export function Advanced(editing: DraftEditing) {
   const [hadErrors, setHadErrors] = useState(hasErrors);
   if (hadErrors !== hasErrors) {
     setHadErrors(hasErrors);
-    // opens if there is an error inside, and does not close while the operator corrects it
+    // opens if there is an error inside, and does not close while the user corrects it
     if (hasErrors) setOpened(true);
   }
   return (

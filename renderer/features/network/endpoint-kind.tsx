@@ -12,7 +12,7 @@ export function EndpointKind({ draft: { endpoint }, edit }: Pick<DraftEditing, '
   const messages = useMessages(networkMessages);
   const language = useLanguage();
   const { labelProps } = useImmutableFieldProps()('endpoint.kind');
-  // a kind with a default address takes a DNS name instead of a VIP; what was typed returns with the kinds that it suits
+  // A kind with a default address takes a DNS name instead of a VIP. Each input is restored on switching back.
   const typedAddresses = useRef(new Map<string, string>());
   const choose = (value: string) => {
     const { id: kind } = findChoice(endpointChoices, value);

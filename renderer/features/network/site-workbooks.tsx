@@ -12,7 +12,7 @@ import { useCluster } from '../../store/use-cluster.tsx';
 
 type Sheet = Input<'documents.workbook'>['sheets'][number];
 
-/** Buttons that save workbooks for the site's administrators: the ports for firewalls, and an allowlist for security agents. */
+/** Buttons that save workbooks for the customer's IT staff: the ports for firewalls, and an allowlist for security agents. */
 export function SiteWorkbookButtons({ spec }: { readonly spec: ClusterSpec | undefined }) {
   const messages = useMessages(networkMessages);
   const language = useLanguage();

@@ -97,6 +97,7 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
     if (isHandled) event.preventDefault();
   };
 
+  // `goes-on` is the CSS class of a grid that has more columns to the right
   return (
     <div className={canScrollRight ? 'node-grid-frame goes-on' : 'node-grid-frame'}>
       <div className="node-grid" ref={scroller}>

@@ -37,8 +37,8 @@ export function Nodes() {
   const edits = useNodeEdits();
   const { errors } = useDraftSpec();
   const hosts = useCluster((state) => state.hosts);
-  const surveying = useCluster((state) => state.surveying);
-  const surveyProblems = useCluster((state) => state.surveyProblems);
+  const isProbing = useCluster((state) => state.surveying);
+  const probeProblems = useCluster((state) => state.surveyProblems);
   const [cursor, setCursor] = useState<Cursor>({ at: { row: 0, column: 0 }, anchor: { row: 0, column: 0 } });
   const [names = noSecrets, refetch] = useStoredSecrets();
   const storedSecrets: StoredSecrets = {
@@ -84,7 +84,7 @@ export function Nodes() {
         <>
           <Button
             variant={areAllConnected || isDeployed ? 'default' : 'filled'}
-            loading={surveying}
+            loading={isProbing}
             disabled={nodes.length === 0}
             onClick={() =>
               probeHosts(connectedCount > 0 && connectedCount < nodes.length ? unprobedNodeNames(nodes, hosts) : undefined)
@@ -101,7 +101,7 @@ export function Nodes() {
       }
     >
       <CommonLogin storedSecrets={storedSecrets} errors={errors} />
-      <ProblemList problems={surveyProblems} />
+      <ProblemList problems={probeProblems} />
       <RecoverCluster />
       <NodeTable edits={edits} errors={errors} cursor={cursor} move={setCursor} storedSecrets={storedSecrets} />
       <SelectedNodePanel

@@ -6,7 +6,7 @@ import type { RunState } from '../../../shared/operations/run/state.ts';
 import type { Engine } from '../../api/engine.tsx';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
 
-/** The operations that need their own dialog. A `Flow` is a request to open an operation's dialog. */
+/** The operations that need their own dialog. */
 export type CustomFlow = Exclude<OperationDialogRequest['operation'], OperationId>;
 
 export interface DialogProps<K extends CustomFlow> {

@@ -21,7 +21,7 @@ const dialogs: Dialogs = {
 const isCustom = (flow: OperationDialogRequest): flow is Extract<OperationDialogRequest, { operation: CustomFlow }> =>
   Object.hasOwn(dialogs, flow.operation);
 
-/** Renders the dialog that starts an operation; `flow` names the operation and has its initial values. */
+/** Renders the dialog that starts the requested operation, with the request's initial values. */
 export function FlowDialog({ flow }: { readonly flow: OperationDialogRequest }) {
   const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);

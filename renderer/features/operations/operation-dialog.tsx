@@ -92,7 +92,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const values: Readonly<Record<string, unknown>> = request;
   const refusals = isRefused ? preview.problems.map(({ code }) => code) : [];
   const impact = latest?.plan.impact;
-  const guard = impact && nameGuard(impact, name, language);
+  const nameConfirmation = impact && nameGuard(impact, name, language);
   const hasWork = plan?.steps.some(({ satisfied }) => !satisfied) === true;
   return (
     <Modal
@@ -157,8 +157,13 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
         {plan !== undefined && <PlanDetails plan={plan} foldedWarnings={foldedWarnings} />}
         <ProblemList problems={[...startOperation.problems, ...saveAsWord.problems]} />
         <div className="dialog-actions">
-          {guard && (
-            <GuardInput guard={guard} value={confirmation} onChange={setConfirmation} takesFocus={children === undefined} />
+          {nameConfirmation && (
+            <GuardInput
+              guard={nameConfirmation}
+              value={confirmation}
+              onChange={setConfirmation}
+              takesFocus={children === undefined}
+            />
           )}
           {plan !== undefined && offersChangeRequest && (
             <Menu>
@@ -183,8 +188,8 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
             {common.cancel}
           </Button>
           <Button
-            {...(guard && { color: 'red' })}
-            disabled={!hasWork || isIncomplete || !isWindowValid || !isConfirmed(guard, confirmation)}
+            {...(nameConfirmation && { color: 'red' })}
+            disabled={!hasWork || isIncomplete || !isWindowValid || !isConfirmed(nameConfirmation, confirmation)}
             loading={startOperation.busy}
             onClick={() => startOperation.run()}
           >

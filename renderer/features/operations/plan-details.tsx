@@ -14,12 +14,12 @@ interface Props {
   readonly foldedWarnings?: readonly ProblemCode[] | undefined;
 }
 
-/** What follows the impact in a dialog: notes and warnings, and then the folded details and steps. */
+/** The plan in an operation's dialog: notes and warnings, then the details and steps in collapsed sections. */
 export function PlanDetails({ plan: { notes, warnings, steps }, foldedWarnings = [] }: Props) {
   const messages = useMessages(operationDialogMessages);
   const language = useLanguage();
   const problems = warnings.map(({ problem }) => problem);
-  const folded = problems.filter(({ code }) => foldedWarnings.includes(code));
+  const collapsedProblems = problems.filter(({ code }) => foldedWarnings.includes(code));
   return (
     <>
       {notes.length > 0 && (
@@ -29,11 +29,11 @@ export function PlanDetails({ plan: { notes, warnings, steps }, foldedWarnings =
           ))}
         </ul>
       )}
-      <Warnings problems={problems.filter((problem) => !folded.includes(problem))} />
-      {folded.length > 0 && (
-        <Fold summary={messages.details}>
-          <Warnings problems={folded} />
-        </Fold>
+      <Warnings problems={problems.filter((problem) => !collapsedProblems.includes(problem))} />
+      {collapsedProblems.length > 0 && (
+        <Collapsible summary={messages.details}>
+          <Warnings problems={collapsedProblems} />
+        </Collapsible>
       )}
       <Steps steps={steps.filter(({ satisfied }) => !satisfied)} total={steps.length} />
     </>
@@ -46,8 +46,8 @@ export const Warnings = ({ problems }: { readonly problems: readonly Problem[] }
     <ProblemCard key={index} problem={group[0]} hosts={group.flatMap(({ host }) => host ?? [])} severity="warning" hidesCode />
   ));
 
-/** Its content is rendered only while it is open. */
-function Fold({
+/** A collapsible section whose content is rendered only while it is open. */
+function Collapsible({
   summary,
   className = '',
   children,
@@ -65,7 +65,10 @@ function Fold({
   );
 }
 
-/** The steps that remain to be done, folded. @param total with the steps that are up to date, which the run's page counts too */
+/**
+ * The pending steps, in a collapsed section.
+ * @param total the number of all steps, including those that are up to date, as on the run's page
+ */
 export function Steps({ steps, total = steps.length }: { readonly steps: OperationPlan['steps']; readonly total?: number }) {
   const messages = useMessages(operationDialogMessages);
   const language = useLanguage();
@@ -74,7 +77,7 @@ export function Steps({ steps, total = steps.length }: { readonly steps: Operati
   });
   if (steps.length === 0) return <p role="status">{messages.nothing}</p>;
   return (
-    <Fold summary={messages.stepCount(total)} className="folded-steps">
+    <Collapsible summary={messages.stepCount(total)} className="folded-steps">
       {filter}
       <ol aria-label={messages.steps}>
         {visibleRows.map((step) => (
@@ -86,6 +89,6 @@ export function Steps({ steps, total = steps.length }: { readonly steps: Operati
       </ol>
       {showMore}
       {total > steps.length && <p className="quiet">{messages.unlistedSteps(total - steps.length)}</p>}
-    </Fold>
+    </Collapsible>
   );
 }

@@ -27,7 +27,7 @@ const impact: Impact = {
   risk: 'data-loss',
 };
 
-/** Goes back to a backup from before an upgrade. The engine checks hosts, bundle and backup before it resets anything. */
+/** Rolls an upgrade back to an earlier backup. The engine checks hosts, bundle and backup before it resets anything. */
 export function RollBackDialog({ flow: { backup, version }, close }: DialogProps<'roll-back'>) {
   const messages = useMessages(consoleMessages).backups.rollBack;
   const store = useClusterStore();
@@ -43,8 +43,8 @@ export function RollBackDialog({ flow: { backup, version }, close }: DialogProps
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const guard = nameGuard(impact, name, useLanguage());
-  const ready = bundle.trim() !== '' && isConfirmed(guard, confirmation);
+  const nameConfirmation = nameGuard(impact, name, useLanguage());
+  const ready = bundle.trim() !== '' && isConfirmed(nameConfirmation, confirmation);
   return (
     <FormDialog
       title={messages.title(version)}
@@ -65,7 +65,7 @@ export function RollBackDialog({ flow: { backup, version }, close }: DialogProps
       <div className="buttons">
         <BrowseButton size="xs" title={messages.bundle(version)} target="bundle" onSelect={setBundle} />
       </div>
-      {guard && <GuardInput guard={guard} value={confirmation} onChange={setConfirmation} />}
+      {nameConfirmation && <GuardInput guard={nameConfirmation} value={confirmation} onChange={setConfirmation} />}
     </FormDialog>
   );
 }

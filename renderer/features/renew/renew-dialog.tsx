@@ -20,7 +20,7 @@ import { renewalImpact } from '../../../shared/operations/renew/impact.ts';
 import { ImpactSummary } from '../../components/impact.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 
-/** Explains a renewal and lets the operator choose certificates. Its progress is shown on the deployment page. */
+/** Explains a renewal and lets the user choose certificates. Its progress is shown on the deployment page. */
 export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>) {
   const messages = useMessages(renewDialogMessages);
   const common = useMessages(commonMessages);

@@ -51,7 +51,7 @@ export const Matrix = memo(function Matrix({
     () => hosts.map((_, index) => index).filter((index) => filter === '' || hosts[index]?.includes(filter)),
     [hosts, filter],
   );
-  // Until the operator moves the focus, the detail line describes the selected cell; a failed cell is selected automatically.
+  // Until the user moves the focus, the detail line describes the selected cell; a failed cell is selected automatically.
   const position = focusedCell ?? findPosition(selected);
   // the filter may have hidden the row
   const focus = { ...position, row: Math.max(0, Math.min(position.row, hostIndexes.length - 1)) };

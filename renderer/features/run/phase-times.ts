@@ -12,7 +12,7 @@ export interface PhaseTime {
 
 type TimedStep = Pick<StepState, 'phase' | 'status' | 'startedAt' | 'finishedAt'>;
 
-/** When each phase of a run was worked on; a running step lasts until `now`. */
+/** Computes the status and time span of each phase of a run; a running step lasts until `now`. */
 export function phaseTimes(
   run: { readonly phases: readonly Phase[]; readonly steps: Iterable<TimedStep> },
   now: number,

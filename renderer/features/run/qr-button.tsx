@@ -6,7 +6,7 @@ import { useMessages } from '../../locales/language.tsx';
 
 const QrDialog = lazy(() => import('./qr-dialog.tsx').then((part) => ({ default: part.QrDialog })));
 
-/** Shows a failure as a QR code, for sites that forbid taking files out. */
+/** Shows a failure as a QR code, for air-gapped data centres from which no file may be taken. */
 export function QrButton({ problem }: { readonly problem: Problem }) {
   const messages = useMessages(runPageMessages);
   const [opened, setOpened] = useState(false);

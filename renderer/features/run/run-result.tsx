@@ -17,7 +17,7 @@ export function NextStep({ run }: { readonly run: NamedRun }) {
   );
 }
 
-/** The state that a successful run has left, or what remains to be done. */
+/** A note after a successful run: the cluster's resulting state, or the remaining work. */
 export function ResultNote({ run }: { readonly run: NamedRun }) {
   const language = useLanguage();
   const { note } = runResultDisplay(run);

@@ -89,12 +89,12 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const [userSelection, setUserSelection] = useState<SelectedCell | null | undefined>(undefined);
   const [timeoutFactor, setTimeoutFactor] = useState(1);
   const { skipBackup } = useMessages(operationDialogMessages);
-  const { disconnected: lostTitle } = useMessages(shellMessages);
+  const { disconnected: disconnectedTitle } = useMessages(shellMessages);
   const [filter, setFilter] = useState('');
   const [chosenView, setView] = useState<'list' | 'matrix' | 'drawing' | 'timeline' | undefined>(undefined);
   const view = chosenView ?? (operation !== 'deploy' && stepCount <= maxStepsForList ? 'list' : 'matrix');
   const isOver = stream.state === 'ended';
-  const isEngineLost = isDisconnected(stream);
+  const isEngineDisconnected = isDisconnected(stream);
   const unfinished = status === 'running' || status === 'not-started';
   const isActive = stream.state === 'open' && unfinished;
   const clockNow = useNow(isActive);
@@ -109,18 +109,18 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
         .getState()
         .reload()
         .catch(() => undefined);
-    if (isEngineLost) store.getState().markDisconnected();
-  }, [isOver, isEngineLost, store]);
+    if (isEngineDisconnected) store.getState().markDisconnected();
+  }, [isOver, isEngineDisconnected, store]);
 
   const control = useAction(async (engine, signal, call: 'runs.pause' | 'runs.continue' | 'runs.cancel') => {
     await engine[call]({ dir, run }, signal);
   });
-  // remembered for a second attempt: after a `*.not-named` problem, the operator confirms by typing the cluster's name
+  // remembered for a second attempt: after a `*.not-named` problem, the user confirms by typing the cluster's name
   const [resumeOptions, setResumeOptions] = useState<ResumeOptions>({});
   const resume = useAction(async (engine, _signal, skip: readonly string[], options: ResumeOptions = {}) => {
     const input = { ...(skip.length > 0 && { skip: [...skip] }), ...options };
     setResumeOptions(input);
-    // the run must continue even if the operator opens another screen meanwhile
+    // the run must continue even if the user opens another screen meanwhile
     const neverAborted = new AbortController().signal;
     const timeoutOptions = timeoutFactor > 1 && { timeoutFactor };
     if (restart) await restart(engine, { dir, ...timeoutOptions }, neverAborted);
@@ -128,7 +128,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     await store.getState().refresh();
   });
   const interrupted = isOver && unfinished;
-  const isIncomplete = isLatest && !isEngineLost && !isActive && stage !== 'finished' && status !== 'success';
+  const isIncomplete = isLatest && !isEngineDisconnected && !isActive && stage !== 'finished' && status !== 'success';
   const canResume = isIncomplete && (operationOf({ operation }).resumable !== 'never' || restart !== undefined);
   const summary = useCluster((state) => state.summary);
   const draft = useCluster((state) => state.draft);
@@ -141,7 +141,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const titles = { 'not-started': messages.gettingReady, cancelled: messages.cancelled(name), ...operationTitles };
   const isRunInfoLoaded = isLatest || history.state === 'answered';
   const statusTitle = paused && isActive ? messages.pausedTitle(name) : titles[isRunInfoLoaded ? status : 'not-started'];
-  const title = isEngineLost ? lostTitle : interrupted ? messages.interrupted(name) : statusTitle;
+  const title = isEngineDisconnected ? disconnectedTitle : interrupted ? messages.interrupted(name) : statusTitle;
   const leads = [
     isActive && !paused ? (problems.length > 0 ? messages.failingLead : messages.lead) : '',
     canResume && interrupted ? messages.interruptedLead : '',
@@ -153,7 +153,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const selected = userSelection === undefined ? findFailedCell(runStore) : (userSelection ?? undefined);
 
   const confirmRoute = { page: 'cluster', dir, step: 'confirm' } as const;
-  const problemCards = problems.length > 0 && !isEngineLost && (
+  const problemCards = problems.length > 0 && !isEngineDisconnected && (
     <RunProblems
       store={runStore}
       problems={problems}
@@ -183,14 +183,16 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     <Screen
       layout="window"
       title={title}
-      lead={leads.length > 0 && !isEngineLost ? leads.join(' ') : undefined}
+      lead={leads.length > 0 && !isEngineDisconnected ? leads.join(' ') : undefined}
       actionHint={paused && isActive ? messages.paused : undefined}
       actions={renderActions()}
     >
-      {isEngineLost && <DisconnectedNotice lastEventAt={runStore.getState().at} />}
+      {isEngineDisconnected && <DisconnectedNotice lastEventAt={runStore.getState().at} />}
       <ProblemList
         problems={
-          isEngineLost ? [] : [...control.problems, ...resume.problems, ...(stream.state === 'failed' ? stream.problems : [])]
+          isEngineDisconnected
+            ? []
+            : [...control.problems, ...resume.problems, ...(stream.state === 'failed' ? stream.problems : [])]
         }
       />
       {resume.problems.some(({ code }) => code.endsWith('.not-named')) && (
@@ -265,7 +267,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   );
 
   function renderActions() {
-    if (isEngineLost) return undefined;
+    if (isEngineDisconnected) return undefined;
     if (isActive)
       return (
         <>

@@ -37,7 +37,7 @@ export function StepActivity({
   );
 }
 
-/** What a running step waits for and since when, its usual time, and, after a long time without an event, its last output. */
+/** A running step's current activity and its duration, the step's typical duration, its last output, and a note if it stalls. */
 export function StepProgress({
   step,
   speed,

@@ -41,7 +41,7 @@ export function StepList({
         <tbody>
           {visibleRows.map((step) => {
             const { id, title, host, runsOn, phase, status, startedAt } = step;
-            const isCutOff = isOver && status === 'running';
+            const wasInterrupted = isOver && status === 'running';
             return (
               <tr key={id}>
                 <td>
@@ -54,8 +54,8 @@ export function StepList({
                   {runsOn !== undefined && <small className="quiet">{messages.runsOn(runsOn)}</small>}
                 </td>
                 <td>
-                  <span className={`chip ${isCutOff ? 'warn' : stepTones[status]}`}>
-                    {isCutOff ? messages.unfinished : messages.status[status]}
+                  <span className={`chip ${wasInterrupted ? 'warn' : stepTones[status]}`}>
+                    {wasInterrupted ? messages.unfinished : messages.status[status]}
                   </span>
                 </td>
                 <td className="right number">{startedAt === undefined ? '' : formatTimeSpan(elapsed(step, now), language)}</td>

@@ -7,7 +7,7 @@ import { troubleshootingMessages } from '../../locales/troubleshooting.ts';
 import type { Entry } from './entries.ts';
 import './troubleshooting.css';
 
-/** Problems or known causes, each folded to its title. */
+/** Problems or known causes, each collapsed to its title. */
 export function EntryList({ title, entries }: { readonly title: string; readonly entries: readonly Entry[] }) {
   const messages = useMessages(troubleshootingMessages);
   const { visibleRows, showMore } = useLongList(entries);

@@ -4,7 +4,7 @@ import { upgradeControlPlane, upgradeEtcd } from '../../../shared/operations/upg
 import type { RunExtension } from '../operations/extensions.ts';
 import { upgradePageMessages } from './words.ts';
 
-/** Extends the run page of an upgrade: which master is going to which version, and the versions that were reached. */
+/** Extends the run page of an upgrade: which master is being upgraded to which version, and the versions that were reached. */
 export const upgradeRun: RunExtension = { measurements: versionLines };
 
 function versionLines({ steps }: RunState, language: Language): string[] {

@@ -3,7 +3,7 @@ import type { Language } from '../../../shared/model/language.ts';
 import { daysUntil, formatDay, formatTimeAgo } from '../../locales/format.ts';
 import { welcomeMessages } from '../../locales/welcome.ts';
 
-/** A value in the list of clusters. Good values have no tone. */
+/** A cell in the start page's table of clusters. `tone` is its colour; good values have none. */
 export interface Figure {
   readonly text: string;
   readonly tone?: 'quiet' | 'warn' | 'bad';
@@ -11,10 +11,10 @@ export interface Figure {
 }
 
 const dayMs = 86_400_000;
-/** As `adviceThresholdDays`, whose module is too large for the first load. */
+/** Duplicates `adviceThresholdDays`, whose module is too large for the initial load. */
 export const thresholdDays = { renew: 30, backUp: 7 } as const;
 
-/** The version, the Ready nodes, the backup's age and the certificates' days of a cluster, as far as its last check found them. */
+/** Formats a cluster's last health check: its version, Ready nodes, backup age, and days until a certificate expires. */
 export function fleetFigures(
   { stands: isDeployed, health }: Pick<ClusterSummary, 'stands' | 'health'>,
   now: number,
@@ -23,21 +23,21 @@ export function fleetFigures(
   const messages = welcomeMessages[language];
   const unknown: Figure = { text: isDeployed ? messages.verdicts.unknown : '–', tone: 'quiet' };
   if (health === undefined) return [unknown, unknown, unknown, unknown];
-  const { version, supportEnds, nodes, backedUp, expires } = health;
+  const { version, supportEnds, nodes, backedUp: lastBackupAt, expires: certificateExpiry } = health;
   // a day without a zone would be read as UTC, and shown as the day before in America
   const lastDay = supportEnds === undefined ? undefined : `${supportEnds}T23:59:59`;
   const hasEnded = lastDay !== undefined && Date.parse(lastDay) < now;
   const support = lastDay !== undefined && {
     note: (hasEnded ? messages.supportEnded : messages.supportEnds)(formatDay(lastDay, language)),
   };
-  const days = expires === undefined ? undefined : daysUntil(expires, now);
+  const days = certificateExpiry === undefined ? undefined : daysUntil(certificateExpiry, now);
   const warnIf = (isDue: boolean) => isDue && { tone: 'warn' as const };
   return [
     version === undefined ? unknown : { text: version, ...warnIf(hasEnded), ...support },
     nodes ? { text: `${nodes.ready} / ${nodes.all}`, ...warnIf(nodes.ready < nodes.all) } : unknown,
-    backedUp === undefined
+    lastBackupAt === undefined
       ? { text: messages.noBackup, tone: 'warn' }
-      : { text: formatTimeAgo(now - backedUp, language), ...warnIf(now - backedUp > thresholdDays.backUp * dayMs) },
+      : { text: formatTimeAgo(now - lastBackupAt, language), ...warnIf(now - lastBackupAt > thresholdDays.backUp * dayMs) },
     days === undefined
       ? unknown
       : { text: messages.daysLeft(days), ...(days < 0 ? { tone: 'bad' as const } : warnIf(days < thresholdDays.renew)) },

@@ -25,10 +25,10 @@ const diagramNodes = (role: 'master' | 'worker', count: string): DrawnNode[] =>
     state: 'planned',
   }));
 
-/** Starts simulated nodes in the engine's process, and opens the same steps as for real ones. */
+/** The page that starts practice mode: it simulates hosts in the engine's process, and opens the same wizard as for real ones. */
 export function Practice() {
   const messages = useMessages(startMessages);
-  const { startPractice: practiseDo } = useMessages(welcomeMessages);
+  const { startPractice: startLabel } = useMessages(welcomeMessages);
   const common = useMessages(commonMessages);
   const [masters, setMasters] = useState('3');
   const [workers, setWorkers] = useState('2');
@@ -50,7 +50,7 @@ export function Practice() {
             {common.back}
           </Button>
           <Button onClick={() => start.run()} loading={start.busy}>
-            {practiseDo}
+            {startLabel}
           </Button>
         </>
       }

@@ -14,7 +14,7 @@ import { bundleStep, routeToHash, type Route } from '../../router/route.ts';
 import { type Figure, fleetFigures } from './fleet-figures.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
-/** Returns the route at which the operator continues with a cluster. */
+/** Returns the route at which the user continues with a cluster. */
 export function continueRoute({ dir, stage, stands: isDeployed, condition }: ClusterSummary): Route {
   // open the overview for a draft with a condition (such as deleted), and for a deployed cluster whose latest run failed
   if (stage === 'draft' ? condition !== undefined : isDeployed && stage === 'failed') return { page: 'cluster', dir };
@@ -34,19 +34,19 @@ export function continueRoute({ dir, stage, stands: isDeployed, condition }: Clu
 
 type Clusters = readonly ClusterSummary[];
 
-/** Whether the cluster's run is in progress or was interrupted, which is probably why the operator is back. */
+/** Whether the cluster's run is in progress or was interrupted, which is probably why the user is back. */
 export const isUnfinished = ({ stage }: ClusterSummary): boolean => stage === 'interrupted' || stage === 'running';
 
-/** Whether the run waits for the operator to resume it. */
+/** Whether the run waits for the user to resume it. */
 const needsResume = ({ stage, run }: ClusterSummary): boolean => stage === 'interrupted' || run?.paused === true;
 
-/** A banner for each unfinished run; the first that waits for the operator has the primary button. */
+/** A banner for each unfinished run; the first that waits for the user has the primary button. */
 export function UnfinishedClusters({ clusters }: { readonly clusters: Clusters }) {
   const first = clusters.find(needsResume);
   return clusters.map((cluster) => <Unfinished key={cluster.dir} cluster={cluster} isPrimary={cluster === first} />);
 }
 
-/** The clusters known on the operator's machine. */
+/** The clusters known on this machine. */
 export function RecentClusters({
   clusters,
   refetch,

@@ -37,13 +37,13 @@ export function Welcome() {
     ['handbook', messages.handbook, messages.handbookLead],
     ['troubleshooting', messages.troubleshooting, messages.troubleshootingLead],
   ];
-  // whoever has a deployed cluster comes back for it
-  const hasFleet = clusters.state === 'answered' && clusters.answer.some(({ stands: isDeployed }) => isDeployed);
+  // a user with a deployed cluster most likely wants to open it, so the list comes first
+  const hasDeployedCluster = clusters.state === 'answered' && clusters.answer.some(({ stands: isDeployed }) => isDeployed);
   const list = <RecentClusters clusters={clusters} refetch={refetch} />;
   return (
     <Screen title={messages.title} lead={messages.lead}>
       <UnfinishedClusters clusters={unfinished} />
-      {hasFleet && list}
+      {hasDeployedCluster && list}
       <div className="choices">
         <NewCluster
           title={messages.deploy}
@@ -72,7 +72,7 @@ export function Welcome() {
           </a>
         ))}
       </nav>
-      {!hasFleet && list}
+      {!hasDeployedCluster && list}
       {listing.state === 'answered' && <UnusableClusters list={listing.answer.unusable} onChanged={refetch} />}
       {info.state === 'answered' && (
         <small className="quiet">
