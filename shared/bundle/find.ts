@@ -11,7 +11,7 @@ const multiVersionRepositories: readonly string[] = [r.apiServer, r.controllerMa
 
 /**
  * Finds an image by name or repository (a name without a tag), optionally for one architecture. Among several tags, the image
- * from Barque's catalogue wins. Only those have a `licence` field; the others were added for the operator's manifests.
+ * from Barque's catalogue wins. Only those have a `licence` field; the others were added for the user's manifests.
  */
 export function findImage(manifest: BundleManifest, name: string, arch?: Arch): ImagePart | undefined {
   const found = images(manifest).filter(

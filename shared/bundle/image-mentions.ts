@@ -3,7 +3,7 @@ import { isMapping, type KubernetesObject } from '../model/text/kubernetes-yaml.
 import { containersOf, withoutDigest } from './pods.ts';
 import { parseImageReference, formatImageReference } from './reference.ts';
 
-/** A text in a manifest that names an image, which a Kubernetes operator may run later. */
+/** An image reference outside of a pod spec, which a Kubernetes operator may run later. */
 export interface ImageMention {
   /** The full name with its tag, or the original text if it has no tag. */
   readonly image: string;

@@ -54,7 +54,7 @@ export const knownCauses: readonly KnownCause[] = [
   containerd.xfsWithoutFtype,
   containerd.cgroupPathMismatch,
   containerd.libseccompTooOld,
-  // files that a node has lost
+  // missing or damaged files on a node
   kubelet.configDamaged,
   kubelet.clientCertificateGone,
   kubelet.kubeconfigUnusable,

@@ -406,7 +406,7 @@ export const portInUse: KnownCause = {
 
 /**
  * A program is configured to listen on an address that the host does not have (EADDRNOTAVAIL in errno(3)). kube-vip/kube-vip#711.
- * Or the kubelet's `--node-ip` is gone, as after a new DHCP lease.
+ * Or the kubelet's `--node-ip` is stale, as after a new DHCP lease.
  */
 export const addressNotOnHost: KnownCause = {
   id: 'address-not-here',

@@ -25,7 +25,7 @@ export type LogSource =
 export interface CauseText {
   /** What is wrong, in one sentence without a full stop. */
   readonly what: string;
-  /** What the operator can do about it. */
+  /** What the user can do about it. */
   readonly remedies: readonly FrontEndMessage[];
 }
 
@@ -39,6 +39,6 @@ export interface KnownCause {
    */
   readonly pattern: RegExp;
   readonly messages: Readonly<Record<Language, (...captures: readonly string[]) => CauseText>>;
-  /** Commands that diagnose or fix it. The operator reviews them and runs them on the host as root. None may lose data. */
+  /** Commands that diagnose or fix it. The user reviews them and runs them on the host as root. None may lose data. */
   readonly commands?: (...captures: readonly string[]) => readonly string[];
 }

@@ -12,7 +12,7 @@ const faults: Record<AuthorityFault, { en: string; zh: string }> = {
   mismatch: { en: 'its certificate and its key do not match', zh: '它的证书与私钥不匹配' },
 };
 
-/** Why the company's (parent) CA cannot sign the cluster's CAs. Stored names; `no-room` is a path length constraint of 0. */
+/** Why the company's (parent) CA cannot sign the cluster's CAs. Stored ids; `no-room` is a path length constraint of 0. */
 export type ParentFault =
   'unreadable' | 'key-unreadable' | 'key-kind' | 'mismatch' | 'not-an-authority' | 'no-room' | 'out-of-date';
 

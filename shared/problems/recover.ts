@@ -1,6 +1,6 @@
 import { kind, list } from './define.ts';
 
-/** Problems with recovering a lost workspace from its cluster. */
+/** Problems with rebuilding a lost workspace (the local directory with a cluster's spec and keys) from the running cluster. */
 export const recoverProblems = {
   'recover.in-use': kind<{ path: string }>({
     retry: false,

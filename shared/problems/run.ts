@@ -77,7 +77,7 @@ export const runProblems = {
       remedies: [{ cli: '在下一个变更窗口继续：barque resume', ui: '在下一个变更窗口继续此次运行' }],
     }),
   }),
-  // verify found steps that still have changes to apply
+  // `barque verify` found steps that still have changes to apply
   'run.not-finished': kind<{ steps: readonly string[] }>({
     retry: false,
     en: (p) => ({

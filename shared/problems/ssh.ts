@@ -1,6 +1,9 @@
 import { kind, savedAs } from './define.ts';
 
-/** Why an SSH connection failed. Journals store these ids; `turned-away` is sshd's rate limiting, `only-root` is pam_nologin. */
+/**
+ * Why an SSH connection failed. Journals store these ids: `silent` means no SSH banner, `turned-away` is sshd's rate limiting,
+ * and `only-root` is pam_nologin.
+ */
 export type UnreachableReason = keyof typeof unreachableReasons;
 
 const unreachableReasons = {
@@ -84,6 +87,7 @@ export const sshProblems = {
   }),
   'ssh.connection-lost': kind<{
     address: string;
+    /** `silent`: the host stopped responding. */
     reason: 'silent' | 'closed';
     /** The number of attempts to reconnect, and how long they took; empty if there were none. */
     attempts?: number;

@@ -2,7 +2,10 @@ import type { Language } from '../model/language.ts';
 
 type Messages = Readonly<Record<Language, (detail: string) => string>>;
 
-/** The reasons why a health check has not passed yet. The keys are stored in journals, so they cannot be renamed. */
+/**
+ * The reasons why a health check has not passed yet. The keys are stored in journals, so they cannot be renamed; in them,
+ * `silent` and `away` mean unresponsive.
+ */
 const kinds = {
   'api-silent': { en: () => 'the API server is not responding', zh: () => 'API 无应答' },
   'not-healthy': { en: (name) => `${name} is not healthy yet`, zh: (name) => `${name} 尚未恢复健康` },

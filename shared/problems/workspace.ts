@@ -28,7 +28,7 @@ const immutableSettingRemedies = {
 
 const isAddress = (path: string): boolean => /^(endpoint\.(address|kind)|nodes\..+\.nodeAddress)$/.test(path);
 
-/** Problems with the workspace on the operator's machine: its files, its lease, its secrets. */
+/** Problems with a workspace, the local directory that holds a cluster's spec and state: its files, its lock, its secrets. */
 export const workspaceProblems = {
   'workspace.missing': kind<{ path: string }>({
     retry: false,
@@ -120,7 +120,7 @@ export const workspaceProblems = {
       remedies: ['释放磁盘空间或修正权限', { cli: '用 --workspace 选择其他目录', ui: '选择其他文件夹' }],
     }),
   }),
-  // another process holds the workspace's lease
+  // another process holds the workspace's lock
   'workspace.held': kind<{ path: string; pid: number; machine: string; user: string; since: string; run: string }>({
     retry: true,
     en: (p) => ({

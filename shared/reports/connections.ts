@@ -23,7 +23,7 @@ export interface Connection {
   readonly why: LocalizedText;
 }
 
-const operator: Peer = { label: { en: 'the computer running Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
+const barqueMachine: Peer = { label: { en: 'the computer running Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
 const users: Peer = { label: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
 
 const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => ({ label: { en, zh }, addresses });
@@ -111,7 +111,7 @@ function listSshConnections(
   return [
     ...[...jumps.values()].map(({ address, port, via }) => ({
       ...ssh,
-      from: [via ? peer('bastion', '堡垒机', via.address) : operator],
+      from: [via ? peer('bastion', '堡垒机', via.address) : barqueMachine],
       ...{ to: [peer('bastion', '堡垒机', address)], port: String(port) },
     })),
     ...ports.map((port) => {
@@ -122,7 +122,7 @@ function listSshConnections(
       return {
         ...ssh,
         from: [
-          ...(direct ? [operator] : []),
+          ...(direct ? [barqueMachine] : []),
           ...hops.map((address) => peer('bastion', '堡垒机', address)),
           ...(mutualTrust ? [peer('all nodes', '全部节点', ...hosts.map(({ nodeAddress }) => nodeAddress))] : []),
         ],

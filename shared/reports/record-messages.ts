@@ -56,7 +56,7 @@ const en = {
     sentences: (all: readonly string[]) => all.map((one) => `${one}.`).join(' '),
   },
   findingColumns: { severity: 'Severity', host: 'Node', cause: 'Finding', consequence: 'Consequence', cure: 'What to do' },
-  // open issues are current findings, and preflight findings that the operator accepted
+  // open issues are current findings, and preflight findings that the user accepted
   openPoints: 'Open issues',
   acceptedFindingColumns: {
     finding: 'Finding',

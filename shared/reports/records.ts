@@ -26,7 +26,7 @@ export interface ReportedNode {
   readonly hardware?: Pick<HostFacts, 'os' | 'cpus' | 'memoryBytes'> | undefined;
 }
 
-/** A preflight finding that the operator accepted, with the problem that was found. */
+/** A preflight finding that the user accepted, with the problem that was found. */
 export type AcceptedFinding = Acceptance & { readonly problem?: Problem | undefined };
 
 /** The ids and findings of a run's preflight checks, and the SHA-256 of the file with the host facts they used. */

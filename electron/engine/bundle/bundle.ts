@@ -112,7 +112,7 @@ class StoredBundle implements Bundle {
   }
 
   size(digest: string): number {
-    return this.#listed(digest).size;
+    return this.#requireListedBlob(digest).size;
   }
 
   async *open(digest: string): AsyncGenerator<Buffer, undefined> {
@@ -148,7 +148,7 @@ class StoredBundle implements Bundle {
       await concurrently(wanted, streams.concurrency, async (digest) => {
         const found = await this.#hash(digest, streams, signal, (bytes) => onProgress?.({ done: (done += bytes), total }));
         if (found === digest) return;
-        const { part } = this.#listed(digest);
+        const { part } = this.#requireListedBlob(digest);
         throw new ProblemError(problem('bundle.blob-corrupt', { path: this.#blobPath(digest), part, expected: digest, found }));
       });
     } finally {
@@ -174,7 +174,7 @@ class StoredBundle implements Bundle {
   }
 
   async #openBlob(digest: string): Promise<OpenBlob> {
-    const { size, part } = this.#listed(digest);
+    const { size, part } = this.#requireListedBlob(digest);
     const blob = await this.#store.openBlob(digest);
     if (blob === undefined)
       throw new ProblemError(problem('bundle.blob-missing', { path: this.#blobPath(digest), digest, part }));
@@ -184,14 +184,14 @@ class StoredBundle implements Bundle {
   }
 
   #wrongSize(digest: string, found: number): ProblemError {
-    const { size, part } = this.#listed(digest);
+    const { size, part } = this.#requireListedBlob(digest);
     return new ProblemError(problem('bundle.blob-size', { path: this.#blobPath(digest), part, expected: size, found }));
   }
 
   /**
    * Only blobs in the manifest have a path, and their digests are 64 hexadecimal digits, so path traversal is impossible.
    */
-  #listed(digest: string): ListedBlob {
+  #requireListedBlob(digest: string): ListedBlob {
     const listed = this.#blobs.get(digest);
     if (listed !== undefined) return listed;
     throw new ProblemError(problem('bundle.blob-unlisted', { path: this.#store.displayPath('barque.json'), digest }));

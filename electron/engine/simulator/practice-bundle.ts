@@ -29,7 +29,9 @@ import { versionedBinaryName, findIntermediateVersions } from '../../../shared/c
 import { intermediateImages, listIntermediateBinaries } from '../../../shared/needs/intermediate-versions.ts';
 import { endpoints } from './endpoints/endpoints.ts';
 
-/** The Kubernetes version of practice mode, which deploys to simulated hosts. */
+// Builds the offline bundle for practice mode, which deploys to simulated hosts. Its binaries and images are stubs.
+
+/** The Kubernetes version that practice mode deploys. */
 export const practiceKubernetes = '1.34.4';
 
 /** The version that practice mode upgrades to: the highest that a single upgrade can reach. */

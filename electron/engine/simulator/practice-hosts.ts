@@ -45,7 +45,7 @@ export interface PracticeOptions {
   readonly spares?: number;
 }
 
-/** A practice host as it is shown to an operator. */
+/** A practice host as it is shown to the user. */
 export interface PracticeHost {
   /** Its host name, also in the spec. */
   readonly name: string;
@@ -91,7 +91,7 @@ export interface PracticeHosts {
   ) => Promise<void>;
   /** Creates or deletes workloads that fail in common ways. */
   readonly setFailingWorkloads: (isPresent: boolean) => void;
-  /** Puts a kubeadm cluster on the hosts, as another tool would. By default its certificates expired two days ago. */
+  /** Installs a kubeadm cluster that Barque did not create. By default its certificates expired two days ago. */
   readonly installForeignCluster: (ageDays?: number) => Promise<void>;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly onHost: (host: string) => FaultInjector;
@@ -272,7 +272,7 @@ async function startHost(
 const changedPassword = (password: string): string =>
   `changed-${createHash('sha256').update(password).digest('base64url').slice(0, 8)}`;
 
-/** The changed password or host key fingerprint of a fault, which the UI shows to the operator. */
+/** The changed password or host key fingerprint of a fault, which the UI shows to the user. */
 function describeFault(fault: PracticeFault, password: string, changedKey: KeyPair): Pick<ActivePracticeFault, 'shows'> {
   if (fault === 'wrong-password') return { shows: changedPassword(password) };
   return fault === 'host-key-changed' ? { shows: formatFingerprint(changedKey) } : {};

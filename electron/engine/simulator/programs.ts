@@ -16,7 +16,7 @@ import { repairCommands } from '../operations/repair/simulated.ts';
 import { shutdownCommands } from '../operations/shutdown/simulated.ts';
 import { upgradeCommands } from '../operations/upgrade/simulated.ts';
 
-/** The commands that operations add, each from the `simulated.ts` in its folder. */
+/** The simulated commands that only one operation needs, each from the `simulated.ts` in that operation's folder. */
 const operationCommands: readonly SimulatedCommand[] = [
   ...applyCommands,
   ...backupCommands,

@@ -32,7 +32,7 @@ export interface ChainTransfer {
   /** The transfer starts after this many bytes. */
   readonly from: number;
   readonly size: number;
-  /** `wire`: from the previous host (the operator's machine for the first one). `store`: from the host's own blob store. */
+  /** `wire`: over the network, from the previous host or, for the first one, from Barque. `store`: from the host's own disk. */
   readonly source: 'wire' | 'store';
   /** Whether the host stores the blob or only forwards it. */
   readonly shouldStore: boolean;
@@ -46,8 +46,8 @@ export interface Chain {
 }
 
 /**
- * Builds a chain with as many hosts as possible. The operator sends each blob once, and only if no earlier host in the chain has
- * it. Hosts that do not fit are served by the next chain or directly. Undefined if a chain cannot help.
+ * Builds a chain with as many hosts as possible. Barque uploads each blob once, and only if no earlier host in the chain has it.
+ * Hosts that do not fit are served by the next chain or directly. Undefined if a chain cannot help.
  */
 export function buildChain(distribution: BlobDistribution, topology: ChainTopology): Chain | undefined {
   const missingByHost = new Map(
@@ -78,7 +78,7 @@ export function buildChain(distribution: BlobDistribution, topology: ChainTopolo
   return { links: order.map((host, i) => ({ host, items: items[i] ?? [] })) };
 }
 
-/** The bytes that the operator sends for a chain. */
+/** The bytes that Barque uploads to the first host of a chain. */
 export const operatorBytes = ({ links: [head] }: Chain): number =>
   (head?.items ?? []).reduce((sum, { source, size, from }) => sum + (source === 'wire' ? size - from : 0), 0);
 
@@ -107,11 +107,11 @@ function orderHosts(
       host,
       rank,
       storedBytes: completeBytes(host),
-      sends: topology.senders.has(host),
+      canSend: topology.senders.has(host),
       idle: isIdle(host),
     }))
-    .filter(({ host, sends, idle }) => (idle ? sends : true) && distribution.wants.has(host))
-    .sort((a, b) => Number(b.sends) - Number(a.sends) || b.storedBytes - a.storedBytes || a.rank - b.rank)
+    .filter(({ host, canSend, idle }) => (idle ? canSend : true) && distribution.wants.has(host))
+    .sort((a, b) => Number(b.canSend) - Number(a.canSend) || b.storedBytes - a.storedBytes || a.rank - b.rank)
     .map(({ host }) => host);
   const order: string[] = [];
   for (let tail: string | undefined; ;) {

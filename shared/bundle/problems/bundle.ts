@@ -8,7 +8,7 @@ const copyAgain = {
   zh: '从制作处重新拷贝离线包，并比对两份拷贝',
 };
 
-/** Why something is not a bundle: the path is empty, a file is missing (`lacks`), or Barque did not write it (`foreign`). */
+/** Why a path is not a bundle: it does not exist, a file in it is missing (`lacks`), or Barque did not write it (`foreign`). */
 export type NotABundleReason = 'nothing-there' | 'lacks' | 'foreign';
 const notABundleReasons = {
   'nothing-there': { en: 'does not exist', zh: '不存在' },

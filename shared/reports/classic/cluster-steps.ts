@@ -21,17 +21,10 @@ const waitUntilReady = ({ length }: readonly unknown[]): string =>
   `timeout 300 sh -c 'until [ "$(kubectl get nodes --no-headers | grep -cw Ready)" -ge ${length} ]; do sleep 2; done'`;
 
 /**
- * Steps 11 to 17 of the manual installation guide: the cluster, its add-ons and its VIP. `$card`
- * is the NIC.
+ * Steps 11 to 17 of the "classic" procedure, a manual installation guide for Kubernetes 1.10: the cluster, its add-ons and its
+ * VIP. In the commands, `$card` is the NIC.
  */
-export function buildClusterSteps({
-  spec,
-  nodes,
-  masters,
-  firstMaster: first,
-  workers,
-  vip,
-}: ClassicSite): readonly ProcedureStep[] {
+export function buildClusterSteps({ spec, nodes, masters, firstMaster, workers, vip }: ClassicSite): readonly ProcedureStep[] {
   const url = `https://${vip.address}:${apiPort(spec)}`;
   const replaceServer = `'s|server: .*|server: ${url}|'`;
   return [
@@ -52,13 +45,13 @@ export function buildClusterSteps({
           ],
         },
         {
-          on: [first],
+          on: [firstMaster],
           lines: masters
             .filter(({ worker }) => worker)
             .map(({ hostname }) => `kubectl taint node ${hostname} node-role.kubernetes.io/master-`),
         },
       ],
-      check: { on: [first], lines: ['kubectl get nodes'] },
+      check: { on: [firstMaster], lines: ['kubectl get nodes'] },
       expected: {
         en: 'All masters are listed. They are NotReady until step 12.',
         zh: '列出所有 master；完成第 12 步前状态为 NotReady。',
@@ -70,8 +63,11 @@ export function buildClusterSteps({
         en: 'On a host with more than one NIC, `--iface` makes Flannel use the NIC with the node address. Calico, Canal or Weave Net can be used instead, if podSubnet in the kubeadm configuration matches their pod CIDR.',
         zh: '主机有多块网卡时，`--iface` 让 Flannel 使用节点地址所在的网卡。也可改用 Calico、Canal 或 Weave Net，但 kubeadm 配置中的 podSubnet 须与其一致。',
       },
-      work: [{ on: [first], lines: installFlannel(spec.network.podSubnet) }],
-      check: { on: [first], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'] },
+      work: [{ on: [firstMaster], lines: installFlannel(spec.network.podSubnet) }],
+      check: {
+        on: [firstMaster],
+        lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'],
+      },
       expected: {
         en: 'All masters are Ready, and soon afterwards all pods are Running.',
         zh: '所有 master 均为 Ready，随后所有 Pod 均为 Running。',
@@ -94,7 +90,7 @@ export function buildClusterSteps({
           ],
         },
       ],
-      check: { on: [first], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide'] },
+      check: { on: [firstMaster], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide'] },
       expected: { en: 'All pods are Running again within a minute.', zh: '一分钟内所有 Pod 恢复为 Running。' },
     },
     {
@@ -106,11 +102,11 @@ export function buildClusterSteps({
       work: [
         {
           lines: workers.map(
-            (node) => `${sshCommand(first, 'kubeadm token create --print-join-command')} | ${sshCommand(node, 'sh')}`,
+            (node) => `${sshCommand(firstMaster, 'kubeadm token create --print-join-command')} | ${sshCommand(node, 'sh')}`,
           ),
         },
       ],
-      check: { on: [first], lines: [waitUntilReady(nodes), 'kubectl get nodes'] },
+      check: { on: [firstMaster], lines: [waitUntilReady(nodes), 'kubectl get nodes'] },
       expected: { en: 'All nodes are Ready.', zh: '所有节点均为 Ready。' },
     },
     {
@@ -130,7 +126,7 @@ export function buildClusterSteps({
           ],
         },
         {
-          on: [first],
+          on: [firstMaster],
           lines: [
             'kubectl -n kube-system create serviceaccount tiller',
             'kubectl create clusterrolebinding tiller --clusterrole=cluster-admin --serviceaccount=kube-system:tiller',
@@ -138,7 +134,10 @@ export function buildClusterSteps({
           ],
         },
       ],
-      check: { on: [first], lines: ['kubectl -n kube-system rollout status deployment tiller-deploy', 'helm version --short'] },
+      check: {
+        on: [firstMaster],
+        lines: ['kubectl -n kube-system rollout status deployment tiller-deploy', 'helm version --short'],
+      },
       expected: { en: `v${versions.helm} for client and server.`, zh: `客户端和服务端均为 v${versions.helm}。` },
     },
     {
@@ -159,7 +158,7 @@ export function buildClusterSteps({
           ],
         },
         {
-          on: [first],
+          on: [firstMaster],
           lines: [
             `timeout 60 sh -c 'until curl -fsk ${url}/healthz; do sleep 1; done'`,
             `kubectl -n kube-system get configmap kube-proxy -o yaml | sed ${replaceServer} | kubectl replace -f -`,
@@ -168,7 +167,7 @@ export function buildClusterSteps({
         },
         { on: workers, lines: [`sed -i ${replaceServer} /etc/kubernetes/kubelet.conf`, 'systemctl restart kubelet'] },
       ],
-      check: { on: [first], lines: [`kubectl --server ${url} get nodes`] },
+      check: { on: [firstMaster], lines: [`kubectl --server ${url} get nodes`] },
       expected: { en: 'All nodes are Ready.', zh: '所有节点均为 Ready。' },
     },
     {

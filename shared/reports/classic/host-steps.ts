@@ -18,7 +18,7 @@ const openFirewall = (...rules: readonly string[]): string[] => [
  * Steps 1 to 10 of the "classic" procedure, a manual installation with Docker and an early kubeadm: the hosts, their
  * certificates and etcd.
  */
-export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: ClassicSite): readonly ProcedureStep[] {
+export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSite): readonly ProcedureStep[] {
   const { arch, network, certificates } = spec;
   const { directory, ca, server, peer, client } = etcdFiles(spec);
   const { kubernetes, cni, docker, etcd, flannel, helm } = versions;
@@ -219,7 +219,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster: first }: Cla
         },
       ],
       check: {
-        on: [first],
+        on: [firstMaster],
         lines: [
           `ETCDCTL_API=3 etcdctl ${etcdctlAccess({ ca, ...client }, members).join(' ')} --command-timeout=30s endpoint health`,
         ],

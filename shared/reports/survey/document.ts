@@ -17,7 +17,7 @@ export interface ProbeResult {
 
 /** The content of the document about a survey: a read-only probe of the hosts before an installation. */
 export interface SurveyData {
-  /** The name in the document's title. */
+  /** The name of the customer's site, for the document's title. */
   readonly site: string;
   /** The workspace's uid. */
   readonly cluster: string;
@@ -41,15 +41,15 @@ const maxCellLength = 32_000;
 
 function buildSheets(survey: SurveyData, language: Language): Sheet[] {
   const msg = surveyMessages[language];
-  const { nodes, probeResults: found, findings, newest, site } = survey;
-  const hostFacts = [...found.values()].flatMap(({ facts }) => facts ?? []);
+  const { nodes, probeResults, findings, newest, site: siteName } = survey;
+  const hostFacts = [...probeResults.values()].flatMap(({ facts }) => facts ?? []);
   const probeTimes = hostFacts.map(probedAt);
   return [
     {
       title: msg.summary,
       head: [msg.item, msg.value],
       rows: [
-        [msg.site, site],
+        [msg.site, siteName],
         [msg.checkedAt, probeTimes.length === 0 ? '' : formatUtcTime(Math.max(...probeTimes))],
         [msg.hosts, msg.hostsChecked(hostFacts.length, nodes.length)],
         [msg.kubernetes, newest.version ?? msg.noVersion],
@@ -75,9 +75,9 @@ function buildSheets(survey: SurveyData, language: Language): Sheet[] {
   ];
 }
 
-function buildHostCells(name: string, { probeResults: found, cluster }: SurveyData, language: Language): (string | number)[] {
+function buildHostCells(name: string, { probeResults, cluster }: SurveyData, language: Language): (string | number)[] {
   const msg = surveyMessages[language];
-  const { facts, problems } = found.get(name) ?? {};
+  const { facts, problems } = probeResults.get(name) ?? {};
   if (facts === undefined) {
     const [problem] = problems ?? [];
     return [problem === undefined ? msg.notChecked : explain(problem, language).what];

@@ -9,7 +9,7 @@ export type PotentialConflict =
   | { readonly what: 'swap'; readonly bytes: number }
   /** The host belongs to a different Barque cluster. */
   | { readonly what: 'cluster' }
-  /** Files of another cluster. */
+  /** Residual files of another cluster. */
   | { readonly what: 'leftovers'; readonly paths: readonly string[] };
 
 /** Lists the software and state on a host that may conflict with the cluster whose uid is `clusterUid`. */
@@ -42,5 +42,5 @@ export const listDataDisks = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts[
 export const listExternalNics = ({ cards: nics }: Pick<HostFacts, 'cards'>): readonly Nic[] =>
   nics.filter(({ name }) => name !== 'lo');
 
-/** When a host was probed, by the operator's clock, in ms since the epoch. */
+/** When a host was probed, by this machine's clock, in ms since the epoch. */
 export const probedAt = ({ clockMs, skewMs }: Pick<HostFacts, 'clockMs' | 'skewMs'>): number => clockMs - skewMs;

@@ -59,9 +59,9 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
       ),
       extraRoles: vipRole(host),
     })),
-    nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
+    nodes: hosts.map(({ name, address, nodeAddress = address, reached: isReachable, belongs: membership }): DrawnNode => {
       const member = members.get(name);
-      const isInThisCluster = belongs === 'here';
+      const isInThisCluster = membership === 'here';
       const isApiHealthy = (apis.get(name) ?? 'answers') === 'answers';
       const isGood =
         isInThisCluster &&
@@ -73,7 +73,7 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
         name,
         address: nodeAddress,
         master: apis.has(name),
-        state: toDrawnState(reached, isGood),
+        state: toDrawnState(isReachable, isGood),
         extraRoles: [...(isLeader(member) ? (['etcdLeader'] as const) : []), ...vipRole(name)],
       };
     }),

@@ -14,6 +14,7 @@ const middle = width / 2;
 const endpointBox = { top: 32, width: 220, height: 30 };
 /** Where the first row of hosts begins. */
 const hostsTop = 96;
+/** The CSS class of a host's status line. */
 const captionClass = 'said';
 
 /** The colours for documents. In the UI, the style sheet overrides them by class. */

@@ -25,7 +25,7 @@ interface Dependencies {
   readonly cache: Cache;
   readonly client: Client;
   readonly mirrors: readonly Mirror[];
-  /** The checksums that the operator supplied. */
+  /** The checksums that the user supplied. */
   readonly trustedChecksums?: ReadonlySet<string>;
   readonly onBytes: OnBytes;
 }
@@ -69,7 +69,7 @@ export async function provideBinaries(request: BinaryRequest, deps: Dependencies
 /**
  * The digest that a download must have: pinned in the catalogue, or else read from the published checksum file. Over plain HTTP
  * a man in the middle can change both the download and that file, so the digest must also be in `trustedChecksums`. A loopback
- * mirror is the operator's own and may serve custom binaries.
+ * mirror is the user's own and may serve custom binaries.
  */
 async function expectedDigest(
   { component, version, arch }: BinaryRequest,
@@ -96,7 +96,7 @@ async function expectedDigest(
   return published;
 }
 
-/** Whether a URL points at the operator's machine. */
+/** Whether a URL points at this machine. */
 export const isLoopbackUrl = ({ hostname }: URL): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
 /** Finds the digest of a file in a document with checksums: on the line with its name, or the only digest in the document. */
@@ -158,9 +158,10 @@ async function compressCached(
 ): Promise<PackedBinary[]> {
   const path = join(cache.directory, `${downloadDigest.slice('sha256:'.length)}.programs.json`);
   const recorded = packedRecord.safeParse(tryParseJson(await readFile(path, 'utf8').catch(() => ''))).data;
-  const known = names.flatMap((name) => (recorded?.[name] ? [{ name, ...recorded[name] }] : []));
-  const cached = await Promise.all(known.map(({ blob }) => cache.find(blob.digest)));
-  if (known.length === names.length && cached.every((found, i) => found?.size === known[i]?.blob.size)) return known;
+  const recordedBinaries = names.flatMap((name) => (recorded?.[name] ? [{ name, ...recorded[name] }] : []));
+  const cached = await Promise.all(recordedBinaries.map(({ blob }) => cache.find(blob.digest)));
+  if (recordedBinaries.length === names.length && cached.every((found, i) => found?.size === recordedBinaries[i]?.blob.size))
+    return recordedBinaries;
 
   const results: PackedBinary[] = [];
   for (const [name, raw] of await extract()) {

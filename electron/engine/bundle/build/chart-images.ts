@@ -82,7 +82,7 @@ export async function chartImages(
 /** Helm's output, or the reason why Helm could not be started. */
 type Rendered = { readonly text: string; readonly namespace: string } | { readonly spawnError: string };
 
-/** Some charts refuse the namespace `default`, and the namespace that the site will use is not known at build time. */
+/** Some charts refuse the namespace `default`, and the namespace of the installation is not known at build time. */
 async function renderInAnyNamespace(path: string, name: string, kubernetes: string, signal: AbortSignal): Promise<Rendered> {
   const chartNamespace = name.toLowerCase().replaceAll(/[^a-z0-9]/g, '-');
   const errors: ProblemError[] = [];
@@ -93,7 +93,7 @@ async function renderInAnyNamespace(path: string, name: string, kubernetes: stri
       if (!(error instanceof ProblemError)) throw error;
       errors.push(error);
     }
-  // report the error from the chart's own namespace: that is the one the operator has to fix
+  // report the error from the chart's own namespace: that is the one the user has to fix
   throw errors[1] ?? new Error('helm template failed, but no error was recorded for a second namespace');
 }
 

@@ -74,10 +74,10 @@ async function provideLayer(arch: Arch, deps: Dependencies): Promise<CachedBlob>
   const { layer: expectedDigest } = keepalivedImage.contents[arch];
   const path = join(cache.directory, `${expectedDigest.slice('sha256:'.length)}.layer.json`);
   const recorded = layerRecord.safeParse(tryParseJson(await readFile(path, 'utf8').catch(() => ''))).data;
-  const present = recorded?.layer === expectedDigest ? await cache.find(recorded.blob.digest) : undefined;
-  if (present?.size === recorded?.blob.size && present) {
-    onBytes(present.size, 'present');
-    return present;
+  const cached = recorded?.layer === expectedDigest ? await cache.find(recorded.blob.digest) : undefined;
+  if (cached?.size === recorded?.blob.size && cached) {
+    onBytes(cached.size, 'present');
+    return cached;
   }
   const layer = await buildLayer(arch, deps);
   const actual = `sha256:${createHash('sha256').update(layer).digest('hex')}`;

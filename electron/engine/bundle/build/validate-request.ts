@@ -4,7 +4,7 @@ import type { BuildOptions } from './build.ts';
 
 /**
  * Refuses a request whose pod network or add-ons could not be installed, before anything is downloaded.
- * @param hosts the hosts of the site's inventory, if there is one
+ * @param hosts the target hosts, if an inventory file lists them
  * @throws {ProblemError} with every requirement that is not met
  */
 export function validateRequest(

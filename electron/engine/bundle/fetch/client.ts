@@ -7,7 +7,7 @@ import type { Login } from './credentials.ts';
 import { type HttpResponse, get } from './request.ts';
 import { ProxyError } from './tunnel.ts';
 
-/** An HTTP client that logs in where necessary. */
+/** The HTTP client for the downloads of a bundle build. It answers Basic and Bearer authentication challenges. */
 export interface Client {
   /**
    * Sends a GET request and returns the response with status 200 or 206. Follows redirects, logs in, and tries again after

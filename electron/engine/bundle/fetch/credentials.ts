@@ -9,7 +9,7 @@ const login = z.union([
   z.strictObject({ user: z.string().min(1), password: z.string() }),
   z.strictObject({ token: z.string().min(1) }),
 ]);
-/** Login data for a host. */
+/** The credentials for a registry or download server. */
 export type Login = z.infer<typeof login>;
 
 const maxFileBytes = 1024 * 1024;

@@ -9,9 +9,9 @@ export interface Origin {
   readonly base: string;
   readonly url: (path: string) => URL;
   readonly client: Client;
-  /** Whether it is on the operator's machine, so that nothing has to be downloaded. */
+  /** Whether it is on this machine, so that nothing has to be downloaded. */
   readonly isLocal: boolean;
-  /** Whether the whole source was verified with a checksum from the operator, so that its metadata need not be signed. */
+  /** Whether the whole source was verified with a checksum from the user, so that its metadata need not be signed. */
   readonly isChecksumVerified: boolean;
   /** Whether a path exists; for the network this is only known after a request. */
   readonly has: (path: string) => Promise<boolean>;

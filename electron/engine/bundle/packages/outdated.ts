@@ -36,11 +36,11 @@ export async function refuseOutdated(
   if (validUntil !== undefined && validUntil < Date.now())
     throw untrusted(sourceUrl, `the metadata expired on ${day(validUntil)}`);
   if (publishedAt === undefined) return;
-  const known = await readReleaseDates(directory);
-  const newest = Object.hasOwn(known, repository) ? (known[repository] ?? 0) : 0;
+  const dates = await readReleaseDates(directory);
+  const newest = Object.hasOwn(dates, repository) ? (dates[repository] ?? 0) : 0;
   if (publishedAt < newest - MAX_MIRROR_LAG_MS)
     throw untrusted(sourceUrl, `the metadata is dated ${day(publishedAt)}, but an earlier build saw ${day(newest)}`);
   if (publishedAt <= newest) return;
   await makeDirectory(directory);
-  await writeDurably(datesPath(directory), JSON.stringify({ ...known, [repository]: publishedAt }), 0o600);
+  await writeDurably(datesPath(directory), JSON.stringify({ ...dates, [repository]: publishedAt }), 0o600);
 }

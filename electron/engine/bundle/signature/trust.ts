@@ -9,7 +9,7 @@ import { makeDirectory, readIfExists, writeDurably } from '../../util/durable-fi
 import type { Bundle } from '../bundle.ts';
 import { type PublicKey, parsePublicKeys, readPublicKeys } from './keys.ts';
 
-/** The file with the operator's trusted keys, one on each line. BARQUE_TRUSTED_KEYS sets another file. */
+/** The file that lists the public keys whose bundle signatures the user trusts. BARQUE_TRUSTED_KEYS overrides the path. */
 export function trustedKeysFile(env: NodeJS.ProcessEnv = process.env): string {
   const { BARQUE_TRUSTED_KEYS: override } = env;
   if (override) return override;
@@ -18,7 +18,7 @@ export function trustedKeysFile(env: NodeJS.ProcessEnv = process.env): string {
   return join(base, 'barque', 'trusted-keys');
 }
 
-/** The operator's trusted keys; empty if there is no list yet. @throws {ProblemError} `bundle.key-unusable` */
+/** The trusted keys; empty if there is no list yet. @throws {ProblemError} `bundle.key-unusable` */
 export async function trustedKeys(file = trustedKeysFile()): Promise<PublicKey[]> {
   const text = await readIfExists(file);
   return text === undefined ? [] : parsePublicKeys(text, file);
@@ -54,8 +54,8 @@ export async function isTrusted({ signers }: Pick<Bundle, 'signers'>): Promise<b
 }
 
 /**
- * A finding if no trusted key signed a bundle: a blocker that can be accepted. (A bundle with a wrong signature cannot even be
- * opened.) On a practice cluster a practice bundle needs no signature, because nothing in it is installed on a real host.
+ * The preflight finding for a bundle that no trusted key signed. It blocks a run until the user accepts it. (A bundle with a
+ * wrong signature cannot even be opened.) A practice bundle on simulated hosts needs no signature: nothing reaches a real host.
  * @param practice whether the cluster is a practice (simulated) one; this comes from the workspace, never from the bundle
  * @throws {ProblemError} `bundle.key-unusable`
  */

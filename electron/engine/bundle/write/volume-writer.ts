@@ -69,7 +69,7 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
   };
 }
 
-/** Removes leftover parts of an earlier, longer bundle, which would be read as the end of this one. */
+/** Removes the stale parts of an earlier, longer bundle, which would be read as the end of this one. */
 async function removeStaleVolumes(path: string, firstNumber: number): Promise<void> {
   for (let next = firstNumber; ; next++) {
     const isRemoved = await rm(volumeName(path, next)).then(

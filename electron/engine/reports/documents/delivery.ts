@@ -39,9 +39,10 @@ export interface CustomTemplate {
 }
 
 /**
- * The delivery document: deployment record, assets, test results, expiry dates, accepted findings and places for signatures. Like
- * the report, it contains no secrets. If a Word template lacks the tag `health`, the health result is inserted at the top; if it
- * lacks `#healthFindings`, those findings are listed with the accepted ones in the open issues table.
+ * The Word document that a customer signs to accept a cluster: deployment record, assets, test results, expiry dates, accepted
+ * findings and places for signatures. Like the report, it contains no secrets. If a Word template lacks the tag `health`, the
+ * health result is inserted at the top; if it lacks `#healthFindings`, those findings are listed with the accepted ones in the
+ * open issues table.
  * @throws {ProblemError} `document.template`
  */
 export function deliveryDocument(report: Report, language: Language, customTemplate?: CustomTemplate): Buffer {
@@ -147,6 +148,7 @@ export function changeSheet(
       cluster: clusterDisplayName(cluster, language),
       steps: steps.length,
       hostCount: hosts.length,
+      // the keys are template tags, and custom templates depend on them
       forever: irreversibleSteps.length,
       hosts: hosts.map(({ host, steps: changes, services, undo }) => ({
         host,

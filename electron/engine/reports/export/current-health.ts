@@ -20,7 +20,7 @@ export interface HealthSource {
 }
 
 /**
- * Runs the health check for an exported document. Problems that prevent the check are returned as `obstacles`.
+ * Runs the health check for an exported document. Problems that prevent the check are returned (`obstacles`), not thrown.
  * @throws the signal's reason
  */
 export async function checkCurrentHealth(

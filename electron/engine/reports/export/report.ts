@@ -158,7 +158,7 @@ async function collectAcceptances(workspace: Workspace): Promise<Report['accepte
   return [...latest.values()];
 }
 
-/** The versions of the latest bundle's parts that the cluster uses; only the Kubernetes version if the bundle is gone. */
+/** The versions of the latest bundle's parts that the cluster uses; only the Kubernetes version if it cannot be opened. */
 async function readVersions(dir: string | undefined, spec: ClusterSpec, signal: AbortSignal): Promise<Report['versions']> {
   const kubernetes = { name: 'Kubernetes', version: spec.kubernetes.version };
   const bundle = dir === undefined ? undefined : await openBundle(dir, signal).catch(() => undefined);

@@ -8,8 +8,8 @@ import { sendNotification } from './send.ts';
 import { variantOf } from '../../../../shared/operations/requests.ts';
 
 /**
- * Reports the result of a run to the cluster's webhook, if it has one. Never throws and takes only seconds, so that nothing
- * depends on it. Must be called before the vault may lock itself again.
+ * Reports the result of a run to the cluster's webhook, if it has one. Never throws and takes only seconds, so that it cannot
+ * affect the run. The webhook's URL is in the vault, so this must be called before the vault locks itself.
  * @returns the problems that prevented sending
  */
 export async function notifyRunResult(
@@ -24,13 +24,13 @@ export async function notifyRunResult(
     .finally(release);
   if (webhook === undefined) return [];
   try {
-    const ends = await readJournalEnds(workspace.journalOf(run));
-    if (ends?.end === undefined) return [];
-    const { at, outcome, problems } = ends.end;
+    const journalSummary = await readJournalEnds(workspace.journalOf(run));
+    if (journalSummary?.end === undefined) return [];
+    const { at, outcome, problems } = journalSummary.end;
     const request = await readRunRequest(workspace, run);
     const [operation, variant] = [request?.operation ?? 'deploy', request && variantOf(request)];
     const { name: cluster } = workspace.cluster;
-    const notification = { cluster, operation, variant, outcome, startedAt: ends.startedAt, finishedAt: at, problems };
+    const notification = { cluster, operation, variant, outcome, startedAt: journalSummary.startedAt, finishedAt: at, problems };
     await sendNotification(webhook, notification, language, new AbortController().signal);
     return [];
   } catch (error) {

@@ -60,7 +60,7 @@ export async function collectFromHosts(spec: ClusterSpec, fleet: Fleet, signal: 
   const count = Math.max(logLines.min, Math.min(logLines.max, Math.floor(logLines.total / Math.max(1, fleet.nodes.size))));
   const query = buildSpecFactsQuery(spec);
   await concurrently([...fleet.nodes], concurrency, async ([host, node]) => {
-    const facts = await unlessHostLost(probe(node, query, signal), signal);
+    const facts = await ignoreHostFailure(probe(node, query, signal), signal);
     if (facts !== undefined)
       files.push({ path: `hosts/${host}/facts.json`, text: `${JSON.stringify(facts, undefined, 2)}\n`, isLog: false });
     const units = unitsOn(node);
@@ -102,16 +102,16 @@ async function collectFromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortS
   return [];
 }
 
-/** Returns the output of each command; nothing if the host is lost. */
+/** Returns the output of each command; nothing if the host is unreachable. */
 const runQueries = async (
   node: Node,
   queries: readonly ReturnType<typeof run>[],
   signal: AbortSignal,
 ): Promise<readonly string[]> =>
-  ((await unlessHostLost(node.request(queries, signal), signal)) ?? []).map(({ output }) => output);
+  ((await ignoreHostFailure(node.request(queries, signal), signal)) ?? []).map(({ output }) => output);
 
-/** Resolves to undefined if the host is lost: support bundles are made for broken clusters. */
-const unlessHostLost = <T>(answer: Promise<T>, signal: AbortSignal): Promise<T | undefined> =>
+/** Resolves to undefined if the host is unreachable: support bundles are made for broken clusters. */
+const ignoreHostFailure = <T>(answer: Promise<T>, signal: AbortSignal): Promise<T | undefined> =>
   answer.catch((error: unknown) => {
     if (signal.aborted || !(error instanceof ProblemError)) throw error;
     return undefined;

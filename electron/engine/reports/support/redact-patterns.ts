@@ -1,7 +1,7 @@
 import { type Mask, masked } from '../../workspace/journal/mask.ts';
 
 /** Patterns of secrets, whether or not they are in the vault. In JSON each quote follows a backslash. */
-const secretPatterns: readonly (readonly [pattern: RegExp, by: string])[] = [
+const secretPatterns: readonly (readonly [pattern: RegExp, replacement: string])[] = [
   // a private key, even a truncated one
   [/-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY-----[^-]{0,20000}(?:-----END [A-Z0-9 ]{0,30}PRIVATE KEY-----)?/g, masked],
   // a token of a service account (RFC 7519)

@@ -8,8 +8,9 @@ import { masked } from '../../workspace/journal/mask.ts';
 /** Replaces a file that cannot be parsed in a support archive, since the secrets in it cannot be located. */
 export const unparsablePlaceholder = `${masked} (left out: it could not be parsed)`;
 
-/** The spec keys whose content is free-form. */
+/** The spec keys whose content is free-form: Helm values and configuration overrides. */
 const freeFormKeys: readonly string[] = ['values', 'merge'];
+/** The key under which a draft (the wizard's unfinished spec) stores YAML that the user typed. */
 const draftExtraYamlKey = 'more';
 
 const secretKey = /pass|pwd|secret|token|key|auth|credential/i;

@@ -29,16 +29,16 @@ export class PracticeCluster {
   /** The etcd cluster of the member that listens at a peer URL. */
   findEtcdByPeer(peerUrl: string): Etcd | undefined {
     const address = /^https?:\/\/([^:/]+)/.exec(peerUrl)?.[1] ?? '';
-    const outcome = this.findByAddress(address)?.etcd?.is; // `is`: its member identity, or why it failed to start
-    return outcome && 'member' in outcome ? this.etcds.get(outcome.member.etcd) : undefined;
+    const { is: startOutcome } = this.findByAddress(address)?.etcd ?? {};
+    return startOutcome && 'member' in startOutcome ? this.etcds.get(startOutcome.member.etcd) : undefined;
   }
 
-  /** To be called after a change of the shared state. */
+  /** Marks the shared state as changed, so that it is saved. */
   touch(): void {
     this.changes += 1;
   }
 
-  /** To be called after a change that others may be waiting for. */
+  /** Like `touch`, and also wakes the callers of `waitUntil`. */
   notify(): void {
     this.touch();
     for (const wake of this.#waiters.splice(0)) wake();

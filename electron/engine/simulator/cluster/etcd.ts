@@ -45,17 +45,17 @@ export class Etcd {
   readonly #members: EtcdMember[];
 
   constructor(
-    state: EtcdState,
+    { key, id, token, born: bootstrapped, served: hadQuorum, leader, term }: EtcdState,
     members: readonly EtcdMember[],
     readonly store: KubeStore,
   ) {
-    this.key = state.key;
-    this.id = state.id;
-    this.token = state.token;
-    this.bootstrapped = new Set(state.born);
-    this.hadQuorum = state.served;
-    this.leader = state.leader;
-    this.term = state.term;
+    this.key = key;
+    this.id = id;
+    this.token = token;
+    this.bootstrapped = new Set(bootstrapped);
+    this.hadQuorum = hadQuorum;
+    this.leader = leader;
+    this.term = term;
     this.#members = [...members];
   }
 

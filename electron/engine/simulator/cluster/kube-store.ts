@@ -59,7 +59,7 @@ export interface KubeNode {
   readonly drained?: { readonly at: number; readonly until?: number };
 }
 
-/** The space that a test has used up in an etcd, in bytes. It is part of the data, so a snapshot includes it. */
+/** The simulated size of etcd's database in bytes, which only tests set. It is part of the data, so a snapshot includes it. */
 export interface SpaceUsage {
   /** Current values. */
   readonly live: number;

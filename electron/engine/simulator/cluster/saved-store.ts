@@ -42,9 +42,9 @@ export const serializeStore = (store: KubeStore) => ({
 });
 
 /** Restores a store from its saved form. */
-export function deserializeStore({ revision, nodes, objects, filling }: SavedStore): KubeStore {
+export function deserializeStore({ revision, nodes, objects, filling: spaceUsage }: SavedStore): KubeStore {
   const store = new KubeStore(revision);
-  store.spaceUsage = filling;
+  store.spaceUsage = spaceUsage;
   for (const node of nodes) store.restoreNode(node);
   for (const stored of objects) store.restore(stored);
   return store;

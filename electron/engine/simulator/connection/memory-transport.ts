@@ -12,7 +12,7 @@ import { Input } from '../helper/wire.ts';
  * @throws {ProblemError} `ssh.unreachable` if the host has no power, like an SSH connection
  */
 export function memoryTransport(name: string, host: Omit<Host, 'signal'>): Transport {
-  const link = { open: true };
+  const connection = { open: true };
   const streams = new Set<RootStream>();
   const { address } = host.machine.config;
   if (!host.machine.isPoweredOn) throw unreachable(name, address);
@@ -24,14 +24,14 @@ export function memoryTransport(name: string, host: Omit<Host, 'signal'>): Trans
       const { isPoweredOn, powerLoss } = host.machine;
       if (!isPoweredOn) return Promise.reject(unreachable(name, address));
       const stream = startShell(name, powerLoss, (input, write, closing) =>
-        serveHelper(input, write, { ...host, link, signal: closing }),
+        serveHelper(input, write, { ...host, link: connection, signal: closing }),
       );
       streams.add(stream);
       void stream.closed.then(() => streams.delete(stream));
       return Promise.resolve(stream);
     },
     close: async () => {
-      link.open = false;
+      connection.open = false;
       for (const stream of streams) stream.destroy();
       await Promise.all([...streams].map((stream) => stream.closed));
     },

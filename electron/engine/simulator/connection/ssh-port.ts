@@ -89,11 +89,11 @@ async function listen(listener: Server, port: number): Promise<void> {
 
 function serve(connection: Connection, options: SshPortOptions): void {
   const connectionClosed = new AbortController();
-  const link = { open: true };
+  const connectionState = { open: true };
   let sessions = 0;
   connection.on('error', () => undefined);
   connection.on('close', () => {
-    link.open = false;
+    connectionState.open = false;
     connectionClosed.abort();
   });
   connection.on('authentication', (context) => authenticate(context, options.account()));
@@ -123,7 +123,7 @@ function serve(connection: Connection, options: SshPortOptions): void {
       });
       void run(channel, command, options, {
         ...options.host,
-        link,
+        link: connectionState,
         signal: AbortSignal.any([connectionClosed.signal, channelClosed.signal]),
       }).then(
         (status) => {

@@ -1,7 +1,7 @@
 import type { FileTree } from '../machine/file-tree.ts';
 import { type MemberData, memberData } from '../machine/machine.ts';
 
-/** A single file that represents the content of a data directory. */
+/** The data directory of a simulated etcd member has only this file, which records the member's cluster and ID. */
 const dataFile = (dataDir: string): string => `${dataDir}/member/snap/db`;
 
 /** The content of a data directory; `none` if it has no member's data, `damaged` if the data are unreadable. */

@@ -4,7 +4,10 @@ import { type RunningMember, listRunningMembers, syncProgress, uptimeMs } from '
 import { buildHeader, stringifyWithBigInt } from './responses.ts';
 import type { Call } from '../program/program.ts';
 
-/** `member add NAME --peer-urls=URL [--learner]`, `member remove ID`, `member promote ID`, `member update ID --peer-urls=URL`. */
+/**
+ * Simulates etcdctl's `member add NAME --peer-urls=URL [--learner]`, `member remove ID`, `member promote ID` and
+ * `member update ID --peer-urls=URL`.
+ */
 export function changeMembers(call: Call, local: RunningMember, [, verb, target = '']: readonly string[]): number {
   const { argv, machine, cluster, printError } = call;
   const { etcd } = local;

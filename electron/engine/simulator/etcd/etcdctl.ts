@@ -63,7 +63,7 @@ const failWithTimeout = (call: Call): number =>
 export const parseWords = (argv: readonly string[]): string[] =>
   argv.slice(1).filter((word) => !word.startsWith('-') && word !== 'json');
 
-/** etcdctl with the commands that several operations use. */
+/** The simulated etcdctl, with the commands that several of Barque's operations share. */
 export const etcdctl: Program = withMember((call, local) => {
   const command = parseWords(call.argv).slice(0, 2).join(' ');
   const isLocal = !call.argv.includes('--cluster');

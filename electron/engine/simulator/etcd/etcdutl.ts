@@ -8,7 +8,7 @@ import { readSnapshot } from './snapshot.ts';
 
 // Modelled on etcd's etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
 
-/** The commands of etcdutl that Barque uses: `snapshot status PATH -w json` and `snapshot restore PATH`. */
+/** Simulates the etcdutl commands that Barque uses: `snapshot status PATH -w json` and `snapshot restore PATH`. */
 export const etcdutl: Program = async (call) => {
   const { argv, machine, printError } = call;
   const [, , command = '', path = ''] = argv;

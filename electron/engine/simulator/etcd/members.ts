@@ -50,7 +50,8 @@ function findDesiredProcess(
 ): { container: number | undefined; settings: () => EtcdSettings | undefined } | undefined {
   const unit = machine.unit(layout.etcdUnit);
   if (unit?.active === 'active' || unit?.active === 'activating') {
-    if (machine.etcd === undefined && machine.clock.now() < unit.since + durations.etcd) return undefined;
+    const { since: startedAt } = unit;
+    if (machine.etcd === undefined && machine.clock.now() < startedAt + durations.etcd) return undefined;
     return { container: undefined, settings: () => readUnitSettings(machine) };
   }
   const container = findContainer(machine, 'etcd');

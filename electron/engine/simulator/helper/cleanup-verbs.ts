@@ -6,7 +6,10 @@ import { type Entry, FileSystemError } from '../machine/file-tree.ts';
 import { listChangedByOthers, listChangedFiles, restoreOriginals } from './original-files.ts';
 import type { Helper } from './helper.ts';
 
-/** Lists and removes one kind of leftover of a cluster; node/helper/clean.sh does it on real hosts. */
+// Simulates the requests with which a reset removes a cluster from a host (node/helper/clean.sh on real hosts). "Residue" is
+// whatever the cluster added or changed there.
+
+/** Lists and removes one kind of residue. */
 interface Cleaner {
   readonly list: (helper: Helper, args: readonly string[]) => readonly string[];
   readonly clear: (helper: Helper, args: readonly string[]) => void;
@@ -15,7 +18,7 @@ interface Cleaner {
 /** For things that simulated hosts never have, such as mounts and packet filters. */
 const notSimulated: Cleaner = { list: () => [], clear: () => undefined };
 
-/** The simulated cleaners, by the helper's name for each kind of leftover. */
+/** The simulated cleaners, by the helper's name for each kind of residue. */
 const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
   pods: {
     list: ({ machine }) => listStaticPodNames(machine).filter((component) => findContainer(machine, component) !== undefined),
@@ -68,18 +71,18 @@ function listMarkedFiles({ machine }: Helper, [marker = '', ...paths]: readonly 
   return paths.filter((path) => machine.files.text(path)?.includes(marker));
 }
 
-const isLeftoverKind = (kind: string): kind is Leftovers => Object.hasOwn(cleaners, kind);
+const isResidueKind = (kind: string): kind is Leftovers => Object.hasOwn(cleaners, kind);
 
-/** The helper request `left`: lists the leftovers of one kind; undefined for an unknown kind. */
+/** The helper request `left`: lists the residue of one kind; undefined for an unknown kind. */
 export function listLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): readonly string[] | undefined {
   // `others`: the files that were also changed by something other than Barque
   if (kind === 'others') return listChangedByOthers(helper);
-  return isLeftoverKind(kind) ? cleaners[kind].list(helper, args) : undefined;
+  return isResidueKind(kind) ? cleaners[kind].list(helper, args) : undefined;
 }
 
-/** The helper request `clear`: removes the leftovers of one kind. */
+/** The helper request `clear`: removes the residue of one kind. */
 export function clearLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): void {
-  if (!isLeftoverKind(kind)) return;
+  if (!isResidueKind(kind)) return;
   const { cluster } = helper;
   // deleted data may stop an etcd member
   reconcileEtcd(cluster);
@@ -101,9 +104,9 @@ const matchesGlob = (name: string, patterns: readonly string[]): boolean =>
 
 const preexistingPathsDirectory = (stateDirectory: string): string => `${stateDirectory}/before/found`;
 
-function listTree({ machine: { files }, state }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
+function listTree({ machine: { files }, state: stateDir }: Helper, [path = '', ...patterns]: readonly string[]): string[] {
   const entry = files.at(path);
-  const isNotPreexisting = (one: string) => files.at(`${preexistingPathsDirectory(state)}${one}`) === undefined;
+  const isNotPreexisting = (one: string) => files.at(`${preexistingPathsDirectory(stateDir)}${one}`) === undefined;
   if (entry === undefined) return [];
   if (files.at(path, true)?.type !== 'directory') return patterns.length === 0 ? [path].filter(isNotPreexisting) : [];
   const names = files.list(path);
@@ -115,24 +118,24 @@ function listTree({ machine: { files }, state }: Helper, [path = '', ...patterns
 }
 
 /** The helper request `inventory`: records what directories contained before Barque, so that a reset keeps it. */
-export function recordInventory({ machine: { files }, state }: Helper, directories: readonly string[]): void {
-  const file = `${state}/before/inventoried`;
+export function recordInventory({ machine: { files }, state: stateDir }: Helper, directories: readonly string[]): void {
+  const file = `${stateDir}/before/inventoried`;
   const recorded = (files.text(file) ?? '').split('\n').filter((line) => line !== '');
-  const fresh = directories.filter((path) => !recorded.includes(path));
-  const existing = fresh.filter((path) => files.at(`${path}/.`));
+  const unrecorded = directories.filter((path) => !recorded.includes(path));
+  const existing = unrecorded.filter((path) => files.at(`${path}/.`));
   const found = existing.flatMap((path) => [path, ...files.list(path).map((name) => `${path}/${name}`)]);
   const modes = existing.map((path) => `0:0 ${directoryMode(files.at(path, true))?.toString(8) ?? ''} ${path}\n`);
-  files.makeDirectories(state, 0o755);
-  for (const path of found) files.makeDirectories(`${preexistingPathsDirectory(state)}${path}`, 0o700);
-  files.write(file, 0o600, [...recorded, ...fresh].map((path) => `${path}\n`).join(''), 0o700);
-  files.write(`${state}/before/modes`, 0o600, (files.text(`${state}/before/modes`) ?? '') + modes.join(''), 0o700);
+  files.makeDirectories(stateDir, 0o755);
+  for (const path of found) files.makeDirectories(`${preexistingPathsDirectory(stateDir)}${path}`, 0o700);
+  files.write(file, 0o600, [...recorded, ...unrecorded].map((path) => `${path}\n`).join(''), 0o700);
+  files.write(`${stateDir}/before/modes`, 0o600, (files.text(`${stateDir}/before/modes`) ?? '') + modes.join(''), 0o700);
 }
 
 const directoryMode = (entry: Entry | undefined): number | undefined => (entry?.type === 'directory' ? entry.mode : undefined);
 
 /** The inventoried directories whose mode has changed, each with its original mode. */
-function listChangedModes({ machine: { files }, state }: Helper): { readonly path: string; readonly mode: number }[] {
-  return [...(files.text(`${state}/before/modes`) ?? '').matchAll(/^\S+ (\d+) (.*)$/gm)]
+function listChangedModes({ machine: { files }, state: stateDir }: Helper): { readonly path: string; readonly mode: number }[] {
+  return [...(files.text(`${stateDir}/before/modes`) ?? '').matchAll(/^\S+ (\d+) (.*)$/gm)]
     .map(([, mode = '', path = '']) => ({ path, mode: parseInt(mode, 8) }))
     .filter(({ path, mode }) => (directoryMode(files.at(path, true)) ?? mode) !== mode);
 }
@@ -153,7 +156,7 @@ function removeTree(helper: Helper, args: readonly string[]): void {
 
 const splitLines = (fstab: string): string[] => fstab.split('\n');
 
-const sysctlsPath = ({ state }: Helper): string => `${state}/before/settings`;
+const sysctlsPath = ({ state: stateDir }: Helper): string => `${stateDir}/before/settings`;
 const readOriginalSysctls = (helper: Helper): (readonly [key: string, value: string])[] =>
   (helper.machine.files.text(sysctlsPath(helper)) ?? '')
     .split('\n')

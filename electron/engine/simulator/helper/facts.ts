@@ -24,7 +24,7 @@ const files = {
 
 /** Handles the request `facts`. Its arguments are a section marker, then the binaries, paths and addresses to look for. */
 export async function printFacts(helper: Helper, [marker = '', ...queries]: readonly string[]): Promise<string> {
-  const { machine, cluster, state, signal } = helper;
+  const { machine, cluster, state: stateDir, signal } = helper;
   const addresses = queries.filter((word) => /^[\d.]+$/.test(word));
   const paths = queries.filter((word) => word.startsWith('/'));
   const programs = queries.filter((word) => !addresses.includes(word) && !paths.includes(word));
@@ -41,7 +41,7 @@ export async function printFacts(helper: Helper, [marker = '', ...queries]: read
     ['inotify-instances', machine.sysctls.get('fs/inotify/max_user_instances')],
     ['inotify-watches', machine.sysctls.get('fs/inotify/max_user_watches')],
     ['file-max', machine.sysctls.get('fs/file-max')],
-    ['cluster', machine.files.text(`${state}/cluster`)],
+    ['cluster', machine.files.text(`${stateDir}/cluster`)],
     // required sysctls that are disabled
     ['switched-off', lines(['net.ipv4.ip_forward'].filter((key) => machine.sysctls.get(key.replaceAll('.', '/')) !== '1'))],
     ['machine', 'x86_64\n'],

@@ -1,7 +1,7 @@
 import type { OperatorConnection } from '../machine/machine.ts';
 import type { Host } from '../program/program.ts';
 
-/** A simulated host, and an operator's SSH connection (`link`) to it. */
+/** A simulated host, and Barque's SSH connection to it. */
 export interface ConnectedHost extends Host {
   readonly link: OperatorConnection;
 }

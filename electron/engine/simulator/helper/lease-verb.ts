@@ -5,18 +5,18 @@ import type { Reply } from './helper.ts';
 const refusedStatus = 3;
 
 /**
- * Simulates the node helper's `lease` request, which lets one operator at a time change a host: `take` acquires the lease, `drop`
+ * Simulates the node helper's `lease` request, which lets one run at a time change a host: `take` acquires the lease, `drop`
  * releases it. A holder is `alive` while connected, `busy` if only its background commands still run, and otherwise `gone`.
  */
 export function handleLease(
   { leases, units }: Pick<Machine, 'leases' | 'units'>,
   directory: string,
-  [action = '', owner = '', run = '', who = '']: readonly string[],
-  link: OperatorConnection,
+  [action = '', owner = '', run = '', holder = '']: readonly string[],
+  connection: OperatorConnection,
   isBusy: () => boolean,
 ): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {
-    // a running automatic certificate renewal holds the lease; `turn` is its run id
+    // a running automatic certificate renewal holds the lease
     const output = `${renewalLease.owner}\n${renewalLease.runId}\n${autoRenewal.service}\nalive\n1\n`;
     return { status: action === 'take' ? refusedStatus : 0, output };
   }
@@ -30,7 +30,7 @@ export function handleLease(
         ((liveness === 'busy' && lease.owner !== owner) ||
           (liveness === 'alive' && `${lease.owner} ${lease.run}` !== `${owner} ${run}`));
       if (isHeldByOther) return { status: refusedStatus, output: description };
-      leases.set(directory, { owner, run, who, link });
+      leases.set(directory, { owner, run, who: holder, link: connection });
       return {};
     }
     case 'drop':

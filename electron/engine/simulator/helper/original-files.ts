@@ -9,22 +9,22 @@ const absentMarkersDir = (stateDir: string): string => `${stateDir}/before/none`
 const writtenDigestsDir = (stateDir: string): string => `${stateDir}/before/own`;
 
 /** Backs up the file at a path before Barque first changes it, or records that there was none. */
-export function backUpOriginal({ machine: { files }, state }: Helper, path: string): void {
-  const backup = `${originalsDir(state)}${path}`;
-  const absentMarker = `${absentMarkersDir(state)}${path}`;
+export function backUpOriginal({ machine: { files }, state: stateDir }: Helper, path: string): void {
+  const backup = `${originalsDir(stateDir)}${path}`;
+  const absentMarker = `${absentMarkersDir(stateDir)}${path}`;
   if (files.at(backup) || files.at(absentMarker)) return;
   if (files.at(path)) files.copy(path, backup, 0o700);
   else files.write(absentMarker, 0o600, '', 0o700);
 }
 
 /** Records the digest of a file that only Barque writes. Pass undefined for a file that other programs write too. */
-export function recordOwnership({ machine: { files }, state }: Helper, path: string, digest: string | undefined): void {
-  const file = `${writtenDigestsDir(state)}${path}`;
+export function recordOwnership({ machine: { files }, state: stateDir }: Helper, path: string, digest: string | undefined): void {
+  const file = `${writtenDigestsDir(stateDir)}${path}`;
   if (digest === undefined) files.remove(file);
   else files.write(file, 0o600, digest, 0o700);
 }
 
-const createdListPath = ({ state }: Helper): string => `${state}/before/made`;
+const createdListPath = ({ state: stateDir }: Helper): string => `${stateDir}/before/made`;
 const readCreatedDirectories = (helper: Helper): string[] =>
   (helper.machine.files.text(createdListPath(helper)) ?? '').split('\n').filter((path) => path !== '');
 
@@ -52,19 +52,19 @@ function fingerprint({ machine: { files } }: Helper, path: string): string | und
 
 /** The paths that are still as Barque left them, each with the backup of its original if there was one. */
 function listRestorable(helper: Helper): { path: string; backup: string | undefined }[] {
-  const { machine, state } = helper;
+  const { machine, state: stateDir } = helper;
   const { files } = machine;
   const listPathsUnder = (root: string) =>
     [...files.entries()].flatMap(([path, { type }]) =>
       type !== 'directory' && path.startsWith(`${root}/`) ? [path.slice(root.length)] : [],
     );
-  const isUnchanged = (path: string) => fingerprint(helper, path) === files.text(`${writtenDigestsDir(state)}${path}`);
+  const isUnchanged = (path: string) => fingerprint(helper, path) === files.text(`${writtenDigestsDir(stateDir)}${path}`);
   return [
-    ...listPathsUnder(absentMarkersDir(state))
+    ...listPathsUnder(absentMarkersDir(stateDir))
       .filter((path) => files.at(path) !== undefined && (isUnchanged(path) || files.read(path)?.length === 0))
       .map((path) => ({ path, backup: undefined })),
-    ...listPathsUnder(originalsDir(state))
-      .map((path) => ({ path, backup: `${originalsDir(state)}${path}` }))
+    ...listPathsUnder(originalsDir(stateDir))
+      .map((path) => ({ path, backup: `${originalsDir(stateDir)}${path}` }))
       .filter(({ path, backup }) =>
         files.at(path) === undefined ? true : isUnchanged(path) && fingerprint(helper, path) !== fingerprint(helper, backup),
       ),
@@ -73,14 +73,14 @@ function listRestorable(helper: Helper): { path: string; backup: string | undefi
 
 /** For the helper request `left others`: files that somebody else has changed since Barque wrote them. */
 export function listChangedByOthers(helper: Helper): string[] {
-  const { machine, state } = helper;
-  const root = writtenDigestsDir(state);
+  const { machine, state: stateDir } = helper;
+  const root = writtenDigestsDir(stateDir);
   return [...machine.files.entries().keys()]
     .filter((path) => path.startsWith(`${root}/`) && machine.files.at(path)?.type === 'file')
     .map((path) => path.slice(root.length))
     .filter((path) => {
       const current = fingerprint(helper, path);
-      const known = [machine.files.text(`${root}${path}`), fingerprint(helper, `${originalsDir(state)}${path}`)];
+      const known = [machine.files.text(`${root}${path}`), fingerprint(helper, `${originalsDir(stateDir)}${path}`)];
       return current !== undefined && !known.includes(current);
     });
 }

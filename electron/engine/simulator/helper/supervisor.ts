@@ -4,6 +4,8 @@ import { unitKey, type Machine, type SupervisedCommand } from '../machine/machin
 import { execute } from '../program/execute.ts';
 import type { Host } from '../program/program.ts';
 
+// Simulates how the node helper (Barque's shell script on a host) runs commands. Supervised ones outlive the SSH connection.
+
 /** The largest amount of output in one answer, in bytes. */
 const maxOutputBytes = 65_536;
 

@@ -32,7 +32,7 @@ export const mutatingVerbs: ReadonlySet<string> = new Set(
 );
 
 /** The path of a blob. A request gives an absolute path, or only a digest for the default blob store. */
-const blobPath = (state: string, name: string): string => (name.startsWith('/') ? name : `${state}/blobs/${name}`);
+const blobPath = (stateDir: string, name: string): string => (name.startsWith('/') ? name : `${stateDir}/blobs/${name}`);
 const baseName = (name: string): string => name.slice(name.lastIndexOf('/') + 1);
 
 const noSpace = 'No space left on device';
@@ -137,12 +137,12 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
         machine.images.set(name, { ...image, pinned: verb === 'pin' });
       }
       return {};
-    // lists the leftovers that a reset has to remove
+    // lists the residual files and settings that a reset has to remove
     case 'left': {
       const found = listLeftovers(helper, args);
       return found === undefined ? { status: 127 } : { output: lines(found) };
     }
-    // removes leftovers
+    // removes them
     case 'clear':
       clearLeftovers(helper, args);
       return {};
@@ -189,7 +189,7 @@ async function handleWrite(
   args: readonly string[],
   payload: Buffer,
 ): Promise<Reply> {
-  const { machine, state, signal } = helper;
+  const { machine, state: stateDir, signal } = helper;
   const { files, clock } = machine;
   switch (verb) {
     case 'put': {
@@ -215,16 +215,16 @@ async function handleWrite(
     }
     case 'blob': {
       const [, encoding, blob = '', sourceBlob] = args;
-      const packed = sourceBlob === undefined ? payload : (files.read(`${state}/blobs/${sourceBlob}`) ?? payload);
+      const packed = sourceBlob === undefined ? payload : (files.read(`${stateDir}/blobs/${sourceBlob}`) ?? payload);
       const content = encoding === 'gzip' ? gunzip(packed) : packed;
       const digest = content && hexDigest(content);
       if (!content || digest !== baseName(blob))
         return { status: 1, errors: `has the digest ${digest ?? '(none: not in gzip format)'}\n` };
       await clock.wait(durations.blob, signal);
-      const storeParent = dirname(dirname(blobPath(state, blob)));
+      const storeParent = dirname(dirname(blobPath(stateDir, blob)));
       recordCreatedDirectories(helper, storeParent);
       files.makeDirectories(storeParent, 0o755);
-      files.write(blobPath(state, blob), 0o755, content, 0o700);
+      files.write(blobPath(stateDir, blob), 0o755, content, 0o700);
       return {};
     }
     case 'install': {
@@ -237,8 +237,8 @@ async function handleWrite(
       }
       // as if a security tool deleted the helm binary right after its installation
       if (machine.faults.has('helm-removed') && path === `${layout.bin}/helm`) return {};
-      files.changeMode(blobPath(state, blob), parseInt(mode, 8));
-      files.copy(blobPath(state, blob), path);
+      files.changeMode(blobPath(stateDir, blob), parseInt(mode, 8));
+      files.copy(blobPath(stateDir, blob), path);
       return {};
     }
     case 'import': {
@@ -285,12 +285,12 @@ export async function handleService(
 }
 
 /** An archive made from bytes of the payload and files in the store. */
-function assembleArchive({ machine: { files }, state }: Helper, payload: Buffer, pieces: readonly string[]): Buffer {
+function assembleArchive({ machine: { files }, state: stateDir }: Helper, payload: Buffer, pieces: readonly string[]): Buffer {
   let offset = 0;
   return Buffer.concat(
     pieces.map((piece) =>
       piece.startsWith('/')
-        ? (files.read(`${state}/blobs${piece}`) ?? Buffer.alloc(0))
+        ? (files.read(`${stateDir}/blobs${piece}`) ?? Buffer.alloc(0))
         : payload.subarray(offset, (offset += Number(piece))),
     ),
   );
@@ -298,8 +298,8 @@ function assembleArchive({ machine: { files }, state }: Helper, payload: Buffer,
 
 const dirname = (path: string): string => path.replace(/\/[^/]*$/, '');
 
-const formatBlobs = ({ machine: { files }, state }: Helper): string =>
-  lines(files.list(`${state}/blobs`).map((name) => `${name} ${files.read(`${state}/blobs/${name}`)?.length ?? 0}`));
+const formatBlobs = ({ machine: { files }, state: stateDir }: Helper): string =>
+  lines(files.list(`${stateDir}/blobs`).map((name) => `${name} ${files.read(`${stateDir}/blobs/${name}`)?.length ?? 0}`));
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 
@@ -332,7 +332,7 @@ function formatUnits({ machine, run: runDir }: Helper, units: readonly string[])
     const exists = machine.unitText(name) !== undefined;
     const active = unit?.active ?? 'inactive';
     const sub = { active: 'running', activating: 'start', inactive: 'dead', failed: 'failed' }[active];
-    const entered =
+    const activeSince =
       unit && active === 'active' ? `${new Date(unit.entered * 1000).toUTCString().replace(/,|GMT/g, '').trim()} UTC` : '';
     return lines([
       `Id=${name}`,
@@ -340,7 +340,7 @@ function formatUnits({ machine, run: runDir }: Helper, units: readonly string[])
       `ActiveState=${active}`,
       `SubState=${sub}`,
       `UnitFileState=${exists ? (unit?.enabled ? 'enabled' : 'disabled') : ''}`,
-      `ActiveEnterTimestamp=${entered}`,
+      `ActiveEnterTimestamp=${activeSince}`,
     ]);
   });
   return lines(configHashes) + blocks.join('\n');

@@ -2,24 +2,27 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { simulatedRestarts } from '../kubernetes/failures.ts';
 import { KubeView } from '../kubernetes/kube-view.ts';
 import { containerNameOf, listPods, type Pod } from '../kubernetes/pods.ts';
-import type { Machine } from '../machine/machine.ts';
+import type { Machine, Unit } from '../machine/machine.ts';
 import type { Call, Host } from '../program/program.ts';
 
-// The logs that an operator reads on a simulated host. They are computed from its state, and are not on its disk.
+// The container logs and the journal of a simulated host. They are computed from its state, and are not on its disk.
 
 const notice = 'this log is simulated';
 const heartbeatSeconds = 10;
 const isoTime = (seconds: number): string => new Date(seconds * 1000).toISOString().replace('.000', '');
 
+/** When a unit entered its current state, in seconds since the epoch. */
+const stateChangedAt = (unit: Unit | undefined): number => unit?.entered ?? 0;
+
 /** A running container logs a line every few seconds. Its file is rotated every hour. */
 function runningLog(machine: Machine, container: string): [seconds: number, text: string][] {
-  const from = Math.max(machine.unit(layout.containerdUnit)?.entered ?? 0, machine.seconds() - (machine.seconds() % 3600));
-  const beats = Math.max(0, Math.floor((machine.seconds() - from) / heartbeatSeconds));
+  const from = Math.max(stateChangedAt(machine.unit(layout.containerdUnit)), machine.seconds() - (machine.seconds() % 3600));
+  const heartbeatCount = Math.max(0, Math.floor((machine.seconds() - from) / heartbeatSeconds));
   return [
     [from, `${container}: ${notice}`],
     [from, `${container}: started, serving requests`],
-    ...Array.from({ length: beats }, (_, beat): [number, string] => [
-      from + (beat + 1) * heartbeatSeconds,
+    ...Array.from({ length: heartbeatCount }, (_, index): [number, string] => [
+      from + (index + 1) * heartbeatSeconds,
       'health check passed',
     ]),
   ];
@@ -27,7 +30,7 @@ function runningLog(machine: Machine, container: string): [seconds: number, text
 
 const crashLog = (machine: Machine, container: string, restarts: number): [seconds: number, text: string][] =>
   [`${container}: ${notice}`, `starting, attempt ${restarts + 1}`, 'Error: DATABASE_URL is not set'].map((text) => [
-    (machine.unit(layout.containerdUnit)?.entered ?? 0) + restarts,
+    stateChangedAt(machine.unit(layout.containerdUnit)) + restarts,
     text,
   ]);
 
@@ -71,7 +74,7 @@ export function readLogFile(host: Pick<Host, 'machine' | 'cluster'>, path: strin
 export function printJournal({ argv, machine, print }: Call, failure: string): number {
   const name = argv.includes('--unit') ? (argv[argv.indexOf('--unit') + 1] ?? '') : undefined;
   const unit = machine.unit(name ?? layout.containerdUnit);
-  const cursor = `s=${name === undefined ? '' : `${unit?.active ?? ''}${unit?.entered ?? 0}`}`;
+  const cursor = `s=${name === undefined ? '' : `${unit?.active ?? ''}${stateChangedAt(unit)}`}`;
   if (unit === undefined || argv.includes(`--after-cursor=${cursor}`)) return 0;
   const state = {
     active: [`Started ${name ?? ''}.`],
@@ -88,6 +91,8 @@ export function printJournal({ argv, machine, print }: Call, failure: string): n
           ),
           ...state.map((line) => `systemd[1]: ${line}`),
         ];
-  print(`${lines.map((line) => `${isoTime(unit.entered)} ${machine.hostname} ${line}\n`).join('')}-- cursor: ${cursor}\n`);
+  print(
+    `${lines.map((line) => `${isoTime(stateChangedAt(unit))} ${machine.hostname} ${line}\n`).join('')}-- cursor: ${cursor}\n`,
+  );
   return 0;
 }

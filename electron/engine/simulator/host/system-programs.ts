@@ -43,7 +43,7 @@ const systemctl: Program = ({ argv: [, verb = '', ...rest], machine, print }) =>
       return active === 'active' ? 0 : 3;
     }
     case 'show': {
-      const execStart = machine.unit(unit)?.runs ?? '';
+      const { runs: execStart = '' } = machine.unit(unit) ?? {};
       print(`ExecStart={ path=${execStart.split(' ')[0] ?? ''} ; argv[]=${execStart} ; ignore_errors=no }\n`);
       return 0;
     }

@@ -160,7 +160,7 @@ export async function writeKubeletCertificates(
   { machine }: Call,
   signer: Machine | undefined,
   server: string,
-  signedDays: number,
+  validityDays: number,
 ): Promise<void> {
   const { files, hostname, config } = machine;
   const ca = signer && readAuthority(signer, `${pki}/ca`);
@@ -168,7 +168,7 @@ export async function writeKubeletCertificates(
   if (!files.at(`${pki}/ca.crt`)) files.write(`${pki}/ca.crt`, 0o644, ca.certificate);
   const current = `${kubeletPki}/kubelet-client-current.pem`;
   if (!files.at(current)) {
-    const { certificate, key } = await issue(ca, kubelet(hostname, signedDays), new Date(machine.date()), 'ecdsa-p256');
+    const { certificate, key } = await issue(ca, kubelet(hostname, validityDays), new Date(machine.date()), 'ecdsa-p256');
     const dated = `${kubeletPki}/kubelet-client-${new Date(machine.date()).toISOString().slice(0, 10)}.pem`;
     files.write(dated, 0o600, `${certificate}${key}`);
     files.link(current, dated);

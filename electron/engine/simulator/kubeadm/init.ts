@@ -40,8 +40,8 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
     writeEtcdPod(call, name, dataDir, config);
   }
   await startKubelet(call);
-  const signedDays = readSigningDays(config);
-  await writeKubeletCertificates(call, machine, `https://${config.controlPlaneEndpoint}`, signedDays);
+  const validityDays = readSigningDays(config);
+  await writeKubeletCertificates(call, machine, `https://${config.controlPlaneEndpoint}`, validityDays);
   print(
     '[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "/etc/kubernetes/manifests"\n',
   );

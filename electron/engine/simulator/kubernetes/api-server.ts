@@ -16,10 +16,11 @@ const etcdClient = `${layout.kubernetesPki}/apiserver-etcd-client.crt`;
 /** The etcd behind a master's own API server; undefined if that does not answer. */
 export function findBackingEtcd(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
   const container = findContainerOlderThan(machine, 'kube-apiserver', durations.apiServer);
-  const expiry = container && readExpiry(machine, etcdClient);
+  if (!container) return undefined;
+  const { entered: startedAtSeconds } = container;
+  const expiry = readExpiry(machine, etcdClient);
   // an open connection to etcd continues after its certificate has expired
-  // `entered` is the container's start time, in seconds since the epoch
-  if (!container || (expiry !== undefined && container.entered * 1000 > expiry)) return undefined;
+  if (expiry !== undefined && startedAtSeconds * 1000 > expiry) return undefined;
   const etcd = findServingEtcd(cluster, machine);
   if (!etcd) return undefined;
   for (const name of systemNamespaces)

@@ -3,7 +3,7 @@ import type { KubeObject, StoredObject } from '../cluster/kube-store.ts';
 import type { KubeView } from './kube-view.ts';
 import { isBound, type Pod, type PodFailure, listPods } from './pods.ts';
 
-// How simulated pods and claims fail, in the words of the kubelet and the controllers, and workloads for practising on that.
+// Sample workloads that fail in practice mode, and the statuses and events that Kubernetes would report for them.
 
 const namespace = 'shop';
 export const simulatedRestarts = 5;

@@ -39,8 +39,8 @@ export class KubeView {
     const machine = this.findMachine(node);
     const kubelet = machine?.unit(layout.kubeletUnit);
     if (!machine || !kubelet || machine.isKubeletMuted || !this.isReporting(node)) return true;
-    // `since` is the kubelet's start time
-    return node.registered < kubelet.since && this.cluster.clock.now() < kubelet.since + durations.firstReport;
+    const { since: kubeletStartedAt } = kubelet;
+    return node.registered < kubeletStartedAt && this.cluster.clock.now() < kubeletStartedAt + durations.firstReport;
   }
 
   #findEtcd(server: string): Etcd | undefined {

@@ -182,11 +182,11 @@ function annotate(
 /** `annotate node NAME KEY=VALUE`, or `KEY-`. */
 function annotateNode(view: KubeView, [, name = '', change = '']: readonly string[]): number {
   const [, key = '', value] = /^([^=]+?)(?:-$|=(.*)$)/s.exec(change) ?? [];
-  const changed = ({ annotations = {} }: KubeNode): Partial<KubeNode> => {
+  const applyChange = ({ annotations = {} }: KubeNode): Partial<KubeNode> => {
     const others = Object.entries(annotations).filter(([target]) => target !== key);
     return { annotations: Object.fromEntries(value === undefined ? others : [...others, [key, value]]) };
   };
-  return changeNode(view, name, changed) ? 0 : 1;
+  return changeNode(view, name, applyChange) ? 0 : 1;
 }
 
 const asJson = (value: object): JsonObject => z.record(z.string(), json).parse(JSON.parse(JSON.stringify(value)));
@@ -272,7 +272,7 @@ function taint({ print, printError }: Call, view: KubeView, [, name = '', ...cha
 
 /** `label node NAME KEY=VALUE... KEY-...`. */
 function label({ print, printError }: Call, view: KubeView, [, name = '', ...changes]: readonly string[]): number {
-  const changed = (node: KubeNode) => {
+  const applyChange = (node: KubeNode) => {
     const labels = new Map(Object.entries(node.labels));
     for (const change of changes) {
       const [, key = '', value] = /^([^=]+?)(?:-$|=(.*)$)/s.exec(change) ?? [];
@@ -281,7 +281,7 @@ function label({ print, printError }: Call, view: KubeView, [, name = '', ...cha
     }
     return { labels: Object.fromEntries(labels) };
   };
-  if (changeNode(view, name, changed)) {
+  if (changeNode(view, name, applyChange)) {
     print(`node/${name} labeled\n`);
     return 0;
   }
@@ -368,7 +368,7 @@ function readVxlanPort(view: KubeView): number {
   return Number(port ?? (applied.includes('CALICO_IPV4POOL_VXLAN') ? 4789 : 8472));
 }
 
-/** The last output line of each pod with a label: the test of the pod network prints `proven` once it has reached all others. */
+/** `logs --selector`: a pod of the network health check prints `proven` once it reaches all others. */
 function logs({ print }: Call, view: KubeView, args: KubectlArgs): number {
   const namespace = args.option('--namespace') ?? 'default';
   const [key, value] = (args.option('--selector') ?? '').split('=');

@@ -106,12 +106,12 @@ export const hasPassed = (cluster: PracticeCluster, time: number | undefined): b
   time !== undefined && time <= cluster.clock.now();
 
 function daemonReadyAt(view: KubeView, node: KubeNode, stored: StoredObject): number | undefined {
-  const { object, since } = stored;
+  const { object, since: appliedAt } = stored;
   const images = parseWorkload(stored)?.template.spec.containers.map(({ image }) => image) ?? [];
   const machine = view.findMachine(node);
   if (!machine || !view.isReporting(node) || images.some((image) => !machine.images.has(image))) return undefined;
   const isTestPod = object.metadata.namespace !== 'kube-system' && !isCni(stored);
-  const startedAt = latest(since, node.registered, isTestPod ? nodeReadyAt(view, node) : 0);
+  const startedAt = latest(appliedAt, node.registered, isTestPod ? nodeReadyAt(view, node) : 0);
   return after(startedAt, isTestPod ? durations.healthCheckPod : durations.daemonPod);
 }
 
@@ -134,7 +134,7 @@ function listStaticPods(view: KubeView, node: KubeNode): Pod[] {
   return listStaticPodNames(machine)
     .filter(isDefined)
     .map((component): Pod => {
-      // the API keeps returning the pods of a node that is gone
+      // the API keeps returning the pods of an unresponsive node
       const container = view.isReporting(node) ? findContainer(machine, component) : undefined;
       // until the kubelet has reported a new container, the API shows the previous container's id
       const isOutdated = view.isStale(node) && (container?.since ?? 0) >= (machine.unit(layout.kubeletUnit)?.since ?? 0);

@@ -6,6 +6,8 @@ import type { Container, Machine } from './machine.ts';
 
 const manifestPath = (component: string): string => `${layout.staticPods}/${component}.yaml`;
 
+// Simulates the containers of static pods. `since` is a start or modification time on the simulator's clock.
+
 /** The names of the static pods that have a manifest on a simulated machine. */
 export const listStaticPodNames = ({ files }: Machine): string[] =>
   files.list(layout.staticPods).flatMap((name) => /^(.+)\.yaml$/.exec(name)?.[1] ?? []);

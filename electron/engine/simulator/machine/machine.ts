@@ -54,11 +54,11 @@ export interface EtcdProcess {
   readonly clientUrl: string;
   /** Its serving certificate. */
   readonly certificate?: string | undefined;
-  /** Its identity as a member; or, if it is in a crash loop, its last output. */
+  /** The outcome of its start: its identity as a member or, if it is in a crash loop, its last output. */
   readonly is: { readonly member: MemberData } | { readonly failure: string };
 }
 
-/** An operator's SSH connection to a host. Closing it releases the host's lease. */
+/** Barque's SSH connection to a host. Closing it releases the host's lease. */
 export interface OperatorConnection {
   readonly open: boolean;
 }
@@ -67,6 +67,7 @@ export interface OperatorConnection {
 export interface Lease {
   readonly owner: string;
   readonly run: string;
+  /** The user and machine that started the run, such as `ops@bastion`. */
   readonly who: string;
   readonly link: OperatorConnection;
 }

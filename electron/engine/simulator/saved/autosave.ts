@@ -32,7 +32,7 @@ export class Autosave {
     this.#timer = setInterval(() => void this.save(), intervalMs).unref();
   }
 
-  /** Writes everything that has changed. If the disk is full, practice continues and the next attempt tries again. */
+  /** Writes everything that has changed. If the disk is full, the simulation continues and the next save retries. */
   save(): Promise<void> {
     return (this.#saving = this.#saving.then(() => this.#write()).catch(() => undefined));
   }

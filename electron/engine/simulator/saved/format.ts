@@ -185,6 +185,7 @@ export function serializeMachine(machine: Machine): z.input<typeof machineState>
 
 /** Restores a machine. */
 export function restoreMachine(machine: Machine, state: SavedHost['state']): void {
+  const { stamps: unitConfigHashes, opened: firewallRules, on: isPoweredOn } = state;
   machine.files.restore(state.files);
   machine.loadAddress();
   const refill = <V>(map: Map<string, V>, saved: readonly (readonly [string, V])[]) => {
@@ -193,7 +194,7 @@ export function restoreMachine(machine: Machine, state: SavedHost['state']): voi
   };
   refill(machine.sysctls, state.sysctls);
   refill(machine.units, state.units);
-  refill(machine.unitConfigHashes, state.stamps);
+  refill(machine.unitConfigHashes, unitConfigHashes);
   refill(machine.containers, state.containers);
   refill(machine.images, state.images);
   refill(
@@ -203,14 +204,14 @@ export function restoreMachine(machine: Machine, state: SavedHost['state']): voi
       { ...command, status: command.status, stop: () => undefined, ended: Promise.resolve() },
     ]),
   );
-  if (!state.on) machine.powerOff();
+  if (!isPoweredOn) machine.powerOff();
   machine.etcd = state.etcd;
   for (const name of state.modules) machine.modules.add(name);
   for (const digest of state.content) machine.content.add(digest);
   for (const fault of state.faults) machine.faults.add(fault);
   machine.swapKib = state.swapKib;
   machine.firewall = state.firewall;
-  machine.firewallRules = state.opened;
+  machine.firewallRules = firewallRules;
 }
 
 /** The shared state in the saved format. */

@@ -6,7 +6,7 @@ import { fsErrorReason } from '../../../util/durable-file.ts';
 const maxFileBytes = 1024 * 1024;
 
 /**
- * Reads the SHA-256 checksums that the operator supplies for ISO images or binaries. Each argument is a checksum or a checksum
+ * Reads the SHA-256 checksums that the user supplies for ISO images or binaries. Each argument is a checksum or a checksum
  * file, as distributions publish it (`SHA256SUMS`, `CHECKSUM`; coreutils or BSD format) or Windows prints it (`Get-FileHash`,
  * `certutil`). File names in it are ignored, since files get renamed.
  * @throws {ProblemError} `build.file-unreadable`

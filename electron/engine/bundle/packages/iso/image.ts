@@ -105,9 +105,9 @@ export async function openIso(path: string): Promise<IsoImage> {
     const entries = new Map<string, IsoEntry>();
     let earlierRanges: readonly ByteRange[] = [];
     for (const record of directoryRecords(await read(range))) {
-      const { name: bytes, isAssociatedFile: isHidden, isMultiExtent, isDirectory } = record;
+      const { name: bytes, isAssociatedFile, isMultiExtent, isDirectory } = record;
       // the one-byte names 0 and 1 are `.` and `..`
-      if (isHidden || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
+      if (isAssociatedFile || (bytes.length === 1 && (bytes[0] ?? 0) < 2)) continue;
       const fileRanges = [...earlierRanges, record.range];
       earlierRanges = isMultiExtent ? fileRanges : [];
       if (isMultiExtent) continue;

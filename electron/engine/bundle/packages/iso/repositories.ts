@@ -5,7 +5,7 @@ import { openHashStreams } from '../../hash/hash-streams.ts';
 import type { Origin } from '../origin.ts';
 import { type IsoImage, openIso } from './image.ts';
 
-/** The checksums that an operator accepts for an ISO image. Without any, its repositories have to be signed. */
+/** The checksums that the user supplied for an ISO image. Without any, its repositories have to be signed. */
 export type Checksums = ReadonlySet<string>;
 
 /** The OS installation images (ISOs) from which a bundle build takes packages; each is opened and hashed once. */
@@ -39,9 +39,9 @@ export function openIsoCache(signal: AbortSignal): IsoCache {
     return { image, digest: () => (digest ??= hashImage(image, signal)) };
   }
   function getImage(path: string) {
-    const known = images.get(path) ?? openImage(path);
-    images.set(path, known);
-    return known;
+    const image = images.get(path) ?? openImage(path);
+    images.set(path, image);
+    return image;
   }
   return {
     repositories: async (path, sums) => {
