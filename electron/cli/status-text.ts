@@ -17,7 +17,7 @@ import { skipConsequence } from '../../shared/operations/step-kinds.ts';
 import { formatBinarySize, formatSize } from '../../shared/model/text/size.ts';
 import { formatTable, padTo } from './columns.ts';
 import { formatTime } from './local-time.ts';
-import { declarationOfHost } from '../../shared/spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
 const messages = {
   en: {
@@ -232,7 +232,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     ...(vip === undefined ? [] : [msg.vip, ...table('vip', [[vip.address, vip.holders.join(', ') || msg.noHolder]])]),
     // endpoint hosts are dedicated load balancers, which are not nodes
     ...endpointHostStatuses(status).flatMap((one, index) => {
-      const { plural, status: describeHost } = declarationOfHost(one.host).labels;
+      const { plural, status: describeHost } = endpointHostTypeOfHost(one.host).labels;
       return [...(index === 0 ? [plural[language]] : []), row(one.host, describeHost(one)[language])];
     }),
     ...(lastBackupAt === undefined ? [] : [msg.backup, row(...backupTimeCells(lastBackupAt))]),

@@ -29,7 +29,7 @@ interface GuardProps {
 }
 
 /** The input in a dialog's action bar in which the user types the cluster's or node's name to confirm a risky operation. */
-export function GuardInput({ guard: { prompt, isNode }, value, onChange, takesFocus = false }: GuardProps) {
+export function NameConfirmationInput({ guard: { prompt, isNode }, value, onChange, takesFocus = false }: GuardProps) {
   const messages = useMessages(operationDialogMessages);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {

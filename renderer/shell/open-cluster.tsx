@@ -18,7 +18,7 @@ import { PendingBar } from './pending-bar.tsx';
 import { PracticeExercises } from './practice-exercises.tsx';
 import { PracticeFaults } from './practice-faults.tsx';
 import { Questions } from './questions.tsx';
-import { FlowDialog, OverviewPage, RunPage, screens } from './screens.ts';
+import { RequestedOperationDialog, OverviewPage, RunPage, screens } from './screens.ts';
 import { Sidebar } from './sidebar.tsx';
 import { useRunEnd } from './use-run-end.ts';
 import { VaultLocked } from './vault-locked.tsx';
@@ -113,7 +113,7 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   const saving = useCluster((state) => state.saving);
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
   const isPending = useCluster(hasPending);
-  const operationDialog = useCluster((state) => state.flow);
+  const operationDialog = useCluster((state) => state.dialogRequest);
   const markVisited = useCluster((state) => state.markVisited);
   useEffect(() => step && markVisited(step), [step, markVisited]);
   const showsLiveStatus =
@@ -141,7 +141,7 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
         {run === undefined ? <Page /> : <RunPage key={run} dir={dir} run={run} />}
         {operationDialog !== undefined && (
           <Suspense>
-            <FlowDialog flow={operationDialog} />
+            <RequestedOperationDialog dialogRequest={operationDialog} />
           </Suspense>
         )}
         <Questions />

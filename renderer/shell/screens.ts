@@ -26,7 +26,9 @@ export const screens: Readonly<Record<ScreenName, ComponentType>> = {
 export const OverviewPage = lazyScreen(async () => (await import('../features/console/overview.tsx')).Overview);
 
 /** The dialog of an operation, on any screen. */
-export const FlowDialog = lazyScreen(async () => (await import('../features/operations/flow-dialog.tsx')).FlowDialog);
+export const RequestedOperationDialog = lazyScreen(
+  async () => (await import('../features/operations/flow-dialog.tsx')).RequestedOperationDialog,
+);
 
 /** One of a cluster's runs, in progress or finished. */
 export const RunPage = lazyScreen(async () => (await import('../features/run/run.tsx')).Run);

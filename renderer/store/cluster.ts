@@ -67,7 +67,7 @@ export interface ClusterState {
   /** The saved draft's pending changes, as computed by the engine; undefined until loaded. */
   readonly pending: Output<'clusters.pending'> | undefined;
   /** The open operation dialog. */
-  readonly flow: OperationDialogRequest | undefined;
+  readonly dialogRequest: OperationDialogRequest | undefined;
   /** The screens that were shown since the cluster was opened. */
   readonly visited: ReadonlySet<ScreenName>;
   readonly bundle: OpenedBundle;
@@ -256,7 +256,7 @@ export function createClusterStore(
       storedSecrets: undefined,
       saving: { state: 'saved' },
       pending: undefined,
-      flow: undefined,
+      dialogRequest: undefined,
       visited: new Set(),
       bundle: { state: 'none' },
       hosts: new Map(),
@@ -272,7 +272,7 @@ export function createClusterStore(
       },
 
       loadPendingChanges: () => saver.flush().then(loadPendingChanges),
-      openDialog: (flow) => set({ flow }),
+      openDialog: (flow) => set({ dialogRequest: flow }),
       markVisited: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
 
       edit: (change) => {

@@ -58,7 +58,7 @@ export const etcdDataDamaged: KnownCause = {
 };
 
 /** A member of the cluster starts without its data. cozystack/etcd-operator#98, etcd-io/etcd#2780. */
-export const etcdDataGone: KnownCause = {
+export const etcdDataMissing: KnownCause = {
   id: 'etcd-data-gone',
   source: 'etcd',
   pattern: /member ([0-9a-f]{1,16}) has already been bootstrapped/,

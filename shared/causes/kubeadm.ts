@@ -97,7 +97,7 @@ export const hostTooSmall: KnownCause = {
 };
 
 /** Files of an earlier cluster. kubernetes/kubeadm#3013. */
-export const clusterLeftovers: KnownCause = {
+export const residualClusterFiles: KnownCause = {
   id: 'cluster-leftovers',
   source: 'kubeadm',
   pattern: /\[ERROR (?:File|Dir)Available-[^\]]{1,200}\]: (\/[\w.\/-]{1,200}) (?:already exists|is not empty)/,

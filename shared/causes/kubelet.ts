@@ -50,7 +50,7 @@ export const configDamaged: KnownCause = {
   commands: () => ['ls -l /var/lib/kubelet/config.yaml', 'df -h /var/lib/kubelet'],
 };
 
-export const clientCertificateGone: KnownCause = {
+export const clientCertificateMissing: KnownCause = {
   id: 'client-certificate-gone',
   source: 'kubelet',
   pattern:
@@ -119,7 +119,7 @@ export const kubeconfigUnusable: KnownCause = {
   commands: () => ['ls -l /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki'],
 };
 
-export const clientCaGone: KnownCause = {
+export const clientCaMissing: KnownCause = {
   id: 'client-ca-gone',
   source: 'kubelet',
   pattern: /unable to load client CA file (\/[\w./-]{1,200}): /,
@@ -154,7 +154,7 @@ export const manifestDamaged: KnownCause = {
 };
 
 /** The kubelet's `resolvConf` file is missing. The pattern excludes a sandbox's copy, which the container runtime writes. */
-export const resolverFileGone: KnownCause = {
+export const resolvConfMissing: KnownCause = {
   id: 'resolver-file-gone',
   source: 'kubelet',
   pattern:

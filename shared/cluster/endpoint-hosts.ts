@@ -1,5 +1,10 @@
 import type { NodeSpec } from '../spec/cluster-spec.ts';
-import { declarationOfHost, endpointHostAddress, endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
+import {
+  endpointHostTypeOfHost,
+  endpointHostAddress,
+  endpointHostAddresses,
+  endpointHostsAsNodes,
+} from '../spec/endpoint-hosts.ts';
 import type { EndpointHost, Site } from './site.ts';
 
 /** The endpoint hosts (dedicated load balancers for the API) that the spec lists and that were reached. */
@@ -40,4 +45,4 @@ export const isUpdatable = (host: EndpointHost, cluster: string): boolean => isI
 
 /** Whether the host belongs to this cluster and has the load balancer's binary. */
 export const isInstalled = ({ name, facts }: EndpointHost, cluster: string): boolean =>
-  facts.cluster === cluster && facts.present.includes(declarationOfHost(name).program);
+  facts.cluster === cluster && facts.present.includes(endpointHostTypeOfHost(name).program);

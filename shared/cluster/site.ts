@@ -36,7 +36,7 @@ export interface SurveyedSite {
   /** The endpoint hosts of this spec and of earlier ones that were reached; absent unless the operation connects to them. */
   readonly endpointHosts?: readonly EndpointHost[] | undefined;
   /** Addresses of masters and endpoint hosts that were removed while powered off. */
-  readonly gone?: readonly string[] | undefined;
+  readonly removedHostAddresses?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;
   /** The names of the cluster's nodes, including those that have started to join; also absent until a deployment has finished. */
@@ -49,7 +49,7 @@ export interface Site extends SurveyedSite {
   /** The nodes that are only workers. */
   readonly workers: readonly SiteNode[];
   /** For root SSH between nodes (`mutualTrust`): each node's public key by its name, `ecdsa-sha2-nistp256 AAAA…`. */
-  readonly trust?: ReadonlyMap<string, string> | undefined;
+  readonly nodeSshPublicKeys?: ReadonlyMap<string, string> | undefined;
   /** The master that bootstraps the cluster; on an existing cluster, a master that answers. */
   readonly first: SiteNode;
   /** The master that the cluster was bootstrapped on, even while it is unreachable: it may be the others' time source. */
@@ -158,7 +158,7 @@ export function assembleSite(
     first: primaryMaster,
     scope,
     previousSpecs: listRecordedSpecs(record),
-    gone: record?.gone,
+    removedHostAddresses: record?.gone,
     skippedSteps: record?.left,
     unreachable,
   };

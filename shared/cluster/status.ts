@@ -16,7 +16,7 @@ import { releases } from '../catalog/releases.ts';
 import { compareVersions, minorOf, extractVersion } from '../catalog/upgrade-path.ts';
 import { clusterCondition } from './condition.ts';
 import { healthReport } from './health-report.ts';
-import { declarationOfHost, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
 import type { EndpointHost } from './site.ts';
 
 // The state of a cluster as `barque status` prints it and the UI shows it. The schema limits text that came from hosts.
@@ -183,7 +183,7 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
   const endpointHosts = endpointHostsAsNodes(spec).map(({ name: host, address }): EndpointHostStatus => {
     const found = input.endpointHosts?.find(({ name }) => name === host);
     const output = found?.probeOutput;
-    const servers = output === undefined ? undefined : declarationOfHost(host).backends(output, spec.endpoint);
+    const servers = output === undefined ? undefined : endpointHostTypeOfHost(host).backends(output, spec.endpoint);
     const pool = resolvedMasters.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
     return { host, address, state: found === undefined ? 'unknown' : servers ? 'running' : 'stopped', pool };
   });

@@ -19,7 +19,7 @@ export interface AddOnEvidence {
   readonly workloads: Workloads | undefined;
   readonly nodes: readonly ExaminedNode[];
   /** The Ready nodes whose kubelet is not known to be stopped. Maps Kubernetes node names to names in the spec. */
-  readonly working: ReadonlyMap<string, string>;
+  readonly readyNodes: ReadonlyMap<string, string>;
 }
 
 /** Whether an administrator has replaced Barque's CNI. The new CNI may replace kube-proxy too, so neither is restored. */
@@ -37,7 +37,7 @@ export function networkDaemonSet({ network }: ClusterSpec): string | undefined {
 }
 
 /** The nodes with a Ready CoreDNS pod; `any` if the cluster does not use kubeadm's CoreDNS. */
-export function dnsHosts({ spec, workloads, working: readyNodes }: AddOnEvidence): ControlPlane['dns'] {
+export function dnsHosts({ spec, workloads, readyNodes }: AddOnEvidence): ControlPlane['dns'] {
   if (!listKubeadmAddOns(spec).includes(coreDns)) return 'any';
   return workloads === undefined
     ? 'unknown'
@@ -61,7 +61,7 @@ const missingAddOn = (object: string): Diagnosis =>
   critical(availability, problem('health.add-on-missing', { object }), { fix: { kind: 'add-on', object } });
 
 /** Pods on a node that is down are not reported separately. */
-const unreadyPodFindings = ({ working: readyNodes }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
+const unreadyPodFindings = ({ readyNodes }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
   findWorkloadPods(workloads, object)
     .filter(({ isReady, node }) => !isReady && readyNodes.has(node))
     .map(({ namespace, name: pod, node, reason }) =>
@@ -76,7 +76,7 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
   const namespace = object === networkDaemonSet(evidence.spec) ? networkNamespace(evidence.spec) : 'kube-system';
   const params = { namespace, daemonSet: object.replace('daemonset/', '') };
   const covered = new Set(findWorkloadPods(workloads, object).map(({ node }) => node));
-  const { nodes, working: readyNodes } = evidence;
+  const { nodes, readyNodes } = evidence;
   const withoutPod = nodes.filter(({ node: { hostname } }) => readyNodes.has(hostname) && !covered.has(hostname));
   return [
     ...unreadyPodFindings(evidence, workloads, object),
@@ -87,7 +87,7 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
 }
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {
-  const { spec, nodes, working: readyNodes } = evidence;
+  const { spec, nodes, readyNodes } = evidence;
   // `resolves`: whether the cluster DNS answered a query from the node
   const unanswered = nodes.filter(({ node, inspection }) => inspection.resolves === false && readyNodes.has(node.hostname));
   if (!workloads.objects.has(coreDns)) return [missingAddOn(coreDns)];

@@ -13,7 +13,7 @@ import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
 import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
 import { advice, critical, type Diagnosis, toHealthFinding, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
-import { addressGoneFindings, hostFindings } from './host.ts';
+import { missingAddressFindings, hostFindings } from './host.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
 import {
   clockFindings,
@@ -87,7 +87,7 @@ export function assessHealth(evidence: Evidence): Assessment {
           critical(availability, problem('health.cluster-state', { state: displayState })),
           // a cluster is often shut down to be relocated, and then does not start with its new IP addresses
           ...movedHostFindings(evidence.moved, record),
-          ...evidence.nodes.flatMap((one) => addressGoneFindings(one).map((found) => onHost(one.node.name, found))),
+          ...evidence.nodes.flatMap((one) => missingAddressFindings(one).map((found) => onHost(one.node.name, found))),
         ],
         components: new Map(),
         plane: undefined,
@@ -182,7 +182,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
       .filter(({ name, ready }) => ready && !stopped.has(name))
       .map(({ name }) => [name, identities.get(name)?.name ?? name]),
   );
-  const addOns = { spec, workloads, nodes, working: readyNodes };
+  const addOns = { spec, workloads, nodes, readyNodes };
   const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
   const masters = record.nodes.filter(({ master, joined }) => master && joined);
   const dns = dnsHosts(addOns);

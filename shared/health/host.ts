@@ -40,7 +40,7 @@ function checkHostname({ node: { hostname, facts }, inspection }: ExaminedNode):
 }
 
 /** Reports a host on which no NIC has the node's IP address any more. */
-export function addressGoneFindings({ node: { nic, facts, nodeAddress } }: ExaminedNode): Diagnosis[] {
+export function missingAddressFindings({ node: { nic, facts, nodeAddress } }: ExaminedNode): Diagnosis[] {
   const { cards: nics } = facts;
   const found = nics.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter((one) => !one.startsWith('127.'));
   return when(nic === undefined, () =>
@@ -54,10 +54,10 @@ function checkAddress(examined: ExaminedNode): Diagnosis[] {
   const { spec, node, inspection } = examined;
   const { nodeAddress } = node;
   return [
-    ...addressGoneFindings(examined),
+    ...missingAddressFindings(examined),
     ...when(inspection.isAddressDynamic, () => advice('reboot', problem('health.address-dynamic', { address: nodeAddress }))),
     // the API endpoint is only a DNS name, and /etc/hosts has no entry for it
-    ...when(!inspection.knowsEndpoint, () =>
+    ...when(!inspection.canResolveEndpoint, () =>
       warning('reboot', problem('health.hosts-entry', { name: spec.endpoint.address }), { fix: { kind: 'hosts-entry' } }),
     ),
   ];

@@ -41,7 +41,7 @@ export interface Inspection {
   readonly mounted: ReadonlySet<string>;
   readonly isAddressDynamic: boolean;
   /** False if the endpoint is only a DNS name, and that name is missing from /etc/hosts. */
-  readonly knowsEndpoint: boolean;
+  readonly canResolveEndpoint: boolean;
   /** Whether the cluster's DNS answered a query from the host; undefined if none could be sent. */
   readonly resolves: boolean | undefined;
 }

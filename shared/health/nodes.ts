@@ -9,7 +9,7 @@ import { autoRenewal } from '../templates/auto-renewal.ts';
 import { advice, critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import type { ExaminedNode } from './inspection.ts';
 import type { Workloads } from './workloads.ts';
-import { declarationOfHost } from '../spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost } from '../spec/endpoint-hosts.ts';
 
 const pressures = ['DiskPressure', 'MemoryPressure', 'PIDPressure', 'NetworkUnavailable'];
 
@@ -99,7 +99,7 @@ export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
       return cause ? [onHost(host, { ...unreachableFinding(cause, undefined), question: 'redundancy' })] : [];
     const missing = apiServers.map((one) => one.host).filter((master) => !pool.includes(master));
     return when(missing.length > 0, () =>
-      warning('redundancy', declarationOfHost(host).problems.missingBackends(host, missing), { mayBeTransient: true }),
+      warning('redundancy', endpointHostTypeOfHost(host).problems.missingBackends(host, missing), { mayBeTransient: true }),
     );
   });
 }

@@ -17,7 +17,7 @@ export const barqueFiles = {
   /** The files that Barque and kubeadm wrote on the node, for finding and repairing drift. */
   baseline: '/var/lib/barque/baseline.json',
   /** While this file exists, an etcd member may start without data: the cluster is bootstrapping, or the member is joining. */
-  etcdFounding: '/var/lib/barque/etcd-founding',
+  etcdBootstrapMarker: '/var/lib/barque/etcd-founding',
   /** etcd snapshots in transit to or from the machine that runs Barque. */
   snapshots: '/var/lib/barque/snapshots',
   /** Progress markers of the latest IP address change (`barque move`) on this host. */

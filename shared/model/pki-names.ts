@@ -50,7 +50,7 @@ export const userCertificate = (user: string): string => `pki.user.${user}.crt`;
 export const isUserCertificate = (name: string): boolean => name.startsWith('pki.user.') && name.endsWith('.crt');
 
 /** The name of the secret with a node's private key for SSH between nodes; the public key is derived from it. */
-export const nodeTrustKey = (node: string): string => `pki.ssh.${node}.key`;
+export const nodeSshKeyName = (node: string): string => `pki.ssh.${node}.key`;
 
 /** If the company's CA signed the Kubernetes CA: a self-signed certificate with the same name and the same key. */
 export const kubernetesAnchor = 'pki.kubernetes-anchor.crt';

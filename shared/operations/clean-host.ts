@@ -7,7 +7,7 @@ import type { Resource } from '../plan/resources/resource.ts';
 import type { StepDraft } from './planner/step.ts';
 import { restoreOtherCnis } from './planner/other-cni.ts';
 import { resetChronyServers } from '../components/preparation/time/definition.ts';
-import { trust } from './planner/trust.ts';
+import { nodeSshSteps } from './planner/trust.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { defaultStorage } from '../spec/resolve.ts';
@@ -85,7 +85,7 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
     ...resolveNetwork(network.plugin).hostCleanup,
     removeNetworkInterfaces('kube-ipvs0'),
     noService(layout.etcdUnit),
-    ...registryChoices.flatMap(({ leftovers: cleanup }) => cleanup.filter(({ kind }) => kind === 'no-service')),
+    ...registryChoices.flatMap(({ cleanupResources: cleanup }) => cleanup.filter(({ kind }) => kind === 'no-service')),
     ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
     ...['barque-time.service', resolveRuntime(runtime).unit].map(noService),
     // only these subdirectories: an administrator may have mounted other file systems next to them
@@ -111,7 +111,7 @@ const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...(spec.time.source === 'host' ? [] : resetChronyServers(node.facts)),
   ...restoreOtherCnis(spec, node),
   // removes the SSH keys for root logins between nodes
-  ...trust({ nodes: [node], trust: undefined }).flatMap(({ resources }) => resources),
+  ...nodeSshSteps({ nodes: [node], nodeSshPublicKeys: undefined }).flatMap(({ resources }) => resources),
   // re-enables the fstab and sysctl lines that Barque commented out
   cleanUp('swap', disabledLinePrefix),
   cleanUp('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),

@@ -14,7 +14,7 @@ import type { Backup } from '../cluster/backups/backup.ts';
 import type { Dialog, RunDisplay } from './dialog.ts';
 import type { DescribeImpact } from './impact.ts';
 import type { Monitoring } from './run/availability.ts';
-import type { AnswerTo, HostQuery } from './queries.ts';
+import type { QueryResultLookup, HostQuery } from './queries.ts';
 import type { ClusterCondition } from '../cluster/condition.ts';
 import type { RunEvent } from './run/event.ts';
 
@@ -113,7 +113,7 @@ export interface Planner<Request, Result extends PlannedOperation = PlannedOpera
   /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
   readonly queries?: (cluster: ObservedCluster, request: Request) => readonly HostQuery[];
   /** Builds the plan; `resultOf` looks up the result of one of `queries`. */
-  readonly plan: (cluster: ObservedCluster, request: Request, resultOf: AnswerTo) => Result;
+  readonly plan: (cluster: ObservedCluster, request: Request, resultOf: QueryResultLookup) => Result;
 }
 
 /** The name of a run, and its titles while it runs and after it has ended. */
@@ -167,7 +167,7 @@ export interface Operation<Request> {
   /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
   /** It regenerates the control plane's manifests or installs certificates, so it is refused while the CAs or a master's address are being changed. */
-  readonly needsSettledCas?: true;
+  readonly blockedByCaOrAddressChange?: true;
   /** After its success no earlier run can be resumed, because that would undo it. */
   readonly supersedesEarlierRuns?: true;
   /** A host that is lost during the run is waited for as long as a boot may take. */

@@ -1,5 +1,5 @@
 import type { ObservedCluster, PlannedOperation, Planner } from './operation.ts';
-import { type HostQuery, type HostQueryResult, indexAnswers } from './queries.ts';
+import { type HostQuery, type HostQueryResult, indexQueryResults } from './queries.ts';
 
 export type Respond = (query: HostQuery) => HostQueryResult | undefined;
 
@@ -13,5 +13,5 @@ export const planWith = <Request, Planned extends PlannedOperation>(
   planner.plan(
     cluster,
     request,
-    indexAnswers((planner.queries?.(cluster, request) ?? []).map((query) => [query, respond(query)])),
+    indexQueryResults((planner.queries?.(cluster, request) ?? []).map((query) => [query, respond(query)])),
   );

@@ -12,10 +12,12 @@ export interface HostQueryResult {
 }
 
 /** Looks up a query's result. The status is 127 if it did not run: the host is unreachable, or the planner did not declare it. */
-export type AnswerTo = (query: HostQuery) => HostQueryResult;
+export type QueryResultLookup = (query: HostQuery) => HostQueryResult;
 
 /** Indexes results by their queries, so that no planner depends on their order. */
-export function indexAnswers(queryResults: readonly (readonly [HostQuery, HostQueryResult | undefined])[]): AnswerTo {
+export function indexQueryResults(
+  queryResults: readonly (readonly [HostQuery, HostQueryResult | undefined])[],
+): QueryResultLookup {
   const key = ({ host, argv }: HostQuery): string => JSON.stringify([host, argv]);
   const results = new Map(queryResults.map(([query, result]) => [key(query), result]));
   return (query) => results.get(key(query)) ?? { status: 127, output: '' };

@@ -4,13 +4,13 @@ import { chronyd } from '../components/preparation/time/definition.ts';
 import { time } from '../components/preparations.ts';
 import { requiredBundleParts } from '../needs/required-parts.ts';
 import { endpoint } from './planner/components.ts';
-import { handoverSteps } from './planner/handover.ts';
+import { finalCleanupSteps } from './planner/handover.ts';
 import { packages } from './planner/packages.ts';
 import { componentContext } from './planner/component-context.ts';
 import { prepare } from './planner/prepare.ts';
 import { healthChecksAfter } from './planner/health-checks-after.ts';
 import type { StepDraft } from './planner/step.ts';
-import { trust } from './planner/trust.ts';
+import { nodeSshSteps } from './planner/trust.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Site } from '../cluster/site.ts';
 import type { NamedNode } from '../spec/resolve.ts';
@@ -77,7 +77,7 @@ function placeholderManifest(spec: ClusterSpec): BundleManifest {
 
 /** The steps whose configuration files list other nodes. */
 const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { readonly membership: MembershipResources })[] =>
-  [...prepare(site), ...packages(site), ...endpoint(site), ...handoverSteps(site)].flatMap((draft) => {
+  [...prepare(site), ...packages(site), ...endpoint(site), ...finalCleanupSteps(site)].flatMap((draft) => {
     const { membership } = draft;
     return membership && (membership.dependsOn === 'nodes' || (membership.dependsOn === 'masters' && removesMasters))
       ? [{ ...draft, membership }]
@@ -86,9 +86,9 @@ const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { 
 
 /** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
 export function updateRemainingNodes(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
-  const { nodes, unreachable, trust: nodeSshKeys, spec, first: firstMaster } = site;
+  const { nodes, unreachable, nodeSshPublicKeys: nodeSshKeys, spec, first: firstMaster } = site;
   // the SSH keys between nodes are not updated while some nodes are unreachable, because their keys would be dropped
-  const trustSteps = nodeSshKeys === undefined || unreachable.length > 0 ? [] : trust(site);
+  const trustSteps = nodeSshKeys === undefined || unreachable.length > 0 ? [] : nodeSshSteps(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: removalPhase,
     kind: lifecycle.updateNodeLists,
@@ -114,7 +114,7 @@ export const listStepsNeedingBundle = (site: Site, removesMasters: boolean): Ste
 
 /** The ids of the steps that unreachable nodes have missed. The next apply runs them. */
 export function listStepsMissedByUnreachableNodes(site: Site, removesMasters: boolean): StepId[] {
-  const { unreachable, nodes, trust: nodeSshKeys } = site;
+  const { unreachable, nodes, nodeSshPublicKeys: nodeSshKeys } = site;
   if (unreachable.length === 0) return [];
   const drafts = stepsListingNodes(site, removesMasters);
   const missed = unreachable.flatMap((node) => {

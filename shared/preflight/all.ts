@@ -18,7 +18,7 @@ import { identity } from './identity.ts';
 import { iptables } from './iptables.ts';
 import { kernel } from './kernel.ts';
 import { kubeletArguments } from './kubelet-arguments.ts';
-import { leftovers } from './leftovers.ts';
+import { residualFilesCheck } from './leftovers.ts';
 import { merge } from './merge/merge.ts';
 import { modules } from './modules.ts';
 import { mtu } from './mtu.ts';
@@ -63,7 +63,7 @@ export const hostChecks: readonly HostCheck[] = [
   endpoint,
   ports,
   firewall,
-  leftovers,
+  residualFilesCheck,
   kubeletArguments,
   podNetwork,
   podRoutes,

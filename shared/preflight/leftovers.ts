@@ -4,7 +4,7 @@ import { type HostCheck, refusal } from './check.ts';
 import { layout } from '../model/layout.ts';
 
 /** Residual files that show that a host is or was a node of some cluster. */
-export const leftoverPaths = [
+export const residualClusterPaths = [
   '/etc/kubernetes/admin.conf',
   '/etc/kubernetes/kubelet.conf',
   '/etc/kubernetes/manifests/kube-apiserver.yaml',
@@ -28,22 +28,23 @@ const prunedPaths = ({ kubelet, logs }: NodeStorage): readonly string[] => [
 const etcdKeys = ['server', 'peer', 'client'].map((name) => `${layout.etcdPki}/${name}.key`);
 
 /** The preflight check for files of another cluster. Its findings are refusals: blockers that cannot be overridden. */
-export const leftovers: HostCheck = {
+export const residualFilesCheck: HostCheck = {
   id: 'leftovers',
   name: { en: 'Leftovers from other clusters', zh: '其他集群的残留' },
-  needs: { paths: [...leftoverPaths, ...etcdKeys], data: (storage) => [...dataPaths(storage), ...prunedPaths(storage)] },
+  needs: { paths: [...residualClusterPaths, ...etcdKeys], data: (storage) => [...dataPaths(storage), ...prunedPaths(storage)] },
   run: ({ cluster, nodes, spec, members }) =>
     nodes.flatMap((node) => {
       // `facts.cluster`: the cluster uid in the host's marker file; `facts.present`: the probed paths that exist
       if (node.facts.cluster === cluster) {
         // a host with this cluster's uid that is not a member was unreachable when it was removed, so it was not cleaned up
-        const paths = members?.has(node.name) === false ? leftoverPaths.filter((path) => node.facts.present.includes(path)) : [];
+        const paths =
+          members?.has(node.name) === false ? residualClusterPaths.filter((path) => node.facts.present.includes(path)) : [];
         return paths.length > 0 ? [refusal(problem('cluster.left-before', { paths }, { host: node.name }))] : [];
       }
       if (node.facts.cluster !== undefined)
         return [refusal(problem('check.other-cluster', { found: node.facts.cluster, expected: cluster }, { host: node.name }))];
       const writesEtcdKeys = node.master && spec.etcd.topology === 'external' && spec.etcd.files === 'standard';
-      const paths = new Set([...leftoverPaths, ...dataPaths(node.storage), ...(writesEtcdKeys ? etcdKeys : [])]);
+      const paths = new Set([...residualClusterPaths, ...dataPaths(node.storage), ...(writesEtcdKeys ? etcdKeys : [])]);
       const found = [...paths].filter((path) => node.facts.present.includes(path));
       if (found.length > 0) return [refusal(problem('check.leftovers', { paths: found }, { host: node.name }))];
       const nonEmptyDirectories = prunedPaths(node.storage).filter((path) => node.facts.present.includes(path));

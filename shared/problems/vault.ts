@@ -1,4 +1,4 @@
-import { quotedForOperator } from '../model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../model/text/shell-quoting.ts';
 import { kind } from './define.ts';
 import { describeReason } from './failure-reasons.ts';
 
@@ -97,7 +97,7 @@ export const vaultProblems = {
       expected: 'a vault with a passphrase',
       remedies: [
         {
-          cli: `Run: barque vault protect -w ${quotedForOperator(p.workspace)}`,
+          cli: `Run: barque vault protect -w ${quotedForLocalShell(p.workspace)}`,
           ui: 'Protect it with a passphrase on the “Security” page',
         },
         { cli: 'Or pass --passphrase FILE to the command that creates the workspace' },
@@ -108,7 +108,7 @@ export const vaultProblems = {
       found: `${p.workspace} 中的密码和私钥是明文（仅所有者可读）`,
       expected: '受口令保护的凭据库',
       remedies: [
-        { cli: `运行：barque vault protect -w ${quotedForOperator(p.workspace)}`, ui: '在“安全”页面用口令保护' },
+        { cli: `运行：barque vault protect -w ${quotedForLocalShell(p.workspace)}`, ui: '在“安全”页面用口令保护' },
         { cli: '或在创建工作区的命令中加上 --passphrase 文件' },
       ],
     }),

@@ -1,4 +1,4 @@
-import { quotedForOperator } from '../model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../model/text/shell-quoting.ts';
 import { kind } from './define.ts';
 
 /**
@@ -32,7 +32,7 @@ export const workspaceOwnerProblems = {
       expected: 'a mode that allows only its owner to write',
       remedies: [
         'Check that nobody has tampered with its spec, trusted host keys or run history',
-        `Then remove the permission: chmod go-w ${quotedForOperator(p.path)}`,
+        `Then remove the permission: chmod go-w ${quotedForLocalShell(p.path)}`,
       ],
     }),
     zh: (p) => ({
@@ -41,7 +41,7 @@ export const workspaceOwnerProblems = {
       expected: '只有所有者可写',
       remedies: [
         '先确认没有人改动过其中的内容：配置、已信任的主机密钥、运行记录',
-        `然后取消其他用户的写权限：chmod go-w ${quotedForOperator(p.path)}`,
+        `然后取消其他用户的写权限：chmod go-w ${quotedForLocalShell(p.path)}`,
       ],
     }),
   }),

@@ -1,4 +1,4 @@
-import { quotedForOperator } from '../model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../model/text/shell-quoting.ts';
 import { moveRemedy } from '../health/problems/define.ts';
 import type { ArtifactKind } from '../model/text/pasted.ts';
 import { describePasteArtifacts } from './paste-artifacts.ts';
@@ -194,13 +194,13 @@ export const workspaceProblems = {
       what: 'A secrets file is readable or writable by other users',
       found: `${p.path} has the mode ${p.mode}`,
       expected: '0600 or 0400',
-      remedies: [`chmod 600 ${quotedForOperator(p.path)}`, 'Rotate the secrets if other users could have read them'],
+      remedies: [`chmod 600 ${quotedForLocalShell(p.path)}`, 'Rotate the secrets if other users could have read them'],
     }),
     zh: (p) => ({
       what: '存放凭据的文件可能被他人读取或修改',
       found: `${p.path} 的权限是 ${p.mode}`,
       expected: '0600 或 0400',
-      remedies: [`chmod 600 ${quotedForOperator(p.path)}`, '如果他人可能已读取，请更换这些凭据'],
+      remedies: [`chmod 600 ${quotedForLocalShell(p.path)}`, '如果他人可能已读取，请更换这些凭据'],
     }),
   }),
   'secrets.file-owner': kind<{ path: string; owner: number; user: number }>({
@@ -209,13 +209,13 @@ export const workspaceProblems = {
       what: 'A secrets file is owned by another user',
       found: `${p.path} belongs to user id ${p.owner}`,
       expected: `user id ${p.user} (the user running Barque)`,
-      remedies: ['Make a copy of your own with mode 0600', `chown ${p.user} ${quotedForOperator(p.path)}`],
+      remedies: ['Make a copy of your own with mode 0600', `chown ${p.user} ${quotedForLocalShell(p.path)}`],
     }),
     zh: (p) => ({
       what: '存放凭据的文件属于其他用户',
       found: `${p.path} 属于用户 id ${p.owner}`,
       expected: `用户 id ${p.user}（运行 Barque 的用户）`,
-      remedies: ['制作一份属于自己、权限为 0600 的拷贝', `chown ${p.user} ${quotedForOperator(p.path)}`],
+      remedies: ['制作一份属于自己、权限为 0600 的拷贝', `chown ${p.user} ${quotedForLocalShell(p.path)}`],
     }),
   }),
   'secrets.character': kind<{ source: string; line: number; kind: ArtifactKind; character: string }>({

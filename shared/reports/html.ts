@@ -5,7 +5,7 @@ import { type Svg, svgText } from './topology/svg.ts';
 import { type Report, reportText } from './report.ts';
 import { reportMessages } from './messages.ts';
 import { drawnEndpointHost } from './topology/cluster.ts';
-import { declarationOfHost } from '../spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost } from '../spec/endpoint-hosts.ts';
 import { htmlPage, blockHtml, lineHtml } from './page.ts';
 import { latestRunReports } from './run-reports.ts';
 
@@ -43,7 +43,9 @@ export const drawReportTopology = ({ cluster, networks, nodes, endpointHosts = [
     {
       endpoint: cluster.endpoint.replace(/^https:\/\//, ''),
       nodes: nodes.map(({ name, address, roles }) => ({ name, address, master: roles.includes('master'), state: 'planned' })),
-      endpointHosts: endpointHosts.map(({ name, address }) => drawnEndpointHost(declarationOfHost(name), address, 'planned')),
+      endpointHosts: endpointHosts.map(({ name, address }) =>
+        drawnEndpointHost(endpointHostTypeOfHost(name), address, 'planned'),
+      ),
       pods: networks.pods,
       services: networks.services,
     },

@@ -88,7 +88,10 @@ export interface Report {
 }
 
 /** What the cluster's owner has to plan for: when its Kubernetes version stops getting fixes, and how it is backed up. */
-export function upkeepFacts({ cluster, backup }: Report, language: Language): Record<'endOfSupport' | 'backupSchedule', string> {
+export function maintenanceFacts(
+  { cluster, backup }: Report,
+  language: Language,
+): Record<'endOfSupport' | 'backupSchedule', string> {
   const { unknownDate, schedule, noSchedule } = recordMessages[language];
   return {
     endOfSupport: releases.find(({ minor }) => minor === minorOf(cluster.kubernetes))?.endOfLife ?? unknownDate,
@@ -102,7 +105,7 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
   const recordMsg = recordMessages[language];
   const { generatedAt, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
-  const { endOfSupport, backupSchedule } = upkeepFacts(report, language);
+  const { endOfSupport, backupSchedule } = maintenanceFacts(report, language);
   const findings = findingRows(health, language, frontEnd);
   const openIssueTables = [
     ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),

@@ -20,7 +20,7 @@ export const endpointHostsSetting = (hosts: readonly EndpointHostSpec[]): HostsS
  * The limits and labels that a spec's endpoint hosts are validated against. If this kind of endpoint has no hosts, falls back to
  * the first kind that does.
  */
-export const declarationFor = ({ kind }: { readonly kind: EndpointId }): EndpointHostType =>
+export const endpointHostTypeFor = ({ kind }: { readonly kind: EndpointId }): EndpointHostType =>
   findEndpointHostType(kind) ?? endpointHostTypes[0];
 
 /** A host's address in the VIP's network, which is its identity. */
@@ -35,7 +35,7 @@ export const endpointHostAddresses = (spec: HostsSetting): string[] => listedEnd
 export const endpointHostName = (kind: EndpointId, address: string): string => `${kind}-${address.replaceAll('.', '-')}`;
 
 /** Finds a host's declaration by its name prefix: callers may have no spec, and a removed host may belong to an earlier endpoint kind. */
-export const declarationOfHost = (name: string): EndpointHostType =>
+export const endpointHostTypeOfHost = (name: string): EndpointHostType =>
   endpointHostTypes.find(({ kind }) => name.startsWith(`${kind}-`)) ?? endpointHostTypes[0];
 
 /** The endpoint hosts of these specs as node specs without roles. If several specs list a host, the first spec's entry wins. */
@@ -43,7 +43,7 @@ export const endpointHostsAsNodes = (...specs: readonly WithHosts[]): NodeSpec[]
   specs
     .flatMap((spec) =>
       listedEndpointHosts(spec).map((host): NodeSpec => {
-        const name = endpointHostName(declarationFor(spec.endpoint).kind, endpointHostAddress(host));
+        const name = endpointHostName(endpointHostTypeFor(spec.endpoint).kind, endpointHostAddress(host));
         return { ...host, name, roles: [], labels: {}, taints: [] };
       }),
     )

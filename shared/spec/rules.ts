@@ -8,7 +8,7 @@ import { checkDataDirectories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
 import { formatSpecPath } from './shape.ts';
 import { checkMergeConflicts } from './merge-conflicts.ts';
-import { declarationFor, endpointHostsAsNodes, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
+import { endpointHostTypeFor, endpointHostsAsNodes, endpointHostsKey, listedEndpointHosts } from './endpoint-hosts.ts';
 
 /** Validates a spec across settings, without contacting any host. */
 export const validateSpec = (spec: ClusterSpec): Problem[] => [...validateBaseRules(spec), ...validateAddedRules(spec)];
@@ -60,7 +60,7 @@ const nodePath = (i: number, key: keyof Node): string => `nodes[${i}].${key}`;
 const hostsByPath = (spec: ClusterSpec) => [
   ...spec.nodes.map((host, i) => [`nodes[${i}]`, host] as const),
   ...listedEndpointHosts(spec)
-    .slice(0, declarationFor(spec.endpoint).max)
+    .slice(0, endpointHostTypeFor(spec.endpoint).max)
     .map((host, i) => [`${endpointHostsKey}[${i}]`, host] as const),
 ];
 
@@ -108,7 +108,7 @@ function checkEndpointAddress(spec: ClusterSpec): Problem[] {
 function checkEndpointHostCount(spec: ClusterSpec): Problem[] {
   const { kind } = spec.endpoint;
   const found = listedEndpointHosts(spec).length;
-  const { max: limit, problems } = declarationFor(spec.endpoint);
+  const { max: limit, problems } = endpointHostTypeFor(spec.endpoint);
   const isValid = findEndpointHostType(kind) ? found > 0 && found <= limit : found === 0;
   return isValid ? [] : [problems.count({ path: endpointHostsKey, found, kind, limit })];
 }

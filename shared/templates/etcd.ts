@@ -81,7 +81,7 @@ function kubeadmDefaults(version: string): Record<string, string> {
  *
  * A member without its data (a new disk, or one that is not mounted) does not start. Under its old id it would have forgotten its
  * votes, and if the others start later it could bootstrap an empty cluster with them. It may only start without data while the
- * cluster is being bootstrapped or the member is joining, which the marker file `layout.etcdFounding` indicates.
+ * cluster is being bootstrapped or the member is joining, which the marker file `layout.etcdBootstrapMarker` indicates.
  */
 export const etcdUnit = ({ spec }: Pick<EtcdCluster, 'spec'>, { storage }: Pick<NamedNode, 'storage'>): string => `[Unit]
 Description=etcd for Kubernetes (Barque)
@@ -90,7 +90,7 @@ Wants=network-online.target
 After=network-online.target
 ${requiresMounts(storage.etcd)}
 AssertPathExists=|${unitValue(storage.etcd)}/member
-AssertPathExists=|${layout.etcdFounding}
+AssertPathExists=|${layout.etcdBootstrapMarker}
 StartLimitIntervalSec=0
 
 [Service]

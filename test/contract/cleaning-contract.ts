@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { NodeRequest } from '../../electron/engine/node/request.ts';
-import { removeLeftovers, queryLeftovers, takeInventory } from '../../electron/engine/node/cleanup-verbs.ts';
+import { removeResidue, queryResidue, takeInventory } from '../../electron/engine/node/cleanup-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import * as verbs from '../../electron/engine/node/verbs.ts';
 import { catchProblemMessage, type ContractHost } from './node-contract.ts';
@@ -29,13 +29,13 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
 
     it('removes a directory with everything in it, or does nothing if it does not exist', async () => {
       await node.request([put('tree/a/b', 'x'), put('tree/.hidden', 'x'), put('tree/..odd', 'x'), put('beside', 'x')], signal);
-      expect((await query(queryLeftovers('tree', [testPath('tree')]))).sort()).toEqual([
+      expect((await query(queryResidue('tree', [testPath('tree')]))).sort()).toEqual([
         testPath('tree/..odd'),
         testPath('tree/.hidden'),
         testPath('tree/a'),
       ]);
-      await node.request([removeLeftovers('tree', [testPath('tree')]), removeLeftovers('tree', [testPath('tree')])], signal);
-      expect(await query(queryLeftovers('tree', [testPath('tree')]))).toEqual([]);
+      await node.request([removeResidue('tree', [testPath('tree')]), removeResidue('tree', [testPath('tree')])], signal);
+      expect(await query(queryResidue('tree', [testPath('tree')]))).toEqual([]);
       expect(await query(verbs.statPaths([testPath('tree'), testPath('beside')]))).toMatchObject([
         { type: 'missing' },
         { type: 'file' },
@@ -44,16 +44,16 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
 
     it('removes only the named entries of a shared directory', async () => {
       await node.request([put('data/member/wal', 'x'), put('data/io.containerd.x/y', 'x'), put('data/theirs', 'x')], signal);
-      await query(removeLeftovers('tree', [testPath('data'), 'member', 'io.containerd.*']));
-      expect(await query(queryLeftovers('tree', [testPath('data'), 'member', 'io.containerd.*']))).toEqual([]);
-      expect(await query(queryLeftovers('tree', [testPath('data')]))).toEqual([testPath('data/theirs')]);
-      expect(await catchProblemMessage(query(removeLeftovers('tree', ['/var'])))).toContain('node.verb-failed');
+      await query(removeResidue('tree', [testPath('data'), 'member', 'io.containerd.*']));
+      expect(await query(queryResidue('tree', [testPath('data'), 'member', 'io.containerd.*']))).toEqual([]);
+      expect(await query(queryResidue('tree', [testPath('data')]))).toEqual([testPath('data/theirs')]);
+      expect(await catchProblemMessage(query(removeResidue('tree', ['/var'])))).toContain('node.verb-failed');
     });
 
     it("removes a checkpoint's temporary file by its numeric name, and no other hidden file", async () => {
       await node.request([put('checkpoints/.4239407093', 'x'), put('checkpoints/.gitconfigs', 'x')], signal);
-      await query(removeLeftovers('tree', [testPath('checkpoints'), `.${'[0-9]'.repeat(10)}`]));
-      expect(await query(queryLeftovers('tree', [testPath('checkpoints')]))).toEqual([testPath('checkpoints/.gitconfigs')]);
+      await query(removeResidue('tree', [testPath('checkpoints'), `.${'[0-9]'.repeat(10)}`]));
+      expect(await query(queryResidue('tree', [testPath('checkpoints')]))).toEqual([testPath('checkpoints/.gitconfigs')]);
     });
 
     it('keeps the entries that a directory had before the installation, whatever their names', async () => {
@@ -64,9 +64,9 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
         [put('used/pods/ours', 'x'), put('empty/ours', 'x'), put('fresh/ours', 'x'), takeInventory([used, fresh])],
         signal,
       );
-      expect(await query(queryLeftovers('tree', [used]))).toEqual([`${used}/pods`]);
+      expect(await query(queryResidue('tree', [used]))).toEqual([`${used}/pods`]);
       await node.request(
-        [used, empty, fresh].map((path) => removeLeftovers('tree', [path])),
+        [used, empty, fresh].map((path) => removeResidue('tree', [path])),
         signal,
       );
       const found = await query(
@@ -80,10 +80,10 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       await node.request([verbs.mkdir(shared, 0o755), put('shared data/theirs', 'x')], signal);
       await node.request([takeInventory([shared]), verbs.mkdir(shared, 0o700)], signal);
       await query(takeInventory([shared]));
-      expect(await query(queryLeftovers('files', []))).toContain(shared);
-      await query(removeLeftovers('files', []));
+      expect(await query(queryResidue('files', []))).toContain(shared);
+      await query(removeResidue('files', []));
       expect(await query(verbs.statPaths([shared]))).toMatchObject([{ type: 'directory', mode: 0o755 }]);
-      expect(await query(queryLeftovers('files', []))).toEqual([]);
+      expect(await query(queryResidue('files', []))).toEqual([]);
     });
 
     it('empties the target of a symbolic link, and keeps both', async () => {
@@ -91,7 +91,7 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
         [put('disk/kubelet/pods', 'x'), verbs.link(testPath('kubelet'), testPath('disk/kubelet'), 'own')],
         signal,
       );
-      await query(removeLeftovers('tree', [testPath('kubelet')]));
+      await query(removeResidue('tree', [testPath('kubelet')]));
       expect(
         await query(verbs.statPaths([testPath('kubelet'), testPath('disk/kubelet'), testPath('disk/kubelet/pods')])),
       ).toMatchObject([{ type: 'link' }, { type: 'directory' }, { type: 'missing' }]);
@@ -107,10 +107,10 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
         verbs.link(testPath('etc/link'), '/dev/null', 'keep'),
       ];
       await node.request(requests, signal);
-      const found = await query(queryLeftovers('files', []));
+      const found = await query(queryResidue('files', []));
       expect(found).toEqual(expect.arrayContaining([testPath('etc/theirs'), testPath('etc/new.d/ours'), testPath('etc/link')]));
-      await query(removeLeftovers('files', []));
-      expect(await query(queryLeftovers('files', []))).toEqual([]);
+      await query(removeResidue('files', []));
+      expect(await query(queryResidue('files', []))).toEqual([]);
       expect(await readText('etc/theirs')).toBe('old');
       expect(await query(verbs.statPaths([testPath('etc/theirs'), testPath('etc/new.d'), testPath('etc/link')]))).toMatchObject([
         { type: 'file', mode: 0o640 },
@@ -134,8 +134,8 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
       // a file that contained only this block, which was removed
       await query(put('shared/block', 'our block', 'keep'));
       await query(verbs.put(testPath('shared/block'), 0o644, Buffer.alloc(0), 'keep', await digest('shared/block')));
-      expect(await query(queryLeftovers('others', []))).toEqual([testPath('shared/settings')]);
-      await query(removeLeftovers('files', []));
+      expect(await query(queryResidue('others', []))).toEqual([testPath('shared/settings')]);
+      await query(removeResidue('files', []));
       expect([await readText('shared/settings'), await readText('shared/theirs')]).toEqual(['theirs', 'old and our block']);
       expect(await query(verbs.statPaths([testPath('shared/block')]))).toEqual([{ type: 'missing' }]);
     });
@@ -143,20 +143,20 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
     it('uncomments the lines that Barque commented out, and keeps lines that were added since', async () => {
       const lineArgs = ['# off (x): ', testPath('lines/absent.conf'), testPath('lines/sysctl.conf')];
       await query(put('lines/sysctl.conf', '# off (x): a=0\nadded=1\n'));
-      expect(await query(queryLeftovers('lines', lineArgs))).toEqual([testPath('lines/sysctl.conf')]);
-      await query(removeLeftovers('lines', lineArgs));
+      expect(await query(queryResidue('lines', lineArgs))).toEqual([testPath('lines/sysctl.conf')]);
+      await query(removeResidue('lines', lineArgs));
       expect(await readText('lines/sysctl.conf')).toBe('a=0\nadded=1\n');
-      expect(await query(queryLeftovers('lines', lineArgs))).toEqual([]);
+      expect(await query(queryResidue('lines', lineArgs))).toEqual([]);
     });
 
     it('reports no leftovers if nothing was installed', async () => {
       const found = await node.request(
         [
-          queryLeftovers('pods', [testPath('no/containerd.sock')]),
-          queryLeftovers('mounts', [testPath('nowhere')]),
-          queryLeftovers('cards', ['barque-none']),
-          queryLeftovers('settings', []),
-          queryLeftovers('swap', ['# no such mark: ']),
+          queryResidue('pods', [testPath('no/containerd.sock')]),
+          queryResidue('mounts', [testPath('nowhere')]),
+          queryResidue('cards', ['barque-none']),
+          queryResidue('settings', []),
+          queryResidue('swap', ['# no such mark: ']),
         ],
         signal,
       );

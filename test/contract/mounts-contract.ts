@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { removeLeftovers, queryLeftovers } from '../../electron/engine/node/cleanup-verbs.ts';
+import { removeResidue, queryResidue } from '../../electron/engine/node/cleanup-verbs.ts';
 import { openNode, type Node } from '../../electron/engine/node/node.ts';
 import type { ContractHost } from './node-contract.ts';
 
@@ -34,13 +34,13 @@ export function describeMounts(name: string, openHost: () => Promise<ContractHos
       writeFileSync(`${pods}/deep/state`, '');
     });
     afterEach(async () => {
-      await node.request([removeLeftovers('mounts', [host.directory])], signal);
+      await node.request([removeResidue('mounts', [host.directory])], signal);
       node.close();
       await host.close();
     });
 
     it('are never deleted, and neither are their mount points', async () => {
-      await node.request([removeLeftovers('tree', [`${host.directory}/kubelet`])], signal);
+      await node.request([removeResidue('tree', [`${host.directory}/kubelet`])], signal);
       expect(readFileSync(`${data}/orders`, 'utf8')).toBe('precious');
       expect([readdirSync(pods).sort(), readdirSync(`${pods}/deep`)]).toEqual([['a volume', 'deep'], ['below']]);
     });
@@ -53,21 +53,16 @@ export function describeMounts(name: string, openHost: () => Promise<ContractHos
       writeFileSync(network, '');
       expect(spawnSync('mount', ['--bind', network, network]).status).toBe(0);
       // there is no containerd that could stop the pod itself
-      await expect(node.request([removeLeftovers('pods', [`${runtime}/containerd.sock`])], signal)).rejects.toThrow();
+      await expect(node.request([removeResidue('pods', [`${runtime}/containerd.sock`])], signal)).rejects.toThrow();
       expect(readdirSync(`${host.directory}/netns`)).toEqual([]);
     });
 
     it('are unmounted, in reverse order, and then the directory can be deleted', async () => {
-      const [found] = await node.request([queryLeftovers('mounts', [`${host.directory}/kubelet`])], signal);
+      const [found] = await node.request([queryResidue('mounts', [`${host.directory}/kubelet`])], signal);
       expect(found).toHaveLength(2);
       const tree = [`${host.directory}/kubelet`];
       const [, mountsLeft, , filesLeft] = await node.request(
-        [
-          removeLeftovers('mounts', tree),
-          queryLeftovers('mounts', tree),
-          removeLeftovers('tree', tree),
-          queryLeftovers('tree', tree),
-        ],
+        [removeResidue('mounts', tree), queryResidue('mounts', tree), removeResidue('tree', tree), queryResidue('tree', tree)],
         signal,
       );
       expect([mountsLeft, filesLeft]).toEqual([[], []]);

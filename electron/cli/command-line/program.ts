@@ -1,4 +1,4 @@
-import { operatorCommandLine } from '../../../shared/model/text/shell-quoting.ts';
+import { localCommandLine } from '../../../shared/model/text/shell-quoting.ts';
 import { Argument, Command, CommanderError, Help, Option } from 'commander';
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { displayWidth } from '../columns.ts';
@@ -103,10 +103,10 @@ function validateArguments(parsed: ParsedCommandLine, language: Language): void 
 function suggestFlag(word: string, definition: CommandDefinition): string | undefined {
   if (definition.operand) return undefined;
   const accepts = (name: OptionName) => listCommandOptions(definition).some((option) => option.name === name);
-  if (/\.ya?ml$/.test(word) && accepts('file')) return operatorCommandLine(['-f', word]);
+  if (/\.ya?ml$/.test(word) && accepts('file')) return localCommandLine(['-f', word]);
   if (!/\.barque(\.\d+)?$/.test(word)) return undefined;
-  if (definition.required?.includes('bundle')) return operatorCommandLine(['-b', word]);
-  return accepts('workspace') ? operatorCommandLine(['-w', word]) : undefined;
+  if (definition.required?.includes('bundle')) return localCommandLine(['-b', word]);
+  return accepts('workspace') ? localCommandLine(['-w', word]) : undefined;
 }
 
 /** Validates the value of an option. If the value is missing, commander takes the next option as the value. */

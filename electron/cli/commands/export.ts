@@ -1,5 +1,5 @@
 import { exportArchive } from '../../engine/use-cases/export.ts';
-import { prepareOperator } from '../../engine/use-cases/session.ts';
+import { prepareConnectionInputs } from '../../engine/use-cases/session.ts';
 import { healthForDocument } from '../../engine/use-cases/status.ts';
 import { openClusterAt } from '../../engine/use-cases/workspaces.ts';
 import { formatHealthResult, isConfirmedHealthy } from '../../../shared/reports/health.ts';
@@ -31,7 +31,7 @@ export const exportCommand: Command = async ({ arguments: args, console, signal 
   const passphrase = file === undefined ? undefined : { file };
   const options = buildSessionOptions(args, console, false, signal);
   const cluster = await openClusterAt(options.location, false);
-  const health = await healthForDocument(cluster, await prepareOperator(cluster.workspace, options, signal), signal);
+  const health = await healthForDocument(cluster, await prepareConnectionInputs(cluster.workspace, options, signal), signal);
   const { path, size } = await exportArchive(cluster, { to, keys, owner, customer, project, passphrase, health }, signal);
   if (!isConfirmedHealthy(health)) {
     const result = formatHealthResult(health, { at: health.at, offset: -new Date().getTimezoneOffset() }, console.language);

@@ -1,4 +1,4 @@
-import { quotedForOperator } from '../../../shared/model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../../../shared/model/text/shell-quoting.ts';
 import { exportHostKeys, hostKeyLines, importHostKeys, listHostKeys, removeHostKey } from '../../engine/use-cases/host-keys.ts';
 import { missingArgumentError, invalidValueError } from '../arguments.ts';
 import { padTo } from '../columns.ts';
@@ -13,7 +13,7 @@ const messages = {
     imported: (added: number, known: number, skipped: number) =>
       `${added} host keys added, ${known} already known, ${skipped} other lines ignored`,
     conflict: (host: string) =>
-      `${host}: a different key is already trusted and was kept. If the new one is correct, first run: barque known-hosts remove ${quotedForOperator(host)}`,
+      `${host}: a different key is already trusted and was kept. If the new one is correct, first run: barque known-hosts remove ${quotedForLocalShell(host)}`,
     exported: (added: number, to: string) => `${to}: ${added} host keys added`,
     removed: (host: string) => `${host}: removed; the next connection prompts for its key`,
     unknown: (host: string) => `${host}: no trusted key`,
@@ -23,7 +23,7 @@ const messages = {
     imported: (added: number, known: number, skipped: number) =>
       `新增 ${added} 个主机密钥，${known} 个已存在，略过 ${skipped} 行其他内容`,
     conflict: (host: string) =>
-      `${host}：已记录另一个密钥，未替换。若新密钥无误：barque known-hosts remove ${quotedForOperator(host)}`,
+      `${host}：已记录另一个密钥，未替换。若新密钥无误：barque known-hosts remove ${quotedForLocalShell(host)}`,
     exported: (added: number, to: string) => `${to}：新增 ${added} 个主机密钥`,
     removed: (host: string) => `${host}：已删除，下次连接视为首次连接`,
     unknown: (host: string) => `${host}：没有已记录的密钥`,

@@ -1,4 +1,4 @@
-import { quotedForOperator } from '../../../shared/model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../../../shared/model/text/shell-quoting.ts';
 import { formatInventory } from '../../../shared/needs/inventory.ts';
 import { diagnoseBundle, probeHosts, readInventory } from '../../engine/use-cases/probe.ts';
 import { missingArgumentError } from '../arguments.ts';
@@ -10,13 +10,13 @@ import { jsonLine } from '../json-lines.ts';
 const messages = {
   en: {
     written: (path: string, hosts: number) =>
-      `${path}: describes ${hosts} hosts. On a machine with internet access, run: barque bundle build --for ${quotedForOperator(path)} -o site.barque`,
+      `${path}: describes ${hosts} hosts. On a machine with internet access, run: barque bundle build --for ${quotedForLocalShell(path)} -o site.barque`,
     complete: 'The bundle has everything that these hosts need.',
     remedy: 'This command builds a complete bundle:',
   },
   zh: {
     written: (path: string, hosts: number) =>
-      `${path}：${hosts} 台主机的信息。在有互联网的一侧执行：barque bundle build --for ${quotedForOperator(path)} -o site.barque`,
+      `${path}：${hosts} 台主机的信息。在有互联网的一侧执行：barque bundle build --for ${quotedForLocalShell(path)} -o site.barque`,
     complete: '离线包包含这些主机所需的全部内容。',
     remedy: '以下命令可制作满足要求的离线包：',
   },

@@ -1,4 +1,4 @@
-import { operatorCommandLine } from '../../../shared/model/text/shell-quoting.ts';
+import { localCommandLine } from '../../../shared/model/text/shell-quoting.ts';
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/operations/requests.ts';
 import { skipConsequence } from '../../../shared/operations/step-kinds.ts';
@@ -155,8 +155,8 @@ async function buildClosingLines(
     ];
   if (resumable === 'never') return [];
   const skips = (outcome === 'failed' ? await listSkippableSteps(workspace, signal) : []).map((step) =>
-    operatorCommandLine(['--skip', step]),
+    localCommandLine(['--skip', step]),
   );
-  const flags = operatorCommandLine(['-w', workspace.dir, ...(local === undefined ? [] : ['--local', local])]);
+  const flags = localCommandLine(['-w', workspace.dir, ...(local === undefined ? [] : ['--local', local])]);
   return [msg.resume(flags), ...(skips.length > 0 ? [msg.skippable(skips.join(' '))] : []), ...consequences];
 }

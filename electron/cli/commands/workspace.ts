@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { quotedForOperator } from '../../../shared/model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../../../shared/model/text/shell-quoting.ts';
 import { warning } from '../../../shared/preflight/check.ts';
 import { recoverFromSpec, syncFromCluster } from '../../engine/use-cases/recovery.ts';
 import { exit } from '../exit.ts';
@@ -11,14 +11,14 @@ const messages = {
   en: {
     connecting: 'Connecting to the hosts and reading the cluster’s state …',
     done: (name: string, nodes: number, dir: string) =>
-      `${dir} is now the workspace of the cluster ${name}, with ${nodes} nodes. No host was changed. Next: barque status -w ${quotedForOperator(dir)}`,
+      `${dir} is now the workspace of the cluster ${name}, with ${nodes} nodes. No host was changed. Next: barque status -w ${quotedForLocalShell(dir)}`,
     specAt: (path: string) =>
       `The cluster’s current spec is ${path}. Copy its changes into your own spec file, or your next apply will revert them.`,
   },
   zh: {
     connecting: '正在连接主机并读取集群信息……',
     done: (name: string, nodes: number, dir: string) =>
-      `${dir} 现在是集群 ${name} 的工作区，共 ${nodes} 个节点。没有更改任何主机。接下来可运行：barque status -w ${quotedForOperator(dir)}`,
+      `${dir} 现在是集群 ${name} 的工作区，共 ${nodes} 个节点。没有更改任何主机。接下来可运行：barque status -w ${quotedForLocalShell(dir)}`,
     specAt: (path: string) => `集群当前的配置位于 ${path}。请在您自己的配置文件中做相同的更改，否则下次 apply 会撤销它们。`,
   },
 };

@@ -10,7 +10,7 @@ import { createAdoptedWorkspace } from '../use-cases/drafts.ts';
 import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { createUiOperator, prepareConnections } from './operator.ts';
+import { createUiConnectionInputs, prepareConnections } from './operator.ts';
 
 const describe = ({ dir, cluster }: Workspace) => ({ dir, name: cluster.name, practice: cluster.practice === true });
 const assessedItem = ({ dir }: Workspace, { assessment, problems }: AssessmentResult) =>
@@ -42,7 +42,7 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
         const adoptAndSave = async () => {
           if (dir === undefined && passphrase !== '') await workspace.vault.protect(passphrase);
           await engine.practiceHosts.ensureRunning(workspace);
-          const operator = createUiOperator(engine.questions, abort, {
+          const operator = createUiConnectionInputs(engine.questions, abort, {
             show: (question) => emit({ type: 'question', question }),
           });
           const context = await openConnectionContext(workspace, { ...operator, given: new Map(Object.entries(secrets)) }, abort);

@@ -2,11 +2,11 @@ import type { Question } from '../../../shared/contract/hosts.ts';
 import type { RunFollowEvent } from '../../../shared/contract/runs.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { openConnectionContext, type Operator } from '../hosts/connection-context.ts';
+import { openConnectionContext, type ConnectionInputs } from '../hosts/connection-context.ts';
 import type { NewRequest } from '../workspace/journal/request-schema.ts';
 import { Pause } from '../util/scheduler/pause.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { createUiOperator } from './operator.ts';
+import { createUiConnectionInputs } from './operator.ts';
 import type { Questions } from './questions.ts';
 import { startRun } from '../use-cases/runs.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
@@ -17,10 +17,10 @@ export interface LiveRunOptions {
   readonly spec: ClusterSpec;
   readonly request: NewRequest;
   /** Connects to simulated practice hosts in this process, without SSH. */
-  readonly simulatedTransport: Operator['simulatedTransport'];
+  readonly simulatedTransport: ConnectionInputs['simulatedTransport'];
   /** Only in practice mode: the speed relative to real hosts. */
   readonly speed?: number | undefined;
-  readonly timeoutFactor?: Operator['timeoutFactor'];
+  readonly timeoutFactor?: ConnectionInputs['timeoutFactor'];
   /** The end of the maintenance window, in ms since the epoch. */
   readonly until?: number | undefined;
   /** The language of the webhook notification. */
@@ -74,7 +74,10 @@ export class LiveRun {
       this.#preparationStage = what;
       this.#notifyChange();
     };
-    const connectionInputs = { ...createUiOperator(questions, signal, { show, onClosed }, simulatedTransport), timeoutFactor };
+    const connectionInputs = {
+      ...createUiConnectionInputs(questions, signal, { show, onClosed }, simulatedTransport),
+      timeoutFactor,
+    };
     const { run, request, ended, notified } = await startRun(
       {
         ...{ workspace, spec, speed, until, language },

@@ -1,5 +1,5 @@
 import type { Question } from '../../../shared/contract/hosts.ts';
-import { openConnectionContext, type Operator, type ConnectionContext } from '../hosts/connection-context.ts';
+import { openConnectionContext, type ConnectionInputs, type ConnectionContext } from '../hosts/connection-context.ts';
 import type { ClusterAccess } from '../use-cases/session.ts';
 import { currentCluster } from '../use-cases/workspaces.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -26,17 +26,17 @@ export async function prepareConnections(
   signal: AbortSignal,
 ): Promise<ConnectionContext> {
   const show = (question: Question) => emit({ type: 'question', question });
-  const connectionInputs = createUiOperator(questions, signal, { show }, await practiceHosts.ensureRunning(workspace));
+  const connectionInputs = createUiConnectionInputs(questions, signal, { show }, await practiceHosts.ensureRunning(workspace));
   return openConnectionContext(workspace, connectionInputs, signal);
 }
 
 /** Creates prompt handlers that show each host key and login prompt in the UI, and wait for the user's answer. */
-export function createUiOperator(
+export function createUiConnectionInputs(
   questions: Questions,
   signal: AbortSignal,
   listeners: { readonly show: (question: Question) => void; readonly onClosed?: (question: Question) => void },
-  simulatedTransport?: Operator['simulatedTransport'],
-): Operator {
+  simulatedTransport?: ConnectionInputs['simulatedTransport'],
+): ConnectionInputs {
   const callbacks = { show: listeners.show, onClosed: listeners.onClosed ?? (() => undefined) };
   return {
     // no secrets from a `--secrets` file

@@ -9,7 +9,7 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { parts, smallBundle } from './bundle.fixture.ts';
 import { openBundle } from './bundle.ts';
 import { signBundle } from './signature/sign-bundle.ts';
-import { verifyWhole } from './verify-contents.ts';
+import { verifyWholeBundle } from './verify-contents.ts';
 import { writeBundle } from './write/write-bundle.ts';
 
 const { signal } = new AbortController();
@@ -37,7 +37,7 @@ async function openAndVerify(bytes: Buffer): Promise<{ digest: string; signed: b
   try {
     const bundle = await openBundle(file, signal);
     try {
-      await verifyWhole(bundle, { signal, programs: true });
+      await verifyWholeBundle(bundle, { signal, programs: true });
       return { digest: bundle.digest, signed: bundle.signers.length > 0 };
     } finally {
       await bundle.close();

@@ -9,7 +9,7 @@ import { digestOf, smallBundle } from './bundle.fixture.ts';
 import { openBundle } from './bundle.ts';
 import { createSigningKeys, readPrivateKey } from './signature/keys.ts';
 import { signBundle } from './signature/sign-bundle.ts';
-import { verifyNeeded, verifyWhole } from './verify-contents.ts';
+import { verifyRequiredBlobs, verifyWholeBundle } from './verify-contents.ts';
 import { writeBundle } from './write/write-bundle.ts';
 
 const { signal } = new AbortController();
@@ -42,14 +42,18 @@ const bombPart: BinaryPart = {
 };
 
 /** Writes a bundle with these parts; returns the codes of the problems found in it. */
-async function codesOf(parts: readonly BundlePart[], contents: readonly Buffer[], verify: typeof verifyWhole): Promise<string[]> {
+async function codesOf(
+  parts: readonly BundlePart[],
+  contents: readonly Buffer[],
+  verify: typeof verifyWholeBundle,
+): Promise<string[]> {
   async function* open(digest: string) {
     yield await Promise.resolve(contents.find((content) => digestOf(content) === digest) ?? Buffer.alloc(0));
   }
   await writeBundle(file, { ...smallBundle(parts), open }, { signal });
   return await problemCodes(verify);
 }
-async function problemCodes(verify: typeof verifyWhole): Promise<string[]> {
+async function problemCodes(verify: typeof verifyWholeBundle): Promise<string[]> {
   const bundle = await openBundle(file, signal);
   const before = await readdir(dir);
   try {
@@ -64,8 +68,8 @@ async function problemCodes(verify: typeof verifyWhole): Promise<string[]> {
     expect(await readdir(dir)).toEqual(before);
   }
 }
-const needed: typeof verifyWhole = (bundle, options) =>
-  verifyNeeded(
+const needed: typeof verifyWholeBundle = (bundle, options) =>
+  verifyRequiredBlobs(
     bundle,
     bundle.manifest.parts.map(({ digest }) => digest),
     options,
@@ -74,7 +78,7 @@ const needed: typeof verifyWhole = (bundle, options) =>
 describe('an image', () => {
   it('whose manifest matches the bundle is accepted', async () => {
     const manifest = manifestOf(layer);
-    expect(await codesOf([image(manifest, config, layer)], [manifest, config, layer], verifyWhole)).toEqual([]);
+    expect(await codesOf([image(manifest, config, layer)], [manifest, config, layer], verifyWholeBundle)).toEqual([]);
   });
 
   it.each([
@@ -83,7 +87,7 @@ describe('an image', () => {
     ['has an invalid manifest', Buffer.from('{"schemaVersion":2}'), [config, layer]],
     ['has a manifest that is not JSON', Buffer.from('image'), [config, layer]],
   ])('that %s is refused, also before a run', async (_, manifest, blobs) => {
-    for (const verify of [verifyWhole, needed])
+    for (const verify of [verifyWholeBundle, needed])
       expect(await codesOf([image(manifest, ...blobs)], [manifest, config, layer], verify)).toEqual(['bundle.image-wrong']);
   });
 });
@@ -98,14 +102,14 @@ describe('a decompression bomb', () => {
 
   it('is detected if the bundle has no trusted signature, or if a thorough verification is requested', async () => {
     const { files } = await createSigningKeys(join(dir, 'ours'));
-    expect(await codesOf([bombPart], [bomb], verifyWhole)).toEqual(['bundle.program-wrong']);
+    expect(await codesOf([bombPart], [bomb], verifyWholeBundle)).toEqual(['bundle.program-wrong']);
     await signBundle(file, await readPrivateKey(files[0] ?? ''), signal);
-    const thorough: typeof verifyWhole = (bundle, options) => verifyWhole(bundle, { ...options, programs: true });
+    const thorough: typeof verifyWholeBundle = (bundle, options) => verifyWholeBundle(bundle, { ...options, programs: true });
     expect(await problemCodes(thorough)).toEqual(['bundle.program-wrong']);
-    expect(await problemCodes(verifyWhole)).toEqual([]);
+    expect(await problemCodes(verifyWholeBundle)).toEqual([]);
     expect(await problemCodes(needed)).toEqual([]);
     await writeFile(join(dir, 'ours.pub'), '');
-    expect(await problemCodes(verifyWhole)).toEqual(['bundle.program-wrong']);
+    expect(await problemCodes(verifyWholeBundle)).toEqual(['bundle.program-wrong']);
     expect(await problemCodes(needed)).toEqual(['bundle.program-wrong']);
   });
 
@@ -113,11 +117,11 @@ describe('a decompression bomb', () => {
     const { files } = await createSigningKeys(join(dir, 'ours'));
     const [program, installed] = [gzipSync(Buffer.from('runc')), Buffer.from('runc')];
     const part: BinaryPart = { ...bombPart, ...blob(program), installed: blob(installed) };
-    await codesOf([part], [program], verifyWhole);
+    await codesOf([part], [program], verifyWholeBundle);
     const verifyWithProgress = async (programs: boolean) => {
       const bundle = await openBundle(file, signal);
       const progress: number[] = [];
-      const verified = await verifyWhole(bundle, {
+      const verified = await verifyWholeBundle(bundle, {
         signal,
         programs,
         onProgress: ({ done, total }) => progress.push(done, total),

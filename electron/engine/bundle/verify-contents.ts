@@ -15,15 +15,15 @@ export interface Verified {
  * decompressed. The last check is skipped if a trusted key signed the bundle, unless the option `programs` forces it.
  * @throws {ProblemError} `bundle.*`
  */
-export const verifyWhole = (bundle: Bundle, options: VerifyOptions & { readonly programs?: boolean }): Promise<Verified> =>
-  verifyNeeded(bundle, listBlobDigests(bundle.manifest), options);
+export const verifyWholeBundle = (bundle: Bundle, options: VerifyOptions & { readonly programs?: boolean }): Promise<Verified> =>
+  verifyRequiredBlobs(bundle, listBlobDigests(bundle.manifest), options);
 
 /**
  * Verifies the blobs that a run needs, before any host changes. If no trusted key signed the bundle, its binaries are
  * decompressed here, so that a decompression bomb never reaches a host.
  * @throws {ProblemError} `bundle.*`
  */
-export async function verifyNeeded(
+export async function verifyRequiredBlobs(
   bundle: Bundle,
   needed: readonly string[],
   { signal, onProgress, programs: forceBinaryCheck = false }: VerifyOptions & { readonly programs?: boolean },

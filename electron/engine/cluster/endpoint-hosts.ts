@@ -1,7 +1,7 @@
 import { type EndpointHost, buildSiteNode } from '../../../shared/cluster/site.ts';
-import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
+import { residualClusterPaths } from '../../../shared/preflight/leftovers.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
-import { declarationOfHost, endpointHostsAsNodes } from '../../../shared/spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost, endpointHostsAsNodes } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeWith } from '../node/facts.ts';
 import { run } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -22,9 +22,9 @@ export async function probeEndpointHosts(
   const found = await concurrently(hostSpecs, Math.max(1, hostSpecs.length), async (hostSpec): Promise<EndpointHost[]> => {
     const node = nodes.get(hostSpec.name);
     if (node === undefined) return [];
-    const { program, probe } = declarationOfHost(hostSpec.name);
-    // `leftoverPaths` exist only if the host is or was a Kubernetes node
-    const query = { programs: probe.programs, paths: [program, ...leftoverPaths], addresses };
+    const { program, probe } = endpointHostTypeOfHost(hostSpec.name);
+    // `residualClusterPaths` exist only if the host is or was a Kubernetes node
+    const query = { programs: probe.programs, paths: [program, ...residualClusterPaths], addresses };
     const { facts, answers } = await probeWith(node, query, [run(10, probe.command)], signal);
     const [{ status, output }] = answers;
     return [{ ...buildSiteNode(spec, hostSpec, facts), probeOutput: status === 0 ? output : undefined }];

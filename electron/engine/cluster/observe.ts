@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { parseApiView, clusterQuery } from '../../../shared/cluster/api-view.ts';
 import { parseEtcdView } from '../../../shared/cluster/etcd-view.ts';
-import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
+import { residualClusterPaths } from '../../../shared/preflight/leftovers.ts';
 import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
 import type { HostView, Observed } from '../../../shared/model/observed.ts';
@@ -92,7 +92,7 @@ async function observeHost(
 ): Promise<{ facts: HostFacts; view: HostView }> {
   const { master, nodeAddress, storage } = resolveNode(spec, nodeSpec);
   const { layout } = node;
-  const installationPaths = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
+  const installationPaths = [...new Set([...residualClusterPaths, `${storage.etcd}/member`])];
   const paths = [...new Set([...query.paths, ...installationPaths, barqueFiles.completed, layout.etcdutl])];
   const probed = master
     ? await probeWith(node, { ...query, paths }, [queryCommand('kubeadm'), ...masterRequests(spec, layout, nodeAddress)], signal)

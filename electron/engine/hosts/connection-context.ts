@@ -6,7 +6,7 @@ import { type Ask, Secrets } from '../secrets/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** The prompt handlers, secrets and settings that the CLI or the UI provides for connecting to hosts. */
-export interface Operator extends Pick<
+export interface ConnectionInputs extends Pick<
   ConnectOptions,
   'ask' | 'onFirstContact' | 'local' | 'simulatedTransport' | 'timeoutFactor'
 > {
@@ -31,7 +31,7 @@ export const currentUser = (): string => `${userInfo().username}@${hostname()}`;
 
 export async function openConnectionContext(
   workspace: Workspace,
-  inputs: Operator,
+  inputs: ConnectionInputs,
   signal: AbortSignal,
 ): Promise<ConnectionContext> {
   const secrets = new Secrets(inputs.given, workspace.vault, inputs.askSecret, signal);

@@ -1,4 +1,4 @@
-import type { Leftovers } from '../../../shared/plan/resources/no-leftovers.ts';
+import type { CleanupKind } from '../../../shared/plan/resources/no-leftovers.ts';
 import { requireSuccess, type NodeRequest } from './request.ts';
 
 /** Includes the grace period of containers. */
@@ -8,7 +8,7 @@ const CLEAR_TIMEOUT_SECONDS = 600;
  * Lists one kind of a cluster's residue on a host, such as pods, mounts or files. The kind `others` lists the files that somebody
  * else has changed since Barque wrote them; those are preserved.
  */
-export const queryLeftovers = (kind: Leftovers | 'others', args: readonly string[]): NodeRequest<string[]> => ({
+export const queryResidue = (kind: CleanupKind | 'others', args: readonly string[]): NodeRequest<string[]> => ({
   verb: 'left', // the helper script's subcommand for listing residue
   args: [kind, ...args],
   seconds: 60,
@@ -16,7 +16,7 @@ export const queryLeftovers = (kind: Leftovers | 'others', args: readonly string
 });
 
 /** Removes one kind of a cluster's residue from a host. */
-export const removeLeftovers = (kind: Leftovers, args: readonly string[]): NodeRequest<void> => ({
+export const removeResidue = (kind: CleanupKind, args: readonly string[]): NodeRequest<void> => ({
   verb: 'clear',
   args: [kind, ...args],
   seconds: CLEAR_TIMEOUT_SECONDS,

@@ -15,7 +15,7 @@ import { nodesNotReady } from '../../../shared/cluster/health/nodes-ready.ts';
 import { resetRelays, queryBlobStore } from '../hosts/distribution/relay-verbs.ts';
 import type { Transport } from '../ssh/transport.ts';
 import type { NodeRequest } from './request.ts';
-import { queryLeftovers } from './cleanup-verbs.ts';
+import { queryResidue } from './cleanup-verbs.ts';
 import { queryCommand, startCommand, waitForCommand } from './command-verbs.ts';
 import { queryContentStore, queryImages } from './image-verbs.ts';
 import { queryHostLease } from './lease.ts';
@@ -132,7 +132,7 @@ const requests: readonly NodeRequest<unknown>[] = [
   queryCommand('kubeadm'),
   queryImages('/run/containerd.sock'),
   queryContentStore('/run/containerd.sock'),
-  queryLeftovers('files', []),
+  queryResidue('files', []),
   resetRelays('ops'),
   queryBlobStore('ab'),
   queryHostLease(),

@@ -27,7 +27,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { retryWithoutFaultyHosts, listWorkerNames } from '../hosts/faulty-hosts.ts';
 import { firstAttemptAt } from '../workspace/journal/run-request.ts';
 import { deleteNodeCredentials, loadClusterPki } from '../cluster/material/cluster-material.ts';
-import { ensureNodeTrust } from '../cluster/material/node-trust.ts';
+import { ensureNodeSshKeys } from '../cluster/material/node-trust.ts';
 import { run } from '../node/verbs.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
 import { readResetRecord, readRecord } from '../workspace/record.ts';
@@ -43,7 +43,7 @@ import { listDeletionWarnings } from './deletions.ts';
 import type { PrepareContext, PreparedRun } from './prepared-run.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
-import { type HostQuery, type AnswerTo, indexAnswers } from '../../../shared/operations/queries.ts';
+import { type HostQuery, type QueryResultLookup, indexQueryResults } from '../../../shared/operations/queries.ts';
 
 /**
  * Plans an operation on an existing cluster and diffs the plan against the hosts.
@@ -60,7 +60,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, connectOptions, stage } = context;
   const { allowedIn = [], titles } = operation;
-  if (operation.needsSettledCas) await refuseUnfinishedChange(workspace);
+  if (operation.blockedByCaOrAddressChange) await refuseUnfinishedChange(workspace);
   const extraHosts = planner.targetNodes?.(request) ?? [];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not
@@ -88,9 +88,9 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
   // the keys for root's SSH logins between nodes, if the spec enables `mutualTrust`
-  const nodeSshKeys = await ensureNodeTrust(workspace, record.spec);
+  const nodeSshKeys = await ensureNodeSshKeys(workspace, record.spec);
   const endpointHosts = recordedSpecs && (await probeEndpointHosts([spec, ...recordedSpecs], fleet.nodes, signal));
-  const site = { ...found.site, endpointHosts, trust: nodeSshKeys?.publicKeys };
+  const site = { ...found.site, endpointHosts, nodeSshPublicKeys: nodeSshKeys?.publicKeys };
   const { health } = deletedRecord ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);
@@ -230,7 +230,11 @@ const runAfter = (before: readonly StepDraft[], steps: readonly StepDraft[]): St
 /** The timeout of a planner's query; a host that takes longer counts as unreachable. */
 const querySeconds = 15;
 
-export async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<AnswerTo> {
+export async function runQueries(
+  queries: readonly HostQuery[],
+  { nodes }: Fleet,
+  signal: AbortSignal,
+): Promise<QueryResultLookup> {
   const hosts = [...new Set(queries.map(({ host }) => host))];
   const answers = await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
     const hostQueries = queries.filter((query) => query.host === host);
@@ -240,7 +244,7 @@ export async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet
     );
     return hostQueries.map((query, index) => [query, results?.[index]] as const);
   });
-  return indexAnswers(answers.flat());
+  return indexQueryResults(answers.flat());
 }
 
 /** Prepares an operation with the planner of its definition. */

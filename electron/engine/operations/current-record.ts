@@ -75,11 +75,11 @@ export async function refuseSupersededRecord(
  */
 export async function refuseUnfinishedChange(workspace: Workspace): Promise<void> {
   await refuseUnfinishedCaChange(workspace);
-  refuseUnfinishedMove(await readRecord(workspace.dir));
+  refuseUnfinishedAddressChange(await readRecord(workspace.dir));
 }
 
 /** @throws {ProblemError} `health.move-unfinished` for each master with an unfinished IP address change */
-export function refuseUnfinishedMove(record: ClusterRecord | undefined): void {
+export function refuseUnfinishedAddressChange(record: ClusterRecord | undefined): void {
   const { nodes = [], left: pendingSteps = [] } = record ?? {};
   const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
   throwAll(moving.map(({ name: host }) => problem('health.move-unfinished', {}, { host })));

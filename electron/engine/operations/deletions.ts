@@ -2,7 +2,7 @@ import { type Problem, problem } from '../../../shared/problems/problem.ts';
 import { clean, removeBarqueFiles } from '../../../shared/plan/steps/node-lifecycle.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { queryLeftovers } from '../node/cleanup-verbs.ts';
+import { queryResidue } from '../node/cleanup-verbs.ts';
 import { truncateLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
@@ -24,7 +24,7 @@ export async function listDeletionWarnings(
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
     // `no-leftovers` resources remove the cluster's residue; `tree` deletes directories, and `of` is the path and its patterns
     const queries = pending.flatMap((resource) =>
-      resource.kind === 'no-leftovers' && resource.what === 'tree' ? [queryLeftovers('tree', resource.of)] : [],
+      resource.kind === 'no-leftovers' && resource.what === 'tree' ? [queryResidue('tree', resource.of)] : [],
     );
     const listed = queries.length === 0 ? [] : ((await nodes.get(host)?.request(queries, signal)) ?? []);
     const paths = listed.filter(({ length }) => length > 0).map(formatBraceList);

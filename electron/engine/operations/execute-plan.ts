@@ -8,7 +8,7 @@ import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import { observedUidAndRevision } from '../../../shared/cluster/state.ts';
 import { deferredForUnreachable } from '../../../shared/operations/planner/scope.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
-import { verifyNeeded } from '../bundle/verify-contents.ts';
+import { verifyRequiredBlobs } from '../bundle/verify-contents.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type PerformCleanup, runCleanup } from './cleanup.ts';
 import { listChangingSteps, type Deployment, isSatisfied } from './deployment.ts';
@@ -76,7 +76,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   const { workspace, fleet, site, plan, bundle, recordTransition, extension } = deployment;
   const changes = listChangingSteps(deployment);
   const blobs = neededBlobs(deployment);
-  if (blobs.length > 0) await verifyNeeded(bundle, blobs, { signal });
+  if (blobs.length > 0) await verifyRequiredBlobs(bundle, blobs, { signal });
 
   const nodes = [...fleet.nodes.values()];
   const needsLease = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));

@@ -2,7 +2,7 @@ import type { CommandState } from '../node/command-verbs.ts';
 import type { NoLeftoversResource } from '../../../shared/plan/resources/no-leftovers.ts';
 import { queryCommand } from '../node/command-verbs.ts';
 import type { NodeRequest } from '../node/request.ts';
-import { queryLeftovers } from '../node/cleanup-verbs.ts';
+import { queryResidue } from '../node/cleanup-verbs.ts';
 import { queryImages, type ImageState } from '../node/image-verbs.ts';
 import {
   queryModules,
@@ -37,10 +37,10 @@ export interface Probes {
   /** The containerd sockets whose images to list. */
   readonly images?: readonly string[];
   /** Residue of a cluster to search for, such as pods, mounts and files. */
-  readonly leftovers?: readonly LeftoverQuery[];
+  readonly leftovers?: readonly ResidueQuery[];
 }
 
-export type LeftoverQuery = Pick<NoLeftoversResource, 'what' | 'of'>;
+export type ResidueQuery = Pick<NoLeftoversResource, 'what' | 'of'>;
 
 /** What was observed on a host in one round trip. */
 export interface ObservedState {
@@ -58,7 +58,7 @@ export interface ObservedState {
 /** The key of a query's result in `ObservedState.runs`. */
 export const queryKey = (argv: readonly string[]): string => JSON.stringify(argv);
 
-export const leftoverKey = ({ what: kind, of: args }: LeftoverQuery): string => JSON.stringify([kind, ...args]);
+export const residueKey = ({ what: kind, of: args }: ResidueQuery): string => JSON.stringify([kind, ...args]);
 
 /** The maximum size of files that other software also writes, such as /etc/hosts and /etc/fstab. */
 const MAX_FILE_BYTES = 1024 * 1024;
@@ -89,7 +89,7 @@ export function buildProbeRequests(probes: readonly Probes[]): { requests: NodeR
 
   const queries = new Map(collect((probe) => probe.runs).map((query) => [queryKey(query.argv), query]));
   const residueRequests = new Map(
-    collect((probe) => probe.leftovers).map((one) => [leftoverKey(one), queryLeftovers(one.what, one.of)]),
+    collect((probe) => probe.leftovers).map((one) => [residueKey(one), queryResidue(one.what, one.of)]),
   );
   const leftovers = new Map<string, readonly string[]>();
   const observed: ObservedState = {

@@ -50,7 +50,7 @@ async function expectAllJoined(spec: ClusterSpec): Promise<void> {
     );
     expect(view?.namespaces).toContain('sentinel');
     expect(readVrrpPeers(host)).toEqual(masters.filter((name) => name !== host).map((name) => addresses.get(name)));
-    expect(practice.onHost(host).readFile(layout.etcdFounding)).toBeUndefined();
+    expect(practice.onHost(host).readFile(layout.etcdBootstrapMarker)).toBeUndefined();
     expect(practice.onHost(host).readFile(layout.completed)).toBeDefined();
   }
   expect((await readRecord(practice.workspace.dir))?.nodes.map(({ name, joined }) => [name, joined]).sort()).toEqual(

@@ -24,7 +24,7 @@ import { maskProblem } from '../workspace/journal/mask.ts';
 import { takeLease } from '../workspace/lease.ts';
 import { newRunId } from '../workspace/run-id.ts';
 import { createWorkspace, isAdopted, openAnyWorkspace, type Workspace } from '../workspace/workspace.ts';
-import { prepareOperator, type SessionOptions } from './session.ts';
+import { prepareConnectionInputs, type SessionOptions } from './session.ts';
 import { readSpecText } from './workspaces.ts';
 
 /** The workspace of an adopted cluster, and the means to connect to its hosts. */
@@ -48,7 +48,7 @@ export const openAdoptedAccess = async (
   signal: AbortSignal,
 ): Promise<AdoptedAccess> => ({
   workspace,
-  ...(await openConnectionContext(workspace, await prepareOperator(workspace, options, signal), signal)),
+  ...(await openConnectionContext(workspace, await prepareConnectionInputs(workspace, options, signal), signal)),
 });
 
 /** Runs the first adoption in a new workspace. If that fails, the workspace is removed again, with the login that it holds. */

@@ -4,7 +4,7 @@ import { type Bundle, type VerifyProgress, withBundle } from '../bundle/bundle.t
 import { readPrivateKey } from '../bundle/signature/keys.ts';
 import { signBundle } from '../bundle/signature/sign-bundle.ts';
 import { signatureFindings, trustedKeys, trustedKeysFile, trustKeysFromFile } from '../bundle/signature/trust.ts';
-import { verifyWhole } from '../bundle/verify-contents.ts';
+import { verifyWholeBundle } from '../bundle/verify-contents.ts';
 
 // these engine functions are already complete use cases
 export { withBundle };
@@ -40,7 +40,7 @@ export const verifyBundle = (
   signal: AbortSignal,
 ): Promise<VerifiedBundle> =>
   withBundle(path, signal, async (bundle) => {
-    const { programs } = await verifyWhole(bundle, { ...options, signal });
+    const { programs } = await verifyWholeBundle(bundle, { ...options, signal });
     const sizes = listBlobDigests(bundle.manifest).map((digest) => bundle.size(digest));
     return { ...toBundleInfo(bundle), blobs: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0), programs };
   });

@@ -7,7 +7,7 @@ import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpecHosts } from '../../../shared/spec/hosts.ts';
 import { parseSpec } from '../../../shared/spec/parse.ts';
-import { operatorCommandLine } from '../../../shared/model/text/shell-quoting.ts';
+import { localCommandLine } from '../../../shared/model/text/shell-quoting.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { openFleet } from '../hosts/fleet.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
@@ -48,7 +48,7 @@ export async function diagnoseBundle(
   const { manifest } = await inspectBundle(path, signal);
   return {
     problems: findBundleProblems(manifest, spec, inventory.hosts),
-    remedy: operatorCommandLine(suggestBuildCommand(manifest, inventory, spec)),
+    remedy: localCommandLine(suggestBuildCommand(manifest, inventory, spec)),
   };
 }
 

@@ -15,7 +15,7 @@ import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { type Bundle, openBundle } from '../bundle/bundle.ts';
 import { signatureFindings, unsignedBundleAcceptances } from '../bundle/signature/trust.ts';
-import { verifyWhole } from '../bundle/verify-contents.ts';
+import { verifyWholeBundle } from '../bundle/verify-contents.ts';
 import { observeCluster } from '../cluster/observe.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
 import { withVault } from '../hosts/connection-context.ts';
@@ -133,6 +133,6 @@ async function checkBeforeReset(
   const { facts } = await observeCluster(spec, fleet, signal);
   throwAll(bundleCheck.run(assembleSite(spec, uid, facts, bundle.manifest)).map((finding) => finding.problem));
   throwAll(unacceptedBlockers(await signatureFindings(bundle, isSimulated), allowed).map((blocker) => blocker.problem));
-  await verifyWhole(bundle, { signal });
+  await verifyWholeBundle(bundle, { signal });
   await snapshotBlobs(workspace, [backup]).verify([backup.snapshot.digest], { signal });
 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { openConnectionContext, type Operator, type ConnectionContext } from '../hosts/connection-context.ts';
+import { openConnectionContext, type ConnectionInputs, type ConnectionContext } from '../hosts/connection-context.ts';
 import type { DeployRequest } from '../workspace/journal/request-schema.ts';
 import { latestDeployRequest } from '../workspace/journal/run-request.ts';
 import { truncateLine } from '../ssh/evidence.ts';
@@ -19,12 +19,12 @@ export interface Session extends ClusterAccess {
 }
 
 /** Starts a session for an open workspace. No host is contacted yet. */
-export async function startSession(cluster: Cluster, inputs: Operator, signal: AbortSignal): Promise<Session> {
+export async function startSession(cluster: Cluster, inputs: ConnectionInputs, signal: AbortSignal): Promise<Session> {
   const deployed = await latestDeployRequest(cluster.workspace);
   return { ...(await openConnectionContext(cluster.workspace, inputs, signal)), ...cluster, lastDeployRequest: deployed };
 }
 
-export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {
+export interface SessionOptions extends Pick<ConnectionInputs, 'local' | 'timeoutFactor' | 'onFirstContact' | 'askSecret'> {
   readonly location: ClusterLocation;
   /** Whether to create a workspace for a spec file that has none. */
   readonly create: boolean;
@@ -51,11 +51,15 @@ export interface LoginQuestion {
  */
 export async function openSession(options: SessionOptions, signal: AbortSignal): Promise<Session> {
   const cluster = await openClusterAt(options.location, options.create);
-  return startSession(cluster, await prepareOperator(cluster.workspace, options, signal), signal);
+  return startSession(cluster, await prepareConnectionInputs(cluster.workspace, options, signal), signal);
 }
 
 /** Opens the vault and reads the given secrets. @throws {ProblemError} `vault.*`, `secrets.*` */
-export async function prepareOperator(workspace: Workspace, options: SessionOptions, signal: AbortSignal): Promise<Operator> {
+export async function prepareConnectionInputs(
+  workspace: Workspace,
+  options: SessionOptions,
+  signal: AbortSignal,
+): Promise<ConnectionInputs> {
   const { vaultCopy, secretsFile, askLogin, askSecret, local, timeoutFactor } = options;
   if (vaultCopy !== undefined) await copyVault(vaultCopy, join(workspace.dir, 'vault.json'));
   await openVault(workspace, options.vault, signal);

@@ -3,7 +3,7 @@ import { queryClusterStatus } from '../cluster/status.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { fsErrorReason, replaceFile } from '../util/durable-file.ts';
 import { withFleet } from '../hosts/fleet.ts';
-import { openConnectionContext, type Operator, type ConnectionContext } from '../hosts/connection-context.ts';
+import { openConnectionContext, type ConnectionInputs, type ConnectionContext } from '../hosts/connection-context.ts';
 import { healthCheckTimeoutSeconds, checkCurrentHealth } from '../reports/export/current-health.ts';
 import { truncateLine } from '../ssh/evidence.ts';
 import { saveLastCheck } from '../workspace/last-check.ts';
@@ -28,7 +28,7 @@ export async function clusterStatus(
 }
 
 /** The connection settings and secrets that the operator supplied in advance. */
-export type NonInteractiveAccess = Pick<Operator, 'given' | 'local' | 'simulatedTransport' | 'timeoutFactor'>;
+export type NonInteractiveAccess = Pick<ConnectionInputs, 'given' | 'local' | 'simulatedTransport' | 'timeoutFactor'>;
 
 /**
  * Runs the health check for a report or handover document. It never prompts, trusts no new host key, and has a time limit. A
@@ -39,7 +39,7 @@ export function healthForDocument(
   access: NonInteractiveAccess,
   signal: AbortSignal,
 ): Promise<CurrentHealth> {
-  const inputs: Operator = {
+  const inputs: ConnectionInputs = {
     ...access,
     askSecret: undefined,
     onFirstContact: () => false,

@@ -3,7 +3,7 @@ import { type ConnectOptions, withFleet } from '../hosts/fleet.ts';
 import { openConnectionContext } from '../hosts/connection-context.ts';
 import { type SupportRequest, type SupportBundle, writeSupportBundle } from '../reports/support/support-bundle.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
-import { prepareOperator, type SessionOptions } from './session.ts';
+import { prepareConnectionInputs, type SessionOptions } from './session.ts';
 import { openClusterAt, type Workspace, openWorkspaceAt } from './workspaces.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
@@ -24,7 +24,11 @@ export async function openSupportTarget(options: SessionOptions, signal: AbortSi
   const workspace = await openWorkspaceAt(location);
   const spec =
     location.file === undefined ? await optionalSpec(workspace.readSpec()) : (await openClusterAt(location, false)).spec;
-  const { connectOptions } = await openConnectionContext(workspace, await prepareOperator(workspace, options, signal), signal);
+  const { connectOptions } = await openConnectionContext(
+    workspace,
+    await prepareConnectionInputs(workspace, options, signal),
+    signal,
+  );
   return { workspace, spec, connectOptions };
 }
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { access, constants } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
-import { commandLine, operatorCommandLine } from '../../../shared/model/text/shell-quoting.ts';
+import { commandLine, localCommandLine } from '../../../shared/model/text/shell-quoting.ts';
 import type { Bastion } from '../../../shared/spec/cluster-spec.ts';
 import { type ResolvedNode, resolveNode } from '../../../shared/spec/resolve.ts';
 import { bastionLoginName } from '../ssh/ssh-connect.ts';
@@ -118,7 +118,7 @@ export async function describeTerminal(
   if (session === undefined) return { canOpen: false };
   const argv = 'ssh' in session ? session.ssh : ['kubectl', '--kubeconfig', session.kubeconfig, 'get', 'nodes'];
   return {
-    command: operatorCommandLine(argv),
+    command: localCommandLine(argv),
     canOpen: (await prepareLaunch(cluster, node, desktop)) !== undefined,
   };
 }

@@ -2,7 +2,7 @@ import type { ClusterCondition } from '../../../shared/cluster/condition.ts';
 import { listJoiningNodes } from '../../../shared/cluster/record.ts';
 import { operationOf } from '../../../shared/operations/requests.ts';
 import { listPastRuns } from './journal/run-request.ts';
-import { readResetRecord, hasChangedHosts, isStartedAgain, markStartedAgain, readRecord } from './record.ts';
+import { readResetRecord, hasChangedHosts, wasClusterRestarted, markClusterRestarted, readRecord } from './record.ts';
 import { parseSpecOrThrow } from './spec-text.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -31,7 +31,7 @@ export async function readClusterCondition(workspace: Workspace): Promise<Cluste
 async function latestShutdown(workspace: Workspace): Promise<{ readonly run: string; readonly at: number } | undefined> {
   for await (const { run, request, outcome, at } of listPastRuns(workspace)) {
     if (outcome !== 'success' || operationOf(request).readOnly) continue;
-    return operationOf(request).shutsDown && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
+    return operationOf(request).shutsDown && !(await wasClusterRestarted(workspace, run)) ? { run, at } : undefined;
   }
   return undefined;
 }
@@ -42,5 +42,5 @@ async function latestShutdown(workspace: Workspace): Promise<{ readonly run: str
  */
 export async function recordClusterRestarted(workspace: Workspace): Promise<void> {
   const shutdown = await latestShutdown(workspace);
-  if (shutdown) await markStartedAgain(workspace, shutdown.run);
+  if (shutdown) await markClusterRestarted(workspace, shutdown.run);
 }

@@ -53,10 +53,10 @@ export const isSynced = (workspace: Workspace, run: string): Promise<boolean> =>
 const restartedMarkerFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'started-again');
 
 /** Writes a marker into the directory of a shutdown run: the cluster was observed running again. */
-export const markStartedAgain = (workspace: Workspace, run: string): Promise<void> =>
+export const markClusterRestarted = (workspace: Workspace, run: string): Promise<void> =>
   writeDurably(restartedMarkerFile(workspace, run), '', 0o600);
 
-export const isStartedAgain = (workspace: Workspace, run: string): Promise<boolean> =>
+export const wasClusterRestarted = (workspace: Workspace, run: string): Promise<boolean> =>
   exists(restartedMarkerFile(workspace, run));
 
 const archivedRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');

@@ -134,8 +134,10 @@ export async function openAnyWorkspace(dir: string, vault?: FileVaultOptions): P
  * Binds a workspace to an existing cluster, whose hosts are marked with its `uid`. The workspace must then be reopened.
  * @throws {ProblemError} `workspace.unusable`
  */
-export const adoptCluster = ({ dir, cluster }: Workspace, identity: Pick<ClusterIdentity, 'uid' | 'name'>): Promise<void> =>
-  writeDurably(join(dir, 'cluster.json'), toJson({ ...cluster, ...identity }), 0o600);
+export const bindWorkspaceToCluster = (
+  { dir, cluster }: Workspace,
+  identity: Pick<ClusterIdentity, 'uid' | 'name'>,
+): Promise<void> => writeDurably(join(dir, 'cluster.json'), toJson({ ...cluster, ...identity }), 0o600);
 
 /** Files that an interrupted creation may have left. */
 const residualFileName = /^(pki|runs|exports|(cluster\.yaml|cluster\.json|draft\.json|lease\.json)(\..+)?)$/;

@@ -5,7 +5,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { routeToHash } from '../../router/route.ts';
-import { ForgetCell, useForget } from '../welcome/forget-cluster.tsx';
+import { RemoveFromListCell, useRemoveFromList } from '../welcome/forget-cluster.tsx';
 import { adoptMessages, chipOf } from './messages.ts';
 
 export function AdoptedList({
@@ -18,7 +18,7 @@ export function AdoptedList({
   const language = useLanguage();
   const messages = useMessages(adoptMessages);
   const report = useMessages(assessmentMessages);
-  const [forget, problems] = useForget(onChanged);
+  const [forget, problems] = useRemoveFromList(onChanged);
   const { visibleRows, filter, showMore } = useLongList(clusters, { limit: 10, getSearchText: ({ name }) => name });
   return (
     <>
@@ -39,7 +39,7 @@ export function AdoptedList({
               </td>
               <td>{latest && <span className={chipOf(latest.verdict)}>{report.verdicts[latest.verdict]}</span>}</td>
               <td>{latest && formatDayAndTime(latest.at, language)}</td>
-              <ForgetCell name={name} forget={() => forget(dir)} />
+              <RemoveFromListCell name={name} forget={() => forget(dir)} />
             </tr>
           ))}
         </tbody>

@@ -4,7 +4,7 @@ import type { SavedBackup } from '../../../shared/contract/clusters.ts';
 import { type Impact, nameGuard } from '../../../shared/operations/impact.ts';
 import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
-import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+import { NameConfirmationInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
 import { Prose } from '../../components/prose.tsx';
 import { saveBytes } from '../../components/save-file.ts';
 import { formatDayAndTime } from '../../locales/format.ts';
@@ -85,7 +85,7 @@ export function DeleteBackup({
     >
       <ImpactSummary impact={deletionImpact} />
       {isNewest && <p className="banner warn">{messages.isNewest}</p>}
-      {nameConfirmation && <GuardInput guard={nameConfirmation} value={typed} onChange={setTyped} takesFocus />}
+      {nameConfirmation && <NameConfirmationInput guard={nameConfirmation} value={typed} onChange={setTyped} takesFocus />}
     </FormDialog>
   );
 }

@@ -18,7 +18,7 @@ import { OperationButton } from './operation-button.tsx';
 import { StatusLabel } from './status-label.tsx';
 import { isExpectedToRun } from './tones.ts';
 import { pageMessages } from './words.ts';
-import { declarationOfHost } from '../../../shared/spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
 /** The state of each master's API server and etcd member, the VIP's holder, and any endpoint hosts (dedicated load balancers). */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
@@ -58,7 +58,7 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
                 <br />
                 <span className="mono">{endpointHost.host}</span>{' '}
                 <StatusLabel tone={toneFor(endpointHost.pool.length === apiServers.length, endpointHost.state)}>
-                  {declarationOfHost(endpointHost.host).labels.status(endpointHost)[language]}
+                  {endpointHostTypeOfHost(endpointHost.host).labels.status(endpointHost)[language]}
                 </StatusLabel>
               </span>
             ))}

@@ -20,7 +20,7 @@ import { Events } from './events.tsx';
 import { CauseSummary, FailingPods, ListCount } from './failing-pods.tsx';
 import { PodPage } from './pod.tsx';
 import { TerminalButton } from './terminal-button.tsx';
-import { answeringMaster, useFailures } from './use-failures.ts';
+import { findHealthyApiMaster, useFailures } from './use-failures.ts';
 import { diagnosticsMessages } from './words.ts';
 
 /** The diagnostics page: the failing workloads of the cluster, or the details of the pod in the URL. */
@@ -67,7 +67,7 @@ function FailuresPage() {
           <>
             <Findings findings={status.health ? listFaults(status.health) : []} />
             <ProblemList problems={[...problems, ...toggleFailingWorkloads.problems]} retry={refresh} />
-            {answeringMaster(status) === undefined ? (
+            {findHealthyApiMaster(status) === undefined ? (
               <EmptyState title={messages.noApi} lead={messages.noApiLead}>
                 <Button variant="default" component="a" href={routeToHash({ page: 'cluster', dir, step: 'logs' })}>
                   {messages.toLogs}

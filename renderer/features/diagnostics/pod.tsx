@@ -20,7 +20,7 @@ import { WithStatus } from '../console/with-status.tsx';
 import { Events } from './events.tsx';
 import { findHost, NodeLink } from './failing-pods.tsx';
 import { HostLog } from './host-log.tsx';
-import { answeringMaster } from './use-failures.ts';
+import { findHealthyApiMaster } from './use-failures.ts';
 import { diagnosticsMessages } from './words.ts';
 
 /** One pod: why it is not ready, its log, its containers and its events. */
@@ -30,7 +30,7 @@ export function PodPage({ namespace, name }: Pick<PodDetails, 'namespace' | 'nam
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const status = useLiveStatus().snapshot?.status;
-  const apiMaster = (status && answeringMaster(status)) ?? '';
+  const apiMaster = (status && findHealthyApiMaster(status)) ?? '';
   const [attempt, setAttempt] = useState(0);
   const [response, setResponse] = useState<{ readonly pod: PodDetails; readonly at: number } | undefined>(undefined);
   const stream = useStream(

@@ -7,7 +7,7 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 import { useVisible } from '../../store/use-live-status.ts';
 
 /** The first master whose API server answers. */
-export const answeringMaster = ({ apiServers }: ClusterStatus): string | undefined =>
+export const findHealthyApiMaster = ({ apiServers }: ClusterStatus): string | undefined =>
   apiServers.find(({ state }) => state === 'answers')?.host;
 
 export interface LiveFailures {
@@ -22,7 +22,7 @@ const retryMs = 30_000;
 /** Polls what is failing in the cluster, while the page is visible and an API server answers. */
 export function useFailures(status: ClusterStatus | undefined): LiveFailures {
   const store = useClusterStore();
-  const apiMaster = (status && answeringMaster(status)) ?? '';
+  const apiMaster = (status && findHealthyApiMaster(status)) ?? '';
   const [attempt, setAttempt] = useState(0);
   const [failures, setFailures] = useState<Failures | undefined>(undefined);
   const stream = useStream(

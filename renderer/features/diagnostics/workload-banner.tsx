@@ -3,7 +3,7 @@ import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { useMessages } from '../../locales/language.tsx';
 import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { answeringMaster, useFailures } from './use-failures.ts';
+import { findHealthyApiMaster, useFailures } from './use-failures.ts';
 import { diagnosticsMessages } from './words.ts';
 
 /** One line on the overview about the pods and claims of all namespaces, which the cluster's health does not cover. */
@@ -11,7 +11,7 @@ export function WorkloadBanner({ status }: { readonly status: ClusterStatus }) {
   const messages = useMessages(diagnosticsMessages).banner;
   const dir = useCluster(({ summary }) => summary.dir);
   const { failures, problems } = useFailures(status);
-  const isUnknown = problems.length > 0 || answeringMaster(status) === undefined;
+  const isUnknown = problems.length > 0 || findHealthyApiMaster(status) === undefined;
   const { allPods = 0, pods = 0, claims = 0, warnings = 0 } = failures?.counts ?? {};
   const summary = [
     pods > 0 ? messages.pods(pods, allPods) : messages.ready(allPods),

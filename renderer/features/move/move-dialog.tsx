@@ -7,7 +7,7 @@ import type { AnyMoveRequest } from '../../../shared/operations/move/rolling/req
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
-import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+import { NameConfirmationInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Loading } from '../../components/states.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
@@ -43,7 +43,7 @@ const unchangedEndpoint: EndpointInput = { vip: '', keepOldEndpoint: false };
  * The dialog of the `move` operation, which changes the addresses of nodes or of the endpoint: prompts for the new addresses,
  * previews the plan, and starts it. Hosts are contacted only on request.
  */
-export function MoveDialog({ flow, close }: DialogProps<'move'>) {
+export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
   const messages = useMessages(moveDialogMessages);
   const { activities } = useMessages(operationDialogMessages);
   const common = useMessages(commonMessages);
@@ -51,7 +51,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const spec = useCluster(({ record }) => record?.spec);
-  const [input, setInput] = useState({ list: flow.list ?? '', ...unchangedEndpoint, ...noOverrides });
+  const [input, setInput] = useState({ list: dialogRequest.list ?? '', ...unchangedEndpoint, ...noOverrides });
   const [typedName, setTypedName] = useState('');
   const [attempt, setAttempt] = useState(0);
   // an edit cancels the check, so that a plan is never confirmed for other addresses than the visible ones
@@ -116,7 +116,7 @@ export function MoveDialog({ flow, close }: DialogProps<'move'>) {
         {plan !== undefined && <PlanDetails plan={plan} />}
         <ProblemList problems={start.problems} />
         <div className="dialog-actions">
-          {nameConfirmation && <GuardInput guard={nameConfirmation} value={typedName} onChange={setTypedName} />}
+          {nameConfirmation && <NameConfirmationInput guard={nameConfirmation} value={typedName} onChange={setTypedName} />}
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>

@@ -79,11 +79,11 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
     });
     all.splice(row, 1, ...rows);
   }
-  return withNames(all);
+  return nameUnnamedRows(all);
 }
 
 /** Names rows that have an address but no name. */
-export function withNames(nodes: Nodes): NodeDraft[] {
+export function nameUnnamedRows(nodes: Nodes): NodeDraft[] {
   const addressed = nodes.filter((node) => node.address.trim() !== '' && node.name === '');
   const namedByKey = new Map(withGeneratedNames(addressed, nodes).map((node) => [node.key, node]));
   return nodes.map((node) => namedByKey.get(node.key) ?? node);
@@ -117,7 +117,7 @@ export function paste(nodes: Nodes, start: Cell, text: string): NodeDraft[] {
         row,
       );
   });
-  return withNames(all);
+  return nameUnnamedRows(all);
 }
 
 /** The cells of a block as text for a spreadsheet. */

@@ -7,14 +7,14 @@ import type { Engine } from '../../api/engine.tsx';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
 
 /** The operations that need their own dialog. */
-export type CustomFlow = Exclude<OperationDialogRequest['operation'], OperationId>;
+export type CustomDialogOperation = Exclude<OperationDialogRequest['operation'], OperationId>;
 
-export interface DialogProps<K extends CustomFlow> {
-  readonly flow: { [P in K]: Extract<OperationDialogRequest, { operation: P }> & { readonly operation: P } }[K];
+export interface DialogProps<K extends CustomDialogOperation> {
+  readonly dialogRequest: { [P in K]: Extract<OperationDialogRequest, { operation: P }> & { readonly operation: P } }[K];
   readonly close: () => void;
 }
 
-export type Dialogs = { readonly [K in CustomFlow]: ComponentType<DialogProps<K>> };
+export type Dialogs = { readonly [K in CustomDialogOperation]: ComponentType<DialogProps<K>> };
 
 /** What an operation adds to the page of its runs. */
 export interface RunExtension {

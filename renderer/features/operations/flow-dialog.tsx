@@ -3,7 +3,7 @@ import type { OperationDialogRequest } from '../../store/cluster.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { AddNodesDialog } from './add-nodes-dialog.tsx';
 import { DiscardDialog } from './discard-dialog.tsx';
-import type { CustomFlow, DialogProps, Dialogs } from './extensions.ts';
+import type { CustomDialogOperation, DialogProps, Dialogs } from './extensions.ts';
 import { OperationDialog } from './operation-dialog.tsx';
 import { operationDialogs } from './registry.ts';
 import { ReplaceDialog } from './replace-dialog.tsx';
@@ -18,21 +18,23 @@ const dialogs: Dialogs = {
   'roll-back': RollBackDialog,
 };
 
-const isCustom = (flow: OperationDialogRequest): flow is Extract<OperationDialogRequest, { operation: CustomFlow }> =>
-  Object.hasOwn(dialogs, flow.operation);
+const isCustom = (
+  dialogRequest: OperationDialogRequest,
+): dialogRequest is Extract<OperationDialogRequest, { operation: CustomDialogOperation }> =>
+  Object.hasOwn(dialogs, dialogRequest.operation);
 
 /** Renders the dialog that starts the requested operation, with the request's initial values. */
-export function FlowDialog({ flow }: { readonly flow: OperationDialogRequest }) {
+export function RequestedOperationDialog({ dialogRequest }: { readonly dialogRequest: OperationDialogRequest }) {
   const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);
-  return isCustom(flow) ? (
-    <CustomDialog<CustomFlow> flow={flow} close={close} />
+  return isCustom(dialogRequest) ? (
+    <CustomDialog<CustomDialogOperation> dialogRequest={dialogRequest} close={close} />
   ) : (
-    <OperationDialog request={flow} close={close} />
+    <OperationDialog request={dialogRequest} close={close} />
   );
 }
 
-function CustomDialog<K extends CustomFlow>({ flow, close }: DialogProps<K>) {
-  const Dialog: ComponentType<DialogProps<K>> = dialogs[flow.operation];
-  return <Dialog flow={flow} close={close} />;
+function CustomDialog<K extends CustomDialogOperation>({ dialogRequest, close }: DialogProps<K>) {
+  const Dialog: ComponentType<DialogProps<K>> = dialogs[dialogRequest.operation];
+  return <Dialog dialogRequest={dialogRequest} close={close} />;
 }

@@ -14,7 +14,7 @@ import { renderChangeRequest } from '../../../shared/reports/change-request.ts';
 import type { Engine } from '../../api/engine.tsx';
 import { useAction } from '../../api/use-action.ts';
 import { useStream } from '../../api/use-stream.ts';
-import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+import { NameConfirmationInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { saveBytes, saveText } from '../../components/save-file.ts';
 import { Loading } from '../../components/states.tsx';
@@ -158,7 +158,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
         <ProblemList problems={[...startOperation.problems, ...saveAsWord.problems]} />
         <div className="dialog-actions">
           {nameConfirmation && (
-            <GuardInput
+            <NameConfirmationInput
               guard={nameConfirmation}
               value={confirmation}
               onChange={setConfirmation}

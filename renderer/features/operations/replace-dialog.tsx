@@ -8,7 +8,7 @@ import { validateRows, HostFields } from './host-fields.tsx';
 import { OperationDialog } from './operation-dialog.tsx';
 
 /** Prompts for the host that replaces a lost node. The engine then removes the node and joins that host. */
-export function ReplaceDialog({ flow: { node }, close }: DialogProps<'replace'>) {
+export function ReplaceDialog({ dialogRequest: { node }, close }: DialogProps<'replace'>) {
   const messages = useMessages(consoleMessages).newHost;
   const language = useLanguage();
   const draft = useDraft((draft) => draft);

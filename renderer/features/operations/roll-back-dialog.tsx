@@ -9,7 +9,7 @@ import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import type { DialogProps } from './extensions.ts';
 import { type Impact, nameGuard } from '../../../shared/operations/impact.ts';
-import { GuardInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
+import { NameConfirmationInput, ImpactSummary, isConfirmed } from '../../components/impact.tsx';
 
 /** A rollback is three runs in a row, so no single operation describes it. */
 const impact: Impact = {
@@ -28,7 +28,7 @@ const impact: Impact = {
 };
 
 /** Rolls an upgrade back to an earlier backup. The engine checks hosts, bundle and backup before it resets anything. */
-export function RollBackDialog({ flow: { backup, version }, close }: DialogProps<'roll-back'>) {
+export function RollBackDialog({ dialogRequest: { backup, version }, close }: DialogProps<'roll-back'>) {
   const messages = useMessages(consoleMessages).backups.rollBack;
   const store = useClusterStore();
   const { dir, name } = useCluster(({ summary }) => summary);
@@ -65,7 +65,7 @@ export function RollBackDialog({ flow: { backup, version }, close }: DialogProps
       <div className="buttons">
         <BrowseButton size="xs" title={messages.bundle(version)} target="bundle" onSelect={setBundle} />
       </div>
-      {nameConfirmation && <GuardInput guard={nameConfirmation} value={confirmation} onChange={setConfirmation} />}
+      {nameConfirmation && <NameConfirmationInput guard={nameConfirmation} value={confirmation} onChange={setConfirmation} />}
     </FormDialog>
   );
 }

@@ -21,7 +21,7 @@ import { ImpactSummary } from '../../components/impact.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 
 /** Explains a renewal and lets the user choose certificates. Its progress is shown on the deployment page. */
-export function RenewDialog({ flow: { isResume }, close }: DialogProps<'renew'>) {
+export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<'renew'>) {
   const messages = useMessages(renewDialogMessages);
   const common = useMessages(commonMessages);
   const { resumeRenewal } = useMessages(clusterMessages);

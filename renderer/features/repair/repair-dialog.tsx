@@ -79,7 +79,7 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
           (hasWork ? (
             <Steps steps={pendingSteps} total={plan.steps.length} />
           ) : (
-            <p role="status">{needsManualFix ? messages.onlyByHand : messages.nothing}</p>
+            <p role="status">{needsManualFix ? messages.needsManualFix : messages.nothing}</p>
           ))}
         <ProblemList problems={startRepair.problems} />
         <div className="dialog-actions">

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { adviceThresholdDays } from '../../../shared/cluster/advice.ts';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
-import { fleetFigures, thresholdDays } from './fleet-figures.ts';
+import { formatHealthCells, thresholdDays } from './fleet-figures.ts';
 
 const day = 86_400_000;
 const now = Date.parse('2026-06-15T12:00:00Z');
 const checked = { at: now - 40 * day, verdict: 'healthy', isBeforeRun: false } as const;
-const figures = (health: ClusterSummary['health']) => fleetFigures({ stands: true, ...(health && { health }) }, now, 'en');
+const figures = (health: ClusterSummary['health']) => formatHealthCells({ stands: true, ...(health && { health }) }, now, 'en');
 
 test('what no check has found is unknown, and never looks good', () => {
   expect(figures(undefined).map(({ text }) => text)).toEqual(['unknown', 'unknown', 'unknown', 'unknown']);

@@ -4,7 +4,7 @@ import { daysUntil, formatDay, formatTimeAgo } from '../../locales/format.ts';
 import { welcomeMessages } from '../../locales/welcome.ts';
 
 /** A cell in the start page's table of clusters. `tone` is its colour; good values have none. */
-export interface Figure {
+export interface HealthCell {
   readonly text: string;
   readonly tone?: 'quiet' | 'warn' | 'bad';
   readonly note?: string;
@@ -15,13 +15,13 @@ const dayMs = 86_400_000;
 export const thresholdDays = { renew: 30, backUp: 7 } as const;
 
 /** Formats a cluster's last health check: its version, Ready nodes, backup age, and days until a certificate expires. */
-export function fleetFigures(
+export function formatHealthCells(
   { stands: isDeployed, health }: Pick<ClusterSummary, 'stands' | 'health'>,
   now: number,
   language: Language,
-): readonly [version: Figure, nodes: Figure, backup: Figure, certificates: Figure] {
+): readonly [version: HealthCell, nodes: HealthCell, backup: HealthCell, certificates: HealthCell] {
   const messages = welcomeMessages[language];
-  const unknown: Figure = { text: isDeployed ? messages.verdicts.unknown : '–', tone: 'quiet' };
+  const unknown: HealthCell = { text: isDeployed ? messages.verdicts.unknown : '–', tone: 'quiet' };
   if (health === undefined) return [unknown, unknown, unknown, unknown];
   const { version, supportEnds, nodes, backedUp: lastBackupAt, expires: certificateExpiry } = health;
   // a day without a zone would be read as UTC, and shown as the day before in America

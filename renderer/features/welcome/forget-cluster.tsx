@@ -5,7 +5,7 @@ import { useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
 
 /** Removes a cluster from the list of known clusters; its workspace stays. Errors are shown below the list. */
-export function useForget(onChanged: () => void): readonly [forget: (dir: string) => void, problems: readonly Problem[]] {
+export function useRemoveFromList(onChanged: () => void): readonly [forget: (dir: string) => void, problems: readonly Problem[]] {
   const forget = useAction(async (engine, signal, dir: string) => {
     await engine['clusters.forget']({ dir }, signal);
     onChanged();
@@ -14,7 +14,7 @@ export function useForget(onChanged: () => void): readonly [forget: (dir: string
 }
 
 /** The table cell with the button that removes a cluster from the list. */
-export function ForgetCell({ name, forget }: { readonly name: string; readonly forget: () => void }) {
+export function RemoveFromListCell({ name, forget }: { readonly name: string; readonly forget: () => void }) {
   const messages = useMessages(welcomeMessages);
   return (
     <td className="right">

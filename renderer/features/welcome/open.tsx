@@ -36,7 +36,7 @@ export function OpenWorkspacePage() {
             {common.back}
           </Button>
           <Button type="submit" form={formId} disabled={path.trim() === ''} loading={open.busy}>
-            {messages.openDo}
+            {messages.openButton}
           </Button>
         </>
       }
@@ -49,7 +49,7 @@ export function OpenWorkspacePage() {
       </Panel>
       <ProblemList problems={open.problems} />
       <div className="halves even">
-        {messages.openWays.map(([title, text]) => (
+        {messages.openScenarios.map(([title, text]) => (
           <Panel key={title} title={title}>
             <p className="quiet">{text}</p>
           </Panel>

@@ -11,8 +11,8 @@ import { formatDayAndTime, formatTimeAgo } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
 import { bundleStep, routeToHash, type Route } from '../../router/route.ts';
-import { type Figure, fleetFigures } from './fleet-figures.ts';
-import { ForgetCell, useForget } from './forget-cluster.tsx';
+import { type HealthCell, formatHealthCells } from './fleet-figures.ts';
+import { RemoveFromListCell, useRemoveFromList } from './forget-cluster.tsx';
 
 /** Returns the route at which the user continues with a cluster. */
 export function continueRoute({ dir, stage, stands: isDeployed, condition }: ClusterSummary): Route {
@@ -100,7 +100,7 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
   const messages = useMessages(welcomeMessages);
   const language = useLanguage();
   const now = useNow(list.some(({ health }) => health !== undefined));
-  const [forget, problems] = useForget(onChanged);
+  const [forget, problems] = useRemoveFromList(onChanged);
   const { visibleRows, filter, showMore } = useLongList(list, {
     urgency: ({ health }) => ['at-risk', 'failing'].indexOf(health?.verdict ?? '') + 1,
   });
@@ -139,10 +139,10 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
                   </div>
                 )}
               </td>
-              {fleetFigures(cluster, now, language).map((figure, index) => (
+              {formatHealthCells(cluster, now, language).map((figure, index) => (
                 <FigureCell key={index} {...figure} />
               ))}
-              <ForgetCell name={cluster.name} forget={() => forget(cluster.dir)} />
+              <RemoveFromListCell name={cluster.name} forget={() => forget(cluster.dir)} />
             </tr>
           ))}
         </tbody>
@@ -153,7 +153,7 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
   );
 }
 
-const FigureCell = ({ text, tone, note }: Figure) => (
+const FigureCell = ({ text, tone, note }: HealthCell) => (
   <td className="number">
     <span className={tone === undefined ? undefined : tone === 'quiet' ? tone : `chip ${tone}`}>{text}</span>
     {note !== undefined && <div className="quiet checked-at">{note}</div>}

@@ -3,7 +3,7 @@ import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
-import { ForgetCell, useForget } from './forget-cluster.tsx';
+import { RemoveFromListCell, useRemoveFromList } from './forget-cluster.tsx';
 import { useProblemTexts } from '../../components/use-problem-texts.ts';
 
 /** Known workspaces that cannot be shown any more, and why: the medium was removed, or the directory was moved or damaged. */
@@ -17,7 +17,7 @@ export function UnusableClusters({
   const messages = useMessages(welcomeMessages);
   const language = useLanguage();
   const { explainForUi } = useProblemTexts();
-  const [forget, problems] = useForget(onChanged);
+  const [forget, problems] = useRemoveFromList(onChanged);
   if (list.length === 0) return null;
   return (
     <Panel title={messages.unusable} flush>
@@ -38,7 +38,7 @@ export function UnusableClusters({
                 {dir}
               </td>
               <td>{first && explainForUi(first, language).what}</td>
-              <ForgetCell name={dir} forget={() => forget(dir)} />
+              <RemoveFromListCell name={dir} forget={() => forget(dir)} />
             </tr>
           ))}
         </tbody>

@@ -13,7 +13,7 @@ export const startMessages = dictionary({
     durationHint: 'It takes a few minutes.',
     openTitle: 'Open a workspace',
     openIntro: 'Each cluster has a workspace: a folder with its settings, certificates and run history.',
-    openWays: [
+    openScenarios: [
       [
         'If the cluster was handed over to you',
         'Copy its whole folder to this computer, and choose it above. If its vault has a passphrase, you need that too.',
@@ -23,7 +23,7 @@ export const startMessages = dictionary({
         'Start a new cluster on the start page, and enter one master on the “Nodes” page. “Recover the workspace…” then rebuilds it from the data on the masters.',
       ],
     ],
-    openDo: 'Open',
+    openButton: 'Open',
     openFolder: 'Workspace folder',
   },
   zh: {
@@ -37,11 +37,11 @@ export const startMessages = dictionary({
     durationHint: '从开始到生成报告只需几分钟。',
     openTitle: '打开工作区',
     openIntro: '一个集群对应一个文件夹（工作区），其中保存配置、证书和每次运行的记录。',
-    openWays: [
+    openScenarios: [
       ['接手他人部署的集群', '把集群的整个文件夹复制到本机，然后在上方选择。如果凭据库设有口令，还需要该口令。'],
       ['文件夹已丢失', '在首页新建集群，在“节点”页面填写一台 master，点击“恢复工作区…”，即可根据 master 上的信息重建工作区。'],
     ],
-    openDo: '打开',
+    openButton: '打开',
     openFolder: '集群的文件夹',
   },
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Chain, buildChain, type BlobProgress, operatorBytes, type ChainTopology, type BlobDistribution } from './chain.ts';
+import { type Chain, buildChain, type BlobProgress, uploadedBytes, type ChainTopology, type BlobDistribution } from './chain.ts';
 
 const hosts = ['m1', 'm2', 'm3', 'w1', 'w2'];
 const sizes = new Map([1, 0, 7, 300, 20, 4].map((size, i) => [`blob${i}`, size]));
@@ -77,7 +77,7 @@ test('if all hosts can forward blobs, one host-to-host relay suffices and the op
         (sum, digest) => sum + (sizes.get(digest) ?? 0),
         0,
       );
-      expect(operatorBytes(chain)).toBeLessThanOrEqual(uniqueBytes);
+      expect(uploadedBytes(chain)).toBeLessThanOrEqual(uniqueBytes);
     }),
   );
 });
@@ -140,7 +140,7 @@ test('if a host in the middle of a host-to-host relay fails, earlier hosts send 
     { ...fullMesh, blocked: [['m1', 'm2']] },
   );
   expect(hostOrder(chain)).toEqual(['m1', 'm3', 'w1']);
-  expect(chain && operatorBytes(chain)).toBe(0);
+  expect(chain && uploadedBytes(chain)).toBe(0);
   expect(chain?.links[0]?.items.find(({ digest }) => digest === 'blob3')).toMatchObject({
     from: 150,
     source: 'store',

@@ -79,7 +79,7 @@ export function buildChain(distribution: BlobDistribution, topology: ChainTopolo
 }
 
 /** The bytes that Barque uploads to the first host of a chain. */
-export const operatorBytes = ({ links: [head] }: Chain): number =>
+export const uploadedBytes = ({ links: [head] }: Chain): number =>
   (head?.items ?? []).reduce((sum, { source, size, from }) => sum + (source === 'wire' ? size - from : 0), 0);
 
 const isComplete = ({ storedBlobs }: BlobDistribution, host: string, digest: string): boolean =>

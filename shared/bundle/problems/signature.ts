@@ -1,4 +1,4 @@
-import { quotedForOperator } from '../../model/text/shell-quoting.ts';
+import { quotedForLocalShell } from '../../model/text/shell-quoting.ts';
 import { kind } from '../../problems/define.ts';
 import { describeReason } from '../../problems/failure-reasons.ts';
 
@@ -27,7 +27,7 @@ export const bundleSignatureProblems = {
       expected: 'a bundle signed with a key that you trust',
       remedies: [
         {
-          cli: `Sign it on the machine that built it: barque bundle sign ${quotedForOperator(p.path)} --key FILE.key`,
+          cli: `Sign it on the machine that built it: barque bundle sign ${quotedForLocalShell(p.path)} --key FILE.key`,
           ui: 'Rebuild it with a signing key',
         },
         {
@@ -41,7 +41,7 @@ export const bundleSignatureProblems = {
       found: `${p.path} 没有签名`,
       expected: '由您信任的人签名的离线包',
       remedies: [
-        { cli: `在制作处为它签名：barque bundle sign ${quotedForOperator(p.path)} --key 文件.key`, ui: '使用签名密钥重新制作' },
+        { cli: `在制作处为它签名：barque bundle sign ${quotedForLocalShell(p.path)} --key 文件.key`, ui: '使用签名密钥重新制作' },
         { cli: '如果清楚其来源，可加 --allow-unsigned 使用', ui: '如果清楚其来源，可填写姓名并接受此项' },
       ],
     }),

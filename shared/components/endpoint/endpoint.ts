@@ -78,7 +78,7 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
     /** The hint for the address field. */
     readonly addressHint: LocalizedText;
     /** The resources that remove the endpoint from a host before the kubelet has run there. */
-    readonly leftovers: readonly Resource[];
+    readonly cleanupResources: readonly Resource[];
     /** The hosts that run the endpoint's images, if not the masters. */
     readonly runsOn?: 'workers' | 'extra-hosts';
     /** The endpoint's dedicated load balancers, which are not nodes. */

@@ -51,7 +51,7 @@ export const registry = <const Id extends string, Schema extends z.ZodObject>(
     /**
      * Removes the registry from a master when the spec no longer has it. On a master without it, these resources change nothing.
      */
-    readonly leftovers: readonly Resource[];
+    readonly cleanupResources: readonly Resource[];
   },
 ) => definition;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { operatorCommandLine, quotedForOperator } from './shell-quoting.ts';
+import { localCommandLine, quotedForLocalShell } from './shell-quoting.ts';
 
 test.each([
   [String.raw`C:\客户 现场\prod.barque`, String.raw`"C:\客户 现场\prod.barque"`],
@@ -12,17 +12,17 @@ test.each([
   ['@site', '"@site"'],
   ['', '""'],
 ])('%s gets double quotes, the only kind that cmd.exe has', (word, expected) => {
-  expect(quotedForOperator(word)).toBe(expected);
+  expect(quotedForLocalShell(word)).toBe(expected);
 });
 
 test.each(['/srv/$HOME', '/srv/`id`', '/srv/a!b', '/srv/a"b', '/srv/a\\'])(
   '%s gets single quotes, so that sh does not expand it',
   (word) => {
-    expect(quotedForOperator(word)).toBe(`'${word}'`);
+    expect(quotedForLocalShell(word)).toBe(`'${word}'`);
   },
 );
 
 test('flags, lists, step ids and Chinese names need no quotes', () => {
   const argv = ['barque', '-w', '/srv/集群.barque', '--arch', 'amd64,arm64', '--skip', 'upgrade-etcd/m1@1.35.2'];
-  expect(operatorCommandLine(argv)).toBe(argv.join(' '));
+  expect(localCommandLine(argv)).toBe(argv.join(' '));
 });

@@ -8,7 +8,7 @@ export const commandLine = (argv: readonly string[]): string => argv.map(quoted)
  * Quotes an argument of a command that the user pastes into a local shell: sh, cmd.exe or PowerShell. All three accept double
  * quotes. A Windows path always gets them, because cmd.exe has no others; any other word gets single quotes if sh would expand it.
  */
-export function quotedForOperator(word: string): string {
+export function quotedForLocalShell(word: string): string {
   // PowerShell reads a leading @ as a variable
   if (/^(?!@)[\p{L}\p{N}_./:=@+,-]+$/u.test(word)) return word;
   const isWindowsPath = !word.includes('"') && (/^[a-z]:[\\/]/i.test(word) || (word.includes('\\') && !word.includes('/')));
@@ -18,7 +18,7 @@ export function quotedForOperator(word: string): string {
 }
 
 /** Joins arguments into a command line for the user's local shell. Commands for the hosts use `commandLine`. */
-export const operatorCommandLine = (argv: readonly string[]): string => argv.map(quotedForOperator).join(' ');
+export const localCommandLine = (argv: readonly string[]): string => argv.map(quotedForLocalShell).join(' ');
 
 /** Formats a one-line shell comment without control characters. */
 export const comment = (text: string): string => `# ${text.replace(/[\p{C}\p{Z}]+/gu, ' ').trim()}`;

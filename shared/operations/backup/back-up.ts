@@ -12,7 +12,7 @@ import {
   type ScheduledSnapshots,
   findNewestSnapshot,
 } from '../../cluster/backups/scheduled.ts';
-import type { AnswerTo, HostQueryResult } from '../queries.ts';
+import type { QueryResultLookup, HostQueryResult } from '../queries.ts';
 import { backupIntervalHours, isBackupOverdue } from '../../spec/backup-interval.ts';
 import {
   backupNamesInStep,
@@ -74,7 +74,7 @@ const planSnapshotDeletion = ({ masters }: ObservedCluster, host: string): StepD
     }));
 
 /** Downloads the newest scheduled snapshot, unless the workspace already has it. */
-function planFetch(cluster: ObservedCluster, getResult: AnswerTo): StepDraft[] | { readonly refused: Problem } {
+function planFetch(cluster: ObservedCluster, getResult: QueryResultLookup): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
   const { newest, unknown: unqueriedHosts } = findScheduled(cluster, getResult);
   if (newest === undefined && unqueriedHosts.length > 0)
@@ -105,7 +105,7 @@ function planFetch(cluster: ObservedCluster, getResult: AnswerTo): StepDraft[] |
 }
 
 /** Finds the newest scheduled snapshot on the masters. */
-const findScheduled = ({ masters, unreachable, observed }: ObservedCluster, getResult: AnswerTo): ScheduledSnapshots =>
+const findScheduled = ({ masters, unreachable, observed }: ObservedCluster, getResult: QueryResultLookup): ScheduledSnapshots =>
   findNewestSnapshot(
     new Map<string, HostQueryResult | undefined>([
       ...masters.map(({ name }) => [name, getResult({ host: name, argv: scheduledBackupsQuery })] as const),

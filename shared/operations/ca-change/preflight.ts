@@ -8,7 +8,7 @@ import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { listKubeNodes } from '../planner/drain.ts';
 import { apiOutageWarnings } from '../planner/rolling-update.ts';
 import { systemWorkloads } from '../planner/verify.ts';
-import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
+import type { QueryResultLookup, HostQuery, HostQueryResult } from '../queries.ts';
 import { unmanagedNodes } from '../upgrade/preflight.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
 
@@ -81,7 +81,7 @@ export function checkCaChange(
   cluster: ObservedCluster,
   request: CaChangeRequest,
   { isAllAtOnce, isResumed = false, trustedAt }: Conditions,
-  resultOf: AnswerTo,
+  resultOf: QueryResultLookup,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const phase = phaseOf(request);
   const { state, unreachable, masters } = cluster;

@@ -208,10 +208,10 @@ export const caChangeProblems = {
   'ca.not-listed': kind<{ objects: keyof typeof listFailureTexts }>({
     retry: true,
     en: (p) => ({
-      what: `Cannot determine ${unlisted[p.objects].en[0]}`,
+      what: `Cannot determine ${listFailureTexts[p.objects].en[0]}`,
       found: `the API server did not list ${p.objects}`,
       expected: 'a response from the API server',
-      remedies: [unlisted[p.objects].en[1]],
+      remedies: [listFailureTexts[p.objects].en[1]],
     }),
     zh: (p) => ({
       what: `无法确定${listFailureTexts[p.objects].zh[0]}`,

@@ -24,7 +24,7 @@ import { unknownNodes } from '../unknown-nodes.ts';
 import { checkQuorum, dnsQuery, findDrillBlockers, preflightQueries } from './preflight.ts';
 import { drillLabel, drillManifest } from './probes.ts';
 import type { DrillRequest } from './request.ts';
-import { faultDirectory, healScript } from './scripts.ts';
+import { faultDirectory, revertScript } from './scripts.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 import * as kinds from './steps.ts';
 import { supportedFaults } from './faults.ts';
@@ -196,7 +196,7 @@ const revertFaultCommand: Resource = {
   kind: 'command',
   unit: 'heal-fault',
   // the timer may have reverted the fault already
-  argv: ['sh', '-c', 'sh "$0"; true', healScript],
+  argv: ['sh', '-c', 'sh "$0"; true', revertScript],
   done: ['test', '!', '-e', faultDirectory],
   timeoutSeconds: 30,
   undo: 'none-needed',

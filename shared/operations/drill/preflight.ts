@@ -4,7 +4,7 @@ import { type ObservedCluster, states } from '../operation.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { findEndpointHostType } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
@@ -35,7 +35,11 @@ export const preflightQueries = (cluster: ObservedCluster): HostQuery[] => [
  * @param isolated the hosts whose network may be cut
  * @param resultOf returns the result of one of the `preflightQueries`
  */
-export function findDrillBlockers(cluster: ObservedCluster, isolated: ReadonlySet<string>, resultOf: AnswerTo): Problem[] {
+export function findDrillBlockers(
+  cluster: ObservedCluster,
+  isolated: ReadonlySet<string>,
+  resultOf: QueryResultLookup,
+): Problem[] {
   const { masters, nodes } = cluster;
   const checkUsesHaEndpoint = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];

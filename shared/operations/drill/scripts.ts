@@ -6,7 +6,7 @@ import { barqueFiles } from '../../model/layout.ts';
 /** Exists on a host while a fault is active. A reboot ends every fault, and also deletes this directory. */
 export const faultDirectory = `${barqueFiles.run}/fault`;
 /** The script that reverts the active fault. */
-export const healScript = `${faultDirectory}/heal`;
+export const revertScript = `${faultDirectory}/heal`;
 const armedMarker = `${faultDirectory}/armed`;
 const unit = 'barque-heal';
 
@@ -83,9 +83,9 @@ export function buildInjectionScript(parts: readonly FaultCommands[], seconds: n
   const undo = parts.toReversed().flatMap((part) => part.undo);
   const heal = [`rm -f ${armedMarker}`, ...undo, `systemctl stop ${unit}.timer`, `rm -rf ${faultDirectory}`].join('\n');
   const steps = [
-    `printf '%s\\n' "$heal" >${healScript}`,
+    `printf '%s\\n' "$heal" >${revertScript}`,
     `true >${armedMarker}`,
-    `systemd-run --quiet --unit=${unit} --on-active=${seconds} --timer-property=AccuracySec=100ms /bin/sh ${healScript}`,
+    `systemd-run --quiet --unit=${unit} --on-active=${seconds} --timer-property=AccuracySec=100ms /bin/sh ${revertScript}`,
     `systemctl --quiet is-active ${unit}.timer`,
     ...parts.flatMap((part) => part.inject),
     // if the host stalled meanwhile, the timer has fired too early

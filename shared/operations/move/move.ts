@@ -24,7 +24,7 @@ import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { systemAddresses } from '../planner/system-addresses.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { remainingSite } from '../remaining-nodes.ts';
 import { listMemberFilesQuery, parseRestoredPeers, previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
 
@@ -135,7 +135,7 @@ interface EtcdState {
   readonly refused: readonly Problem[];
 }
 
-function inspectEtcd({ masters }: Site, request: MoveRequest, answerTo: AnswerTo): EtcdState {
+function inspectEtcd({ masters }: Site, request: MoveRequest, answerTo: QueryResultLookup): EtcdState {
   const found = masters.map((node) => {
     const queries = etcdQueries(node, request);
     return {
@@ -174,7 +174,7 @@ interface StepContext {
   /** Undefined if the control plane keeps running. */
   readonly etcd: EtcdState | undefined;
   readonly editedFiles: (node: SiteNode) => readonly FileResource[];
-  readonly answerTo: AnswerTo;
+  readonly answerTo: QueryResultLookup;
 }
 
 const controllers = ['kube-controller-manager', 'kube-scheduler'];

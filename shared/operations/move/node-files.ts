@@ -27,15 +27,15 @@ import { podResolvConf } from '../../templates/resolver.ts';
 import { renewalTimers } from '../planner/auto-renewal.ts';
 import { componentContext } from '../planner/component-context.ts';
 import { nodeFirewallResources } from '../planner/firewall.ts';
-import { handoverSteps } from '../planner/handover.ts';
+import { finalCleanupSteps } from '../planner/handover.ts';
 import { kubeletFiles, kubeletHealthProbe, kubeletHost } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
 import { prepare } from '../planner/prepare.ts';
 import { etcdConfigPath } from '../planner/reconfigure/etcd.ts';
 import { controlPlaneConfigPath } from '../planner/reconfigure/kubeadm-manifests.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { trust } from '../planner/trust.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import { nodeSshSteps } from '../planner/trust.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { registryResources } from '../renew/resources.ts';
 
 import {
@@ -81,18 +81,22 @@ export const nodeFileQueries = ({ spec }: Pick<Site, 'spec'>, node: SiteNode): H
 ];
 
 /** Reads a file of `nodeFileQueries`. A static pod's manifest may have been moved, to stop the pod. */
-function readFile(node: SiteNode, wanted: string, answerTo: AnswerTo): { readonly path: string; readonly text: string } {
+function readFile(node: SiteNode, wanted: string, answerTo: QueryResultLookup): { readonly path: string; readonly text: string } {
   const pod = ['kube-apiserver', 'etcd'].find((name) => manifestPath(layout, name) === wanted);
   const paths = [wanted, ...(pod === undefined ? [] : [stoppedManifestPath(pod)])];
   const path = paths.find((one) => answerTo(readQuery(node, one)).status === 0);
   return path === undefined ? { path: wanted, text: '' } : { path, text: answerTo(readQuery(node, path)).output };
 }
 
-export const findEtcdImage = (node: SiteNode, answerTo: AnswerTo): string | undefined =>
+export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>
   parseImage(readFile(node, manifestPath(layout, 'etcd'), answerTo).text);
 
 /** Gives the files that kubeadm wrote, and etcd's settings, the new addresses. `refused` has those that are missing or damaged. */
-export function readdressFiles(site: Site, node: SiteNode, answerTo: AnswerTo): { files: FileResource[]; refused: Problem[] } {
+export function readdressFiles(
+  site: Site,
+  node: SiteNode,
+  answerTo: QueryResultLookup,
+): { files: FileResource[]; refused: Problem[] } {
   const { spec, masters } = site;
   const [files, refused]: [FileResource[], Problem[]] = [[], []];
   const edit = (wanted: string, mode: number, change: (text: string) => string | undefined) => {
@@ -133,7 +137,7 @@ const ownResolvConf = `${layout.config}/resolv.conf`;
 export function planOwnFiles(
   site: Site,
   skippedSteps: readonly string[],
-  answerTo: AnswerTo,
+  answerTo: QueryResultLookup,
   firewall = (node: SiteNode): Resource[] => nodeFirewallResources(site, node),
 ) {
   const { spec, unreachable, bootstrapMaster } = site;
@@ -144,9 +148,14 @@ export function planOwnFiles(
     for (const draft of drafts) found.set(draft.node, [...(found.get(draft.node) ?? []), draft]);
     return (node: SiteNode): StepDraft[] => found.get(node) ?? [];
   };
-  const deploymentSteps = byNode([...prepare(site), ...endpoint.steps(context), ...handoverSteps(site), ...renewalTimers(site)]);
+  const deploymentSteps = byNode([
+    ...prepare(site),
+    ...endpoint.steps(context),
+    ...finalCleanupSteps(site),
+    ...renewalTimers(site),
+  ]);
   // as in a removal, the keys of unreachable nodes must not be dropped
-  const trustSteps = byNode(site.trust === undefined || unreachable.length > 0 ? [] : trust(site));
+  const sshSteps = byNode(site.nodeSshPublicKeys === undefined || unreachable.length > 0 ? [] : nodeSshSteps(site));
   const pathsWithAddress: readonly string[] = [layout.identity, autoRenewal.script, autoRenewal.kubeadmConfig];
 
   /** The files that list other nodes: /etc/hosts, firewall rules, the endpoint's peers, SSH trust. */
@@ -155,7 +164,7 @@ export function planOwnFiles(
       kind === core.firewall ? firewall(node) : (membership?.resources ?? []),
     ),
     ...(node.master ? (endpoint.peers?.(context, node) ?? []) : []),
-    ...trustSteps(node).flatMap(({ resources }) => resources),
+    ...sshSteps(node).flatMap(({ resources }) => resources),
   ];
 
   /** The other files that name a master or the endpoint: kubeadm's inputs, the renewal timer, registry mirrors, the time source. */
@@ -210,7 +219,7 @@ export function kubeletService({ spec }: Site, node: SiteNode, watch: readonly s
 }
 
 /** The runtime's mirrors, if the masters run a registry. Images that are named after the old endpoint can still be pulled. */
-function mirrorFiles(site: Site, node: SiteNode, answerTo: AnswerTo): readonly Resource[] {
+function mirrorFiles(site: Site, node: SiteNode, answerTo: QueryResultLookup): readonly Resource[] {
   const { registry, runtime } = site.spec;
   const context = componentContext(site);
   const { tls, mirror: buildMirror } = resolveRegistry(registry);

@@ -16,7 +16,7 @@ import {
 import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
 import type { MaintenanceRequest } from './request.ts';
-import type { AnswerTo } from '../queries.ts';
+import type { QueryResultLookup } from '../queries.ts';
 import { type HostLayout, kubectl } from '../../model/host-layout.ts';
 
 const labels = Object.values(cordonLabels);
@@ -55,7 +55,11 @@ export const maintenance: Planner<MaintenanceRequest> = {
 };
 
 /** Refuses to uncordon a node that somebody else cordoned: it has none of Barque's cordon labels. */
-const checkForeignCordons = ({ first: master }: ObservedCluster, nodes: readonly NamedNode[], resultOf: AnswerTo): Problem[] =>
+const checkForeignCordons = (
+  { first: master }: ObservedCluster,
+  nodes: readonly NamedNode[],
+  resultOf: QueryResultLookup,
+): Problem[] =>
   nodes
     .filter((node) => resultOf({ host: master.name, argv: cordonQuery(master.layout, node) }).output.trim() === 'true/')
     .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));

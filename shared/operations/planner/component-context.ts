@@ -18,7 +18,7 @@ export const componentContext = ({
   workers,
   first,
   unreachable,
-  gone: removedAddresses = [],
+  removedHostAddresses: removedAddresses = [],
 }: Site): ComponentContext<SiteNode> => ({
   nodes,
   masters,

@@ -199,7 +199,7 @@ function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: r
  */
 const beforeJoining = ({ spec, first: firstMaster }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
-    ? { kind: 'absent', path: layout.etcdFounding }
+    ? { kind: 'absent', path: layout.etcdBootstrapMarker }
     : healthCheck(
         {
           name: 'etcd-accepts-member',

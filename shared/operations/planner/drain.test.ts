@@ -9,7 +9,7 @@ import { removeNodes } from '../remove-node/remove-node.ts';
 import { cordonsQuery, checkDrain } from './drain.ts';
 import { buildPlan } from './plan.ts';
 import { findUnreadyPods, unreadyPodsQuery } from './unready-pods.ts';
-import { type HostQuery, type HostQueryResult, indexAnswers } from '../queries.ts';
+import { type HostQuery, type HostQueryResult, indexQueryResults } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
 import { budgetsQuery, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
 import { nodeImagesQuery } from '../../cluster/node-images.ts';
@@ -34,7 +34,7 @@ function checkDrainWith({
   return checkDrain(
     m1,
     [{ name: 'w1', hostname: 'w1' }],
-    indexAnswers(results.map(([argv, result]) => [{ host: 'm1', argv }, result])),
+    indexQueryResults(results.map(([argv, result]) => [{ host: 'm1', argv }, result])),
     { now },
   );
 }

@@ -23,7 +23,7 @@ import type { NamedNode } from '../../spec/resolve.ts';
 import type { DrainFields } from '../drain-fields.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import type { StepDraft } from './step.ts';
-import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
+import type { QueryResultLookup, HostQuery, HostQueryResult } from '../queries.ts';
 import { healthCheck } from './restart.ts';
 
 type DrainedNode = Pick<NamedNode, 'name' | 'hostname'>;
@@ -73,7 +73,7 @@ export interface DrainOptions {
 export function checkDrain(
   { name: master, layout }: Master,
   nodes: readonly DrainedNode[],
-  resultOf: AnswerTo,
+  resultOf: QueryResultLookup,
   { losePods = false, isHostLost = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const queryResult = (argv: readonly string[]): HostQueryResult => resultOf({ host: master, argv });

@@ -1,7 +1,7 @@
 import type { Site } from '../../cluster/site.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost } from '../../spec/endpoint-hosts.ts';
 import { lvsPlanner } from './lvs/planner.ts';
 import type { EndpointHostPlanner, StepDraft } from './step.ts';
 
@@ -16,7 +16,7 @@ const planEach = <PartialSite extends Pick<Site, 'endpointHosts'>>(
   planners.flatMap((planner) =>
     plan(planner, {
       ...site,
-      endpointHosts: site.endpointHosts?.filter(({ name }) => declarationOfHost(name).kind === planner.kind),
+      endpointHosts: site.endpointHosts?.filter(({ name }) => endpointHostTypeOfHost(name).kind === planner.kind),
     }),
   );
 

@@ -190,7 +190,7 @@ function memberStep(site: Site, node: SiteNode): StepDraft {
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
       // the bootstrap marker lets the member start without data; the join removes the marker again
       ...((site.scope.kind === 'create' && !site.scope.initStarted) || (isJoiningMember && !hasData(node))
-        ? [{ kind: 'file', path: barqueFiles.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
+        ? [{ kind: 'file', path: barqueFiles.etcdBootstrapMarker, mode: 0o600, content: `${site.cluster}\n` } as const]
         : []),
       etcdSettings(site, node),
       { kind: 'file', path: unit, mode: 0o644, content: etcdUnit(site, node) },

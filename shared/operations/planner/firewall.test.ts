@@ -37,7 +37,7 @@ describe('the firewall rules of a node', () => {
   });
 
   test('allow VRRP from a master that was removed while offline, so that two hosts never hold the VIP', () => {
-    const rules = nodeFirewallRules({ ...site, gone: ['10.0.0.99'] }, site.first);
+    const rules = nodeFirewallRules({ ...site, removedHostAddresses: ['10.0.0.99'] }, site.first);
     expect(rules.filter((rule) => rule.includes('10.0.0.99'))).toEqual(['vrrp - 10.0.0.99/32']);
   });
 

@@ -20,8 +20,8 @@ export function nodeFirewallRules(
     nodes,
     masters,
     unreachable,
-    gone: removedAddresses = [],
-  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'unreachable' | 'gone'>,
+    removedHostAddresses: removedAddresses = [],
+  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'unreachable' | 'removedHostAddresses'>,
   node: SiteNode,
 ): Rule[] {
   const { podSubnet } = spec.network;

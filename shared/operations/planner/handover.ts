@@ -19,13 +19,13 @@ export const removeBlobStores = [`${layout.state}/blobs`, layout.programStore].m
  * key backups from earlier Barque versions, and a registry or timers that are no longer in the spec. From here on no etcd member
  * may start without data. The masters store the completion marker and the applied spec.
  */
-export function handoverSteps(site: Site): StepDraft[] {
+export function finalCleanupSteps(site: Site): StepDraft[] {
   const { spec, first: firstMaster, nodes, cluster, scope } = site;
   // add-on binaries are transferred through the host's blob store
   const addOns = addOnStepOutlines(site);
   const unusedRegistryCleanup = registryChoices
     .filter(({ id }) => id !== spec.registry?.kind)
-    .flatMap(({ leftovers: cleanup }) => cleanup);
+    .flatMap(({ cleanupResources: cleanup }) => cleanup);
   const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
   const systemPodsCheck = stepId(healthChecks.systemPodsReady, firstMaster);
   return nodes.flatMap((node): StepDraft[] => {
@@ -44,7 +44,7 @@ export function handoverSteps(site: Site): StepDraft[] {
         { kind: 'absent', path: layout.superAdminConf },
         ...(delayedAddOns.length === 0 ? removeBlobStores : []),
         // the bootstrap marker, which lets an etcd member start without data
-        { kind: 'absent', path: layout.etcdFounding },
+        { kind: 'absent', path: layout.etcdBootstrapMarker },
         ...legacyKeyBackups(node).map((path) => ({ kind: 'absent', path }) as const),
         ...restoreOtherCnis(spec, node),
         ...(node.master ? unusedRegistryCleanup : []),

@@ -3,7 +3,7 @@ import { problem } from '../../problems/problem.ts';
 import type { MonitorFields } from '../monitor-fields.ts';
 import type { ObservedCluster } from '../operation.ts';
 import type { Monitoring, Probe } from '../run/availability.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
 const dns = 'kube-system/kube-dns';
@@ -24,7 +24,7 @@ export const servicesQuery = ({ first: firstMaster }: Pick<ObservedCluster, 'fir
 export function planMonitoring(
   { spec, workers, masters, first: firstMaster }: ObservedCluster,
   { services = [] }: MonitorFields,
-  getQueryResult: AnswerTo,
+  getQueryResult: QueryResultLookup,
 ): { readonly monitoring: Monitoring; readonly refused: readonly Problem[] } {
   const { status, output } = getQueryResult(servicesQuery({ first: firstMaster }));
   const listed = output.matchAll(/^(\S+) (\d{1,3}(?:\.\d{1,3}){3}) (\d{1,5})\b/gm);

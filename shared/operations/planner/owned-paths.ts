@@ -26,7 +26,7 @@ const keyPairs = (...stems: string[]): string[] =>
   withRenewalTempFiles(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
 
 const controlPlaneManifests = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
-const endpointManifests = endpointChoices.flatMap(({ leftovers: cleanup }) =>
+const endpointManifests = endpointChoices.flatMap(({ cleanupResources: cleanup }) =>
   cleanup.flatMap((one) => (one.kind === 'absent' && parentOf(one.path) === layout.staticPods ? [baseName(one.path)] : [])),
 );
 const endpointNames = (directory: 'config' | 'run'): string[] =>
@@ -148,7 +148,9 @@ export const statePaths: readonly OwnedPaths[] = [
     ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
     ...['ca-published', 'cluster-info.yaml'],
     ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'staged', 'repair', 'discarded', 'move', baseName(layout.baseline)],
-    ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdFounding, layout.snapshots].map(baseName),
+    ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdBootstrapMarker, layout.snapshots].map(
+      baseName,
+    ),
   ],
   [layout.state, 'before', baseName(layout.clusterMarker)],
 ];

@@ -3,7 +3,7 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { certificates } from './certificates.ts';
 import { controlPlane, workers } from './control-plane.ts';
 import { etcd } from './etcd.ts';
-import { handoverSteps } from './handover.ts';
+import { finalCleanupSteps } from './handover.ts';
 import { images } from './images.ts';
 import { kubeletCheckSteps } from './kubelet.ts';
 import { addOnSteps, endpoint, network } from './components.ts';
@@ -17,7 +17,7 @@ import * as core from '../../plan/steps/core.ts';
 import { step, stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { sortTopologically } from './topological.ts';
-import { trust } from './trust.ts';
+import { nodeSshSteps } from './trust.ts';
 import { verify } from './verify.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 
@@ -31,7 +31,7 @@ const networkAfterImages = (site: Site): StepDraft[] =>
 /** The phases in order, as in an installation manual. */
 const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   prepare,
-  trust,
+  nodeSshSteps,
   packages,
   images,
   certificates,
@@ -47,7 +47,7 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   scheduledBackup,
   renewalTimers,
   verify,
-  handoverSteps,
+  finalCleanupSteps,
 ];
 
 /** Plans the deployment of a site (the spec, the hosts' facts and the bundle). Pure: the same site always gives the same plan. */

@@ -113,7 +113,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
     : [{ kind: 'hostname', hostname: node.hostname } as const]),
   ...etcHostsBlocks(node, lines),
   // an earlier attempt may have left another endpoint's static pod, which the kubelet would start
-  ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers: cleanup }) => cleanup),
+  ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ cleanupResources: cleanup }) => cleanup),
   ...disableOtherCnis(site.spec, node),
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedNics(findChoice(networkChoices, site.spec.network.plugin.kind).nicPrefixes), mode: 0o644 },

@@ -5,7 +5,7 @@ import type { StaticPodsResource } from '../../plan/resources/static-pods.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { apiPort } from '../../spec/resolve.ts';
 import { etcdClientPki, etcdService, etcdServerFiles } from './etcd.ts';
-import { apiServerServes, etcdServes } from './served-certificates.ts';
+import { apiServerCertificateServed, etcdCertificateServed } from './served-certificates.ts';
 
 /** The input for planning a restart. A restart installs nothing, so it needs no bundle. */
 export type RestartSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'unreachable' | 'skippedSteps'>;
@@ -30,7 +30,7 @@ export const etcdPod = ({ layout }: SiteNode): Pod => ({
   watch: ['server.crt', 'server.key', 'peer.crt', 'peer.key'].map((name) => `${layout.kubernetesPki}/etcd/${name}`),
 });
 export const etcdCertificateCheck = ({ spec }: RestartSite, { layout }: SiteNode): HealthCheckResource =>
-  healthCheck(etcdServes(layout, etcdClientPki(spec, layout), etcdServerFiles(spec, layout).certificate), 60);
+  healthCheck(etcdCertificateServed(layout, etcdClientPki(spec, layout), etcdServerFiles(spec, layout).certificate), 60);
 export const etcdQuorum = ({ spec, masters }: RestartSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
   healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPki(spec, layout) }, seconds);
 
@@ -58,7 +58,7 @@ export const apiServerReady = (
   seconds = 120,
 ): HealthCheckResource[] => [
   healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, seconds),
-  ...(affectsApiServer(leaves, node) ? [healthCheck(apiServerServes(node.layout, apiServerUrl(site, node)), 60)] : []),
+  ...(affectsApiServer(leaves, node) ? [healthCheck(apiServerCertificateServed(node.layout, apiServerUrl(site, node)), 60)] : []),
 ];
 
 /** A resource that restarts these static pods if their watched files have changed. */

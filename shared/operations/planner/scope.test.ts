@@ -23,7 +23,7 @@ function siteFor(scope: Scope, unreachable: readonly string[], present: readonly
   );
   return {
     ...assembleSite(spec, clusterUid, facts, buildTestBundle(spec), { record: buildTestRecord(spec, stage), scope }),
-    trust,
+    nodeSshPublicKeys: trust,
   };
 }
 

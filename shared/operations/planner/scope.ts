@@ -128,7 +128,7 @@ function joinAfterStoredSettings(steps: readonly StepDraft[], changes: readonly 
  * nodes miss the new host names, and the SSH key exchange needs all nodes.
  */
 export function deferredForUnreachable(site: Site): StepId[] {
-  const { unreachable, nodes, masters, scope, trust: nodeSshKeys } = site;
+  const { unreachable, nodes, masters, scope, nodeSshPublicKeys: nodeSshKeys } = site;
   if (scope.kind !== 'reconcile' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
   const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handover, node));
   if (scope.joining.size === 0) return handovers;

@@ -8,7 +8,7 @@ import type { HostLayout } from '../../model/host-layout.ts';
 type ServedCertificateCheck = Extract<HealthCheck, { name: 'certificate-served' }>;
 
 /** Builds a health check that the API server at the URL `server` presents the certificate that is on its node's disk. */
-export function apiServerServes(layout: HostLayout, server: string): ServedCertificateCheck {
+export function apiServerCertificateServed(layout: HostLayout, server: string): ServedCertificateCheck {
   const certificate = `${layout.kubernetesPki}/apiserver.crt`;
   return {
     name: 'certificate-served',
@@ -22,7 +22,7 @@ export function apiServerServes(layout: HostLayout, server: string): ServedCerti
 }
 
 /** Builds a health check that the host's etcd member presents `certificate`, and accepts the client certificate. */
-export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): ServedCertificateCheck => ({
+export const etcdCertificateServed = (layout: HostLayout, pki: EtcdClientPki, certificate: string): ServedCertificateCheck => ({
   name: 'certificate-served',
   certificate,
   query: [layout.etcdctl, ...etcdctl({ ...pki, ca: certificate }), 'endpoint', 'health'],
@@ -32,7 +32,7 @@ export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: 
  * Builds a health check that the kubelet presents the certificate that is on its node's disk. The token is invalid on purpose:
  * the kubelet refuses it, but only after the TLS handshake. Without a token kubectl would ask for a user name.
  */
-export function kubeletServes(layout: HostLayout, address: string): ServedCertificateCheck {
+export function kubeletCertificateServed(layout: HostLayout, address: string): ServedCertificateCheck {
   const certificate = `${layout.kubeletPki}/kubelet.crt`;
   return {
     name: 'certificate-served',

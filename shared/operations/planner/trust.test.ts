@@ -3,7 +3,7 @@ import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../..
 import type { Resource } from '../../plan/resources/resource.ts';
 import { type Site, assembleSite } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
-import { trust, trustPaths } from './trust.ts';
+import { nodeSshSteps, nodeSshPaths } from './trust.ts';
 import { releasedKindName } from '../../plan/resources/released-names.ts';
 
 const spec = buildTestSpec({ masters: 3, workers: 1 });
@@ -25,7 +25,7 @@ const text = (resource: Resource): string =>
     : `${releasedKindName(resource.kind)} ${'path' in resource ? resource.path : ''}\n`;
 
 test('with SSH trust, every node receives its own key and all public keys after it is prepared', async () => {
-  const steps = trust(site({ trust: keys }));
+  const steps = nodeSshSteps(site({ nodeSshPublicKeys: keys }));
   expect(steps.map(({ node, needs }) => [node.name, needs])).toEqual(spec.nodes.map(({ name }) => [name, [`prepare/${name}`]]));
   await expect(
     steps
@@ -41,9 +41,9 @@ test('SSH trust is not set up unless the spec enables it', () => {
 });
 
 test('disabling SSH trust removes it from the nodes that have it, the private key last', () => {
-  const steps = trust(site({}, [trustPaths.key]));
+  const steps = nodeSshSteps(site({}, [nodeSshPaths.key]));
   expect(steps).toHaveLength(4);
-  const { authorizedKeys, knownHosts, config, key } = trustPaths;
+  const { authorizedKeys, knownHosts, config, key } = nodeSshPaths;
   expect(steps[0]?.resources).toEqual([
     ...[authorizedKeys, knownHosts, config].map((path) => ({ kind: 'text-block', path, block: 'barque', lines: [] })),
     { kind: 'absent', path: key },

@@ -6,7 +6,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster } from '../operation.ts';
 import type { StepDraft } from './step.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import type { Master } from './drain.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
@@ -30,7 +30,7 @@ export interface UnreadyPods {
  */
 export function findUnreadyPods(
   { spec, first: firstMaster }: Pick<ObservedCluster, 'spec' | 'first'>,
-  resultOf: AnswerTo,
+  resultOf: QueryResultLookup,
   isResumed: boolean,
 ): UnreadyPods {
   const result = resultOf(unreadyPodsQuery(firstMaster));

@@ -41,11 +41,11 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
     const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
     const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
-    const { first: firstMaster, gone: previouslyLostAddresses } = cluster;
+    const { first: firstMaster, removedHostAddresses: previouslyLostAddresses } = cluster;
     const lostAddresses = areHostsLost(request)
       ? [...new Set([...(previouslyLostAddresses ?? []), ...masters.map((node) => node.nodeAddress)])]
       : previouslyLostAddresses;
-    const site = remaining && { ...remaining, gone: lostAddresses };
+    const site = remaining && { ...remaining, removedHostAddresses: lostAddresses };
     const options = {
       losePods: request.losePods,
       isHostLost: areHostsLost(request),

@@ -8,7 +8,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { kubeletHealthProbe } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
 import type { StepDraft } from '../planner/step.ts';
-import { kubeletServes } from '../planner/served-certificates.ts';
+import { kubeletCertificateServed } from '../planner/served-certificates.ts';
 import {
   type RestartSite,
   nodeCertificates,
@@ -84,7 +84,7 @@ export function kubeletResources({ spec }: RestartSite, node: SiteNode, leaves: 
       watch: files.map((file) => file.path),
       ...(probe && { readinessProbe: probe }),
     },
-    ...(servesDefaultCertificate(spec) ? [healthCheck(kubeletServes(node.layout, node.nodeAddress), 60)] : []),
+    ...(servesDefaultCertificate(spec) ? [healthCheck(kubeletCertificateServed(node.layout, node.nodeAddress), 60)] : []),
   ];
 }
 

@@ -78,7 +78,7 @@ export function planMemberRebuild(
     { phase: 'etcd', node: healthyMaster, target: node },
   ] as const;
   // while this marker exists, the member may start without data
-  const bootstrapMarker = layout.etcdFounding;
+  const bootstrapMarker = layout.etcdBootstrapMarker;
   const removeBootstrapMarker: Resource = { kind: 'absent', path: bootstrapMarker };
   const promotion: StepDraft = { ...onHealthyMaster, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
   const path = etcdSettingsPath(spec, layout);

@@ -12,7 +12,7 @@ import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { type Backup, isScheduled, inferBackupVersion } from '../../cluster/backups/backup.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
-import type { AnswerTo, HostQueryResult } from '../queries.ts';
+import type { QueryResultLookup, HostQueryResult } from '../queries.ts';
 
 // Checks that a restore neither splits the cluster nor brings back data that the API servers or etcd cannot read.
 
@@ -92,7 +92,7 @@ export const versionsQuery = (layout: HostLayout): string[] => [
 export function checkBackupVersions(
   { record, backups, observed, masters }: ObservedCluster,
   backup: Backup,
-  getResult: AnswerTo,
+  getResult: QueryResultLookup,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const recorded = record.spec.kubernetes.version;
   const images = masters.map(({ name: host, layout }) => getResult({ host, argv: versionsQuery(layout) }).output);

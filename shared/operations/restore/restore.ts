@@ -102,7 +102,7 @@ export const restore: Planner<RestoreRequest> = {
       ...{ backup, requestedAt, masters, revision },
       restored: new Set(participants.filter(({ members }) => members !== undefined).map(({ node }) => node)),
       joined: new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, backup, name))),
-      gone: findRemovedNodes(backup, record),
+      removedNodes: findRemovedNodes(backup, record),
     };
     return {
       refused,
@@ -237,7 +237,7 @@ function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapsh
 
 /** Warns about what is lost, and about the masters that are excluded. */
 function describeConsequences(
-  { backup, masters, requestedAt, joined, gone: removedNodes }: RestoreContext,
+  { backup, masters, requestedAt, joined, removedNodes }: RestoreContext,
   excludedMasters: readonly string[],
 ): Problem[] {
   const backupTime = new Date(parseBackupTime(backup.name)).toISOString();

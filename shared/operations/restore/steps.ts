@@ -37,7 +37,7 @@ export interface RestoreContext {
   /** The nodes that joined since the backup: after the restore their Node objects are missing or outdated. */
   readonly joined: ReadonlySet<SiteNode>;
   /** The host names of the nodes that are in the backup but no longer in the cluster. */
-  readonly gone: readonly string[];
+  readonly removedNodes: readonly string[];
 }
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
@@ -56,7 +56,7 @@ const hasNewAddressesSinceBackup = ({ spec, nodes }: ObservedCluster, { backup: 
  * static pod manifests are moved out of the kubelet's directory.
  */
 export function restoreSteps(cluster: ObservedCluster, context: RestoreContext): StepDraft[] {
-  const { backup, requestedAt, masters, restored, joined: joinedSinceBackup, gone: removedNodes } = context;
+  const { backup, requestedAt, masters, restored, joined: joinedSinceBackup, removedNodes } = context;
   const { spec, nodes, first: respondingMaster, cluster: clusterUid } = cluster;
   const isExternal = spec.etcd.topology === 'external';
   const pending = masters.filter((node) => !restored.has(node));

@@ -20,7 +20,7 @@ import { healthCheck } from '../planner/restart.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { systemWorkloads } from '../planner/verify.ts';
 import * as kinds from './steps.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 
 /** The two add-ons of kubeadm. Each has a container with the add-on's name. */
 const systemPods = {
@@ -59,7 +59,11 @@ interface ImageChange {
 }
 
 /** An add-on is left alone if the user has deleted it, or has set a newer or a custom image. */
-function planImageChange({ spec, bundle, first: firstMaster }: Site, name: SystemPod, getQueryResult: AnswerTo): ImageChange {
+function planImageChange(
+  { spec, bundle, first: firstMaster }: Site,
+  name: SystemPod,
+  getQueryResult: QueryResultLookup,
+): ImageChange {
   const { object, repository } = systemPods[name];
   const { status, output } = getQueryResult({ host: firstMaster.name, argv: objectQuery(name) });
   if (!listKubeadmAddOns(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
@@ -84,14 +88,14 @@ function planImageChange({ spec, bundle, first: firstMaster }: Site, name: Syste
   };
 }
 
-export const customImageWarnings = (site: Site, getQueryResult: AnswerTo): Problem[] =>
+export const customImageWarnings = (site: Site, getQueryResult: QueryResultLookup): Problem[] =>
   (['kube-proxy', 'coredns'] as const).flatMap((name) => planImageChange(site, name, getQueryResult).warning ?? []);
 
 /**
  * Upgrades the registry on the masters, then kube-proxy, CoreDNS, the pod network, the control plane endpoint and the other
  * add-ons. Each is rolled out before the next.
  */
-export function addOnStages(site: Site, getQueryResult: AnswerTo): Stage[] {
+export function addOnStages(site: Site, getQueryResult: QueryResultLookup): Stage[] {
   const { spec, first: firstMaster, nodes } = site;
   const namespaces = ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces];
   const rollOut = (label: string): Stage => ({

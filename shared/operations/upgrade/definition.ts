@@ -1,4 +1,4 @@
-import { operatorCommandLine } from '../../model/text/shell-quoting.ts';
+import { localCommandLine } from '../../model/text/shell-quoting.ts';
 import type { Dialog, OperationSwitch } from '../dialog.ts';
 import { losePodsField, skipDrainField } from '../drain-fields.ts';
 import { servicesField } from '../monitor-fields.ts';
@@ -46,7 +46,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   supersedesEarlierRuns: true,
   stopsAtWindowEnd: true,
   restarts: 'kubelets',
-  needsSettledCas: true,
+  blockedByCaOrAddressChange: true,
   installsBundle: true,
   usesDraftMerge: true,
   // a refused upgrade has changed nothing
@@ -117,7 +117,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
     },
   },
   successMessage: ({ bundle }, { workspace }) => {
-    const command = operatorCommandLine(['barque', 'upgrade', '-w', workspace, '-b', bundle]);
+    const command = localCommandLine(['barque', 'upgrade', '-w', workspace, '-b', bundle]);
     return {
       en: `Staged. In the maintenance window, run with the same options: ${command}`,
       zh: `预分发完成。请在维护窗口内加上相同的选项执行：${command}`,

@@ -6,7 +6,7 @@ import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import type { ObservedCluster } from '../operation.ts';
 import { manifestCommandUnit } from '../planner/reconfigure/kubeadm-manifests.ts';
-import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
+import type { QueryResultLookup, HostQuery, HostQueryResult } from '../queries.ts';
 import { parsePinnedImages } from './staged.ts';
 
 /** Exists on every node during an upgrade. Holds a master's previous manifests while that master is upgraded. */
@@ -72,7 +72,11 @@ export const installedVersionQueries = (cluster: ObservedCluster): HostQuery[] =
     ].map((argv) => ({ host, argv })),
   );
 
-export function parseInstalledVersions(node: SiteNode, cluster: ObservedCluster, getResult: AnswerTo): InstalledVersions {
+export function parseInstalledVersions(
+  node: SiteNode,
+  cluster: ObservedCluster,
+  getResult: QueryResultLookup,
+): InstalledVersions {
   const {
     observed: { hosts },
     record,

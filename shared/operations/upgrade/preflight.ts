@@ -22,7 +22,7 @@ import type { InstalledVersions } from './installed.ts';
 import type { UpgradePath } from './path.ts';
 import { parseRemovedApis } from './removed-apis.ts';
 import { removedSettings } from './removed-settings.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 
 /** The blockers (`refused`) and the warnings of a check. */
 type Findings = Pick<PlannedOperation, 'refused' | 'warnings'>;
@@ -181,7 +181,7 @@ export const editedManifests = (installed: readonly InstalledVersions[]): Proble
     .map(({ node, edited: paths }) => problem('upgrade.edited-manifests', { paths }, { host: node.name }));
 
 /** The APIs that clients have used and that the target version does not serve. */
-export function checkRemovedApis(cluster: ObservedCluster, version: string, resultOf: AnswerTo): Problem[] {
+export function checkRemovedApis(cluster: ObservedCluster, version: string, resultOf: QueryResultLookup): Problem[] {
   return cluster.masters.flatMap((master) => {
     const { status, output } = resultOf({ host: master.name, argv: metricsQuery(apiServerUrl(cluster, master)) });
     const started = Number(new RegExp(`^${startMetric} (\\S+)$`, 'm').exec(output)?.[1]);
@@ -193,7 +193,7 @@ export function checkRemovedApis(cluster: ObservedCluster, version: string, resu
 }
 
 /** The workloads that are down while their only pod is rescheduled. */
-export function singleReplicaWarnings(cluster: ObservedCluster, resultOf: AnswerTo): Problem[] {
+export function singleReplicaWarnings(cluster: ObservedCluster, resultOf: QueryResultLookup): Problem[] {
   const workloads = [...resultOf(workloadsQuery(cluster)).output.matchAll(/^([a-z0-9-]{1,63}\/[a-z0-9.-]{1,253}) 1$/gm)].map(
     ([, name = '']) => name,
   );

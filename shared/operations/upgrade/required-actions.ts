@@ -7,7 +7,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import type { InstalledVersions } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 
 // What the user must do by hand before an upgrade: Kubernetes' urgent upgrade notes, and kubelet flags set outside the spec.
 
@@ -47,7 +47,7 @@ export const requiredActionQueries = (cluster: ObservedCluster): HostQuery[] => 
 export function requiredActions(
   cluster: ObservedCluster,
   installed: readonly InstalledVersions[],
-  queryResult: AnswerTo,
+  queryResult: QueryResultLookup,
 ): Pick<PlannedOperation, 'refused' | 'warnings'> {
   const alphaObjectFindings = alphaApis.flatMap(({ api, resources, minor, storedUntil }) => {
     // an API that is not served answers with an error
@@ -77,7 +77,7 @@ export function requiredActions(
 function removedExtraArgs(
   { spec, bundle }: ObservedCluster,
   { node, kubelet = spec.kubernetes.version }: InstalledVersions,
-  queryResult: AnswerTo,
+  queryResult: QueryResultLookup,
 ): Problem[] {
   const assigned = environmentFiles.map((path) => ({
     path,

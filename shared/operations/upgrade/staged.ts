@@ -3,7 +3,7 @@ import { ctr } from '../../model/host-layout.ts';
 import { layout } from '../../model/layout.ts';
 import type { BinaryResource } from '../../plan/resources/binary.ts';
 import type { StepDraft } from '../planner/step.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 
 /**
  * Holds the binaries of a staged upgrade (copied to the nodes ahead of time), named by digest. It is separate from the blob
@@ -35,7 +35,7 @@ export const stagedQueries = (nodes: readonly SiteNode[]): HostQuery[] =>
 const imageName = /^\w[\w.:/@-]{0,500}$/gm;
 
 /** Parses the output of `stagedQueries` for one node. `resultOf` looks up the result of a query. */
-export function parseStaged(node: SiteNode, resultOf: AnswerTo): Staged {
+export function parseStaged(node: SiteNode, resultOf: QueryResultLookup): Staged {
   const [files, images] = [resultOf(binariesQuery(node)), resultOf(imagesQuery(node))];
   return {
     binaries: (files.output.match(/^[0-9a-f]{64}$/gm) ?? []).map((hex) => `${stagingDirectory}/${hex}`),
@@ -44,13 +44,13 @@ export function parseStaged(node: SiteNode, resultOf: AnswerTo): Staged {
 }
 
 /** The names of a node's pinned images, staged or not; undefined if containerd does not respond. */
-export function parsePinnedImages(node: SiteNode, resultOf: AnswerTo): ReadonlySet<string> | undefined {
+export function parsePinnedImages(node: SiteNode, resultOf: QueryResultLookup): ReadonlySet<string> | undefined {
   const { status, output } = resultOf(pinnedQuery(node));
   return status === 0 ? new Set(output.match(imageName)) : undefined;
 }
 
 /** Makes the steps install staged binaries from the staging directory, instead of transferring them again. */
-export const useStagedBinaries = (steps: readonly StepDraft[], resultOf: AnswerTo): StepDraft[] =>
+export const useStagedBinaries = (steps: readonly StepDraft[], resultOf: QueryResultLookup): StepDraft[] =>
   steps.map((step) => ({
     ...step,
     resources: step.resources.map((resource) =>

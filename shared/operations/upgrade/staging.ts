@@ -13,7 +13,7 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import { removeBlobStores } from '../planner/handover.ts';
 import type { StepDraft } from '../planner/step.ts';
-import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { headroomBytes, imageDiskBytes } from './preflight.ts';
 import type { StageRequest, UpgradeRequest } from './request.ts';
 import { parsePinnedImages, parseStaged, stagedImagesPath, stagedPath, stagedQueries, stagingDirectory } from './staged.ts';
@@ -73,7 +73,7 @@ interface Transfers {
 const uniqueBy = <T>(items: readonly T[], key: (item: T) => string): T[] =>
   [...new Map(items.toReversed().map((item) => [key(item), item])).values()].toReversed();
 
-function listTransfers(node: SiteNode, upgradeSteps: readonly StepDraft[], getResult: AnswerTo): Transfers {
+function listTransfers(node: SiteNode, upgradeSteps: readonly StepDraft[], getResult: QueryResultLookup): Transfers {
   const resources = upgradeSteps.flatMap((step) => (step.node.name === node.name ? step.resources : []));
   const [staged, pinned] = [parseStaged(node, getResult), parsePinnedImages(node, getResult)];
   const images = resources
@@ -85,7 +85,7 @@ function listTransfers(node: SiteNode, upgradeSteps: readonly StepDraft[], getRe
 }
 
 /** Checks that containerd responds, and that each file system has room for what is not staged yet. */
-function checkNode(bundle: BundleManifest, { node, binaries, images }: Transfers, getResult: AnswerTo): Problem[] {
+function checkNode(bundle: BundleManifest, { node, binaries, images }: Transfers, getResult: QueryResultLookup): Problem[] {
   const [staged, pinned] = [parseStaged(node, getResult), parsePinnedImages(node, getResult)];
   if (pinned === undefined) return [problem('node.unavailable', {}, { host: node.name })];
   const sizes = new Map(bundle.parts.flatMap((part) => (part.kind === 'binary' ? [[part.digest, part.installed.size]] : [])));
@@ -111,7 +111,11 @@ const unpinImages = (names: readonly string[]): Resource[] =>
   names.length === 0 ? [] : [{ kind: 'images', images: [], supersedes: names }];
 
 /** Masters are staged one at a time, because unpacking images stalls the disk that etcd syncs to. */
-function stagingStep({ node, binaries, images }: Transfers, masters: readonly SiteNode[], getResult: AnswerTo): StepDraft {
+function stagingStep(
+  { node, binaries, images }: Transfers,
+  masters: readonly SiteNode[],
+  getResult: QueryResultLookup,
+): StepDraft {
   const previousMaster = masters[masters.indexOf(node) - 1];
   const staged = parseStaged(node, getResult);
   const [paths, names] = [binaries.map(stagedPath), images.map(({ name }) => name)];
@@ -150,7 +154,7 @@ const emptyStoresStep = (node: SiteNode): StepDraft => ({
 const versionsQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: controlPlaneQuery(layout) });
 
 /** Once the control plane runs a staged version, its images must stay pinned. */
-function checkUpgradeNotStarted({ masters, record }: ObservedCluster, getResult: AnswerTo): Problem[] {
+function checkUpgradeNotStarted({ masters, record }: ObservedCluster, getResult: QueryResultLookup): Problem[] {
   const recorded = record.spec.kubernetes.version;
   const running = masters.flatMap((master) => parseControlPlaneVersions(getResult(versionsQuery(master)).output));
   const newer = running.find((version) => version !== recorded);

@@ -78,13 +78,13 @@ const blockedPlan = (blockers: readonly Problem[]): PlannedOperation => ({
   recordOnSuccess: (record) => record,
 });
 
-export interface UpgradeIntent extends PlannedOperation {
+export interface PlannedUpgrade extends PlannedOperation {
   /** The blockers that matter only in the maintenance window. They do not stop staging (copying binaries and images ahead). */
   readonly windowBlockers?: readonly Problem[];
 }
 
 /** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
-export const upgrade: Planner<UpgradeRequest, UpgradeIntent> = {
+export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
   queries,
   // a master may be starting after an interruption; each master's step checks the others itself
   toleratesClusterState: (state) => state !== states.unresponsive,

@@ -6,13 +6,13 @@ import type { ResourceKind } from './resource-kind.ts';
  * The kinds of residual state that are cleaned from a host when it is removed from a cluster. node/helper/clean.sh documents each
  * kind and its arguments.
  */
-export type Leftovers =
+export type CleanupKind =
   'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
 /** Residual state of a cluster that must be removed from a host. The values of `what` are stored names. */
 export interface NoLeftoversResource {
   readonly kind: 'no-leftovers';
-  readonly what: Leftovers;
+  readonly what: CleanupKind;
   /** The arguments, such as the parent directory of mounts or the names of NICs. */
   readonly of: readonly string[];
 }
@@ -20,7 +20,7 @@ export interface NoLeftoversResource {
 const backupDirectory = `${barqueFiles.state}/before/kept`;
 
 /** The manual commands for the runbook. They omit the node helper's checks for mounts and for third-party changes. */
-const manualCommands: Readonly<Record<Leftovers, (targets: readonly string[]) => string>> = {
+const manualCommands: Readonly<Record<CleanupKind, (targets: readonly string[]) => string>> = {
   pods: ([socket = '']) => `crictl --runtime-endpoint ${quoted(`unix://${socket}`)} rmp --all --force`,
   mounts: ([parent = '']) =>
     `grep -o ${quoted(` ${parent}/[^ ]*`)} /proc/self/mounts | sort -r | while read -r mounted; do umount "$mounted"; done`,

@@ -12,7 +12,7 @@ import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { type Check, refusal, warning } from '../check.ts';
 import { vipFindings } from '../endpoint.ts';
 import { firewall } from '../firewall.ts';
-import { leftoverPaths } from '../leftovers.ts';
+import { residualClusterPaths } from '../leftovers.ts';
 import { nics } from '../nics.ts';
 import { directors, directorUnit } from '../../components/endpoint/lvs/hosts.ts';
 import { parseIpvsServices } from '../../components/endpoint/lvs/ipvs.ts';
@@ -55,7 +55,7 @@ function checkUnused({ cluster, nodes, unreachable }: Site, director: EndpointHo
   const ownAddresses = new Set(hostNics.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
   const isNode =
     [...nodes, ...unreachable].some(({ nodeAddress }) => ownAddresses.has(nodeAddress)) ||
-    leftoverPaths.some((path) => facts.present.includes(path));
+    residualClusterPaths.some((path) => facts.present.includes(path));
   if (isNode) return [problem('check.director-in-use', { by: 'kubernetes' }, { host })];
   const hasOtherServices = !isInstalled(director, cluster) && parseIpvsServices(ipvsTable).size > 0;
   return hasOtherServices ? [problem('check.director-in-use', { by: 'ipvs' }, { host })] : [];

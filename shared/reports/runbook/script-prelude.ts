@@ -1,5 +1,5 @@
 import { registryAuthorization } from '../../components/registry/external/definition.ts';
-import { nodeTrustKeyFile } from '../../model/key-files.ts';
+import { nodeSshKeyFile } from '../../model/key-files.ts';
 import { layout, nodePath } from '../../model/layout.ts';
 import { type NamedCluster, practiceLabels } from '../../bundle/practice/labels.ts';
 import type { Language } from '../../model/language.ts';
@@ -86,7 +86,7 @@ late() {
 put() {
   mkdir -p "$(dirname "$2")"
   case $2 in
-  */pki/* | /etc/kubernetes/*.conf | ${nodeTrustKeyFile}) ;;
+  */pki/* | /etc/kubernetes/*.conf | ${nodeSshKeyFile}) ;;
   *) if [ -f "$2" ] && [ ! -e "$2.before" ]; then cp -p "$2" "$2.before"; fi ;;
   esac
   cat >"$2.new"

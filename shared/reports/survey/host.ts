@@ -1,4 +1,4 @@
-import { leftoverPaths } from '../../preflight/leftovers.ts';
+import { residualClusterPaths } from '../../preflight/leftovers.ts';
 import type { Nic, HostFacts } from '../../model/facts.ts';
 import { detectRuntimes } from './runtimes.ts';
 
@@ -18,7 +18,7 @@ export function findPotentialConflicts(
   clusterUid: string,
 ): PotentialConflict[] {
   const isOtherCluster = ownerUid !== undefined && ownerUid !== clusterUid;
-  const paths = ownerUid === undefined ? leftoverPaths.filter((path) => present.includes(path)) : [];
+  const paths = ownerUid === undefined ? residualClusterPaths.filter((path) => present.includes(path)) : [];
   return [
     ...firewalls.map((name) => ({ what: 'firewall' as const, name })),
     ...detectRuntimes(present).map((name) => ({ what: 'runtime' as const, name })),

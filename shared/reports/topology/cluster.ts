@@ -1,6 +1,6 @@
 import { faultsByHost } from '../../cluster/advice.ts';
 import { type ClusterStatus, endpointHostStatuses, type MemberStatus } from '../../cluster/status.ts';
-import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
+import { endpointHostTypeOfHost } from '../../spec/endpoint-hosts.ts';
 import type { ExtraHosts } from '../../components/endpoint/extra-hosts.ts';
 
 /** `planned`: not deployed yet. `busy`: a step is running on the host. */
@@ -53,7 +53,7 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
     endpoint,
     endpointHosts: endpointHostStatuses(status).map(({ host, address, state: balancerState, pool: backends }) => ({
       ...drawnEndpointHost(
-        declarationOfHost(host),
+        endpointHostTypeOfHost(host),
         address,
         toDrawnState(balancerState !== 'unknown', backends.length === apiServers.length),
       ),

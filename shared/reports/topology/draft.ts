@@ -1,9 +1,9 @@
-import { endpointAddress, typedEndpointHosts } from '../../spec/draft/document.ts';
+import { endpointAddress, enteredEndpointHosts } from '../../spec/draft/document.ts';
 import type { Draft } from '../../spec/draft/draft.ts';
 import { normalizeInput, normalizeCidr } from '../../spec/draft/normalize.ts';
 import { defaultNetworks } from '../../spec/cluster-spec.ts';
 import { type DrawnCluster, drawnEndpointHost, type DrawnState } from './cluster.ts';
-import { declarationFor } from '../../spec/endpoint-hosts.ts';
+import { endpointHostTypeFor } from '../../spec/endpoint-hosts.ts';
 
 /**
  * Builds the model of the topology diagram from the wizard's draft: nodes, endpoint hosts (dedicated load balancers) and CIDRs.
@@ -20,7 +20,7 @@ export function topologyFromDraft(draft: Draft, stateOf: (name: string) => Drawn
       master: node.roles !== 'worker',
       state: stateOf(node.name),
     })),
-    endpointHosts: typedEndpointHosts(endpoint).map((one) => drawnEndpointHost(declarationFor(endpoint), one, 'planned')),
+    endpointHosts: enteredEndpointHosts(endpoint).map((one) => drawnEndpointHost(endpointHostTypeFor(endpoint), one, 'planned')),
     pods: normalizeCidr(network.podSubnet) || defaultNetworks.podSubnet,
     services: normalizeCidr(network.serviceSubnet) || defaultNetworks.serviceSubnet,
   };

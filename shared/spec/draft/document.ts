@@ -170,11 +170,11 @@ const buildEndpoint = (endpoint: Draft['endpoint']): JsonObject =>
   formToSettings(findChoice(endpointChoices, endpoint.kind), endpoint, { text, number });
 
 /** The addresses entered for endpoint hosts (dedicated load balancers); empty if the chosen kind of endpoint has none. */
-export const typedEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
+export const enteredEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
   findEndpointHostType(endpoint.kind) ? splitEntries(endpoint[endpointHostsKey] ?? '') : [];
 
 function buildEndpointHosts(endpoint: Draft['endpoint']): JsonObject {
-  const addresses = typedEndpointHosts(endpoint);
+  const addresses = enteredEndpointHosts(endpoint);
   return addresses.length === 0 ? {} : { [endpointHostsKey]: addresses.map((address) => ({ address })) };
 }
 

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { layout } from '../../../shared/model/layout.ts';
-import { trustPaths } from '../../../shared/operations/planner/trust.ts';
+import { nodeSshPaths } from '../../../shared/operations/planner/trust.ts';
 import { onNode } from '../access.ts';
 import type { Lab } from '../settings.ts';
 import { type Marker, findMarkers } from './markers.ts';
@@ -14,7 +14,7 @@ export const allowedKeyPaths: readonly RegExp[] = [
   new RegExp(`^${layout.kubernetesPki}/([a-z-]+/)?[a-z-]+\\.key$`),
   new RegExp(`^${layout.etcdPki}/[a-z-]+\\.(key|pem)$`),
   /^\/etc\/kubernetes\/(admin|controller-manager|scheduler|kubelet)\.conf$/,
-  new RegExp(`^${trustPaths.key}$`),
+  new RegExp(`^${nodeSshPaths.key}$`),
   /^\/var\/lib\/kubelet\/pki\/([a-z0-9-]+\.pem|kubelet\.key)$/,
 ];
 

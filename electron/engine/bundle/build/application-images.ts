@@ -68,7 +68,7 @@ const listImages = ({ images, mentions }: LoadedPart, bundled: ReadonlySet<strin
 
 /** A chart lists its images, because only Helm can read it; a manifest is parsed again at deployment. */
 export function toBundlePart(source: LoadedPart, bundled: ReadonlySet<string>): BundlePart {
-  const { part, unread: renderError } = source;
+  const { part, renderError } = source;
   return part.kind === 'chart' && renderError === undefined ? { ...part, images: listImages(source, bundled) } : part;
 }
 

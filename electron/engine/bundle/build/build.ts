@@ -207,7 +207,7 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
     { documents, blobs: blobIndex.blobs, open: cache.read },
     { signal, split: options.split, onProgress: listener.progress },
   );
-  const unrenderedCharts = sources.flatMap(({ part, unread: reason }) =>
+  const unrenderedCharts = sources.flatMap(({ part, renderError: reason }) =>
     reason === undefined ? [] : [{ chart: part.name, reason }],
   );
   const unpinned = binaries.flatMap((binary) => {

@@ -31,7 +31,7 @@ interface ChartImages {
   readonly kinds?: readonly string[];
   readonly warnings: readonly Problem[];
   /** Why the chart could not be rendered; set if Helm is not installed. */
-  readonly unread?: string;
+  readonly renderError?: string;
 }
 
 const failure = z.object({ message: z.string(), stderr: z.string().default(''), code: z.unknown().optional() });
@@ -48,7 +48,12 @@ export async function chartImages(
 ): Promise<ChartImages> {
   const rendered = await renderInAnyNamespace(path, name, kubernetes, signal);
   if ('spawnError' in rendered)
-    return { images: [], mentions: [], warnings: [problem('build.helm-missing', { chart: name })], unread: rendered.spawnError };
+    return {
+      images: [],
+      mentions: [],
+      warnings: [problem('build.helm-missing', { chart: name })],
+      renderError: rendered.spawnError,
+    };
   const objects = parseRendered(rendered.text, path);
   const { images, unknown } = findPodRequirements(objects);
   const hasDigest = (image: string) => image.includes('@sha256:');

@@ -40,7 +40,7 @@ export interface LoadedPart {
   readonly kinds?: readonly string[];
   readonly warnings: readonly Problem[];
   /** The reason why a chart could not be rendered to list its images. */
-  readonly unread?: string;
+  readonly renderError?: string;
 }
 
 interface Dependencies {

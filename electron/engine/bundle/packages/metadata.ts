@@ -21,7 +21,7 @@ import type { Cache, OnBytes } from '../fetch/cache.ts';
 import { redactUrl } from '../fetch/client.ts';
 import type { Origin } from './origin.ts';
 import { refuseOutdated, wasSigned } from './outdated.ts';
-import { verifyClearSigned, isWeak, verifyDetached, untrusted } from './signature.ts';
+import { verifyClearSigned, usesWeakHash, verifyDetached, untrustedRepositoryError } from './signature.ts';
 
 /** What is needed to read a repository's metadata. */
 export interface MetadataContext {
@@ -52,7 +52,7 @@ export async function readDebianRepository(
   const sourceUrl = redactUrl(origin.url(suitePath('Release')));
   // an ISO image is a snapshot, so its age is not checked
   if (!origin.isLocal) {
-    if (!isReleaseOfSuite(release, suite)) throw untrusted(sourceUrl, 'the Release file is for a different suite');
+    if (!isReleaseOfSuite(release, suite)) throw untrustedRepositoryError(sourceUrl, 'the Release file is for a different suite');
     const { createdAt: publishedAt, validUntil } = parseReleaseTimes(release);
     // the Release file that was valid at end of support is never replaced
     const isFinalRelease = validUntil !== undefined && validUntil >= (endOfSupport(suite) ?? Infinity);
@@ -71,7 +71,7 @@ export async function readDebianRepository(
     const path = [`${plain}.gz`, `${plain}.xz`].find((name) => files.has(name)) ?? plain;
     const file = files.get(path);
     if (!file && !components) continue;
-    if (!file) throw untrusted(sourceUrl, `the Release file does not list ${plain}.gz`);
+    if (!file) throw untrustedRepositoryError(sourceUrl, `the Release file does not list ${plain}.gz`);
     const url = origin.url(suitePath(path));
     await cache.provide({ url, ...file }, origin.client, onBytes);
     const list = await buffer(decompressed(path, cache.read(file.digest), redactUrl(url), maxMetadataBytes));
@@ -111,16 +111,16 @@ export async function readRpmRepository(origin: Origin, { cache, keys, onBytes }
   const indexUrl = redactUrl(origin.url(index));
   const bytes = await read(index);
   const signature = !origin.isChecksumVerified && (await origin.has(asc)) ? await read(asc) : undefined;
-  const isSigned = signature !== undefined && !isWeak(signature);
+  const isSigned = signature !== undefined && !usesWeakHash(signature);
   if (isSigned) await verifyDetached(bytes, signature, keys, indexUrl);
   else if (!origin.isChecksumVerified) {
     if (origin.isLocal || keys.length === 0) throw origin.unverifiedError(asc);
     // a mirror must not get rid of the signature by hiding it
     if (await wasSigned(cache.directory, origin.base))
-      throw untrusted(indexUrl, 'it has no signature, but had one in an earlier build');
+      throw untrustedRepositoryError(indexUrl, 'it has no signature, but had one in an earlier build');
   }
   const primary = parseXml(() => parseRepomd(bytes.toString('utf8')), indexUrl);
-  if (!primary) throw untrusted(indexUrl, 'no primary.xml with a SHA-256 checksum is listed');
+  if (!primary) throw untrustedRepositoryError(indexUrl, 'no primary.xml with a SHA-256 checksum is listed');
   if (isSigned && !origin.isLocal)
     await refuseOutdated(cache.directory, origin.base, { createdAt: primary.createdAt, validUntil: undefined }, indexUrl);
   const url = origin.url(primary.path);

@@ -1,7 +1,7 @@
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type Client, redactUrl } from '../fetch/client.ts';
 import { type Mirror, resolveMirrorUrl } from '../fetch/mirrors.ts';
-import { untrusted } from './signature.ts';
+import { untrustedRepositoryError } from './signature.ts';
 
 /** The source of a repository: the network or an ISO image. */
 export interface Origin {
@@ -40,6 +40,6 @@ export function webOrigin(base: string, client: Client, mirrors: readonly Mirror
         throw error;
       }
     },
-    unverifiedError: (missingSignature) => untrusted(redactUrl(url(missingSignature)), 'no signature'),
+    unverifiedError: (missingSignature) => untrustedRepositoryError(redactUrl(url(missingSignature)), 'no signature'),
   };
 }

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { parseReleaseTimes } from '../../../../shared/bundle/packages/debian.ts';
 import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import { makeDirectory, writeDurably } from '../../util/durable-file.ts';
-import { untrusted } from './signature.ts';
+import { untrustedRepositoryError } from './signature.ts';
 
 /** The date of the newest Release file seen for each repository, in ms since the epoch. */
 const releaseDates = z.record(z.string(), z.number());
@@ -34,12 +34,15 @@ export async function refuseOutdated(
 ): Promise<void> {
   const day = (time: number) => new Date(time).toISOString().slice(0, 10);
   if (validUntil !== undefined && validUntil < Date.now())
-    throw untrusted(sourceUrl, `the metadata expired on ${day(validUntil)}`);
+    throw untrustedRepositoryError(sourceUrl, `the metadata expired on ${day(validUntil)}`);
   if (publishedAt === undefined) return;
   const dates = await readReleaseDates(directory);
   const newest = Object.hasOwn(dates, repository) ? (dates[repository] ?? 0) : 0;
   if (publishedAt < newest - MAX_MIRROR_LAG_MS)
-    throw untrusted(sourceUrl, `the metadata is dated ${day(publishedAt)}, but an earlier build saw ${day(newest)}`);
+    throw untrustedRepositoryError(
+      sourceUrl,
+      `the metadata is dated ${day(publishedAt)}, but an earlier build saw ${day(newest)}`,
+    );
   if (publishedAt <= newest) return;
   await makeDirectory(directory);
   await writeDurably(datesPath(directory), JSON.stringify({ ...dates, [repository]: publishedAt }), 0o600);

@@ -13,7 +13,7 @@ import type { IsoRepository, IsoCache } from './iso/repositories.ts';
 import { readDebianRepository, type ListedPackage, type MetadataContext, readRpmRepository } from './metadata.ts';
 import { type Origin, webOrigin } from './origin.ts';
 import { verifyRpm } from './rpm-signature.ts';
-import { readRepositoryKeys, untrusted } from './signature.ts';
+import { readRepositoryKeys, untrustedRepositoryError } from './signature.ts';
 
 /** Packages for an operating system, with all dependencies. */
 export interface OsPackageRequest {
@@ -72,7 +72,7 @@ export async function providePackages(request: OsPackageRequest, deps: Dependenc
     const source = `${origin.base}/${path}`;
     await cache.provide({ url: origin.url(path), digest, size }, origin.client, progressFor(origin, onBytes));
     if (pkg.needsSignature) {
-      if (size > maxSignedBytes) throw untrusted(source, `more than ${maxSignedBytes} bytes`);
+      if (size > maxSignedBytes) throw untrustedRepositoryError(source, `more than ${maxSignedBytes} bytes`);
       await verifyRpm(await buffer(cache.read(digest)), name, keys, source);
     }
     const file = path.slice(path.lastIndexOf('/') + 1).replaceAll('%', '_');
@@ -89,7 +89,7 @@ export async function providePackages(request: OsPackageRequest, deps: Dependenc
       licence,
       source,
     });
-    if (!part.success) throw untrusted(source, 'invalid package name');
+    if (!part.success) throw untrustedRepositoryError(source, 'invalid package name');
     parts.push(part.data);
   }
   return parts;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { PublicKey } from 'openpgp';
-import { verifyDetached, untrusted } from './signature.ts';
+import { verifyDetached, untrustedRepositoryError } from './signature.ts';
 
 // References: https://rpm-software-management.github.io/rpm/manual/format_v4.html and signatures_digests.html
 
@@ -45,13 +45,13 @@ export async function verifyRpm(rpm: Buffer, name: string, keys: PublicKey[], so
   const signatures = parseHeader(rpm, leadBytes);
   const start = Math.ceil((signatures?.end ?? 0) / 8) * 8;
   const header = signatures && parseHeader(rpm, start);
-  if (!header) throw untrusted(sourceUrl, 'not an rpm package');
+  if (!header) throw untrustedRepositoryError(sourceUrl, 'not an rpm package');
   const headerSignature = signatures.bytes(signatureTags.rsa) ?? signatures.bytes(signatureTags.dsa);
   const fullSignature = signatures.bytes(signatureTags.rsaWithPayload) ?? signatures.bytes(signatureTags.dsaWithPayload);
   // since rpm 4.14 the header has the payload's digest, so its signature covers everything
   const isCovered = header.text(tags.payloadSha256) === createHash('sha256').update(rpm.subarray(header.end)).digest('hex');
   if (headerSignature && isCovered) await verifyDetached(rpm.subarray(start, header.end), headerSignature, keys, sourceUrl);
   else if (fullSignature) await verifyDetached(rpm.subarray(start), fullSignature, keys, sourceUrl);
-  else throw untrusted(sourceUrl, headerSignature ? 'its signature does not cover its content' : 'no signature');
-  if (header.text(tags.name) !== name) throw untrusted(sourceUrl, `it is not the package ${name}`);
+  else throw untrustedRepositoryError(sourceUrl, headerSignature ? 'its signature does not cover its content' : 'no signature');
+  if (header.text(tags.name) !== name) throw untrustedRepositoryError(sourceUrl, `it is not the package ${name}`);
 }

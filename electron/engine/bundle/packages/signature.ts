@@ -19,7 +19,10 @@ export async function readRepositoryKeys(path: string): Promise<PublicKey[]> {
       : [await readKeys({ binaryKeys: bytes })];
     return keys.flat().map((key) => key.toPublic());
   } catch (error) {
-    throw untrusted(path, error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'no OpenPGP keys found');
+    throw untrustedRepositoryError(
+      path,
+      error instanceof Error && 'syscall' in error ? fsErrorReason(error) : 'no OpenPGP keys found',
+    );
   }
 }
 
@@ -33,14 +36,17 @@ export async function verifyClearSigned(document: Buffer, keys: PublicKey[], sou
     const { data } = await verify({ message, verificationKeys: keys, expectSigned: true });
     return data;
   } catch {
-    throw untrusted(sourceUrl, 'no valid signature from the supplied keys');
+    throw untrustedRepositoryError(sourceUrl, 'no valid signature from the supplied keys');
   }
 }
 
 /** Verifies the separate signature of a document. @throws {ProblemError} `build.repository-untrusted` */
 export async function verifyDetached(document: Buffer, signature: Buffer, keys: PublicKey[], sourceUrl: string): Promise<void> {
   if (await hasValidSignature(document, unarmored(signature), keys).catch(() => false)) return;
-  throw untrusted(sourceUrl, isWeak(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature from the supplied keys');
+  throw untrustedRepositoryError(
+    sourceUrl,
+    usesWeakHash(signature) ? 'its signature uses SHA-1 or MD5' : 'no valid signature from the supplied keys',
+  );
 }
 
 async function hasValidSignature(document: Buffer, binarySignature: Buffer, keys: PublicKey[]): Promise<boolean> {
@@ -61,7 +67,7 @@ async function hasValidSignature(document: Buffer, binarySignature: Buffer, keys
 }
 
 /** Whether a signature uses MD5 or SHA-1, which are no longer secure. */
-export function isWeak(signature: Buffer): boolean {
+export function usesWeakHash(signature: Buffer): boolean {
   const body = packetBody(unarmored(signature));
   return body[0] === 3 ? [1, 2].includes(body[16] ?? 0) : body[0] === 4 && [1, 2].includes(body[3] ?? 0);
 }
@@ -74,5 +80,5 @@ function unarmored(signature: Buffer): Buffer {
   return Buffer.from(lines.join(''), 'base64');
 }
 
-export const untrusted = (url: string, reason: string): ProblemError =>
+export const untrustedRepositoryError = (url: string, reason: string): ProblemError =>
   new ProblemError(problem('build.repository-untrusted', { url, reason }));

@@ -8,13 +8,13 @@ import type { InventoryEntry } from '../../../../shared/cluster/certificates/inv
 import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
 import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
-import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
+import { type ClusterPki, ensurePki, type DesiredPki } from '../../secrets/pki/cluster-pki.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { collectCertificateInventory } from './inventory.ts';
 
 const spec = buildTestSpec({ masters: 1, workers: 0 });
 const { signal } = new AbortController();
-const wanted: WantedPki = {
+const wanted: DesiredPki = {
   policy: { algorithm: 'ecdsa-p256', validity: spec.certificates.validity },
   clusterName: spec.name,
   endpoint: 'https://10.0.0.5:6443',

@@ -1,6 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
-import { apiServerServes, kubeletServes } from '../../../../shared/operations/planner/served-certificates.ts';
+import {
+  apiServerCertificateServed,
+  kubeletCertificateServed,
+} from '../../../../shared/operations/planner/served-certificates.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { createHealthCheckRunner } from './health-check.ts';
 import { barqueLayout } from '../../../../shared/model/layout.ts';
@@ -107,15 +110,15 @@ describe("etcd's leadership", () => {
 describe('the serving certificate check', () => {
   test('passes if the TLS handshake succeeds with only that certificate trusted, even if the request is then refused', async () => {
     node.run = () => ({ status: 0, output: 'ok' });
-    expect(await runProbe(apiServerServes(barqueLayout, 'https://10.0.0.11:6443'))).toEqual([]);
+    expect(await runProbe(apiServerCertificateServed(barqueLayout, 'https://10.0.0.11:6443'))).toEqual([]);
     for (const reason of ['Unauthorized', 'the server has asked for the client to provide credentials']) {
       node.run = () => ({ status: 1, errors: `error: You must be logged in to the server (${reason})\n` });
-      expect(await runProbe(kubeletServes(barqueLayout, '10.0.0.11'))).toEqual([]);
+      expect(await runProbe(kubeletCertificateServed(barqueLayout, '10.0.0.11'))).toEqual([]);
     }
   });
 
   test('sends a dummy token, because kubectl would otherwise prompt for a user name', () => {
-    expect(kubeletServes(barqueLayout, '10.0.0.11').query).toContain('--token=none');
+    expect(kubeletCertificateServed(barqueLayout, '10.0.0.11').query).toContain('--token=none');
   });
 
   test('fails if the server presents another certificate', async () => {
@@ -123,7 +126,7 @@ describe('the serving certificate check', () => {
       status: 1,
       errors: 'tls: failed to verify certificate: x509: certificate signed by unknown authority\n',
     });
-    expect((await runProbe(apiServerServes(barqueLayout, 'https://10.0.0.11:6443'))).join()).toMatch(
+    expect((await runProbe(apiServerCertificateServed(barqueLayout, 'https://10.0.0.11:6443'))).join()).toMatch(
       /^not-served: .*apiserver.crt: .*x509/,
     );
   });

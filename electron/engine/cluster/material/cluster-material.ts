@@ -4,14 +4,14 @@ import { readdir, rm } from 'node:fs/promises';
 import type { LeafGroup } from '../../../../shared/cluster/certificates/leaf-groups.ts';
 import { type LeafStage, selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
-import { encryptionKey, nodePkiNames, nodeTrustKey, pkiNames } from '../../../../shared/model/pki-names.ts';
+import { encryptionKey, nodePkiNames, nodeSshKeyName, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
 import { certificatesToReissue } from '../../../../shared/operations/planner/reconfigure/reissued-certificates.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import type { Authority } from '../../secrets/pki/authority.ts';
-import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
+import { type ClusterPki, ensurePki, type DesiredPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import type { KeySource } from '../../secrets/pki/key.ts';
 import { pregenerateKeys } from '../../secrets/pki/pregenerate-keys.ts';
@@ -90,7 +90,7 @@ export const reissueForChangedSans = (
   return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, buildDesiredPki(context, leaves, now), now, signal);
 };
 
-function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves: WantedPki['leaves'], now: Date): WantedPki {
+function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves: DesiredPki['leaves'], now: Date): DesiredPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
@@ -153,7 +153,7 @@ export async function deleteNodeCredentials({ pki, vault }: Workspace, nodes: re
   // certificates first: a key without its certificate is simply regenerated
   await Promise.all(names.map(({ certificate }) => rm(join(pki, certificate), { force: true })));
   const secrets = names.flatMap(({ key, kubeconfig }) => (kubeconfig === undefined ? [key] : [key, kubeconfig]));
-  await vault.remove([...secrets, ...nodes.map(nodeTrustKey)]);
+  await vault.remove([...secrets, ...nodes.map(nodeSshKeyName)]);
 }
 
 /** Matches the certificate files in the workspace's `pki`, but not the temporary files of an interrupted write. */

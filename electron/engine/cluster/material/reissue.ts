@@ -3,7 +3,7 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { loadAuthorities, requireSigner } from '../../secrets/pki/authorities.ts';
-import { type ClusterPki, kubeconfigTrust } from '../../secrets/pki/cluster-pki.ts';
+import { type ClusterPki, kubeconfigCaAndServer } from '../../secrets/pki/cluster-pki.ts';
 import { lifetimeInDays } from '../../secrets/pki/identities.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
@@ -52,7 +52,7 @@ export async function reissueLeafCertificates(
       result.secrets[names.key] = issued.key;
       if (names.kubeconfig === undefined) return;
       const server = externalApiUrl(spec);
-      const target = { cluster: spec.name, server, ...kubeconfigTrust({ on: location }, storedPki.certificates) };
+      const target = { cluster: spec.name, server, ...kubeconfigCaAndServer({ on: location }, storedPki.certificates) };
       result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...issued });
     }),
   );

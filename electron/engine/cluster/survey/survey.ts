@@ -3,7 +3,7 @@ import { type FactsQuery, buildFactsQuery } from '../../../../shared/cluster/fac
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { endpointNeeds } from '../../../../shared/operations/planner/components.ts';
-import { trustNeeds } from '../../../../shared/operations/planner/trust.ts';
+import { nodeSshFactsNeeds } from '../../../../shared/operations/planner/trust.ts';
 import { type Problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { SpecHosts } from '../../../../shared/spec/hosts.ts';
 import { resolveNode, resolveStorage } from '../../../../shared/spec/resolve.ts';
@@ -17,7 +17,7 @@ import { createRegistryProbe } from '../registry/login.ts';
 import { testFleetConnectivity } from './connectivity.ts';
 
 /** The extra facts that the preflight checks and components need from each host. */
-const extraFacts = [...checks.flatMap((check) => check.needs ?? []), runtimeNeeds, trustNeeds, endpointNeeds];
+const extraFacts = [...checks.flatMap((check) => check.needs ?? []), runtimeNeeds, nodeSshFactsNeeds, endpointNeeds];
 
 /** Builds the facts query that all hosts of a spec share. */
 export const buildSpecFactsQuery = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' | 'storage'>): FactsQuery =>

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Chain, operatorBytes } from '../../../../shared/bundle/distribution/chain.ts';
+import { type Chain, uploadedBytes } from '../../../../shared/bundle/distribution/chain.ts';
 import type { Payload } from '../../node/request.ts';
 import type { Node } from '../../node/node.ts';
 import { put } from '../../node/verbs.ts';
@@ -87,7 +87,7 @@ async function runRelay(
     : [];
   await self.node.request([file('items', renderTransferList(link.items)), ...nextHopFiles], signal);
   const sender = previous && { user: self.user, from: previous.from, key: key.public.trim() };
-  const size = 1 + (previous ? 0 : operatorBytes(chain));
+  const size = 1 + (previous ? 0 : uploadedBytes(chain));
   const payload: Payload = {
     size,
     open: async function* () {

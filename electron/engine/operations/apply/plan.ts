@@ -38,7 +38,7 @@ import { recordAtDeployStart, recordAfterDeploy, loadOrDeriveRecord } from '../.
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { queryInitialCluster } from '../../cluster/material/deferred-values.ts';
-import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
+import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { type Observation, observeDeployedForPreflight, observeForPreflight } from '../../cluster/observe.ts';
 import { joinIdentity } from '../../secrets/pki/identities.ts';
 import { joinCredential } from '../../secrets/pki/join-credential.ts';
@@ -159,7 +159,7 @@ export async function prepareDeployment(
     );
   throwAll(blockingUnreachable(fleet, scope));
   // the keys for root's SSH logins between nodes, if the spec enables `mutualTrust`
-  const nodeSshKeys = await ensureNodeTrust(workspace, spec);
+  const nodeSshKeys = await ensureNodeSshKeys(workspace, spec);
   // a new cluster inherits nothing from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
@@ -176,7 +176,7 @@ export async function prepareDeployment(
     backedUp: backupSpecs,
     endpointHosts,
     timeoutFactor,
-    trust: nodeSshKeys?.publicKeys,
+    nodeSshPublicKeys: nodeSshKeys?.publicKeys,
     ...(await queryWorkloads(baseSite, fleet, signal)),
   };
   const allFindings = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];

@@ -95,7 +95,7 @@ export async function createGenerations(
 }
 
 /** Whether the new CAs sign the nodes' certificates in a phase. */
-export const signsWithNew = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
+export const signsWithNewCa = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
 
 /**
  * Issues the certificates for one phase of a CA change. The admin certificate is signed by the new CA as soon as that CA
@@ -117,5 +117,5 @@ export async function issueForPhase(
   // the old generation may lack the etcd CA's key; the new generation's key must not be paired with the old certificate
   const { [authorityNames.etcd.key]: _, ...secrets } = withAdmin.secrets;
   const nodeLeaves = leaves.filter(({ on: nodePlacement }) => nodePlacement !== undefined);
-  return reissueLeafCertificates(signedBy({ ...withAdmin, secrets }, signsWithNew(phase)), spec, nodeLeaves, now, signal);
+  return reissueLeafCertificates(signedBy({ ...withAdmin, secrets }, signsWithNewCa(phase)), spec, nodeLeaves, now, signal);
 }

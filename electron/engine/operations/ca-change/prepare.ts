@@ -30,7 +30,7 @@ import { prepareClusterOperation } from '../cluster-operation.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { refuseRenamedHosts, refuseWrongClock } from '../renew/renew.ts';
-import { createGenerations, hasExpiredCa, issueForPhase, signsWithNew } from './issue.ts';
+import { createGenerations, hasExpiredCa, issueForPhase, signsWithNewCa } from './issue.ts';
 
 const { kubernetesAuthority, etcdAuthority } = pkiNames;
 
@@ -55,7 +55,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   if (phase === 'extend' && !change) await refuseUnfinishedCaChange(workspace);
   const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
   const lacksEtcdKey =
-    (phase === 'extend' || !signsWithNew(phase)) && !(etcdAuthority.key in (rotationGenerations?.old ?? stored).secrets);
+    (phase === 'extend' || !signsWithNewCa(phase)) && !(etcdAuthority.key in (rotationGenerations?.old ?? stored).secrets);
   if (lacksEtcdKey && (phase === 'extend' || phase === 'switch-back')) throw new ProblemError(problem('ca.no-etcd-key', {}));
   const isResumed = change !== undefined && !change.isPaused;
 

@@ -22,7 +22,7 @@ import { resolveNode } from '../../../../shared/spec/resolve.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { parseTrackedFiles, trackedFileRequests } from '../../cluster/examine/tracked-files.ts';
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
-import { ensureNodeTrust } from '../../cluster/material/node-trust.ts';
+import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
 import { checkCurrentHealth, healthCheckTimeoutSeconds } from '../../reports/export/current-health.ts';
@@ -89,9 +89,12 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   refuseWrongClock([...facts.values()]);
   const state = deriveClusterState(uid, record, observed);
   const checkState = (latest: Observed) => throwAll(checkClusterState(uid, stored, record, latest, request));
-  const trust = await ensureNodeTrust(workspace, spec);
+  const sshKeys = await ensureNodeSshKeys(workspace, spec);
   const first = request.strategy === 'catch-up' ? pickMasterToQuery(observed, record) : undefined;
-  const site = { ...assembleSite(spec, uid, facts, noBundle.manifest, { record, first }), trust: trust?.publicKeys };
+  const site = {
+    ...assembleSite(spec, uid, facts, noBundle.manifest, { record, first }),
+    nodeSshPublicKeys: sshKeys?.publicKeys,
+  };
   const cluster = { ...site, record, state, observed, backups: [] };
   const answerTo = await runQueries(move.queries?.(cluster, request) ?? [], fleet, signal);
 
@@ -104,7 +107,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   const steps = request.strategy === 'catch-up' ? withCaFiles(site, planned.steps) : planned.steps;
   const plan = buildPlan(site, caExtension ? withCaExtension(site, steps, leaves, request.ordered) : steps);
   const caNotices = caExtension ? [problem('move.extends-cas', {})] : [];
-  const deferred = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets } };
+  const deferred = { ...pki, secrets: { ...pki.secrets, ...sshKeys?.secrets } };
   const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: () => deferred });
 
   stage('compare');

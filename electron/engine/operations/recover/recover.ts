@@ -21,7 +21,7 @@ import { loadAuthorities } from '../../secrets/pki/authorities.ts';
 import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
 import { hasDeploymentStarted, saveRecord } from '../../workspace/record.ts';
-import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
+import { bindWorkspaceToCluster, type Workspace } from '../../workspace/workspace.ts';
 import { pickMasterToQuery } from '../existing-cluster.ts';
 import { readPkiFromMasters } from './read-pki.ts';
 import { recordsDiffer, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
@@ -88,7 +88,7 @@ export async function recover(
     // refuse mismatched CA certificates and keys before anything is saved
     loadAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
     await beforeSave?.(record);
-    await adoptCluster(workspace, { uid, name: record.spec.name });
+    await bindWorkspaceToCluster(workspace, { uid, name: record.spec.name });
     await saveClusterPki(workspace, pki, undefined);
     // issue the admin certificate, which no host has
     await ensureClusterPki({ workspace, site, secrets: connectOptions.secrets }, new Date(), signal);

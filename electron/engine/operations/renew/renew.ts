@@ -18,7 +18,7 @@ import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
 import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
-import { refuseUnfinishedMove } from '../current-record.ts';
+import { refuseUnfinishedAddressChange } from '../current-record.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 // the stored names of the strategies
@@ -71,7 +71,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   // certificates may have expired since a rolling renewal began
   const strategy = previousStrategy === allAtOnce ? previousStrategy : chooseStrategy(found);
   // an unfinished IP address change blocks only a rolling renewal, because it cannot be finished with expired certificates
-  if (strategy === rolling) refuseUnfinishedMove(record);
+  if (strategy === rolling) refuseUnfinishedAddressChange(record);
   // an unresponsive master may first need repair by an apply, which an unfinished renewal would block
   if (!resumed && strategy === rolling && hasUnresponsiveMaster(found))
     throw new ProblemError(problem('cluster.master-silent', {})); // a master does not answer

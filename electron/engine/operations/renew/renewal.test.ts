@@ -7,7 +7,7 @@ import { listLeafCertificates } from '../../../../shared/cluster/certificates/le
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { buildTestSpec } from '../../../../test/fixtures/site.ts';
-import { type ClusterPki, ensurePki, type WantedPki } from '../../secrets/pki/cluster-pki.ts';
+import { type ClusterPki, ensurePki, type DesiredPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate as inspect } from '../../secrets/pki/inspect.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { deleteRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
@@ -20,7 +20,7 @@ const spec = { ...buildTestSpec(), certificates: { ...buildTestSpec().certificat
 const leaves = listLeafCertificates(clusterFromSpec(spec));
 const { signal } = new AbortController();
 const [issuedAt, renewedAt] = [new Date('2026-01-01T08:00:00Z'), new Date('2026-12-01T08:00:00Z')];
-const wanted: WantedPki = {
+const wanted: DesiredPki = {
   policy: { algorithm, validity: spec.certificates.validity },
   clusterName: spec.name,
   endpoint: 'https://10.0.0.5:6443',

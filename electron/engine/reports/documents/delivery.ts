@@ -7,7 +7,7 @@ import {
   runOperationName,
   type Report,
   healthSummaryLines,
-  upkeepFacts,
+  maintenanceFacts,
 } from '../../../../shared/reports/report.ts';
 import { reportMessages } from '../../../../shared/reports/messages.ts';
 import { skippedSteps } from '../../../../shared/operations/run/selectors.ts';
@@ -83,7 +83,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     topology: wordDrawing(drawReportTopology(report, language)),
     kubernetes: cluster.kubernetes,
     endpoint: cluster.endpoint,
-    ...upkeepFacts(report, language),
+    ...maintenanceFacts(report, language),
     etcd: labels.topology(cluster.etcd),
     customer: report.project?.customer ?? '',
     project: report.project?.project ?? '',

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { defaultPolicy } from './authorities.ts';
 import { DAY, HOUR } from './certificate.ts';
-import { clusterPki, ensurePki, type ClusterPki, type WantedPki } from './cluster-pki.ts';
+import { clusterPki, ensurePki, type ClusterPki, type DesiredPki } from './cluster-pki.ts';
 import { describeCertificate as inspect } from './inspect.ts';
 import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
 import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
@@ -15,14 +15,14 @@ const after = (milliseconds: number) => new Date(now.getTime() + milliseconds);
 const cluster = clusterFromSpec(buildTestSpec());
 const joining = new Set(['m2', 'm3', 'w1']);
 const noneJoining = new Set<string>();
-const wanted: WantedPki = {
+const wanted: DesiredPki = {
   clusterName: 'harbour',
   endpoint: 'https://10.0.0.100:6443',
   leaves: selectLeavesToIssue(cluster, joining, 'preparing'),
   policy: { ...defaultPolicy, algorithm: 'ecdsa-p256' },
 };
 /** The options of a resumed deployment with no node left to join. */
-const resumed: WantedPki = { ...wanted, leaves: selectLeavesToIssue(cluster, noneJoining, 'founding') };
+const resumed: DesiredPki = { ...wanted, leaves: selectLeavesToIssue(cluster, noneJoining, 'founding') };
 
 let pki: ClusterPki;
 beforeAll(async () => {

@@ -31,7 +31,7 @@ export const clusterPki = z.strictObject({
 export type ClusterPki = z.infer<typeof clusterPki>;
 
 /** The desired state of a cluster's PKI. */
-export interface WantedPki {
+export interface DesiredPki {
   readonly clusterName: string;
   /** The API's URL, such as https://10.0.0.100:6443. */
   readonly endpoint: string;
@@ -62,7 +62,7 @@ export const trustAnchor = (certificates: Readonly<Record<string, string>>): str
  */
 export async function ensurePki(
   existing: ClusterPki | undefined,
-  desired: WantedPki,
+  desired: DesiredPki,
   clock: Date,
   signal?: AbortSignal,
 ): Promise<ClusterPki> {
@@ -96,7 +96,7 @@ export async function ensurePki(
     const leaf = isReusable ? storedLeaf : await issue(requireSigner(authorities, signer), identity, clock, policy.algorithm);
     store(names, leaf);
     if (!names.kubeconfig) return;
-    const target = { cluster, server, ...kubeconfigTrust({ on: nodePlacement }, result.certificates) };
+    const target = { cluster, server, ...kubeconfigCaAndServer({ on: nodePlacement }, result.certificates) };
     result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...leaf });
   };
   await Promise.all(desired.leaves.map((leaf) => ensureLeaf(withLifetime(leaf, policy))));
@@ -107,7 +107,7 @@ export async function ensurePki(
  * The CA that a leaf certificate's kubeconfig trusts, and its server if that is not the endpoint. On a master, kubeadm uses a
  * kubeconfig only if it has the master's CA certificate.
  */
-export function kubeconfigTrust(
+export function kubeconfigCaAndServer(
   { on: nodePlacement }: Pick<Leaf, 'on'>,
   certificates: Readonly<Record<string, string>>,
 ): { readonly ca: string; readonly server?: string } {

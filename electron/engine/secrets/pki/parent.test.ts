@@ -13,7 +13,7 @@ import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wan
 import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { joinIdentity } from './identities.ts';
 import { joinCredential } from './join-credential.ts';
-import { ensurePki, type ClusterPki, type WantedPki } from './cluster-pki.ts';
+import { ensurePki, type ClusterPki, type DesiredPki } from './cluster-pki.ts';
 import { etcdMember } from './identities.fixture.ts';
 import { describeCertificate as inspect } from './inspect.ts';
 import { isCurrent, issue } from './leaf.ts';
@@ -192,7 +192,7 @@ describe("the certificates of a cluster with a company's CA", () => {
       return Promise.resolve(authority);
     },
   });
-  const wanted: WantedPki = {
+  const wanted: DesiredPki = {
     clusterName: 'harbour',
     endpoint: 'https://10.0.0.100:6443',
     leaves: selectLeavesToIssue(clusterFromSpec(buildTestSpec({ masters: 1 })), new Set(['w1']), 'preparing'),

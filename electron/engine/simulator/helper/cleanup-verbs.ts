@@ -1,4 +1,4 @@
-import type { Leftovers } from '../../../../shared/plan/resources/no-leftovers.ts';
+import type { CleanupKind } from '../../../../shared/plan/resources/no-leftovers.ts';
 import { reconcileEtcd } from '../etcd/members.ts';
 import { swapSize } from '../machine/debian.ts';
 import { listStaticPodNames, findContainer } from '../machine/containers.ts';
@@ -19,7 +19,7 @@ interface Cleaner {
 const notSimulated: Cleaner = { list: () => [], clear: () => undefined };
 
 /** The simulated cleaners, by the helper's name for each kind of residue. */
-const cleaners: Readonly<Record<Leftovers, Cleaner>> = {
+const cleaners: Readonly<Record<CleanupKind, Cleaner>> = {
   pods: {
     list: ({ machine }) => listStaticPodNames(machine).filter((component) => findContainer(machine, component) !== undefined),
     clear: ({ machine }) => machine.containers.clear(),
@@ -71,17 +71,17 @@ function listMarkedFiles({ machine }: Helper, [marker = '', ...paths]: readonly 
   return paths.filter((path) => machine.files.text(path)?.includes(marker));
 }
 
-const isResidueKind = (kind: string): kind is Leftovers => Object.hasOwn(cleaners, kind);
+const isResidueKind = (kind: string): kind is CleanupKind => Object.hasOwn(cleaners, kind);
 
 /** The helper request `left`: lists the residue of one kind; undefined for an unknown kind. */
-export function listLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): readonly string[] | undefined {
+export function listResidue(helper: Helper, [kind = '', ...args]: readonly string[]): readonly string[] | undefined {
   // `others`: the files that were also changed by something other than Barque
   if (kind === 'others') return listChangedByOthers(helper);
   return isResidueKind(kind) ? cleaners[kind].list(helper, args) : undefined;
 }
 
 /** The helper request `clear`: removes the residue of one kind. */
-export function clearLeftovers(helper: Helper, [kind = '', ...args]: readonly string[]): void {
+export function clearResidue(helper: Helper, [kind = '', ...args]: readonly string[]): void {
   if (!isResidueKind(kind)) return;
   const { cluster } = helper;
   // deleted data may stop an etcd member

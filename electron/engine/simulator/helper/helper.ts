@@ -1,9 +1,9 @@
-import type { OperatorConnection } from '../machine/machine.ts';
+import type { ClientConnection } from '../machine/machine.ts';
 import type { Host } from '../program/program.ts';
 
 /** A simulated host, and Barque's SSH connection to it. */
 export interface ConnectedHost extends Host {
-  readonly link: OperatorConnection;
+  readonly link: ClientConnection;
 }
 
 /** The simulated node helper: the program that executes Barque's requests on a host. */

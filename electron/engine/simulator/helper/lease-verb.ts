@@ -1,5 +1,5 @@
 import { autoRenewal, renewalLease } from '../../../../shared/templates/auto-renewal.ts';
-import type { OperatorConnection, Machine } from '../machine/machine.ts';
+import type { ClientConnection, Machine } from '../machine/machine.ts';
 import type { Reply } from './helper.ts';
 
 const refusedStatus = 3;
@@ -12,7 +12,7 @@ export function handleLease(
   { leases, units }: Pick<Machine, 'leases' | 'units'>,
   directory: string,
   [action = '', owner = '', run = '', holder = '']: readonly string[],
-  connection: OperatorConnection,
+  connection: ClientConnection,
   isBusy: () => boolean,
 ): Reply {
   if (action !== 'drop' && units.get(autoRenewal.service)?.active === 'activating') {

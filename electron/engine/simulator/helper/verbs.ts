@@ -5,7 +5,7 @@ import { durations } from '../machine/durations.ts';
 import { printFacts } from './facts.ts';
 import { hexDigest, FileSystemError } from '../machine/file-tree.ts';
 import { backUpOriginal, recordCreatedDirectories, recordOwnership } from './original-files.ts';
-import { clearLeftovers, recordInventory, listLeftovers, recordSysctls } from './cleanup-verbs.ts';
+import { clearResidue, recordInventory, listResidue, recordSysctls } from './cleanup-verbs.ts';
 import type { Helper, Reply } from './helper.ts';
 import { importArchive } from './image-archive.ts';
 import { handleLease } from './lease-verb.ts';
@@ -139,12 +139,12 @@ async function dispatch(helper: Helper, verb: string, args: readonly string[], p
       return {};
     // lists the residual files and settings that a reset has to remove
     case 'left': {
-      const found = listLeftovers(helper, args);
+      const found = listResidue(helper, args);
       return found === undefined ? { status: 127 } : { output: lines(found) };
     }
     // removes them
     case 'clear':
-      clearLeftovers(helper, args);
+      clearResidue(helper, args);
       return {};
     case 'inventory':
       recordInventory(helper, args);

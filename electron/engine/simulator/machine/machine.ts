@@ -59,7 +59,7 @@ export interface EtcdProcess {
 }
 
 /** Barque's SSH connection to a host. Closing it releases the host's lease. */
-export interface OperatorConnection {
+export interface ClientConnection {
   readonly open: boolean;
 }
 
@@ -69,7 +69,7 @@ export interface Lease {
   readonly run: string;
   /** The user and machine that started the run, such as `ops@bastion`. */
   readonly who: string;
-  readonly link: OperatorConnection;
+  readonly link: ClientConnection;
 }
 
 /** A command that continues after the connection that started it has ended. */

@@ -18,7 +18,7 @@ export const external = endpoint({
   },
   addressHint: { en: 'The load balancer’s IP address or DNS name', zh: '负载均衡的 IP 或域名' },
   fields: {},
-  leftovers: [],
+  cleanupResources: [],
   images: [],
   steps: [],
   // the API servers always listen on 6443, whichever port the load balancer uses

@@ -104,7 +104,7 @@ export const keepalived = endpoint({
     },
   },
   // removes the static pods from a host before the kubelet has run there
-  leftovers: [keepalivedPaths.pod, ...Object.values(balancers).map(({ paths: [pod] }) => pod)].map((path) => ({
+  cleanupResources: [keepalivedPaths.pod, ...Object.values(balancers).map(({ paths: [pod] }) => pod)].map((path) => ({
     kind: 'absent',
     path,
   })),

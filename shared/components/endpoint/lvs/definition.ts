@@ -50,7 +50,7 @@ export const lvs = endpoint({
     zh: '调度器所在网段中的空闲 IP；某台调度器故障时漂移到其他调度器',
   },
   fields: { virtualRouterId: routerIdField },
-  leftovers: [],
+  cleanupResources: [],
   images: [{ repository }],
   runsOn: 'extra-hosts',
   extraHosts: directors,

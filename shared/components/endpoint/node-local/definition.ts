@@ -54,7 +54,7 @@ export const nodeLocal = endpoint({
     zh: '节点访问 API 所用的名称，写入各节点的 /etc/hosts。无需空闲 IP 和 VRRP。集群外部使用任一 master 的地址访问。',
   },
   fields: {},
-  leftovers: [{ kind: 'absent', path: podFile }],
+  cleanupResources: [{ kind: 'absent', path: podFile }],
   ownedNames: { config: ['balancer'] },
   images: [{ repository }],
   runsOn: 'workers',

@@ -62,7 +62,7 @@ export const cluster = registry({
   images: [],
   steps: [installStep, verifyStep],
   // removes the registry from a master when the spec no longer has it
-  leftovers: [
+  cleanupResources: [
     { kind: 'no-service', unit: layout.registryUnit },
     ...[binary, config, certificatePath, key, registryRoot].map((path) => ({ kind: 'absent', path }) as const),
   ],

@@ -61,7 +61,7 @@ export const external = registry({
   fields: {},
   images: [],
   steps: [],
-  leftovers: [],
+  cleanupResources: [],
   resolve: (settings) => ({
     ...emptyRegistryPart,
     mirror: () => ({

@@ -24,10 +24,10 @@ import { leafCertificateFiles } from '../../planner/leaf-files.ts';
 import { etcHostsBlocks } from '../../planner/prepare.ts';
 import { apiServerUrl, healthCheck, nodeCertificates, staticPods } from '../../planner/restart.ts';
 import { type RollingUpdate, rollingUpdate } from '../../planner/rolling-update.ts';
-import { apiServerServes } from '../../planner/served-certificates.ts';
+import { apiServerCertificateServed } from '../../planner/served-certificates.ts';
 import type { StepDraft } from '../../planner/step.ts';
 import { systemAddresses } from '../../planner/system-addresses.ts';
-import type { AnswerTo, HostQuery } from '../../queries.ts';
+import type { QueryResultLookup, HostQuery } from '../../queries.ts';
 import { registryResources } from '../../renew/resources.ts';
 import { kubeletService, nodeFileQueries, planOwnFiles, readdressFiles } from '../node-files.ts';
 import { checkIdentities, checkNewNetwork } from '../preflight.ts';
@@ -53,7 +53,7 @@ interface Change {
   readonly site: Site;
   readonly request: ChangeEndpointRequest;
   readonly leaves: readonly Leaf[];
-  readonly answerTo: AnswerTo;
+  readonly answerTo: QueryResultLookup;
 }
 
 /**
@@ -155,7 +155,7 @@ function startNewEndpoint({ old, site, request, leaves }: Change): StepDraft[] {
     ...etcHostsBlocks(node, lines),
     ...(next.vrrp ? nodeFirewallResources(site, node) : []),
     ...nodeCertificates(leaves, node, 'apiserver').flatMap(leafCertificateFiles),
-    ...(node.master ? [healthCheck(apiServerServes(node.layout, apiServerUrl(site, node)), 120)] : []),
+    ...(node.master ? [healthCheck(apiServerCertificateServed(node.layout, apiServerUrl(site, node)), 120)] : []),
   ]);
   const install = (): StepDraft[] => {
     const images = componentImages(spec.endpoint.kind).map(({ repository }) => repository);

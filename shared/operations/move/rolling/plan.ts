@@ -34,7 +34,10 @@ export function siteWith(cluster: ObservedCluster, spec: ClusterSpec, record: Cl
   const facts = new Map(cluster.nodes.map((node) => [node.name, node.facts]));
   const bundle = cluster.bundle ?? remainingSite({ ...cluster, spec }, () => true)?.bundle;
   if (bundle === undefined) throw new Error('a cluster is observed only if a master is reachable');
-  return { ...assembleSite(spec, cluster.cluster, facts, bundle, { record, first }), trust: cluster.trust };
+  return {
+    ...assembleSite(spec, cluster.cluster, facts, bundle, { record, first }),
+    nodeSshPublicKeys: cluster.nodeSshPublicKeys,
+  };
 }
 
 /** The certificates and kubeconfigs on nodes whose names or API server differ between two versions of a cluster. */

@@ -134,7 +134,7 @@ function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
 
 /** A director's firewall rules, configuration and service. A change is reloaded, which keeps the VIP and the connections. */
 function configResources(site: Site, node: EndpointHost, removedDirectors: readonly EndpointHost[]): Resource[] {
-  const { spec, masters, unreachable, gone: removedAddresses = [] } = site;
+  const { spec, masters, unreachable, removedHostAddresses: removedAddresses = [] } = site;
   const { endpoint: virtualService } = spec;
   if (virtualService.kind !== 'lvs') return [];
   const addresses = (hosts: readonly { readonly nodeAddress: string }[]): string[] => hosts.map(({ nodeAddress }) => nodeAddress);
