@@ -62,6 +62,12 @@ describe('handing a workspace over to another operator', () => {
     expect(await workspace.vault.get('ssh-password'), 'erases nothing').toBe('hunter22');
   });
 
+  test('copies the state of a paused CA rotation, so that the other operator can finish it', async () => {
+    await writeFile(join(workspace.dir, 'ca-change.json'), '{"phase":"trust"}', { mode: 0o600 });
+    await handOver();
+    expect(await readFile(join(copy, 'ca-change.json'), 'utf8')).toBe('{"phase":"trust"}');
+  });
+
   test('copies the backups with their keys, which only the new passphrase opens', async () => {
     const content = randomBytes(3_000_000);
     const name = '20260131-093005';

@@ -21,6 +21,7 @@ const workspaceFiles = [
   'cluster-record.json',
   'known_hosts',
   'renewal.json',
+  'ca-change.json',
   'owner.json',
   'project.json',
   'cluster.json',
