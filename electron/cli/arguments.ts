@@ -56,6 +56,8 @@ const optionsSchema = z.object({
   login: text,
   become: text,
   release: flag,
+  'schedule-backup': text,
+  retention: text,
   'skip-unreachable': flag,
   'dry-run': flag,
   'discard-edits': flag,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { assessment } from '../../shared/adopt/assessment.ts';
+import { careMeasurement } from '../../shared/contract/adopt.ts';
 import { carePreview, careStep } from '../../shared/adopt/care.ts';
 import { buildSummary } from '../../shared/bundle/build-summary.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
@@ -226,6 +227,7 @@ export const jsonLines = {
   assessment: assessment.extend({ type: z.literal('assessment') }),
   'care-plan': carePreview.extend({ type: z.literal('care-plan') }),
   'care-step': careStep.extend({ type: z.literal('care-step') }),
+  'care-measurement': careMeasurement.extend({ type: z.literal('care-measurement') }),
   written: z.strictObject({ type: z.literal('written'), files: z.array(path).describe('the bundle, or its parts') }),
 } as const;
 export type JsonLineType = keyof typeof jsonLines;

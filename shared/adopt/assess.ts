@@ -1,9 +1,11 @@
 import { releases } from '../catalog/releases.ts';
+import { parseBackupTime } from '../cluster/backups/backup.ts';
 import { allOf, type Answer } from '../cluster/health-report.ts';
 import { type Assessment, assessment, type FindingCode, findingKinds } from './assessment.ts';
-import { controlPlanePods, kubeletUnit } from './layout.ts';
+import { controlPlanePods, etcdQuotaOf, kubeletUnit } from './layout.ts';
 import {
   countEtcdMembers,
+  findScheduledSnapshot,
   findStaleComponents,
   hasEtcdLeader,
   type HostCertificate,
@@ -40,7 +42,7 @@ const minorOf = (version: string): number => Number(version.split('.')[1]);
 export const apiVersionOf = ({ pods }: Pick<ObservedHost, 'pods'>): string =>
   findVersion(/:([^:/@]+)(@.*)?$/.exec(pods['kube-apiserver']?.image ?? '')?.[1] ?? '');
 
-function etcdVersionOf({ etcd, etcdStatus }: ObservedHost): string {
+export function etcdVersionOf({ etcd, etcdStatus }: ObservedHost): string {
   if (etcdStatus?.ok) return etcdStatus.version;
   return etcd && 'image' in etcd.runsAs ? findVersion(etcd.runsAs.image.replace(/^.*\//, '')) : '';
 }
@@ -74,7 +76,7 @@ function checkHost(host: ObservedHost): Observation[] {
     ...(isNode ? [kubeletUnit, runtime.unit] : []),
     ...(etcd && 'unit' in etcd.runsAs ? [etcd.runsAs.unit] : []),
   ].flatMap((unit) => probe.units.get(unit) ?? []);
-  const quota = Number(etcd?.flags.get('quota-backend-bytes')) || 2 ** 31;
+  const quota = etcdQuotaOf(etcd);
   const etcdVersion = etcdVersionOf(host);
   return [
     ...(apiServer?.ok === false ? when(true, 'api-down', name, apiServer.reason) : []),
@@ -115,6 +117,12 @@ function checkHost(host: ObservedHost): Observation[] {
     ...probe.jobs.flatMap((job) => when(job.purpose === 'renewal', 'renewal-job', name, job.name)),
   ];
 }
+
+/** Why a host would not come back from a reboot as a working node. */
+export const findRebootBlockers = (host: ObservedHost, now: number): string[] =>
+  [...checkCertificates(host, now), ...checkHost(host)]
+    .filter(([code]) => findingKinds[code][0] === 'reboot' || code === 'certificates-expired')
+    .map(([code, , detail]) => (detail === undefined ? code : `${code}: ${detail}`));
 
 function checkObjects({ objects, unreachable }: ObservedCluster, { kubeSystem }: AssessmentContext): Observation[] {
   const unreached = unreachable.map(({ entry, problems }): Observation => [
@@ -167,6 +175,10 @@ function checkRedundancy(cluster: ObservedCluster): Observation[] {
 const isOwn = (address: string, addresses: readonly string[]): boolean =>
   address.startsWith('127.') || addresses.includes(address);
 
+/** The hosts whose kubelets lose the API with one particular master. */
+export const findPinnedKubelets = ({ hosts }: ObservedCluster): ObservedHost[] =>
+  hosts.filter((host) => checkEndpoint(host, hosts.filter(isMaster)).some(([code]) => code === 'endpoint-single'));
+
 /** Whether a node's kubelet still reaches an API server after the loss of any master. */
 function checkEndpoint(host: ObservedHost, masters: readonly ObservedHost[]): Observation[] {
   if (host.kubeletServer === undefined) return [];
@@ -181,6 +193,14 @@ function checkEndpoint(host: ObservedHost, masters: readonly ObservedHost[]): Ob
   return [
     [holder && (isAdvertised || vipHolders.length === 1) ? 'endpoint-single' : 'endpoint-unverified', host.entry.name, url],
   ];
+}
+
+/** Whether Barque's own backup timer has missed two snapshots in a row. */
+function checkBackupTimer(cluster: ObservedCluster, now: number): Observation[] {
+  const [hours] = cluster.hosts.flatMap(({ probe }) => probe.backupIntervalHours ?? []);
+  const newest = findScheduledSnapshot(cluster, now)?.name;
+  const isOverdue = hours !== undefined && (newest === undefined || parseBackupTime(newest) < now - 2 * hours * 3_600_000);
+  return when(isOverdue, 'backup-overdue', undefined, newest ?? '');
 }
 
 function checkUpkeep({ hosts }: ObservedCluster, { now, lastBackup = 0 }: AssessmentContext): Observation[] {
@@ -214,6 +234,7 @@ export function assess(cluster: ObservedCluster, context: AssessmentContext): As
     ...checkObjects(cluster, context),
     ...checkRedundancy(cluster),
     ...checkUpkeep(cluster, context),
+    ...checkBackupTimer(cluster, context.now),
   ];
   const findings = severities.flatMap((wanted) =>
     Object.entries(findingKinds).flatMap(([kind, [question, severity]]) => {

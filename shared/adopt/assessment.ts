@@ -32,6 +32,7 @@ export const findingKinds = {
   'authority-expiring': ['upkeep', 'warning'],
   'certificates-not-loaded': ['upkeep', 'warning'],
   'no-backup': ['upkeep', 'warning'],
+  'backup-overdue': ['upkeep', 'warning'],
   'etcd-nearly-full': ['upkeep', 'warning'],
   'disk-nearly-full': ['upkeep', 'warning'],
   'clock-skew': ['upkeep', 'warning'],

@@ -1,20 +1,49 @@
 import { z } from 'zod';
 import { backupName } from '../cluster/backups/backup.ts';
 import { hostText } from '../model/host-text.ts';
+import { limits } from '../model/limits.ts';
+import { timedFaults } from '../plan/resources/fault.ts';
+import { backup as backupSchedule } from '../spec/cluster-spec.ts';
+
+const nodeNames = z.array(z.string().max(253)).max(limits.nodes);
 
 /** The operations on an adopted cluster. */
 export const careRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('renew') }),
+  z.strictObject({ action: z.literal('extend-ca') }),
   z.strictObject({ action: z.literal('backup') }),
+  z.strictObject({ action: z.literal('schedule-backup'), schedule: backupSchedule }),
+  z.strictObject({ action: z.literal('unschedule-backup') }),
+  z.strictObject({ action: z.literal('fetch-backup') }),
   z.strictObject({
     action: z.literal('restore'),
     backup: backupName,
     /** The cluster's name, as the operator typed it to confirm. */
     cluster: z.string().max(300),
   }),
+  z.strictObject({ action: z.literal('defrag') }),
+  z.strictObject({
+    action: z.enum(['cordon', 'drain', 'uncordon']),
+    nodes: nodeNames.min(1),
+    /** Whether pods without a controller may be lost. */
+    losePods: z.boolean().optional(),
+  }),
+  z.strictObject({
+    action: z.literal('reboot'),
+    /** Empty means all nodes. */
+    nodes: nodeNames,
+    skipDrain: z.boolean().optional(),
+    losePods: z.boolean().optional(),
+  }),
+  z.strictObject({
+    action: z.literal('drill'),
+    /** Empty means all faults that apply to the cluster. */
+    faults: z.array(z.enum(timedFaults)).max(timedFaults.length),
+  }),
   z.strictObject({ action: z.literal('release') }),
 ]);
 export type CareRequest = z.infer<typeof careRequest>;
+export type CareRequestFor<A extends CareRequest['action']> = CareRequest & { readonly action: A };
 
 const stepName = z.enum([
   'sign',
@@ -22,18 +51,46 @@ const stepName = z.enum([
   'restart',
   'await-ready',
   'renew-others',
+  'sign-ca',
+  'replace-ca',
+  'publish-ca',
   'snapshot',
+  'install-timer',
+  'test-timer',
+  'remove-timer',
+  'fetch-snapshot',
   'prepare-restore',
   'stop-control-plane',
   'swap-data',
   'start-control-plane',
   'restart-kubelets',
+  'compact',
+  'defragment',
+  'disarm',
+  'cordon',
+  'drain',
+  'reboot',
+  'uncordon',
+  'await-workloads',
+  'create-namespace',
+  'inject-fault',
+  'remove-objects',
   'remove-leftovers',
   'forget',
 ]);
 export type StepName = z.infer<typeof stepName>;
 
-const notice = z.enum(['api-interrupted', 'copied-kubeconfigs', 'data-lost', 'revision-not-bumped']);
+const notice = z.enum([
+  'api-interrupted',
+  'copied-kubeconfigs',
+  'ca-copies',
+  'data-lost',
+  'revision-not-bumped',
+  'snapshots-unencrypted',
+  'snapshots-deleted',
+  'not-drained',
+  'faults-injected',
+]);
 export type Notice = z.infer<typeof notice>;
 
 export const careStep = z.strictObject({

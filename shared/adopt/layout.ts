@@ -68,6 +68,10 @@ export interface EtcdMember {
   readonly file: (flag: string) => string | undefined;
 }
 
+/** The limit of a member's database, in bytes. */
+export const etcdQuotaOf = (member: EtcdMember | undefined): number =>
+  Number(member?.flags.get('quota-backend-bytes')) || 2 ** 31;
+
 export function findEtcdMember({ processes, units }: HostProbe, { etcd: pod }: StaticPods): EtcdMember | undefined {
   const running = processes.filter(({ name }) => name === 'etcd');
   if (pod) {

@@ -69,6 +69,7 @@ export function observedHost(name: string, change: Partial<ObservedHost> = {}, .
       skew: 0,
       failsOnSwap: true,
       certificates: [],
+      embeddedAuthorities: [],
       authority: 'ca',
       scan: [],
       etcdPeers: [],

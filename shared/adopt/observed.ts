@@ -1,3 +1,4 @@
+import { findNewestSnapshot, type ScheduledBackup } from '../cluster/backups/scheduled.ts';
 import type { ScannedItem } from '../cluster/scan/scan.ts';
 import type { HostLayout } from '../model/host-layout.ts';
 import type { Problem } from '../problems/problem.ts';
@@ -54,6 +55,8 @@ export interface ObservedHost extends HostSetup {
   readonly skew: number;
   readonly failsOnSwap: boolean;
   readonly certificates: readonly HostCertificate[];
+  /** The copies of CA certificates in its kubeconfigs. */
+  readonly embeddedAuthorities: readonly HostCertificate[];
   /** The pin of the Kubernetes CA that it trusts. */
   readonly authority: string | undefined;
   /** The API server URL of its kubelet, and the address that this host resolves it to. */
@@ -119,6 +122,25 @@ export const countEtcdMembers = ({ hosts, unreachable }: ObservedCluster): numbe
     ...hosts.map(({ etcdMembers = [] }) => etcdMembers.length),
     hosts.filter(({ etcd }) => etcd).length + unreachable.filter(({ entry }) => entry.roles.includes('etcd')).length,
   );
+
+/** Whether etcd keeps its quorum while one of `available` members is down. With one or two members no restart does, so it is allowed. */
+export function canRestartMember(cluster: ObservedCluster, available: number): boolean {
+  const members = countEtcdMembers(cluster);
+  return members <= 2 || available - 1 >= quorumOf(members);
+}
+
+export const isEtcdLeader = ({ etcdStatus }: ObservedHost): boolean => etcdStatus?.ok === true && etcdStatus.isLeader;
+
+/** Sorts etcd's leader to the end, so that a rolling update causes only one election. */
+export const leaderLast = <H extends ObservedHost>(hosts: readonly H[]): H[] =>
+  hosts.toSorted((a, b) => Number(isEtcdLeader(a)) - Number(isEtcdLeader(b)));
+
+/** The newest snapshot that Barque's backup timer has saved on a reachable host. */
+export const findScheduledSnapshot = ({ hosts }: ObservedCluster, now: number): ScheduledBackup | undefined =>
+  findNewestSnapshot(
+    new Map(hosts.map(({ entry, probe }) => [entry.name, { status: 0, output: probe.snapshots.join('\n') }])),
+    now,
+  ).newest;
 
 export const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
 

@@ -50,6 +50,10 @@ export interface HostProbe {
   readonly units: ReadonlyMap<string, HostUnit>;
   /** Timers and cron jobs that renew certificates or back up etcd. */
   readonly jobs: readonly { readonly purpose: 'renewal' | 'backup'; readonly name: string }[];
+  /** The interval of Barque's backup timer; undefined if that is not installed. */
+  readonly backupIntervalHours: number | undefined;
+  /** The newest file names in the directory of that timer's snapshots. */
+  readonly snapshots: readonly string[];
 }
 
 /** The traces of installers. They only name the installer: nothing that Barque does depends on it. */
@@ -148,6 +152,8 @@ export function parseProbe(output: string): HostProbe | undefined {
       .slice(0, 20)
       .map(splitWord)
       .flatMap(([purpose, name]) => (purpose === 'renewal' || purpose === 'backup' ? [{ purpose, name }] : [])),
+    backupIntervalHours: all('schedule').map((calendar) => Number(/ 00\/([1-9]\d?):/.exec(calendar)?.[1] ?? 24))[0],
+    snapshots: all('snapshot').slice(0, 20),
   };
 }
 
@@ -212,6 +218,8 @@ export interface CertificateFile {
   readonly pem: string;
   /** A kubeconfig's client certificates, in base64. */
   readonly embedded: readonly string[];
+  /** A kubeconfig's CA certificates, in base64. */
+  readonly embeddedAuthorities: readonly string[];
   /** A kubeconfig's first server. */
   readonly server: string | undefined;
 }
@@ -232,6 +240,7 @@ export const parseCertificateFiles = (output: string): CertificateFile[] =>
         hasKey: all('key').length > 0,
         pem: all('pem').join('\n'),
         embedded: unquoted('embedded').slice(0, 20),
+        embeddedAuthorities: unquoted('authority').slice(0, 20),
         server: unquoted('server')[0],
       };
     });

@@ -75,7 +75,7 @@ export const adoptProblems = {
       expected: 'a cluster that Barque deployed',
       remedies: [
         {
-          cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list`, `certs renew`, `backup`, `restore`, `adopt`',
+          cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `adopt`',
           ui: 'Open it from the list of adopted clusters on the start page',
         },
         'For everything else, use the tool that installed the cluster',
@@ -87,7 +87,7 @@ export const adoptProblems = {
       expected: '由 Barque 部署的集群',
       remedies: [
         {
-          cli: '使用 `-w` 时可用的命令：`status`、`scan`、`certs list`、`certs renew`、`backup`、`restore`、`adopt`',
+          cli: '使用 `-w` 时可用的命令：`status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`adopt`',
           ui: '请从首页的纳管集群列表中打开',
         },
         '其他操作请使用安装该集群的工具',
@@ -133,6 +133,7 @@ export const adoptProblems = {
       found: `their CA has expired, or its private key is missing: ${list(p.paths)}`,
       expected: 'a valid CA with its key next to it, such as ca.key or ca-key.pem',
       remedies: [
+        { cli: 'If the CA has expired: `barque certs extend-ca`', ui: 'If the CA has expired, extend the CAs' },
         'Copy the key next to the CA certificate on the masters; KubeKey 4 keeps the etcd CA key on the deployment machine',
         'Or have the CA’s owner issue the certificates',
       ],
@@ -142,9 +143,96 @@ export const adoptProblems = {
       found: `其 CA 已过期，或缺少 CA 私钥：${list(p.paths, '、')}`,
       expected: '有效的 CA，且私钥（如 ca.key 或 ca-key.pem）位于同一目录',
       remedies: [
+        { cli: '如 CA 已过期：`barque certs extend-ca`', ui: '如 CA 已过期，请延长 CA 的有效期' },
         '将私钥复制到各 master 上 CA 证书所在的目录；KubeKey 4 将 etcd 的私钥保存在执行部署的机器上',
         '或请 CA 的持有者签发',
       ],
+    }),
+  }),
+  'adopt.cannot-extend': kind<{ path: string; reason: 'intermediate' | 'no-key' }>({
+    retry: false,
+    en: (p) => ({
+      what: `The CA ${p.path} cannot be extended`,
+      found:
+        p.reason === 'intermediate'
+          ? 'an intermediate CA, issued by another CA'
+          : 'no private key next to the CA certificate on any host',
+      expected: 'a self-signed CA with its key next to it, such as ca.key or ca-key.pem',
+      remedies: [
+        p.reason === 'intermediate'
+          ? 'Ask the owner of the parent CA to issue it again with the same key'
+          : 'Copy the key next to the CA certificate on one master; KubeKey 4 keeps the etcd CA key on the deployment machine, as pki/root.key',
+      ],
+    }),
+    zh: (p) => ({
+      what: `无法延长 CA ${p.path} 的有效期`,
+      found: p.reason === 'intermediate' ? '这是由其他 CA 签发的中间 CA' : '所有主机上都没有与该 CA 证书同目录的私钥',
+      expected: '自签名的 CA，且私钥（如 ca.key 或 ca-key.pem）位于同一目录',
+      remedies: [
+        p.reason === 'intermediate'
+          ? '请上级 CA 的持有者使用同一密钥重新签发'
+          : '将私钥复制到一台 master 上 CA 证书所在的目录；KubeKey 4 将 etcd 的 CA 私钥保存在执行部署的机器上（pki/root.key）',
+      ],
+    }),
+  }),
+  'adopt.api-down': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'This operation needs the Kubernetes API',
+      found: 'no master on which kubectl works with admin.conf',
+      expected: 'a ready API server behind the endpoint',
+      remedies: ['See the assessment. If certificates have expired, renew them first'],
+    }),
+    zh: () => ({
+      what: '该操作需要 Kubernetes API',
+      found: '没有任何 master 能用 admin.conf 执行 kubectl',
+      expected: '访问入口后面有就绪的 API server',
+      remedies: ['请查看评估报告。如证书已过期，请先续期'],
+    }),
+  }),
+  'adopt.reboot-unsafe': kind<{ findings: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'This host would not rejoin the cluster after a reboot',
+      found: list(p.findings),
+      expected: 'enabled units, valid certificates, and no swap in /etc/fstab',
+      remedies: ['Fix these findings of the assessment first, or reboot only the other nodes'],
+    }),
+    zh: (p) => ({
+      what: '该主机重启后无法重新加入集群',
+      found: list(p.findings, '、'),
+      expected: '各单元已设为开机启动、证书有效，且 /etc/fstab 中没有 swap',
+      remedies: ['请先解决评估报告中的这些问题，或只重启其他节点'],
+    }),
+  }),
+  'adopt.etcd-full': kind<{ size: number; quota: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'etcd’s data still fills its quota, so it cannot accept writes',
+      found: formatSize(p.size),
+      expected: `less than the quota of ${formatSize(p.quota)}`,
+      remedies: ['Raise --quota-backend-bytes of every member, or delete objects; then defragment again'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 的数据仍占满配额，无法写入',
+      found: formatSize(p.size),
+      expected: `小于配额 ${formatSize(p.quota)}`,
+      remedies: ['调大各成员的 --quota-backend-bytes，或删除对象，然后再次整理碎片'],
+    }),
+  }),
+  'adopt.no-snapshot': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'The hosts have no scheduled snapshot',
+      found: 'no snapshot in /var/lib/barque/backups on any reachable host',
+      expected: 'a snapshot from Barque’s backup timer',
+      remedies: [{ cli: 'Schedule backups: `barque adopt --schedule-backup 6h`', ui: 'Schedule backups first' }],
+    }),
+    zh: () => ({
+      what: '主机上没有定时快照',
+      found: '可连接的主机的 /var/lib/barque/backups 中都没有快照',
+      expected: '由 Barque 的备份定时器保存的快照',
+      remedies: [{ cli: '启用定时备份：`barque adopt --schedule-backup 6h`', ui: '请先启用定时备份' }],
     }),
   }),
   'adopt.clock': kind<{ minutes: number }>({
@@ -298,6 +386,11 @@ export const adoptSamples: SamplesOf<typeof adoptProblems> = {
   'adopt.not-adopted': [{ path: '/srv/prod.barque' }],
   'adopt.other-cluster': [{}],
   'adopt.no-authority': [{ paths: ['/etc/ssl/etcd/ssl/server.crt'] }],
+  'adopt.cannot-extend': (['intermediate', 'no-key'] as const).map((reason) => ({ path: '/etc/ssl/etcd/ssl/ca.crt', reason })),
+  'adopt.api-down': [{}],
+  'adopt.reboot-unsafe': [{ findings: ['unit-disabled: kubelet.service'] }],
+  'adopt.etcd-full': [{ size: 2.2e9, quota: 2 ** 31 }],
+  'adopt.no-snapshot': [{}],
   'adopt.clock': [{ minutes: 1440 }],
   'adopt.quorum': [{ available: 2, members: 3 }],
   'adopt.no-etcd': [{}],

@@ -1,4 +1,6 @@
 // The shell scripts that run on the hosts of an adopted cluster. Values are passed as arguments, never as part of a script's text.
+import { barqueFiles, unitPath } from '../model/layout.ts';
+import { scheduledBackups } from '../templates/scheduled-backup.ts';
 
 /** A command line for a script. Its name becomes `$0`, by which `ps` and the simulator recognise it. */
 const script =
@@ -66,6 +68,8 @@ classify() {
 }
 for unit in $(systemctl list-timers --no-legend --full | grep -oE '[^ ]+\.service'); do systemctl cat "$unit" 2>/dev/null | classify "$unit"; done
 for table in /etc/crontab /etc/cron.*/* /var/spool/cron/root /var/spool/cron/crontabs/root; do [ ! -f "$table" ] || classify "$table" <"$table"; done
+sed -n 's/^OnCalendar=/schedule /p' ${unitPath(scheduledBackups.timer)} 2>/dev/null
+ls ${barqueFiles.backups} 2>/dev/null | tail -n 20 | sed 's/^/snapshot /'
 say end`,
 );
 
@@ -80,7 +84,7 @@ show() {
   ! grep -q 'PRIVATE KEY' "$1" || say key
   head -c 100000 "$1" | tr -d '\r' | grep -aE -v '^ *client-key-data' |
     sed -n -e '/BEGIN.*PRIVATE KEY/,/END.*PRIVATE KEY/d' -e '/^-----BEGIN CERTIFICATE/,/^-----END CERTIFICATE/s/^/pem /p' \
-      -e 's/^ *server: */server /p' -e 's/^ *client-certificate-data: */embedded /p'
+      -e 's/^ *server: */server /p' -e 's/^ *client-certificate-data: */embedded /p' -e 's/^ *certificate-authority-data: */authority /p'
 }
 for path; do
   if [ -d "$path" ]; then
@@ -113,14 +117,15 @@ get namespace kube-system -o 'jsonpath=uid|{.metadata.uid}{"\n"}' &&
 );
 
 /**
- * PID INSIDE OUTSIDE ARGUMENT...: runs the etcdctl of a static pod's image. The process must have the member's data directory
+ * INSIDE OUTSIDE ARGUMENT...: runs the etcdctl of a static pod's image. The process must have the member's data directory
  * OUTSIDE at the path INSIDE, or any pod could have its program run as root by naming a process etcd.
  */
 export const podEtcdctlScript = script(
   'etcdctl',
-  String.raw`root=/proc/$1/root
-[ "$root$2" -ef "$3" ] || { echo "process $1 does not use $3" >&2; exit 1; }
-shift 3
+  String.raw`root=
+for pid in $(grep -lx etcd /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); do ! [ "/proc/$pid/root$1" -ef "$2" ] || root=/proc/$pid/root; done
+[ -n "$root" ] || { echo "no etcd process uses $2" >&2; exit 1; }
+shift 2
 for directory in /usr/local/bin /usr/bin /bin; do [ ! -x "$root$directory/etcdctl" ] || ETCDCTL_API=3 exec "$root$directory/etcdctl" "$@"; done
 echo "the image of etcd has no etcdctl" >&2
 exit 127`,
@@ -131,6 +136,9 @@ export const storedPeersScript = script(
   'peers',
   String.raw`grep -aoE '"peerURLs":\["https?://[A-Za-z0-9.-]+:[0-9]+' "$1/member/snap/db" | cut -d'"' -f4 | sort -u | head -n 20`,
 );
+
+/** DIRECTORY: prints the free bytes of its file system. */
+export const freeSpaceScript = script('free', 'df -Pk "$1" | { read -r _ && read -r _ _ _ free _ && echo $((free * 1024)); }');
 
 /** DIRECTORY BYTES: creates an empty directory for root alone. Status 3 with the free bytes if its disk has too little space. */
 export const workDirectoryScript = script(
@@ -187,4 +195,18 @@ sync`,
 export const removeRestoreDataScript = script(
   'remove',
   'for directory; do rm -rf "$directory"/barque-restore "$directory"/barque-before-restore-*; done',
+);
+
+/** Removes Barque's backup timer. With the argument `snapshots`, also the snapshots that it has saved. */
+export const removeScheduleScript = script(
+  'unschedule',
+  String.raw`if [ -e ${unitPath(scheduledBackups.timer)} ] || [ -e ${unitPath(scheduledBackups.service)} ]; then
+  systemctl disable --quiet ${scheduledBackups.timer}
+  systemctl stop ${scheduledBackups.timer} ${scheduledBackups.service}
+  systemctl reset-failed ${scheduledBackups.service} 2>/dev/null
+  rm -f ${unitPath(scheduledBackups.timer)} ${unitPath(scheduledBackups.service)} && systemctl daemon-reload || exit
+fi
+rm -f ${scheduledBackups.script} || exit
+[ "$1" != snapshots ] || rm -rf ${barqueFiles.backups} || exit
+rmdir ${barqueFiles.config} ${barqueFiles.state} 2>/dev/null || :`,
 );

@@ -3,6 +3,7 @@ import { assessment } from '../adopt/assessment.ts';
 import { carePreview, careRequest, careStep } from '../adopt/care.ts';
 import { adoptedHost } from '../adopt/stored.ts';
 import { user } from '../model/scalars.ts';
+import { faultResult } from '../operations/run/event-schema.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
@@ -12,6 +13,11 @@ const asked = z.strictObject({ type: z.literal('question'), question });
 /** The last item. The problems say why hosts could not be inspected. */
 const assessed = z.strictObject({ type: z.literal('assessed'), dir: path, assessment, problems: z.array(problem) });
 const cluster = z.strictObject({ dir: path, name: z.string(), practice: z.boolean() });
+/** What was measured during an injected fault, and a line that says so. */
+export const careMeasurement = z.strictObject({
+  summary: z.strictObject({ en: z.string(), zh: z.string() }),
+  result: faultResult,
+});
 const secret = z.string().max(65_536);
 
 /** Calls for kubeadm clusters that another tool installed. */
@@ -56,6 +62,7 @@ export const adopt = {
       asked,
       carePreview.extend({ type: z.literal('planned'), warnings: z.array(problem) }),
       careStep.extend({ type: z.literal('step') }),
+      careMeasurement.extend({ type: z.literal('measured') }),
     ]),
   ),
 };

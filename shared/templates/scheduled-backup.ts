@@ -1,7 +1,5 @@
 import { layout } from '../model/layout.ts';
-import type { EtcdClientPki } from '../plan/resources/health-check.ts';
 import type { BackupSpec } from '../spec/cluster-spec.ts';
-import { etcdctlAccess } from '../cluster/health/etcd.ts';
 import { backupIntervalHours } from '../spec/backup-interval.ts';
 import { commandLine } from '../model/text/shell-quoting.ts';
 import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
@@ -19,14 +17,15 @@ export const scheduledBackups = {
 /**
  * Saves an etcd snapshot. It runs on all masters at the same time, and one of them acts: the followers rotate, so that the
  * snapshots are on more than one disk. In the script, `keep` is the backup directory and `own` the id of the local member.
+ * @param etcdctl the command and the flags that address the local member
  */
-export const backupScript = (backup: BackupSpec, pki: EtcdClientPki): string => `#!/bin/sh
+export const backupScript = (backup: BackupSpec, etcdctl: readonly string[]): string => `#!/bin/sh
 # Saves a snapshot of etcd (Barque). ${scheduledBackups.timer} starts this on every master; those that do not lead etcd take turns.
 set -eu
 umask 077
 keep=${layout.backups}
 
-etcd() { ${commandLine([`${layout.bin}/etcdctl`, ...etcdctlAccess(pki)])} "$@"; }
+etcd() { ${commandLine(etcdctl)} "$@"; }
 # a line for each member: its id, the size of its data in bytes, the id of its leader, whether it is a learner
 members() {
   etcd endpoint status -w fields "$@" | sed -nE 's/^"(MemberID|DBSize|Leader|IsLearner)" : //p' | paste -d ' ' - - - -

@@ -71,6 +71,17 @@ test.skipIf(browser === undefined)(
       await button('Restore…').click();
       await page.getByLabel('Type the cluster’s name').fill('practice-adopted');
       await finishDialog('Restore');
+
+      await page.getByText('this needs three masters, and kubelets that do not depend on one of them').waitFor();
+      expect(await button('Start the drill…').isDisabled()).toBe(true);
+      await button('Schedule backups…').click();
+      await finishDialog('Schedule backups');
+      await button('Fetch the newest…').scrollIntoViewIfNeeded();
+      await captureScreen(page, 'adopt-operations', '.adopted-operations');
+      await page.getByLabel('Node', { exact: true }).selectOption('worker-2');
+      await button('Reboot…').first().click();
+      await page.getByRole('dialog').getByText('cordon and drain the node (worker-2)').waitFor();
+      await finishDialog('Reboot');
     } finally {
       await close();
     }

@@ -292,6 +292,17 @@ export const options = define({
       zh: '解除纳管：删除 Barque 留在主机上的内容，并清除主机记录',
     },
   },
+  'schedule-backup': {
+    value: { en: 'INTERVAL', zh: '间隔' },
+    about: {
+      en: 'install a timer that saves etcd snapshots on the hosts: 1h, 2h, 3h, 4h, 6h, 8h, 12h or 24h; off removes it',
+      zh: '安装在主机上保存 etcd 快照的定时器：1h、2h、3h、4h、6h、8h、12h 或 24h；off 表示删除',
+    },
+  },
+  retention: {
+    value: 'N',
+    about: { en: 'scheduled snapshots kept per host (default: 14)', zh: '每台主机保留的定时快照份数（默认 14）' },
+  },
   'skip-unreachable': {
     about: {
       en: 'continue without unreachable workers; run move again later to update them',

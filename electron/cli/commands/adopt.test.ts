@@ -38,7 +38,8 @@ async function refusalOf(argv: readonly string[]): Promise<string> {
   }
 }
 
-const supported = /^(adopt|status|scan|certs (list|renew)|backup|restore|known-hosts .*|vault (status|protect|passphrase))$/;
+const supported =
+  /^(adopt|status|scan|certs (list|renew|extend-ca)|backup|restore|etcd defrag|node (cordon|drain|uncordon)|reboot|drill|known-hosts .*|vault (status|protect|passphrase))$/;
 const others = definitions.filter(
   (definition) =>
     listCommandOptions(definition).some(({ name }) => name === 'workspace') && !supported.test(definition.commandName),
@@ -62,6 +63,9 @@ test('adopt checks its arguments before it creates a workspace', async () => {
   expect(await refusalOf(['adopt', 'master-1', ...workspace])).toMatch(/expected IPv4 addresses/);
   expect(await refusalOf(['adopt', '127.0.0.1', '--release', ...workspace])).toMatch(/only one of/);
   expect(await refusalOf(['adopt', '127.0.0.1', '--to', 'report.pdf', ...workspace])).toMatch(/expected \.html/);
+  expect(await refusalOf(['adopt', '--schedule-backup', '5h', ...workspace])).toMatch(/expected 1h, 2h/);
+  expect(await refusalOf(['adopt', '--schedule-backup', '6h', '--retention', '0', ...workspace])).toMatch(/--retention 0/);
+  expect(await refusalOf(['adopt', '--retention', '3', ...workspace])).toMatch(/--schedule-backup/);
   expect(await refusalOf(['adopt', ...workspace])).toBe('workspace.missing');
 });
 

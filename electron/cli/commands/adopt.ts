@@ -4,12 +4,14 @@ import type { CareRequest, CareStep } from '../../../shared/adopt/care.ts';
 import { noticeTexts, stepLabels } from '../../../shared/adopt/care-messages.ts';
 import { defaultAdoptedName, loginFor, parseHostAddresses } from '../../../shared/adopt/stored.ts';
 import { backupName } from '../../../shared/cluster/backups/backup.ts';
+import { careMeasurement } from '../../../shared/contract/adopt.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { user as userName } from '../../../shared/model/scalars.ts';
+import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { warning } from '../../../shared/preflight/check.ts';
 import { assessmentMarkdown, assessmentPage, assessmentTables, type Table } from '../../../shared/reports/assessment/document.ts';
-import type { Access } from '../../../shared/spec/cluster-spec.ts';
+import { type Access, backup as backupSchedule } from '../../../shared/spec/cluster-spec.ts';
 import * as adoption from '../../engine/use-cases/adopt.ts';
 import type { Workspace } from '../../engine/use-cases/workspaces.ts';
 import { type Arguments, invalidValueError, missingArgumentError, UsageError } from '../arguments.ts';
@@ -57,8 +59,12 @@ export const adoptCommand: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, file, to, release } = args;
   const msg = messages[console.language];
-  if ([operand, file, release || undefined].filter((one) => one !== undefined).length > 1)
-    throw new UsageError({ en: 'Use only one of ADDRESS, -f and --release', zh: '地址、-f 和 --release 只能使用其中一个' });
+  const careRequested = parseSchedule(args) ?? (release ? ({ action: 'release' } as const) : undefined);
+  if ([operand, file, args['schedule-backup'], release || undefined].filter((one) => one !== undefined).length > 1)
+    throw new UsageError({
+      en: 'Use only one of ADDRESS, -f, --schedule-backup and --release',
+      zh: '地址、-f、--schedule-backup 和 --release 只能使用其中一个',
+    });
   if (to !== undefined && !/\.(html|md)$/i.test(to)) throw invalidValueError(`--to ${to}`, '.html, .md');
   const hosts = operand === undefined ? [] : parseHostAddresses(operand);
   if (hosts === undefined)
@@ -66,8 +72,8 @@ export const adoptCommand: Command = async (invocation) => {
   const request = file === undefined ? { hosts, access: parseLogin(args) } : await adoption.readAdoptionRequest(file);
   const [first] = request.hosts;
   const dir = args.workspace ?? (first && `${defaultAdoptedName(first.address)}.barque`);
-  if (dir === undefined) throw missingArgumentError(release ? '-w DIR' : 'ADDRESS', release ? '-w 目录' : '地址');
-  if (release) return runCare(invocation, await adoption.openAdoptedWorkspace(dir), { action: 'release' });
+  if (dir === undefined) throw missingArgumentError(careRequested ? '-w DIR' : 'ADDRESS', careRequested ? '-w 目录' : '地址');
+  if (careRequested) return runCare(invocation, await adoption.openAdoptedWorkspace(dir), careRequested);
   const assessIn = async (workspace: Workspace) => {
     const access = await openAccess(invocation, workspace);
     console.note(msg.connecting);
@@ -87,6 +93,22 @@ export const adoptCommand: Command = async (invocation) => {
   }
   return exit.success;
 };
+
+/** @throws {UsageError} */
+function parseSchedule({ 'schedule-backup': interval, retention }: Arguments): CareRequest | undefined {
+  if (retention !== undefined && (interval === undefined || interval === 'off'))
+    throw missingArgumentError('--schedule-backup INTERVAL', '--schedule-backup 间隔');
+  if (interval === undefined) return undefined;
+  if (interval === 'off') return { action: 'unschedule-backup' };
+  const { data, error } = backupSchedule.safeParse({
+    interval,
+    retention: retention === undefined ? undefined : Number(retention),
+  });
+  if (data) return { action: 'schedule-backup', schedule: data };
+  throw error.issues[0]?.path[0] === 'interval'
+    ? invalidValueError(`--schedule-backup ${interval}`, '1h, 2h, 3h, 4h, 6h, 8h, 12h, 24h, off')
+    : invalidValueError(`--retention ${retention ?? ''}`, '1 … 1000');
+}
 
 /** The login that the options describe; undefined without any. @throws {UsageError} */
 function parseLogin({ user, login, become }: Arguments): Access | undefined {
@@ -132,13 +154,13 @@ async function runCare(invocation: Invocation, workspace: Workspace, request: Ca
   const msg = messages[language];
   const access = await openAccess(invocation, workspace);
   console.note(msg.connecting);
-  const planned = { steps: 0, warnings: 0 };
+  const planned = { steps: 0 };
   const result = await adoption.care(
     access,
     request,
     {
       confirm: async (preview, warnings) => {
-        Object.assign(planned, { steps: preview.steps.length, warnings: warnings.length });
+        planned.steps = preview.steps.length;
         console.warnings(warnings.map((cause) => ({ check: 'adopt', ...warning(cause) })));
         if (args.json) console.print(jsonLine({ type: 'care-plan', ...preview }));
         for (const [index, step] of preview.steps.entries()) {
@@ -151,6 +173,12 @@ async function runCare(invocation: Invocation, workspace: Workspace, request: Ca
       },
       step: (step) =>
         args.json ? console.print(jsonLine({ type: 'care-step', ...step })) : console.note(`${formatStep(step, language)} …`),
+      measured: (measurement) =>
+        console.print(
+          args.json
+            ? jsonLine({ type: 'care-measurement', ...careMeasurement.parse(measurement) })
+            : `${measurement.summary[language]}\n`,
+        ),
     },
     signal,
   );
@@ -163,7 +191,7 @@ async function runCare(invocation: Invocation, workspace: Workspace, request: Ca
   console.note(planned.steps === 0 ? msg.nothing : result.outcome === 'declined' ? msg.declined : msg.done);
   if (planned.steps > 0 && result.outcome === 'declined') return exit.refused;
   // a script must notice a host or a certificate that was left out
-  return planned.warnings === 0 ? exit.success : exit.failed;
+  return result.isPartial ? exit.failed : exit.success;
 }
 
 const formatStep = ({ step, hosts }: CareStep, language: Language): string =>
@@ -188,12 +216,39 @@ const report = (
   },
 });
 
+/** A command that runs the operation that its arguments describe. */
+const operation = (options: readonly string[], toRequest: (args: Arguments) => CareRequest): AdoptedCommand => ({
+  options,
+  run: (invocation, workspace) => runCare(invocation, workspace, toRequest(invocation.arguments)),
+});
+
+const onNodes = (action: 'cordon' | 'drain' | 'uncordon'): AdoptedCommand =>
+  operation(['lose-pods', 'dry-run'], ({ operand = '', 'lose-pods': losePods }) => ({
+    action,
+    nodes: operand.split(','),
+    losePods,
+  }));
+
 const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
   status: report(['summary', 'hosts', 'findings'], ({ assessment }) => assessment.verdict === 'healthy'),
   scan: report(['scan']),
   'certs list': report(['certificates'], ({ assessment }) => !assessment.findings.some(({ code }) => /-expir/.test(code))),
-  'certs renew': { options: ['dry-run'], run: (invocation, workspace) => runCare(invocation, workspace, { action: 'renew' }) },
-  backup: { run: (invocation, workspace) => runCare(invocation, workspace, { action: 'backup' }) },
+  'certs renew': operation(['dry-run'], () => ({ action: 'renew' })),
+  'certs extend-ca': operation(['dry-run'], () => ({ action: 'extend-ca' })),
+  'etcd defrag': operation([], () => ({ action: 'defrag' })),
+  'node cordon': onNodes('cordon'),
+  'node drain': onNodes('drain'),
+  'node uncordon': onNodes('uncordon'),
+  reboot: operation(['node', 'skip-drain', 'lose-pods', 'dry-run'], (args) => ({
+    action: 'reboot',
+    ...{ nodes: args.node, skipDrain: args['skip-drain'], losePods: args['lose-pods'] },
+  })),
+  drill: operation(['fault', 'dry-run'], ({ fault }) => {
+    const faults = z.array(z.enum(timedFaults)).safeParse([...new Set(fault)]).data;
+    if (faults === undefined) throw invalidValueError('--fault', timedFaults.join(', '));
+    return { action: 'drill', faults };
+  }),
+  backup: operation(['fetch'], ({ fetch }) => ({ action: fetch ? 'fetch-backup' : 'backup' })),
   restore: {
     options: ['confirm', 'dry-run'],
     run: async (invocation, workspace) => {

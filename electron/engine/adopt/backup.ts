@@ -1,36 +1,46 @@
 import { rm } from 'node:fs/promises';
-import { apiVersionOf } from '../../../shared/adopt/assess.ts';
-import { hasEtcdLeader, isMaster } from '../../../shared/adopt/observed.ts';
+import { apiVersionOf, etcdVersionOf } from '../../../shared/adopt/assess.ts';
+import { findScheduledSnapshot, hasEtcdLeader, isMaster, type ObservedHost } from '../../../shared/adopt/observed.ts';
+import { removeScheduleScript } from '../../../shared/adopt/scripts.ts';
 import { formatBackupName, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { run, statPaths } from '../node/verbs.ts';
+import { scheduledBackupPath } from '../../../shared/cluster/backups/scheduled.ts';
+import { barqueFiles, unitPath } from '../../../shared/model/layout.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import type { BackupSpec } from '../../../shared/spec/cluster-spec.ts';
+import { backupScript, backupService, backupTimer, scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
+import { mkdir, put, run, statPaths } from '../node/verbs.ts';
 import { makeOwnedDirectory } from '../util/owned-file.ts';
 import { backupFolder, ensureBackupKey, snapshotFile } from '../workspace/backups/backups.ts';
 import { download, requireDiskSpace, verifyBackupFile } from '../workspace/backups/save-snapshot.ts';
-import { type CareContext, type CarePlan, makeWorkDirectory, mustRun, stepOn } from './care.ts';
+import {
+  type CareContext,
+  type CarePlan,
+  commandFailed,
+  makeWorkDirectory,
+  mustRun,
+  stepOn,
+  systemctl,
+  unreachableProblems,
+} from './care.ts';
 import { etcdctl } from './etcd.ts';
-import { saveAdoptedBackup } from './store.ts';
+import { listAdoptedBackups, saveAdoptedBackup } from './store.ts';
 
 /** Holds a snapshot until it has been copied. */
 export const snapshotDirectory = '/var/lib/barque-snapshot';
 
-/** Plans an etcd snapshot with the cluster's own etcdctl. @throws {ProblemError} `adopt.no-etcd`, `backup.no-room-here` */
-export async function planBackup({ workspace, cluster, authority, nodeOf, signal }: CareContext): Promise<CarePlan> {
-  const host = cluster.hosts.find((one) => hasEtcdLeader(one) && one.etcdMembers !== undefined);
-  const path = `${snapshotDirectory}/snapshot.db`;
-  const command = host?.etcd && etcdctl(host, host.etcd, 'snapshot', 'save', path);
-  if (!host?.etcdStatus?.ok || command === undefined) throw new ProblemError(problem('adopt.no-etcd', {}));
-  const { version, revision, sizeBytes } = host.etcdStatus;
-  await requireDiskSpace(workspace, sizeBytes);
-  const name = formatBackupName(new Date());
+const { script, service, timer } = scheduledBackups;
+export const scheduleFiles = [script, unitPath(service), unitPath(timer)];
+
+/** Copies a snapshot from a host into the workspace, as a backup with this name. */
+async function storeSnapshot(context: CareContext, host: ObservedHost, path: string, name: string): Promise<void> {
+  const { workspace, cluster, authority, nodeOf, signal } = context;
   const node = nodeOf(host);
-  const copySnapshot = async () => {
-    await makeWorkDirectory(node, snapshotDirectory, sizeBytes, signal);
-    await mustRun(node, 'etcdctl snapshot save', snapshotTimeoutSeconds(sizeBytes, 120), command, signal);
-    const [[saved]] = await node.request([statPaths([path])], signal);
-    const damaged = new ProblemError(problem('backup.damaged', { path }, { host: node.host }));
-    if (saved?.type !== 'file') throw damaged;
-    const snapshot = { digest: saved.digest, size: saved.size };
+  const [[saved]] = await node.request([statPaths([path])], signal);
+  const damaged = new ProblemError(problem('backup.damaged', { path }, { host: node.host }));
+  if (saved?.type !== 'file') throw damaged;
+  const snapshot = { digest: saved.digest, size: saved.size };
+  await requireDiskSpace(workspace, snapshot.size);
+  try {
     await makeOwnedDirectory(workspace.dir, backupFolder(workspace, name));
     const file = snapshotFile(workspace, name, await ensureBackupKey(workspace, name), snapshot);
     if (!(await download(node, path, file, signal, () => undefined))) throw damaged;
@@ -41,20 +51,109 @@ export async function planBackup({ workspace, cluster, authority, nodeOf, signal
       authority,
       host: host.entry.name,
       kubernetes: cluster.hosts.filter(isMaster).map(apiVersionOf)[0] ?? '',
-      etcd: { version, revision, members: [...(host.etcdMembers ?? [])] },
+      etcd: {
+        version: etcdVersionOf(host),
+        revision: host.etcdStatus?.ok ? host.etcdStatus.revision : '0',
+        // a scheduled snapshot is needed most when etcd is down
+        members: [...(host.etcdMembers ?? cluster.hosts.flatMap(({ etcd }) => etcd?.peerUrls ?? []))],
+      },
       snapshot,
     });
-  };
+  } catch (error) {
+    await rm(backupFolder(workspace, name), { recursive: true, force: true });
+    throw error;
+  }
+}
+
+/** Plans an etcd snapshot with the cluster's own etcdctl. @throws {ProblemError} `adopt.no-etcd`, `backup.no-room-here` */
+export async function planBackup(context: CareContext): Promise<CarePlan> {
+  const { workspace, cluster, nodeOf, signal } = context;
+  const host = cluster.hosts.find((one) => hasEtcdLeader(one) && one.etcdMembers !== undefined);
+  const path = `${snapshotDirectory}/snapshot.db`;
+  const command = host?.etcd && etcdctl(host, host.etcd, 'snapshot', 'save', path);
+  if (!host?.etcdStatus?.ok || command === undefined) throw new ProblemError(problem('adopt.no-etcd', {}));
+  const { sizeBytes } = host.etcdStatus;
+  await requireDiskSpace(workspace, sizeBytes);
+  const name = formatBackupName(new Date());
+  const node = nodeOf(host);
   const backUp = async () => {
     try {
-      await copySnapshot();
-    } catch (error) {
-      await rm(backupFolder(workspace, name), { recursive: true, force: true });
-      throw error;
+      await makeWorkDirectory(node, snapshotDirectory, sizeBytes, signal);
+      await mustRun(node, 'etcdctl snapshot save', snapshotTimeoutSeconds(sizeBytes, 120), command, signal);
+      await storeSnapshot(context, host, path, name);
     } finally {
       // also after a cancellation: the snapshot has the cluster's Secrets
       await node.request([run(60, ['rm', '-rf', snapshotDirectory])], AbortSignal.timeout(30_000)).catch(() => undefined);
     }
   };
   return { steps: stepOn('snapshot', [host], [name], backUp), notices: [], warnings: [] };
+}
+
+/** Plans the download of the newest scheduled snapshot. etcd need not be running. @throws {ProblemError} `adopt.no-snapshot` */
+export async function planFetch(context: CareContext): Promise<CarePlan> {
+  const { workspace, cluster } = context;
+  const newest = findScheduledSnapshot(cluster, Date.now());
+  // without etcd's own list, the members are those that were reached
+  const missingMembers = cluster.unreachable.filter(({ entry }) => entry.roles.includes('etcd'));
+  const holders = cluster.hosts.filter(({ entry }) => entry.name === newest?.host).slice(0, 1);
+  if (holders[0]?.etcdMembers === undefined) throwAll(missingMembers.flatMap(({ problems }) => problems));
+  if (newest === undefined) throw new ProblemError(problem('adopt.no-snapshot', {}));
+  const isStored = (await listAdoptedBackups(workspace)).some(({ name }) => name === newest.name);
+  const fetchFrom = (host: ObservedHost) => storeSnapshot(context, host, scheduledBackupPath(newest), newest.name);
+  return {
+    steps: stepOn('fetch-snapshot', isStored ? [] : holders, [newest.name], fetchFrom),
+    notices: [],
+    warnings: missingMembers.flatMap(({ problems }) => problems),
+  };
+}
+
+/** Plans a timer on every etcd member that saves snapshots with the cluster's own etcdctl. @throws {ProblemError} `adopt.no-etcd` */
+export function planSchedule({ cluster, nodeOf, signal }: CareContext, schedule: BackupSpec): CarePlan {
+  const members = cluster.hosts.flatMap((host) => {
+    const command = host.etcd && etcdctl(host, host.etcd);
+    return command ? [{ ...host, command }] : [];
+  });
+  if (!members.some(hasEtcdLeader)) throw new ProblemError(problem('adopt.no-etcd', {}));
+  const install = async (host: (typeof members)[number]) => {
+    const node = nodeOf(host);
+    // `secret`: the helper keeps no record of these files, which a release would have to remove
+    const write = (path: string, mode: number, text: string) => put(path, mode, Buffer.from(text), 'secret');
+    const system = /^3\.10\./.test(host.probe.kernel) ? 'rhel7' : undefined;
+    await node.request(
+      [
+        mkdir(barqueFiles.config, 0o700),
+        write(script, 0o600, backupScript(schedule, host.command)),
+        write(unitPath(service), 0o644, backupService),
+        write(unitPath(timer), 0o644, backupTimer(schedule, system)),
+      ],
+      signal,
+    );
+    for (const args of [['daemon-reload'], ['enable', '--quiet', timer]])
+      await mustRun(node, ['systemctl', ...args].join(' '), 120, ['systemctl', ...args], signal);
+    await systemctl(node, ['restart', timer], signal);
+  };
+  const takeSnapshot = async (host: ObservedHost) => {
+    const [{ status, errors }] = await nodeOf(host).request([run(3600, ['sh', script])], signal);
+    if (status !== 0) throw commandFailed(nodeOf(host), script, status, errors);
+  };
+  return {
+    steps: [
+      ...stepOn('install-timer', members, scheduleFiles, install),
+      ...stepOn('test-timer', members.filter(hasEtcdLeader), [barqueFiles.backups], takeSnapshot),
+    ],
+    notices: ['snapshots-unencrypted'],
+    warnings: unreachableProblems(cluster),
+  };
+}
+
+/** Plans the removal of that timer. Its snapshots stay until the cluster is released. */
+export function planUnschedule({ cluster, nodeOf, signal }: CareContext): CarePlan {
+  const scheduled = cluster.hosts.filter(({ probe }) => probe.backupIntervalHours !== undefined);
+  return {
+    steps: stepOn('remove-timer', scheduled, scheduleFiles, (host) =>
+      mustRun(nodeOf(host), 'rm', 300, removeScheduleScript(), signal),
+    ),
+    notices: [],
+    warnings: unreachableProblems(cluster),
+  };
 }

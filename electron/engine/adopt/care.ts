@@ -3,7 +3,10 @@ import type { CareStep, Notice, StepName } from '../../../shared/adopt/care.ts';
 import type { PodName } from '../../../shared/adopt/layout.ts';
 import { isMaster, type ObservedCluster, type ObservedHost, type Outcome, processesOf } from '../../../shared/adopt/observed.ts';
 import { stopProcessesScript, workDirectoryScript } from '../../../shared/adopt/scripts.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
+import type { FaultResult } from '../../../shared/operations/run/fault-result.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { Deadline } from '../node/deadline.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
@@ -15,12 +18,19 @@ import { inspectSetup, ownServerFlag, queryReady } from './inspect-host.ts';
 
 // What the operations on an adopted cluster have in common.
 
-export interface CareContext extends Pick<AdoptedConnection, 'nodeOf' | 'observe'> {
+export interface CareContext extends Pick<AdoptedConnection, 'nodeOf' | 'observe' | 'withReconnect'> {
   readonly workspace: Workspace;
   readonly cluster: ObservedCluster;
   /** The pin of the cluster's CA. */
   readonly authority: string;
+  /** Reports what an injected fault has caused. */
+  readonly onMeasured: (measurement: Measurement) => void;
   readonly signal: AbortSignal;
+}
+
+export interface Measurement {
+  readonly summary: LocalizedText;
+  readonly result: FaultResult;
 }
 
 export interface PlannedStep extends CareStep {
@@ -33,6 +43,10 @@ export interface CarePlan {
   readonly notices: readonly Notice[];
   /** What the operation will leave undone. */
   readonly warnings: readonly Problem[];
+  /** What the operator should weigh before starting it. */
+  readonly risks?: readonly Problem[];
+  /** Runs after a failure or a cancellation. */
+  readonly undo?: (signal: AbortSignal) => Promise<unknown>;
   /** Runs after a success, when the hosts' leases have been released. */
   readonly finish?: () => Promise<unknown>;
 }
@@ -55,16 +69,28 @@ export const stepOn = <H extends ObservedHost>(
         },
       ];
 
-/** Runs a command that must succeed. `label` names it in the problem. @throws {ProblemError} `adopt.command-failed` */
+/** Why hosts are left out. */
+export const unreachableProblems = ({ unreachable }: ObservedCluster): Problem[] =>
+  unreachable.flatMap(({ problems }) => problems);
+
+/** A master on which kubectl works. @throws {ProblemError} `adopt.api-down` */
+export function requireApi({ hosts, objects }: ObservedCluster): ObservedHost {
+  const master = hosts.find(({ apiServer, endpoint }) => apiServer?.ok && endpoint?.ready.ok);
+  if (master === undefined || objects === undefined) throw new ProblemError(problem('adopt.api-down', {}));
+  return master;
+}
+
+/** Runs a command that must succeed, and returns its output. `label` names it in the problem. @throws {ProblemError} `adopt.command-failed` */
 export async function mustRun(
   node: Node,
   label: string,
   seconds: number,
   argv: readonly string[],
   signal: AbortSignal,
-): Promise<void> {
+): Promise<string> {
   const [{ status, output, errors }] = await node.request([run(seconds, argv)], signal);
   if (status !== 0) throw commandFailed(node, label, status, errors || output);
+  return output;
 }
 
 export const commandFailed = ({ host }: Node, command: string, status: number, output: string): ProblemError =>
@@ -115,9 +141,30 @@ export async function stopPods(node: Node, components: readonly PodName[], signa
 
 const readySeconds = 300;
 
+/** A component that is not ready, and its last answer. */
+type Unready = readonly [component: string, outcome?: Outcome<object>];
+
+/** Polls until `findUnready` finds nothing. @throws {ProblemError} `adopt.not-ready` */
+export async function pollUntilReady(
+  node: Node,
+  findUnready: () => Promise<Unready | undefined>,
+  signal: AbortSignal,
+): Promise<void> {
+  const deadline = new Deadline(readySeconds, node);
+  for (;;) {
+    const [component, outcome] = (await findUnready()) ?? [];
+    if (component === undefined) return;
+    if (deadline.passed) {
+      const evidence = outcome?.ok === false ? extractEvidence(outcome.reason) : [];
+      throw new ProblemError(problem('adopt.not-ready', { component, seconds: deadline.seconds }, { host: node.host, evidence }));
+    }
+    await sleep(node.speed.pauseMs(3000), undefined, { signal });
+  }
+}
+
 /** Waits until a host's etcd member has a leader, and its control plane runs and is ready. @throws {ProblemError} `adopt.not-ready` */
 export async function awaitReady(node: Node, signal: AbortSignal): Promise<void> {
-  const findUnready = async (): Promise<readonly [string, Outcome<object>?] | undefined> => {
+  const findUnready = async (): Promise<Unready | undefined> => {
     const setup = await inspectSetup(node, signal);
     const etcd = setup.etcd && (await queryEtcd(node, setup, setup.etcd, signal)).status;
     if (etcd && !(etcd.ok && etcd.hasLeader)) return ['etcd', etcd];
@@ -127,14 +174,5 @@ export async function awaitReady(node: Node, signal: AbortSignal): Promise<void>
     const stopped = (['kube-controller-manager', 'kube-scheduler'] as const).find((pod) => processesOf(setup, pod).length === 0);
     return stopped && [stopped];
   };
-  const deadline = Date.now() + readySeconds * 1000;
-  for (;;) {
-    const [component, outcome] = (await findUnready()) ?? [];
-    if (component === undefined) return;
-    if (Date.now() > deadline) {
-      const evidence = outcome?.ok === false ? extractEvidence(outcome.reason) : [];
-      throw new ProblemError(problem('adopt.not-ready', { component, seconds: readySeconds }, { host: node.host, evidence }));
-    }
-    await sleep(3000, undefined, { signal });
-  }
+  await pollUntilReady(node, findUnready, signal);
 }

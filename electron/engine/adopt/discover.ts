@@ -9,6 +9,8 @@ import { limits } from '../../../shared/model/limits.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { nodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type ConnectOptions, createHostConnector } from '../hosts/fleet.ts';
+import { Reconnector } from '../hosts/reconnect.ts';
+import { bootWaitPolicy } from '../hosts/wait-for-boot.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -24,6 +26,8 @@ export interface AdoptedConnection {
   /** The record, with what the latest observation has found. */
   readonly record: () => AdoptedRecord;
   readonly nodeOf: (host: ObservedHost) => Node;
+  /** Repeats work that has lost its connection, once the host is back. A booting host gets ten minutes. */
+  readonly withReconnect: <T>(work: () => Promise<T>, signal: AbortSignal) => Promise<T>;
   readonly close: () => Promise<void>;
 }
 
@@ -36,10 +40,10 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
   let record = stored;
   const connector = createHostConnector({ access: record.access, storage: {} }, options);
   const nodes = new Map<string, Node>();
-  const nodeOf = ({ entry }: ObservedHost): Node => {
+  const nodeOf = ({ entry, layout }: ObservedHost): Node => {
     const node = nodes.get(keyOf(entry));
     if (!node) throw new Error(`no connection to host ${entry.name}`);
-    return node;
+    return { ...node, layout };
   };
   const inspect = async (entry: AdoptedHost, signal: AbortSignal): Promise<ObservedHost> => {
     const { address, port, access } = entry;
@@ -104,7 +108,15 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
     record = { ...record, authority, kubeSystem, hosts: tried.flatMap((entry) => entries.get(keyOf(entry)) ?? []) };
     return { hosts: current, unreachable: remaining, objects };
   };
-  return { observe, nodeOf, record: () => record, close: connector.close };
+  const reconnector = new Reconnector(
+    connector.reconnect,
+    (name) => [...nodes.values()].some(({ host }) => host === name),
+    { ...bootWaitPolicy, firstPause: 1000 },
+  );
+  return {
+    ...{ observe, nodeOf, record: () => record, close: connector.close },
+    withReconnect: (work, signal) => reconnector.runWithRetry(work, () => undefined, signal),
+  };
 }
 
 /** Returns the pin of the cluster's CA. @throws {ProblemError} `adopt.not-kubeadm`, `adopt.own-cluster` */

@@ -19,7 +19,7 @@ export function etcdctl({ layout, pods }: HostSetup, member: EtcdMember, ...args
     value === undefined ? [] : [`--${name}=${value}`],
   );
   if ('unit' in member.runsAs) return ['env', 'ETCDCTL_API=3', layout.etcdctl, ...flags, ...args];
-  return member.process && podEtcdctlScript(member.process.pid, member.runsAs.dataInPod, member.dataDirectory, ...flags, ...args);
+  return member.process && podEtcdctlScript(member.runsAs.dataInPod, member.dataDirectory, ...flags, ...args);
 }
 
 /** The last line of a command's error. */

@@ -126,6 +126,7 @@ export async function inspectHost(node: Node, entry: AdoptedHost, signal: AbortS
     entry,
     failsOnSwap: kubelet?.['failSwapOn'] !== false && kubeletFlags(probe).get('fail-swap-on') !== 'false',
     certificates,
+    embeddedAuthorities: describeEmbeddedAuthorities(files),
     authority: pinOf(`${layout.kubernetesPki}/ca.crt`),
     etcdAuthorities: { api: pinOf(podFile(pods['kube-apiserver'], 'etcd-cafile')), member: pinOf(etcd?.file('trusted-ca-file')) },
     kubeletServer: kubeletUrl === undefined ? undefined : { url: kubeletUrl, address: resolve(hostOfUrl(kubeletUrl))[0] ?? '' },
@@ -188,7 +189,19 @@ function describeCertificates(
   );
 }
 
-function tryDescribe(pem: string) {
+const describeEmbeddedAuthorities = (files: readonly CertificateFile[]): HostCertificate[] =>
+  [...new Map(files.map((file) => [file.realPath, file])).values()].flatMap(({ realPath: path, modified, embeddedAuthorities }) =>
+    embeddedAuthorities.flatMap((embedded) => {
+      const [pem = ''] = splitPem(Buffer.from(embedded, 'base64').toString('utf8'));
+      const fields = path.startsWith('/') ? tryDescribe(pem) : undefined;
+      return fields ? [{ ...fields, path, users: [], pem, embedded, modified: modified * 1000, keyPath: undefined }] : [];
+    }),
+  );
+
+/** Undefined if the text is not a certificate. */
+export function tryDescribe(
+  pem: string,
+): Pick<HostCertificate, 'subject' | 'pin' | 'isCa' | 'notBefore' | 'notAfter'> | undefined {
   try {
     const { subject, notBefore, notAfter, publicKeyPin: pin } = describeCertificate(pem);
     // the dates must fit a timestamp

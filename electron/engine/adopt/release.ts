@@ -1,28 +1,57 @@
-import { removeRestoreDataScript } from '../../../shared/adopt/scripts.ts';
+import { removeRestoreDataScript, removeScheduleScript } from '../../../shared/adopt/scripts.ts';
+import { evictedAnnotation } from '../../../shared/cluster/health/workloads.ts';
+import { kubectl } from '../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
+import { cordonLabels } from '../../../shared/operations/planner/drain.ts';
 import { concurrently } from '../util/concurrently.ts';
-import { snapshotDirectory } from './backup.ts';
-import { type CareContext, type CarePlan, mustRun, stepOn } from './care.ts';
+import { scheduleFiles, snapshotDirectory } from './backup.ts';
+import { type CareContext, type CarePlan, mustRun, stepOn, unreachableProblems } from './care.ts';
+import { deleteTestNamespaces } from './drill.ts';
+import { ownServerFlag } from './inspect-host.ts';
 import { forgetAdopted } from './store.ts';
 
-/** Plans the removal of all that Barque has left on the hosts. The cluster keeps running, with the certificates that it has now. */
+/** The arguments of kubectl that remove what Barque has added to the API. A cordoned node stays cordoned. */
+const objectRemovals = [
+  ['label', 'nodes', '--all', ...Object.values(cordonLabels).map((label) => `${label}-`)],
+  ['annotate', 'nodes', '--all', `${evictedAnnotation}-`],
+  deleteTestNamespaces,
+];
+
+/** Plans the removal of all that Barque has left in the cluster and on its hosts. The certificates stay as they are now. */
 export function planRelease({ workspace, cluster, nodeOf, signal }: CareContext): CarePlan {
-  const members = cluster.hosts.filter(({ etcd }) => etcd);
-  const dataDirectories = (hosts: typeof members) => hosts.flatMap(({ etcd }) => etcd?.dataDirectory ?? []);
-  const kept = dataDirectories(members).map((directory) => `${directory}/barque-before-restore-*`);
+  const { hosts } = cluster;
+  const hasSnapshots = hosts.some(({ probe }) => probe.snapshots.length > 0);
+  const paths = [
+    ...hosts.flatMap(({ etcd }) => (etcd ? [`${etcd.dataDirectory}/barque-before-restore-*`] : [])),
+    ...(hosts.some(({ probe }) => probe.backupIntervalHours !== undefined) ? scheduleFiles : []),
+    ...(hasSnapshots ? [barqueFiles.backups] : []),
+  ];
   return {
     steps: [
-      ...stepOn('remove-leftovers', cluster.hosts, kept, async (host) => {
-        const staged = host.certificates.map(({ path }) => `${path}.barque-new`);
-        await mustRun(nodeOf(host), 'rm', 300, ['rm', '-rf', snapshotDirectory, ...staged], signal);
-        await mustRun(nodeOf(host), 'rm', 300, removeRestoreDataScript(...dataDirectories([host])), signal);
+      ...stepOn('remove-objects', hosts.filter(({ apiServer }) => apiServer?.ok).slice(0, 1), [], async (master) => {
+        for (const args of objectRemovals)
+          await mustRun(
+            nodeOf(master),
+            `kubectl ${args.join(' ')}`,
+            300,
+            kubectl(master.layout, ownServerFlag(master), ...args),
+            signal,
+          );
+      }),
+      ...stepOn('remove-leftovers', hosts, paths, async (host) => {
+        const staged = [...host.certificates, ...host.embeddedAuthorities].map(({ path }) => `${path}.barque-new`);
+        for (const argv of [
+          ['rm', '-rf', snapshotDirectory, ...staged],
+          removeRestoreDataScript(...(host.etcd ? [host.etcd.dataDirectory] : [])),
+          removeScheduleScript('snapshots'),
+        ])
+          await mustRun(nodeOf(host), 'rm', 300, argv, signal);
       }),
       { step: 'forget', hosts: [], details: [], run: () => forgetAdopted(workspace) },
     ],
-    notices: [],
-    warnings: cluster.unreachable.flatMap(({ problems }) => problems),
+    notices: hasSnapshots ? ['snapshots-deleted'] : [],
+    warnings: unreachableProblems(cluster),
     // the leases are in this directory
-    finish: () =>
-      concurrently(cluster.hosts, 16, (host) => mustRun(nodeOf(host), 'rm', 60, ['rm', '-rf', barqueFiles.run], signal)),
+    finish: () => concurrently(hosts, 16, (host) => mustRun(nodeOf(host), 'rm', 60, ['rm', '-rf', barqueFiles.run], signal)),
   };
 }

@@ -1,25 +1,25 @@
-import { createHash, createPrivateKey, type KeyObject } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
 import { maxSkewMs } from '../../../shared/adopt/assess.ts';
 import { type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
 import {
+  canRestartMember,
   countEtcdMembers,
   findStaleComponents,
   hasEtcdLeader,
   type HostCertificate,
   isMaster,
+  leaderLast,
   type ObservedCluster,
   type ObservedHost,
-  quorumOf,
 } from '../../../shared/adopt/observed.ts';
-import { replaceFileScript } from '../../../shared/adopt/scripts.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
-import { put, read } from '../node/verbs.ts';
 import { encodedSubject } from '../secrets/pki/authority.ts';
 import { DAY, MINUTE, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
 import { parseCertificatePem } from '../secrets/pki/inspect.ts';
-import { awaitReady, type CareContext, type CarePlan, commandFailed, mustRun, stepOn, stopPods, systemctl } from './care.ts';
-import { isIssuedBy, maxFileBytes } from './inspect-host.ts';
+import { awaitReady, type CareContext, type CarePlan, stepOn, stopPods, systemctl, unreachableProblems } from './care.ts';
+import { readAuthorityKey, replaceCertificate } from './certificate-files.ts';
+import { isIssuedBy } from './inspect-host.ts';
 
 /** A CA whose private key is on a host. */
 interface Signer {
@@ -82,8 +82,20 @@ function findUnstartedKubelet({ probe, certificates, clock }: ObservedHost): Com
   return unit?.isEnabled === true && !unit.isActive && isRenewed ? ['kubelet'] : [];
 }
 
+export type HostFilter = (host: ObservedHost) => boolean;
+
+/** How another operation extends a renewal. */
+interface RenewalOptions {
+  readonly only?: HostFilter | undefined;
+  /** Components that restart even if their own certificates stay. */
+  readonly alsoRestart?: (host: ObservedHost) => readonly Component[];
+  /** Plans the work on the hosts that are discovered only after the API has come back. */
+  readonly planOthers?: (context: CareContext, only: HostFilter) => CarePlan | Promise<CarePlan>;
+}
+
 /** Plans the renewal of the leaf certificates that expire within a year. Their keys, names, extensions and lifetimes stay. */
-export function planRenewal(context: CareContext, only: (host: ObservedHost) => boolean = () => true): CarePlan {
+export function planRenewal(context: CareContext, options: RenewalOptions = {}): CarePlan {
+  const { only = () => true, alsoRestart, planOthers = (later, filter) => planRenewal(later, { only: filter }) } = options;
   const { cluster, nodeOf, signal } = context;
   const now = Date.now();
   const examined = cluster.hosts.filter(only).map((host) => {
@@ -104,6 +116,7 @@ export function planRenewal(context: CareContext, only: (host: ObservedHost) => 
       ...renewals.flatMap(({ certificate }) => certificate.users),
       ...findStaleComponents(host),
       ...findUnstartedKubelet(host),
+      ...(alsoRestart?.(host) ?? []),
     ];
     const restarts = [...new Set(users.filter((user) => user !== 'authority' && user !== 'administrator'))];
     const paths = due.flatMap(({ certificate, signer }) => (!signer && certificate.users.length > 0 ? [certificate.path] : []));
@@ -150,8 +163,11 @@ export function planRenewal(context: CareContext, only: (host: ObservedHost) => 
   ];
   const renewals = work.flatMap((host) => host.renewals);
   const renewOthers = async () => {
-    const known = new Set(cluster.hosts.map(nodeOf));
-    const plan = planRenewal({ ...context, cluster: await context.observe(signal) }, (host) => !known.has(nodeOf(host)));
+    const known = new Set(cluster.hosts.map((host) => nodeOf(host).host));
+    const plan = await planOthers(
+      { ...context, cluster: await context.observe(signal) },
+      (host) => !known.has(nodeOf(host).host),
+    );
     for (const step of plan.steps) await step.run();
   };
   return {
@@ -166,7 +182,7 @@ export function planRenewal(context: CareContext, only: (host: ObservedHost) => 
         : []),
     ],
     notices: controlPlane.length === 0 ? [] : ['api-interrupted', 'copied-kubeconfigs'],
-    warnings: [...unsigned, ...cluster.unreachable.flatMap(({ problems }) => problems)],
+    warnings: [...unsigned, ...unreachableProblems(cluster)],
   };
 }
 
@@ -182,11 +198,9 @@ function inBatches(cluster: ObservedCluster, hosts: readonly HostWork[]): (reado
   const broken = hosts.filter((host) => host.etcd !== undefined && !hasEtcdLeader(host));
   const available = working + broken.length;
   const restartsWorkingMember = hosts.some((host) => hasEtcdLeader(host) && host.restarts.includes('etcd'));
-  // with one or two members, no restart is without an interruption
-  if (restartsWorkingMember && members > 2 && available - 1 < quorumOf(members))
+  if (restartsWorkingMember && !canRestartMember(cluster, available))
     throw new ProblemError(problem('adopt.quorum', { available, members }));
-  const isLeader = ({ etcdStatus }: HostWork) => Number(etcdStatus?.ok === true && etcdStatus.isLeader);
-  const others = hosts.filter((host) => !broken.includes(host)).sort((a, b) => isLeader(a) - isLeader(b));
+  const others = leaderLast(hosts.filter((host) => !broken.includes(host)));
   return [broken, ...others.map((host) => [host])];
 }
 
@@ -195,10 +209,7 @@ async function sign({ nodeOf, signal }: CareContext, renewals: readonly Renewal[
   const keys = new Map<HostCertificate, KeyObject | undefined>();
   for (const renewal of renewals) {
     const { host, authority } = renewal.signer;
-    if (!keys.has(authority)) {
-      const [text] = await nodeOf(host).request([read(authority.keyPath ?? '', maxFileBytes)], signal);
-      keys.set(authority, parseKeyOf(authority, text));
-    }
+    if (!keys.has(authority)) keys.set(authority, await readAuthorityKey(nodeOf(host), authority, signal));
     const [key, old] = [keys.get(authority), parseCertificatePem(renewal.certificate.pem)];
     const parts = parseCertificateParts(old);
     if (!key || !parts)
@@ -208,49 +219,6 @@ async function sign({ nodeOf, signal }: CareContext, renewals: readonly Renewal[
     const issuer = encodedSubject(parseCertificatePem(authority.pem));
     signed.set(renewal, signCertificate({ ...parts, issuer, publicKey: old.publicKey, validity }, key));
   }
-}
-
-/** Undefined if the text is not this CA's key. */
-function parseKeyOf({ pem }: HostCertificate, text: Buffer | undefined): KeyObject | undefined {
-  try {
-    const key = createPrivateKey(text ?? '');
-    return parseCertificatePem(pem).checkPrivateKey(key) ? key : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Replaces one certificate in a PEM file or a kubeconfig. All other bytes, the owner and the mode stay. */
-async function replaceCertificate(
-  node: Node,
-  { path, pem, embedded }: HostCertificate,
-  renewed: string,
-  signal: AbortSignal,
-): Promise<void> {
-  const [content = Buffer.alloc(0)] = await node.request([read(path, maxFileBytes)], signal);
-  const bare = (text: string) => text.replace(/\s/g, '');
-  const replaceBlock = (text: string) =>
-    text.replace(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/, (block) =>
-      bare(block) === bare(pem) ? renewed.trim() : block,
-    );
-  const before = content.toString('latin1');
-  const after =
-    embedded === undefined
-      ? replaceBlock(before)
-      : before.replace(
-          embedded,
-          Buffer.from(replaceBlock(Buffer.from(embedded, 'base64').toString('latin1')), 'latin1').toString('base64'),
-        );
-  if (after === before) throw commandFailed(node, `replace ${path}`, 1, `${path} was modified concurrently`);
-  const staged = `${path}.barque-new`;
-  await node.request([put(staged, 0o600, Buffer.from(after, 'latin1'), 'secret')], signal);
-  await mustRun(
-    node,
-    `replace ${path}`,
-    60,
-    replaceFileScript(staged, path, createHash('sha256').update(content).digest('hex')),
-    signal,
-  );
 }
 
 async function restart(node: Node, host: HostWork, signal: AbortSignal): Promise<void> {

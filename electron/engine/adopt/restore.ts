@@ -23,6 +23,7 @@ import {
   stepOn,
   stopPods,
   systemctl,
+  unreachableProblems,
 } from './care.ts';
 import { listAdoptedBackups } from './store.ts';
 
@@ -115,7 +116,7 @@ export async function planRestore(context: CareContext, name: string): Promise<C
       ...stepOn('restart-kubelets', workers, [], (host) => systemctl(nodeOf(host), ['restart', kubeletUnit], signal)),
     ],
     notices: canBump ? ['data-lost'] : ['data-lost', 'revision-not-bumped'],
-    warnings: cluster.unreachable.flatMap(({ problems }) => problems),
+    warnings: unreachableProblems(cluster),
   };
 }
 

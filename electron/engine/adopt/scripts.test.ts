@@ -37,9 +37,10 @@ describe.skipIf(process.platform !== 'linux')('the scripts for adopted hosts, in
     const server = 'https://10.0.0.5:6443';
     const config = write('admin.conf', kubeconfig({ cluster: 'a', user: 'b', server, ca: certificate, certificate, key }));
     symlinkSync(write('dated', (certificate + key).replaceAll('\n', '\r\n')), join(dir, 'current.pem'));
+    const base64 = Buffer.from(certificate).toString('base64');
     const { stdout } = run(scripts.certificatesScript(config, dir, join(dir, 'missing')));
     expect(parseCertificateFiles(stdout)).toMatchObject([
-      { path: config, server, embedded: [Buffer.from(certificate).toString('base64')] },
+      { path: config, server, embedded: [base64], embeddedAuthorities: [base64] },
       { realPath: join(dir, 'dated'), hasKey: true, pem: certificate.trim() },
     ]);
     for (const secret of [key.split('\n')[2] ?? '', Buffer.from(key).toString('base64')]) expect(stdout).not.toContain(secret);
@@ -72,6 +73,6 @@ describe.skipIf(process.platform !== 'linux')('the scripts for adopted hosts, in
   });
 
   test('the etcdctl of a process without the member’s data is not run', () => {
-    expect(run(scripts.podEtcdctlScript(String(process.pid), tmpdir(), dir, 'version')).stderr).toContain('does not use');
+    expect(run(scripts.podEtcdctlScript(tmpdir(), dir, 'version')).stderr).toContain('no etcd process uses');
   });
 });

@@ -7,7 +7,7 @@ import type { Input, Output } from '../../../shared/contract/engine-api.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
 import { read, remove, statPaths } from '../node/verbs.ts';
 import { openNode } from '../node/node.ts';
-import { etcdDatabase, pki } from '../simulator/foreign/install.ts';
+import { clusterInfo, etcdDatabase, pki } from '../simulator/foreign/install.ts';
 import { startPracticeHosts } from '../simulator/practice-hosts.ts';
 import { openEngine } from './engine.ts';
 
@@ -180,6 +180,110 @@ test('a restore needs the name, every member and room on its disk; a release rem
   await expect(site.assess()).rejects.toThrow('adopt.not-adopted');
   expect(await site.api['adopt.list']({}, signal)).toEqual([]);
   expect(await readdir(join(site.dir, 'backups'))).toEqual([backup]);
+});
+
+test.each([
+  ['before', 3400, ['master-2', 'master-3', 'master-1', 'worker-1']],
+  ['after', 3700, ['master-1 master-2 master-3']],
+])('%s their expiry, the CAs get ten more years with the same keys, in every copy', async (_, ageDays, restarted) => {
+  const site = await startSite(ageDays);
+  await site.adopt();
+  if (ageDays < 3650) await site.care({ action: 'renew' });
+  else await expect(site.care({ action: 'renew' })).rejects.toThrow('adopt.no-authority');
+  const readCa = async (host: string, path: string) => {
+    const text = (await site.text(host, path)) ?? '';
+    const embedded = /certificate-authority-data: (\S+)/.exec(text)?.[1];
+    return describeCertificate(embedded === undefined ? text : Buffer.from(embedded, 'base64').toString());
+  };
+  const old = await readCa('master-1', `${pki}/ca.crt`);
+  const steps = await site.care({ action: 'extend-ca' });
+  expect(steps.filter((step) => step.startsWith('restart'))).toEqual(restarted.map((hosts) => `restart ${hosts}`));
+  const extended = await readCa('master-1', `${pki}/ca.crt`);
+  expect([extended.publicKeyPin, extended.subject]).toEqual([old.publicKeyPin, old.subject]);
+  expect(extended.notAfter.getTime()).toBeGreaterThan(Date.now() + 3640 * 86_400_000);
+  for (const [host, path] of [
+    ['master-3', '/etc/kubernetes/admin.conf'],
+    ['worker-1', `${pki}/ca.crt`],
+    ['worker-1', '/etc/kubernetes/kubelet.conf'],
+    ['master-1', clusterInfo],
+  ] as const)
+    expect(await readCa(host, path)).toEqual(extended);
+  const after = await site.assess();
+  expect([after.works, after.codes.includes('authority-expiring')]).toEqual(['yes', false]);
+  expect(await site.care({ action: 'extend-ca' })).toEqual([]);
+});
+
+test('a CA whose key is on no host is not extended, and the others are', async () => {
+  const site = await startSite(10 + 365 * 2);
+  await site.adopt();
+  await site.care({ action: 'renew' });
+  for (const host of ['master-1', 'master-2', 'master-3']) site.hosts.onHost(host).removeFile(`${pki}/etcd/ca.key`);
+  const [etcdCa, ca] = [await site.text('master-1', `${pki}/etcd/ca.crt`), await site.text('master-1', `${pki}/ca.crt`)];
+  await site.care({ action: 'extend-ca' });
+  expect(await site.text('master-1', `${pki}/etcd/ca.crt`)).toBe(etcdCa);
+  expect(await site.text('master-1', `${pki}/ca.crt`)).not.toBe(ca);
+  await expect(site.care({ action: 'extend-ca' })).rejects.toThrow('adopt.cannot-extend');
+});
+
+test('a scheduled snapshot is fetched and restored after etcd was lost; a release removes the timer and the snapshots', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  await expect(site.care({ action: 'fetch-backup' })).rejects.toThrow('adopt.no-snapshot');
+  await site.care({ action: 'schedule-backup', schedule: { interval: '6h', retention: 3 } });
+  expect((await site.assess()).codes.filter((code) => code.includes('backup'))).toEqual([]);
+  const masters = ['master-1', 'master-2', 'master-3'];
+  for (const host of masters) site.hosts.onHost(host).removeFile(etcdDatabase);
+  await site.care({ action: 'fetch-backup' });
+  expect(await site.care({ action: 'fetch-backup' })).toEqual([]);
+  const [{ name: backup } = { name: '' }] = (await site.api['adopt.open']({ dir: site.dir }, signal)).backups;
+  await site.care({ action: 'restore', backup, cluster: 'shop' });
+  expect((await site.assess()).works).toBe('yes');
+
+  for (const host of masters) site.hosts.onHost(host).emptyDirectory('/var/lib/barque/backups');
+  expect((await site.assess()).codes).toContain('backup-overdue');
+  await site.care({ action: 'release' });
+  expect(site.hosts.onHost('master-2').listDiskContents().join('\n')).not.toMatch(/barque-backup|backup-etcd|barque\/backups/);
+});
+
+test('etcd is defragmented one member at a time, and not without a member or without disk space', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  for (const [fault, code] of [
+    ['wrong-password', 'master-3 etcd.member-away'],
+    ['disk-full', 'master-3 etcd.no-room'],
+  ] as const) {
+    site.hosts.injectFault('master-3', fault);
+    await expect(site.care({ action: 'defrag' })).rejects.toThrow(code);
+    site.hosts.clearFault('master-3', fault);
+  }
+  expect((await site.care({ action: 'defrag' })).slice(1)).toEqual([
+    ...['master-2', 'master-3', 'master-1'].map((host) => `defragment ${host}`),
+    'disarm master-1',
+  ]);
+});
+
+test('a rolling reboot takes the workers first and etcd’s leader last, and leaves a drained node cordoned', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  const isCordoned = (host: string) => site.hosts.onHost(host).readFile('/var/lib/kubelet/cordon') !== undefined;
+  await expect(site.care({ action: 'drain', nodes: ['worker-9'] })).rejects.toThrow('leave.unknown');
+  await site.care({ action: 'drain', nodes: ['worker-1'] });
+  const steps = await site.care({ action: 'reboot', nodes: [] });
+  expect(steps.filter((step) => step.startsWith('reboot'))).toEqual(
+    ['worker-1', 'master-2', 'master-3', 'master-1'].map((host) => `reboot ${host}`),
+  );
+  expect(['worker-1', 'master-1'].map(isCordoned)).toEqual([true, false]);
+  await site.care({ action: 'uncordon', nodes: ['worker-1'] });
+  expect(isCordoned('worker-1')).toBe(false);
+
+  site.hosts.injectFault('master-3', 'wrong-password');
+  await expect(site.care({ action: 'reboot', nodes: ['master-2'] })).rejects.toThrow('adopt.quorum');
+});
+
+test('a drill is refused if the kubelets depend on one master', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  await expect(site.care({ action: 'drill', faults: [] })).rejects.toThrow('worker-1 drill.pinned-client');
 });
 
 test('calls for clusters that Barque deploys refuse an adopted one', async () => {

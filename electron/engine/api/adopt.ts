@@ -1,6 +1,6 @@
 import { defaultAdoptedName, loginFor } from '../../../shared/adopt/stored.ts';
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
-import type { adopt as contract } from '../../../shared/contract/adopt.ts';
+import { careMeasurement, type adopt as contract } from '../../../shared/contract/adopt.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
 import { listAdoptedBackups, readAssessment, saveAdopted } from '../adopt/store.ts';
@@ -102,6 +102,7 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
               return Promise.resolve(!dryRun);
             },
             step: (step) => emit({ type: 'step', ...step }),
+            measured: (measurement) => emit({ type: 'measured', ...careMeasurement.parse(measurement) }),
           },
           beforeStart.signal,
         );

@@ -26,6 +26,8 @@ import { OutputLines } from './output-lines.ts';
 import { type Probes, queryKey } from './probes.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 
+type DrainContext = Pick<ResourceContext, 'node' | 'signal' | 'emit'>;
+
 /** The timeout of one `kubectl drain`. The remaining pods are reported after each round. */
 const ROUND_SECONDS = 20;
 /** The pause after a drain that failed immediately, and between two polls of terminating pods. */
@@ -74,12 +76,23 @@ export const drained: SequentialHandler<DrainedResource> = {
   reconcile,
 };
 
+/** Drains a node outside a plan. */
+export async function drainNode(resource: DrainedResource, context: DrainContext): Promise<void> {
+  await reconcile(resource, context, {
+    current: await observeBatch([probesFor(resource, context.node.layout)], new Map(), context),
+  });
+}
+
 /**
  * Cordons the node, evicts the pods that are on it at that point, and waits until they are gone. This can be interrupted and
  * resumed at any time.
  * @throws {ProblemError} `leave.held-up` if the drain is blocked; `leave.bare-pods` if pods have no controller
  */
-async function reconcile(resource: DrainedResource, context: ResourceContext, state: ReconcileState): Promise<DiffInput> {
+async function reconcile(
+  resource: DrainedResource,
+  context: DrainContext,
+  state: Pick<ReconcileState, 'current'>,
+): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
   const seconds = resource.timeoutSeconds * node.speed.factor;
@@ -162,7 +175,7 @@ function blockedProblem(remaining: Eviction | undefined, seconds: number): Probl
 async function annotateWorkloads(
   { node: name, notesWorkloads: shouldAnnotate = false }: DrainedResource,
   { evictablePods: podsToEvict }: Eviction,
-  { node, signal }: ResourceContext,
+  { node, signal }: DrainContext,
   lines: OutputLines,
 ): Promise<boolean> {
   if (!shouldAnnotate || podsToEvict.length === 0) return true;
@@ -187,7 +200,7 @@ async function annotateWorkloads(
 }
 
 /** Moves one CoreDNS pod off the node before the drain. If the move fails, the drain continues and reports any blocker. */
-async function keepDnsUp({ dns: [first, second] }: Eviction, { node, signal }: ResourceContext): Promise<void> {
+async function keepDnsUp({ dns: [first, second] }: Eviction, { node, signal }: DrainContext): Promise<void> {
   if (first === undefined || second === undefined) return;
   const seconds = 3 * ROUND_SECONDS;
   await node.request(

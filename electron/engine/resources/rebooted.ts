@@ -24,15 +24,23 @@ export const rebooted: SequentialHandler<RebootedResource> = {
   reconcile,
 };
 
-/**
- * Requests the reboot, and waits until the connection ends. The runner then connects again and repeats the step.
- * @throws {ProblemError} `ssh.connection-lost` when the host goes down; `node.not-rebooted` if it does not
- */
+/** The runner connects again after the reboot, and repeats the step. */
 async function reconcile({ requested, pending }: RebootedResource, { node, signal }: ResourceContext): Promise<undefined> {
-  const { host } = node;
   // `own`: a file of Barque, so no backup copy is kept
   // in this order: `requested` alone would mean that the reboot is done
   for (const path of [pending, requested]) await node.request([put(path, 0o600, Buffer.alloc(0), 'own')], signal);
+  return rebootAndDisconnect(pending, { node, signal });
+}
+
+/**
+ * Requests a reboot, and waits until the connection ends or the marker file `pending` has vanished.
+ * @throws {ProblemError} `ssh.connection-lost` when the host goes down; `node.not-rebooted` if it does not
+ */
+export async function rebootAndDisconnect(
+  pending: string,
+  { node, signal }: Pick<ResourceContext, 'node' | 'signal'>,
+): Promise<undefined> {
+  const { host } = node;
   const deadline = new Deadline(shutdownSeconds, node);
   let errors: string;
   try {

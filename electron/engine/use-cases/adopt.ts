@@ -9,9 +9,14 @@ import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Access } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpecHosts } from '../../../shared/spec/hosts.ts';
-import { planBackup } from '../adopt/backup.ts';
+import { planBackup, planFetch, planSchedule, planUnschedule } from '../adopt/backup.ts';
 import type { CareContext, CarePlan } from '../adopt/care.ts';
+import { planDefrag } from '../adopt/defrag.ts';
 import { type AdoptedConnection, connectAdopted } from '../adopt/discover.ts';
+import { planDrill } from '../adopt/drill.ts';
+import { planExtension } from '../adopt/extend-ca.ts';
+import { planMaintenance } from '../adopt/node-maintenance.ts';
+import { planReboot } from '../adopt/reboot.ts';
 import { planRelease } from '../adopt/release.ts';
 import { planRenewal } from '../adopt/renew.ts';
 import { planRestore } from '../adopt/restore.ts';
@@ -176,21 +181,41 @@ export interface CareListener {
   readonly confirm: (preview: CarePreview, warnings: readonly Problem[]) => Promise<boolean>;
   /** Called when a step starts. */
   readonly step: (step: CareStep) => void;
+  readonly measured: CareContext['onMeasured'];
 }
 
 export type CareResult =
-  { readonly outcome: 'declined' | 'success' } | { readonly outcome: 'failed'; readonly problems: readonly Problem[] };
+  | { readonly outcome: 'declined' | 'success'; /** Whether a host or a certificate was left out. */ readonly isPartial: boolean }
+  | { readonly outcome: 'failed'; readonly problems: readonly Problem[] };
 
 function planCare(request: CareRequest, context: CareContext): CarePlan | Promise<CarePlan> {
   switch (request.action) {
     case 'renew':
       return planRenewal(context);
+    case 'extend-ca':
+      return planExtension(context);
     case 'backup':
       return planBackup(context);
+    case 'schedule-backup':
+      return planSchedule(context, request.schedule);
+    case 'unschedule-backup':
+      return planUnschedule(context);
+    case 'fetch-backup':
+      return planFetch(context);
     case 'restore':
       if (request.cluster !== context.workspace.cluster.name)
         throw new ProblemError(problem('adopt.not-confirmed', { name: context.workspace.cluster.name }));
       return planRestore(context, request.backup);
+    case 'defrag':
+      return planDefrag(context);
+    case 'cordon':
+    case 'drain':
+    case 'uncordon':
+      return planMaintenance(context, request);
+    case 'reboot':
+      return planReboot(context, request);
+    case 'drill':
+      return planDrill(context, request);
     case 'release':
       return planRelease(context);
   }
@@ -211,7 +236,7 @@ export async function care(
   const lease = await takeLease(workspace.dir, request.action);
   try {
     return await withConnection(access, await requireRecord(workspace), async (connection) => {
-      const { nodeOf, observe } = connection;
+      const { nodeOf, observe, withReconnect } = connection;
       const cluster = await observe(signal);
       await saveObservation(access, connection, cluster);
       const plan = await planCare(request, {
@@ -220,6 +245,8 @@ export async function care(
         authority: connection.record().authority ?? '',
         nodeOf,
         observe,
+        withReconnect,
+        onMeasured: listener.measured,
         signal,
       });
       const preview = carePreview.parse({
@@ -227,7 +254,9 @@ export async function care(
         steps: plan.steps.map(({ step, hosts, details }) => ({ step, hosts, details })),
       });
       const masked = (problems: readonly Problem[]) => problems.map((one) => maskProblem(one, maskSecrets));
-      if (!(await listener.confirm(preview, masked(plan.warnings)))) return { outcome: 'declined' };
+      const isPartial = plan.warnings.length > 0;
+      if (!(await listener.confirm(preview, masked([...plan.warnings, ...(plan.risks ?? [])]))))
+        return { outcome: 'declined', isPartial };
       const held: Node[] = [];
       const releaseLeases = () =>
         Promise.allSettled(
@@ -248,8 +277,9 @@ export async function care(
         await plan.finish?.();
         // a renewal may have found more hosts
         if (request.action !== 'release') await saveAdopted(workspace, connection.record());
-        return { outcome: 'success' };
+        return { outcome: 'success', isPartial };
       } catch (error) {
+        if (hasStarted) await plan.undo?.(AbortSignal.timeout(60_000)).catch(() => undefined);
         if (!hasStarted || !(error instanceof ProblemError)) throw error;
         return { outcome: 'failed', problems: masked(error.problems) };
       } finally {

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Assessment } from '../../../shared/adopt/assessment.ts';
 import type { CareRequest } from '../../../shared/adopt/care.ts';
 import { assessmentPage, assessmentTables, type Table } from '../../../shared/reports/assessment/document.ts';
@@ -21,6 +21,7 @@ import { CareDialog } from './care-dialog.tsx';
 import { type AskDuring, useHostKeyDialog } from './host-keys.tsx';
 import { useLoginForm } from './login-form.tsx';
 import { adoptMessages, chipOf } from './messages.ts';
+import { OperationsPanel } from './operations-panel.tsx';
 import './adopt.css';
 
 /** An adopted cluster: its stored assessment until a new one is ready, its backups, and its operations. */
@@ -45,8 +46,13 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
   const problems =
     current.state === 'failed' ? current.problems : current.state === 'answered' ? (current.answer?.problems ?? []) : [];
   const isAssessing = current.state === 'loading';
-  const careButton = (request: CareRequest, isPrimary = false) => (
-    <Button variant={isPrimary ? 'filled' : 'default'} disabled={isAssessing} onClick={() => setDialog(request)}>
+  const careButton = (request: CareRequest, isPrimary = false, isDisabled = false) => (
+    <Button
+      key={request.action}
+      variant={isPrimary ? 'filled' : 'default'}
+      disabled={isAssessing || isDisabled}
+      onClick={() => setDialog(request)}
+    >
       {messages.actions[request.action]}…
     </Button>
   );
@@ -88,7 +94,16 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
             {problems.some(({ code }) => code === 'vault.locked') && (
               <Button onClick={() => setDialog('unlock')}>{messages.unlock}</Button>
             )}
-            {assessment ? <AssessmentView assessment={assessment} /> : isAssessing && <Loading />}
+            {assessment ? (
+              <AssessmentView assessment={assessment}>
+                <OperationsPanel
+                  assessment={assessment}
+                  careButton={(request, isDisabled) => careButton(request, false, isDisabled)}
+                />
+              </AssessmentView>
+            ) : (
+              isAssessing && <Loading />
+            )}
             {backups.length > 0 && (
               <TablePanel title={messages.backups} headers={messages.backupsHead} rows={backups} limit={10}>
                 {(backup) => (
@@ -101,9 +116,6 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
                 )}
               </TablePanel>
             )}
-            <Panel title={messages.unavailable}>
-              <p className="quiet">{messages.unavailableLead}</p>
-            </Panel>
           </>
         )}
       </QueryResult>
@@ -149,7 +161,8 @@ function LoginDialog(props: {
   );
 }
 
-function AssessmentView({ assessment }: { readonly assessment: Assessment }) {
+/** The children follow the findings, before the long tables. */
+function AssessmentView({ assessment, children }: { readonly assessment: Assessment; readonly children: ReactNode }) {
   const { summary, findings, ...others } = assessmentTables(assessment, useLanguage());
   const severities = new Map<readonly string[], string | undefined>(
     findings.rows.map((row, index) => [row, assessment.findings[index]?.severity]),
@@ -181,6 +194,7 @@ function AssessmentView({ assessment }: { readonly assessment: Assessment }) {
         </dl>
       </Panel>
       {table(findings, 50)}
+      {children}
       {Object.values(others).map((other) => table(other, 10))}
     </>
   );

@@ -2,6 +2,7 @@ import { Button, Modal, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { CarePreview, CareRequest, CareStep } from '../../../shared/adopt/care.ts';
 import { noticeTexts, stepLabels } from '../../../shared/adopt/care-messages.ts';
+import type { LocalizedText } from '../../../shared/model/language.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
@@ -32,6 +33,7 @@ export function CareDialog({
   const common = useMessages(commonMessages);
   const [typed, setTyped] = useState('');
   const [progress, setProgress] = useState<{ readonly plan: Planned; readonly started: number; readonly isDone?: true }>();
+  const [measured, setMeasured] = useState<readonly LocalizedText[]>([]);
   const [preview, replan] = useCall('preview', async (engine, signal) => {
     let plan: Planned = { steps: [], notices: [], warnings: [] };
     for await (const item of askDuring(engine['adopt.care']({ dir, request, dryRun: true }, signal)))
@@ -40,10 +42,14 @@ export function CareDialog({
   });
   const action = useAction(async (engine, signal) => {
     const confirmed = request.action === 'restore' ? { ...request, cluster: typed.trim() } : request;
-    for await (const item of askDuring(engine['adopt.care']({ dir, request: confirmed, dryRun: false }, signal)))
-      setProgress((before) =>
-        item.type === 'planned' ? { plan: item, started: 0 } : before && { ...before, started: before.started + 1 },
-      );
+    for await (const item of askDuring(engine['adopt.care']({ dir, request: confirmed, dryRun: false }, signal))) {
+      if (item.type === 'measured') setMeasured((before) => [...before, item.summary]);
+      else if (item.type === 'step') setProgress((before) => before && { ...before, started: before.started + 1 });
+      else {
+        setProgress({ plan: item, started: 0 });
+        setMeasured([]);
+      }
+    }
     setProgress((before) => before && { ...before, isDone: true });
   });
   const isDone = progress?.isDone === true;
@@ -91,6 +97,9 @@ export function CareDialog({
             onChange={(event) => setTyped(event.currentTarget.value)}
           />
         )}
+        {measured.map((line) => (
+          <p key={line.en}>{line[language]}</p>
+        ))}
         <ProblemList problems={action.problems} />
         {isDone && <strong role="status">{messages.done}</strong>}
         <div className="dialog-actions">

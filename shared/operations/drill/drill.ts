@@ -25,7 +25,7 @@ import { checkQuorum, dnsQuery, findDrillBlockers, preflightQueries } from './pr
 import { drillLabel, drillManifest } from './probes.ts';
 import type { DrillRequest } from './request.ts';
 import { faultDirectory, revertScript } from './scripts.ts';
-import type { DrillNode, DrillSetup } from './setup.ts';
+import { type DrillNode, type DrillSetup, faultSeconds } from './setup.ts';
 import * as kinds from './steps.ts';
 import { supportedFaults } from './faults.ts';
 import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
@@ -33,8 +33,6 @@ import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { simulatedNote } from './example.ts';
 
-/** A fault outlasts the outage budget by this much, so an outage that lasts until the fault is reverted fails the drill. */
-const marginSeconds = 5;
 const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
 type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
@@ -171,7 +169,7 @@ function buildSetup(
   const toDrillNode = ({ name, hostname, nodeAddress, master }: SiteNode): DrillNode => ({ name, hostname, nodeAddress, master });
   return {
     budget,
-    seconds: Math.ceil(Math.max(budget.apiSeconds, budget.workloadSeconds)) + marginSeconds,
+    seconds: faultSeconds(budget),
     nodes: nodes.map(toDrillNode),
     senders: probeNodes.map(({ name }) => name),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },

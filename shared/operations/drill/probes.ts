@@ -1,7 +1,7 @@
 import { address as ipv4 } from '../../model/scalars.ts';
 import { yaml } from '../../model/text/yaml.ts';
 import type { Probe } from '../run/availability.ts';
-import type { DrillNode, DrillSetup } from './setup.ts';
+import type { DrillNode, MeasurementSetup } from './setup.ts';
 
 /** Labels the namespace of every drill (failover test), so that a later drill can delete the namespace of a killed one. */
 export const drillLabel = 'barque/drill';
@@ -79,7 +79,7 @@ export const addressesQuery = (namespace: string): string[] => [
  * is the worst case.
  * @param addresses the output of `addressesQuery`
  */
-export function buildDrillProbes(setup: DrillSetup, sender: DrillNode, faultTarget: DrillNode, addresses: string): Probe[] {
+export function buildDrillProbes(setup: MeasurementSetup, sender: DrillNode, faultTarget: DrillNode, addresses: string): Probe[] {
   const { endpoint, namespace, isBalanced } = setup;
   const api = (['new', 'reused'] as const).flatMap((connection): Probe[] => {
     const reused = connection === 'reused' && {

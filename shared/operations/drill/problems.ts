@@ -282,7 +282,7 @@ export const drillProblems = {
       expected: `${p.budget} s at most`,
       remedies: [
         'A Service needs replicas on several nodes. For the API, check whether the switches accept gratuitous ARP, and check the masters’ load',
-        'If this outage is acceptable, raise the budget under `drill` in the spec',
+        'If this outage is acceptable, raise the budget under `drill` in the spec; an adopted cluster has the default budget',
       ],
     }),
     zh: (p) => ({
@@ -291,7 +291,7 @@ export const drillProblems = {
       expected: `最多 ${p.budget} 秒`,
       remedies: [
         'Service 需要分布在多个节点上的副本。若是 API，请检查交换机是否接受免费 ARP，以及 master 的负载',
-        '如果现场可以接受，请调高配置中 drill 的上限',
+        '如果现场可以接受，请调高配置中 drill 的上限；纳管的集群使用默认上限',
       ],
     }),
   }),

@@ -9,6 +9,10 @@ export interface DrillNode {
   readonly master: boolean;
 }
 
+/** A fault outlasts the outage budget by 5 s, so that an outage that ends only when the fault is reverted fails the drill. */
+export const faultSeconds = ({ apiSeconds, workloadSeconds }: DrillBudget): number =>
+  Math.ceil(Math.max(apiSeconds, workloadSeconds)) + 5;
+
 /** The settings that all injected faults of a failover drill share. */
 export interface DrillSetup {
   /** The longest outages that pass. */
@@ -33,3 +37,6 @@ export interface DrillSetup {
   /** The probes for DNS and for the user's Services. */
   readonly probes: readonly Probe[];
 }
+
+/** The settings for measuring a fault, without those for injecting it. */
+export type MeasurementSetup = Omit<DrillSetup, 'etcd' | 'sshPorts' | 'podSubnet'>;

@@ -1,5 +1,6 @@
 import { layout, unitPath } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import { etcdctlAccess } from '../../cluster/health/etcd.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { scheduledBackup as kind } from '../../plan/steps/backup.ts';
 import { nodesReady } from '../../plan/steps/health-checks.ts';
@@ -16,7 +17,7 @@ export function scheduledBackup({ spec, masters, first: firstMaster }: Site): St
   const { backup } = spec;
   if (backup === undefined) return [];
   const backupFiles = ({ facts }: SiteNode) => [
-    { path: script, mode: 0o600, content: backupScript(backup, etcdClientPki(spec, layout)) },
+    { path: script, mode: 0o600, content: backupScript(backup, [layout.etcdctl, ...etcdctlAccess(etcdClientPki(spec, layout))]) },
     { path: unitPath(service), mode: 0o644, content: backupService },
     { path: unitPath(timer), mode: 0o644, content: backupTimer(backup, systemId(facts)) },
   ];

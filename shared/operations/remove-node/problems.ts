@@ -8,13 +8,13 @@ export const removeNodeProblems = {
       what: 'This node is not in the cluster',
       found: p.node,
       expected: `one of ${list(p.nodes)}`,
-      remedies: ['Use the node’s name from the spec'],
+      remedies: ['Use one of these names'],
     }),
     zh: (p) => ({
       what: '集群中没有这个节点',
       found: p.node,
       expected: `以下之一：${list(p.nodes, '、')}`,
-      remedies: ['请使用配置中的节点名'],
+      remedies: ['请使用其中的一个名称'],
     }),
   }),
   'leave.endpoint-not-updated': kind<Record<string, never>>({

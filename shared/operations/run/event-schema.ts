@@ -29,7 +29,7 @@ const availability = z.strictObject({
 });
 
 const fault = z.enum(faultNames);
-const faultResult = z.strictObject({
+export const faultResult = z.strictObject({
   fault,
   host: z.string(),
   from: z.string().describe('the node that sent the requests'),

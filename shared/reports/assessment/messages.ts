@@ -28,9 +28,9 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   'etcd-alarm': {
     en: [
       'etcd has raised an alarm',
-      'For NOSPACE: compact and defragment etcd, then disarm the alarm. For CORRUPT: replace the member.',
+      'For NOSPACE: defragment etcd with Barque, which also disarms the alarm. For CORRUPT: replace the member.',
     ],
-    zh: ['etcd 触发了告警', 'NOSPACE：压缩并整理碎片，然后解除告警。CORRUPT：替换该成员。'],
+    zh: ['etcd 触发了告警', 'NOSPACE：用 Barque 整理碎片，告警会随之解除。CORRUPT：替换该成员。'],
   },
   'data-replaced': {
     en: [
@@ -118,11 +118,8 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['有证书需要续期', '请在组件停止工作之前续期。'],
   },
   'authority-expiring': {
-    en: [
-      'A CA expires within a year, or has expired',
-      'No certificate outlives its CA. Rotate the CA, following Kubernetes’ documentation.',
-    ],
-    zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请按 Kubernetes 官方文档更换 CA。'],
+    en: ['A CA expires within a year, or has expired', 'No certificate outlives its CA. Extend the CAs.'],
+    zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请延长 CA 的有效期。'],
   },
   'certificates-not-loaded': {
     en: [
@@ -137,6 +134,10 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
       'No timer or cron job on the hosts takes a snapshot, and this workspace has none from the last 7 days. Back up now.',
     ],
     zh: ['未发现 etcd 备份', '主机上没有保存快照的定时器或 cron 任务，工作区中也没有 7 天内的备份。请立即备份。'],
+  },
+  'backup-overdue': {
+    en: ['Scheduled backups are overdue', 'On the etcd hosts, `journalctl -u barque-backup` shows why the snapshots fail.'],
+    zh: ['定时备份已逾期', '请在 etcd 所在主机上用 `journalctl -u barque-backup` 查看快照失败的原因。'],
   },
   'etcd-nearly-full': {
     en: ['etcd’s database is close to its quota', 'Defragment etcd, or raise --quota-backend-bytes.'],

@@ -93,7 +93,11 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
  * Polls a health check until it passes. Progress extends the timeout.
  * @throws {ProblemError} `proof.failed` with the remaining reasons after the timeout
  */
-export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
+export async function runHealthCheck(
+  resource: HealthCheckResource,
+  context: Pick<ResourceContext, 'node' | 'signal' | 'emit'>,
+  nodes: Nodes,
+): Promise<void> {
   const { check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
   const { probe, diagnose, cleanUp } = createHealthCheckRunner(check, node, nodes);

@@ -6,6 +6,7 @@ import type { startMonitor } from '../../cluster/availability/monitor.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { createReconcileFixture } from '../../resources/reconciling.fixture.ts';
 import { Drill } from './drill.ts';
+import { deployedTargets } from './victim.ts';
 
 /** Fake time advances only while the drill sleeps; every probe is sent once per 50 ms. */
 const world = vi.hoisted(() => ({ send: (): void => undefined, answers: (): boolean => true }));
@@ -67,7 +68,8 @@ function setUpDrill({ outageMs = 1000, healsAfterMs = 15_000, holders = heldBySu
     };
     return [name, node] as const;
   };
-  const drill = new Drill(setup, new Map(['m1', 'd1', 'd2'].map(fakeNode)));
+  const nodes = new Map(['m1', 'd1', 'd2'].map(fakeNode));
+  const drill = new Drill(setup, nodes, deployedTargets(setup, nodes));
   const inject = () =>
     drill.inject(
       { kind: 'fault', fault: 'keepalived', hosts: ['d1', 'd2'], healthChecks: [healthCheck] },

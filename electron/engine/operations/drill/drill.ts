@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressesQuery, periodsMs, buildDrillProbes } from '../../../../shared/operations/drill/probes.ts';
-import { faultDirectory, buildInjectionScript } from '../../../../shared/operations/drill/scripts.ts';
-import type { DrillNode, DrillSetup } from '../../../../shared/operations/drill/setup.ts';
+import { buildInjectionScript, type FaultCommands, faultDirectory } from '../../../../shared/operations/drill/scripts.ts';
+import type { DrillNode, MeasurementSetup } from '../../../../shared/operations/drill/setup.ts';
 import { evaluateFault } from '../../../../shared/operations/drill/verdict.ts';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import { type FaultResult, probeResult, type TimedSample } from '../../../../shared/operations/run/fault-result.ts';
@@ -16,7 +16,6 @@ import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import type { ResourceContext, ResourceHandlers } from '../../resources/context.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
-import { buildFaultCommands, pickVictim } from './victim.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
 import { detectSplitBrain } from './vip-rotation.ts';
 import type { RunExtension } from '../deployment.ts';
@@ -46,6 +45,15 @@ interface Trial {
   holders?: readonly string[];
 }
 
+type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
+type FaultContext = Pick<ResourceContext, 'node' | 'signal' | 'emit'>;
+
+/** Finds the host of a fault and the commands that inject it. That depends on who installed the cluster. */
+export interface FaultTargets {
+  readonly pick: (fault: Fault, signal: AbortSignal) => Promise<DrillNode>;
+  readonly commands: (fault: FaultName, victim: DrillNode, node: Node, signal: AbortSignal) => Promise<FaultCommands[]>;
+}
+
 const takesHostDown = (fault: FaultName): boolean => fault === 'reboot' || fault === 'unplug';
 
 /**
@@ -60,15 +68,23 @@ export class Drill implements RunExtension {
   #healthyAt = 0;
 
   constructor(
-    private readonly setup: DrillSetup,
+    private readonly setup: MeasurementSetup,
     private readonly nodes: Nodes,
+    private readonly targets: FaultTargets,
   ) {}
 
-  /** @throws {ProblemError} if the drill must stop: the cluster is unhealthy, or the fault cannot be measured */
-  readonly inject = async (resource: FaultResource, context: ResourceContext): Promise<void> => {
-    const checkHealth = async (): Promise<void> => {
+  /** Why the faults so far fail the drill. */
+  get findings(): readonly Problem[] {
+    return this.#findings;
+  }
+
+  readonly inject = (resource: FaultResource, context: ResourceContext): Promise<void> =>
+    this.measure(resource, context, async () => {
       for (const check of resource.healthChecks) await context.runHealthCheck(check, context);
-    };
+    });
+
+  /** @throws {ProblemError} if the drill must stop: the cluster is unhealthy, or the fault cannot be measured */
+  readonly measure = async (resource: Fault, context: FaultContext, checkHealth: () => Promise<void>): Promise<void> => {
     let trial = this.#trial;
     if (trial?.fault !== resource.fault) {
       // the previous fault has just ended with the same checks, unless the run was paused
@@ -125,10 +141,10 @@ export class Drill implements RunExtension {
     return node;
   }
 
-  async #startTrial(resource: FaultResource, { node: master, signal, emit }: ResourceContext): Promise<Trial> {
+  async #startTrial(resource: Fault, { node: master, signal, emit }: FaultContext): Promise<Trial> {
     const { setup, nodes } = this;
     const { fault } = resource;
-    const victim = await pickVictim(resource, setup, nodes, signal);
+    const victim = await this.targets.pick(resource, signal);
     const senderName = setup.senders.find((name) => name !== victim.name);
     const sender = setup.nodes.find(({ name }) => name === senderName);
     if (!sender) throw new Error('no node other than the victim can send the probes');
@@ -147,7 +163,7 @@ export class Drill implements RunExtension {
 
     const node = this.#node(victim);
     const script = buildInjectionScript(
-      await buildFaultCommands(fault, victim, node, setup, signal),
+      await this.targets.commands(fault, victim, node, signal),
       takesHostDown(fault) ? hostDownSeconds + 60 : setup.seconds,
     );
     // set before the request is sent, because its answer may be lost
@@ -172,7 +188,7 @@ export class Drill implements RunExtension {
   }
 
   /** Waits until the host's timer or a reboot has healed the fault. Returns the time at which it was healed. */
-  async #waitUntilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
+  async #waitUntilHealed(trial: Trial, { signal }: FaultContext): Promise<number> {
     const { fault, victim } = trial;
     const { vip, seconds, nodes, endpointHosts } = this.setup;
     const location = { host: victim.name };

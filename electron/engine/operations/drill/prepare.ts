@@ -6,6 +6,7 @@ import type { Prepare } from '../prepared-run.ts';
 import { Drill } from './drill.ts';
 import { isPracticeHost } from '../../../../shared/bundle/practice/practice.ts';
 import { practiceDrill } from './practice-drill.ts';
+import { deployedTargets } from './victim.ts';
 
 /** Plans a failover drill, and attaches the run extension that injects the faults and measures the downtime. */
 export const prepareDrill: Prepare<DrillRequest> = async (request, context, signal) => {
@@ -13,6 +14,6 @@ export const prepareDrill: Prepare<DrillRequest> = async (request, context, sign
   const { site, fleet } = deployment;
   const extension = isPracticeHost(site.first.facts)
     ? practiceDrill(intent.setup, fleet.nodes)
-    : new Drill(intent.setup, fleet.nodes);
+    : new Drill(intent.setup, fleet.nodes, deployedTargets(intent.setup, fleet.nodes));
   return { ...prepared, deployment: { ...deployment, extension } };
 };

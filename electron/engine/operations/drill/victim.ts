@@ -17,7 +17,14 @@ import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from '../../resources/running-containers.ts';
 import { keepalivedRun } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+import type { FaultTargets } from './drill.ts';
 import { ctr } from '../../../../shared/model/host-layout.ts';
+
+/** The targets of faults in a cluster that Barque has deployed. */
+export const deployedTargets = (setup: DrillSetup, nodes: Nodes): FaultTargets => ({
+  pick: (fault, signal) => pickVictim(fault, setup, nodes, signal),
+  commands: (fault, victim, node, signal) => buildFaultCommands(fault, victim, node, setup, signal),
+});
 
 const keepalivedPidsQuery = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
@@ -26,7 +33,7 @@ const keepalivedPidsQuery = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
  * @throws {ProblemError} `drill.not-injected`
  */
 export async function pickVictim(
-  { fault, hosts }: FaultResource,
+  { fault, hosts }: Pick<FaultResource, 'fault' | 'hosts'>,
   setup: DrillSetup,
   nodes: Nodes,
   signal: AbortSignal,

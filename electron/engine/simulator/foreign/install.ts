@@ -13,6 +13,9 @@ export const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.p
 /** Stands for a member's data. It holds the uid of kube-system. */
 export const etcdDatabase = '/var/lib/etcd/member/snap/db';
 
+/** On the first master: the kubeconfig in the cluster-info ConfigMap. */
+export const clusterInfo = '/var/lib/kubelet/cluster-info';
+
 /** Whether a host belongs to such a cluster. */
 export const isForeign = ({ files }: Machine): boolean => files.at('/usr/bin/kubeadm') !== undefined;
 
@@ -23,6 +26,7 @@ export async function installForeignCluster(machines: readonly Machine[], ageDay
   const newAuthority = (commonName: string) =>
     createAuthority({ commonName, algorithm, validity: validFor(3650 * DAY, issuedAt) });
   const [ca, etcdCa] = await Promise.all([newAuthority('kubernetes'), newAuthority('etcd-ca')]);
+  const caData = Buffer.from(ca.certificate).toString('base64');
   const masters = machines.filter(({ config }) => config.role === 'master');
   const serverOf = (machine: Machine | undefined) => `https://${machine?.config.address ?? ''}:6443`;
   for (const machine of machines) {
@@ -52,8 +56,10 @@ export async function installForeignCluster(machines: readonly Machine[], ageDay
     files.write('/var/lib/kubelet/config.yaml', 0o644, dump(kubeletConfiguration));
     const own = await leaf(ca, `system:node:${config.name}`, 'system:nodes');
     files.write(kubeletCertificate, 0o600, own.certificate + own.key);
-    const kubeletConf = { clusters: [{ cluster: { name: 'kubernetes', server: serverOf(masters[0]) } }] };
-    files.write('/etc/kubernetes/kubelet.conf', 0o600, dump(kubeletConf));
+    const kubeletConf = {
+      clusters: [{ cluster: { name: 'kubernetes', server: serverOf(masters[0]), 'certificate-authority-data': caData } }],
+    };
+    files.write('/etc/kubernetes/kubelet.conf', 0o600, dump(kubeletConf, { lineWidth: -1 }));
     if (config.role !== 'master') continue;
     writePair('ca', ca);
     writePair('etcd/ca', etcdCa);
@@ -64,6 +70,7 @@ export async function installForeignCluster(machines: readonly Machine[], ageDay
     for (const name of ['controller-manager', 'scheduler']) await writeKubeconfig(name, serverOf(machine), `system:kube-${name}`);
     for (const [name, flags] of Object.entries(podFlags(machine)))
       files.write(`/etc/kubernetes/manifests/${name}.yaml`, 0o600, manifest(name, flags));
+    files.write(clusterInfo, 0o600, `certificate-authority-data: ${caData}\n`);
     files.write(etcdDatabase, 0o600, 'a3f1c2d4-0000-4000-8000-000000000001');
   }
 }

@@ -1,9 +1,14 @@
 import { createHash } from 'node:crypto';
 import { type PodName, staticPodNames } from '../../../../shared/adopt/layout.ts';
+import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import { barqueFiles, unitPath } from '../../../../shared/model/layout.ts';
+import { scheduledBackups } from '../../../../shared/templates/scheduled-backup.ts';
 import { parseCertificatePem, splitPem } from '../../secrets/pki/inspect.ts';
+import { schedulePowerCycle } from '../host/power.ts';
 import type { Machine } from '../machine/machine.ts';
 import { type Call, type Program, type Programs, simulateDelay } from '../program/program.ts';
 import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, pki } from './install.ts';
+import { runKubectl } from './kubectl.ts';
 
 // The scripts of shared/adopt/scripts.ts and a few programs, on the hosts of install.ts. A component works if its certificates are
 // valid and it has been started since they were written.
@@ -25,7 +30,9 @@ function isValid({ files }: Machine, path: string): boolean {
 }
 
 const etcdWorks = (machine: Machine): boolean =>
-  isRunning(machine, 'etcd') && machine.files.at(etcdDatabase) !== undefined && isValid(machine, `${pki}/etcd/peer.crt`);
+  isRunning(machine, 'etcd') &&
+  machine.files.at(etcdDatabase) !== undefined &&
+  ['peer', 'ca'].every((name) => isValid(machine, `${pki}/etcd/${name}.crt`));
 
 function hasLeader(call: Call, machine: Machine): boolean {
   const members = peersOf(call).filter(isMaster);
@@ -33,7 +40,9 @@ function hasLeader(call: Call, machine: Machine): boolean {
 }
 
 const apiWorks = (call: Call, machine: Machine): boolean =>
-  hasLeader(call, machine) && isRunning(machine, 'kube-apiserver') && isValid(machine, `${pki}/apiserver.crt`);
+  hasLeader(call, machine) &&
+  isRunning(machine, 'kube-apiserver') &&
+  ['apiserver', 'ca'].every((name) => isValid(machine, `${pki}/${name}.crt`));
 
 const pidOf = (pod: PodName): string => String(1000 + staticPodNames.indexOf(pod));
 const peerUrlOf = ({ config }: Machine): string => `https://${config.address}:2380`;
@@ -54,6 +63,7 @@ function probe(call: Call): number {
     Number(machine.files.text(startedFile(pod)) ?? (machine.files.at('/usr/bin/kubeadm')?.changed ?? 0) * 1000);
   const pods = isMaster(machine) ? staticPodNames.filter((pod) => isRunning(machine, pod)) : [];
   const isKubeletActive = isRunning(machine, 'kubelet') && isValid(machine, kubeletCertificate);
+  const calendar = /^OnCalendar=(.*)/m.exec(machine.files.text(unitPath(scheduledBackups.timer)) ?? '')?.[1];
   return printLines(call, [
     `hostname ${machine.hostname}`,
     'kernel 6.1.0-28-amd64',
@@ -68,6 +78,8 @@ function probe(call: Call): number {
     `unit kubelet.service ActiveState=${isKubeletActive ? 'active' : 'activating'}`,
     'unit containerd.service ActiveState=active',
     ...['kubelet', 'containerd'].map((name) => `unit ${name}.service UnitFileState=enabled`),
+    ...(calendar === undefined ? [] : [`schedule ${calendar}`, `job backup ${scheduledBackups.service}`]),
+    ...(machine.files.at(barqueFiles.backups) ? machine.files.list(barqueFiles.backups) : []).map((name) => `snapshot ${name}`),
     'end',
   ]);
 }
@@ -98,6 +110,7 @@ function listCertificates(call: Call, paths: readonly string[]): number {
             .map((line) => `pem ${line}`),
         ),
       ...(server === undefined ? [] : [`server ${server}`]),
+      ...[...text.matchAll(/certificate-authority-data: (\S+)/g)].map(([, data = '']) => `authority ${data}`),
       ...(embedded === undefined ? [] : [`embedded ${embedded}`]),
     ];
   };
@@ -156,6 +169,13 @@ const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => 
     machine.files.makeDirectories(path, 0o700);
     return 0;
   },
+  free: (call) => printLines(call, [call.machine.isDiskFull ? '0' : String(40e9)]),
+  unschedule: ({ machine: { files } }, [snapshots]) => {
+    const { script, service, timer } = scheduledBackups;
+    for (const path of [script, unitPath(service), unitPath(timer), ...(snapshots ? [barqueFiles.backups] : [])])
+      files.removeTree(path);
+    return 0;
+  },
   replace: ({ machine }, [staged = '', path = '']) => {
     const old = machine.files.at(path);
     if (old?.type === 'file') machine.files.changeMode(staged, old.mode);
@@ -184,12 +204,19 @@ const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => 
 
 const programs: Readonly<Record<string, Program>> = {
   sh: (call) => {
-    const [, , , name = '', ...args] = call.argv;
+    const [, file, , name = '', ...args] = call.argv;
+    if (file === scheduledBackups.script)
+      return etcdctl(call, ['save', `${barqueFiles.backups}/${formatBackupName(new Date()).slice(0, 15)}.db`]);
     return scripts[name.replace(/^barque-/, '')]?.(call, args) ?? fail(call, `the simulator does not support the script ${name}`);
   },
   rm: ({ machine, argv }) => (argv.slice(2).forEach((path) => machine.files.removeTree(path)), 0),
-  systemctl: ({ machine, argv: [, action] }) => {
-    if (action === 'reset-failed') return 0;
+  kubectl: (call) =>
+    apiWorks(call, call.machine) ? (call.print(runKubectl(call)), 0) : fail(call, 'The connection to the server was refused'),
+  systemctl: (call) => {
+    const { machine, argv } = call;
+    const [, action] = argv;
+    if (action === 'reboot') return (schedulePowerCycle(call, 0), 0);
+    if (action === 'reset-failed' || !argv.includes('kubelet.service')) return 0;
     if (action === 'stop') machine.files.write(stoppedFile('kubelet'), 0o600, '');
     else for (const name of ['kubelet', ...staticPodNames]) if (!isRunning(machine, name)) start(machine, name);
     return 0;

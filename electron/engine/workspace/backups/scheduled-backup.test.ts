@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { layout } from '../../../../shared/model/layout.ts';
+import { etcdctlAccess } from '../../../../shared/cluster/health/etcd.ts';
 import { backupScript } from '../../../../shared/templates/scheduled-backup.ts';
 
 let dir: string;
@@ -56,7 +57,7 @@ esac`,
   );
   await installStub('df', `echo head; echo "/dev/sda1 99999999 1 ${free} 1% /"`);
   const pki = { ca: '/ca', certificate: '/crt', key: '/key' };
-  const text = backupScript({ interval: '1h', retention: 2 }, pki)
+  const text = backupScript({ interval: '1h', retention: 2 }, [layout.etcdctl, ...etcdctlAccess(pki)])
     .replaceAll(layout.backups, backupDir)
     .replaceAll(layout.bin, dir);
   await writeFile(join(dir, 'script'), text);

@@ -11,7 +11,14 @@ import { installNodePackages } from '../debian-packages.ts';
 import { installScript } from '../manual-join.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { dockerScript, etcdCertificatesScript, etcdUnitScript, installerScript, podNetworkScript } from './scripts.ts';
+import {
+  dockerScript,
+  etcdCertificatesScript,
+  etcdUnitScript,
+  installerScript,
+  localEndpointScript,
+  podNetworkScript,
+} from './scripts.ts';
 
 /** A cluster that is built with kubeadm and shell scripts, without Barque. */
 export interface ForeignCluster {
@@ -22,6 +29,17 @@ export interface ForeignCluster {
   readonly layout: 'packages' | 'installer' | 'docker';
   readonly masters: number;
   readonly workers: number;
+}
+
+/** An adopted cluster in a scenario. */
+export interface AdoptedSite {
+  readonly stage: Stage;
+  readonly cluster: ForeignCluster;
+  readonly nodes: readonly LabNode[];
+  /** Runs Barque with `--json`, checks its exit status, and returns its output. */
+  readonly barque: (args: readonly string[], expected?: number | readonly number[], workspace?: string) => string;
+  readonly onEach: (hosts: readonly string[], script: string) => Promise<string[]>;
+  readonly onFirst: (script: string) => Promise<string>;
 }
 
 export const dockerKubernetes = '1.23.6';
@@ -73,6 +91,10 @@ export async function buildForeignCluster(stage: Stage, cluster: ForeignCluster)
     for (const node of nodes.slice(1)) await on(node, `${joinCommand}${node.role === 'master' ? ' --control-plane' : ''}`);
     await on(first, 'mkdir -p /root/.kube && cp /etc/kubernetes/admin.conf /root/.kube/config');
   });
+  if (cluster.layout === 'installer')
+    await step('every node gets a local endpoint', () =>
+      Promise.all(nodes.map((node) => on(node, localEndpointScript(node.role, masters.map(addressOf))))),
+    );
   await step('the nodes and the system pods are Ready', () => awaitReady(stage, nodes));
   return nodes;
 }
@@ -120,6 +142,7 @@ function kubeadmConfig(cluster: ForeignCluster, masters: readonly LabNode[]): st
       kind: 'ClusterConfiguration',
       kubernetesVersion: isDocker ? dockerKubernetes : defaultVersion,
       certificatesDir: pkiOf(cluster),
+      networking: { podSubnet: '10.244.0.0/16' },
       apiServer: { certSANs: ['api.example.internal'] },
       ...(masters.length > 1 && { controlPlaneEndpoint: `${first}:6443` }),
       ...(cluster.layout === 'installer' && { controlPlaneEndpoint: 'lb.example.internal:6443', etcd: { external } }),

@@ -35,6 +35,25 @@ if [ ${role} = master ]; then
 fi
 systemctl daemon-reload`;
 
+/** Points the endpoint's name at the node itself: at a master's own API server, or at HAProxy on a worker. */
+export const localEndpointScript = (role: string, masters: readonly string[]): string => `set -e
+if [ ${role} != master ]; then
+  cat >/etc/haproxy/haproxy.cfg <<X
+listen api
+  bind 127.0.0.1:6443
+  mode tcp
+  timeout connect 1s
+  timeout client 1h
+  timeout server 1h
+  option httpchk GET /readyz
+  default-server check check-ssl verify none inter 1s fall 2 on-marked-down shutdown-sessions
+${masters.map((address) => `  server ${address} ${address}:6443`).join('\n')}
+X
+  systemctl enable -q --now haproxy
+fi
+hosts=$(sed 's/.* lb.example.internal/127.0.0.1 lb.example.internal/' /etc/hosts)
+echo "$hosts" >/etc/hosts`;
+
 const etcdPki = '/etc/ssl/etcd/ssl';
 
 /** Creates etcd's CA, and a certificate of ten years for each member and client. */

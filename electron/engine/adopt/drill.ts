@@ -1,0 +1,192 @@
+import { findPinnedKubelets } from '../../../shared/adopt/assess.ts';
+import type { CareRequestFor } from '../../../shared/adopt/care.ts';
+import {
+  countEtcdMembers,
+  hasEtcdLeader,
+  isMaster,
+  type ObservedCluster,
+  type ObservedHost,
+  processesOf,
+} from '../../../shared/adopt/observed.ts';
+import { hostOfUrl } from '../../../shared/adopt/probe.ts';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
+import { kubectl } from '../../../shared/model/host-layout.ts';
+import { cidr } from '../../../shared/model/scalars.ts';
+import { drillLabel } from '../../../shared/operations/drill/probes.ts';
+import {
+  faultDirectory,
+  freezeProcesses,
+  isolateHost,
+  killProcesses,
+  revertScript,
+} from '../../../shared/operations/drill/scripts.ts';
+import { type DrillNode, faultSeconds, type MeasurementSetup } from '../../../shared/operations/drill/setup.ts';
+import { formatFaultResult } from '../../../shared/operations/drill/verdict.ts';
+import type { TimedFault } from '../../../shared/plan/resources/fault.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { drillBudget } from '../../../shared/spec/cluster-spec.ts';
+import { run } from '../node/verbs.ts';
+import { Drill, type FaultTargets } from '../operations/drill/drill.ts';
+import type { ResourceEvent } from '../resources/context.ts';
+import { awaitReady, type CareContext, type CarePlan, mustRun, requireApi, stepOn } from './care.ts';
+import { queryEtcd } from './etcd.ts';
+import { inspectSetup } from './inspect-host.ts';
+
+const addressOf = ({ pods, entry }: ObservedHost): string =>
+  pods['kube-apiserver']?.flags.get('advertise-address') ?? entry.address;
+
+const toDrillNode = (host: ObservedHost): DrillNode => ({
+  ...{ name: host.entry.name, hostname: host.entry.name },
+  ...{ nodeAddress: addressOf(host), master: isMaster(host) },
+});
+
+/** Why the cluster would not survive the loss of a master, as far as that shows without a fault. */
+export function findDrillBlockers(cluster: ObservedCluster): Problem[] {
+  const { hosts, unreachable, objects } = cluster;
+  const masters = hosts.filter(isMaster);
+  const count = masters.length + unreachable.filter(({ entry }) => entry.roles.includes('master')).length;
+  if (count < 3) return [problem('drill.too-few-masters', { masters: count })];
+  const members = countEtcdMembers(cluster);
+  const isHealthy =
+    unreachable.length === 0 &&
+    objects?.nodes.every(({ isReady }) => isReady) === true &&
+    masters.every(({ apiServer }) => apiServer?.ok) &&
+    members >= 3 &&
+    hosts.filter(hasEtcdLeader).length === members;
+  if (!isHealthy) return [problem('drill.degraded', {})];
+  return findPinnedKubelets(cluster).map(({ entry, kubeletServer }) => {
+    const master = masters.find(({ probe }) => probe.addresses.includes(kubeletServer?.address ?? ''))?.entry.name ?? '';
+    return problem('drill.pinned-client', { client: 'kubelet', master }, { host: entry.name });
+  });
+}
+
+/** Where the probes start, and where they go: from a worker to its kubelet's API server, or else from the masters to admin.conf's. */
+function findProbeRoute({ hosts }: ObservedCluster): Pick<MeasurementSetup, 'senders' | 'endpoint'> {
+  const worker = hosts.find((host) => !isMaster(host) && host.etcd === undefined && host.kubeletServer);
+  const senders = worker ? [worker] : hosts.filter(isMaster);
+  const url = worker?.kubeletServer?.url ?? senders[0]?.endpoint?.url ?? '';
+  const endpoint = { address: hostOfUrl(url), port: Number(/:(\d{1,5})\/?$/.exec(url)?.[1] ?? 443) };
+  return { senders: senders.map(({ entry }) => entry.name), endpoint };
+}
+
+/** The master that holds the address of a kubelet's API server besides its own. */
+const findVipHolder = ({ hosts }: ObservedCluster): ObservedHost | undefined =>
+  hosts.find((host) =>
+    hosts.some(
+      ({ kubeletServer: { address } = { address: '' } }) =>
+        isMaster(host) && address !== addressOf(host) && host.probe.addresses.includes(address),
+    ),
+  );
+
+const podSubnetOf = ({ pods }: ObservedHost): string | undefined =>
+  cidr.safeParse(pods['kube-controller-manager']?.flags.get('cluster-cidr')?.split(',')[0]).data;
+
+/**
+ * Plans a failover drill that measures the API. A master is not isolated if there is a VIP: it would still answer ARP for it, and
+ * Barque does not know how another tool's VIP comes back.
+ * @throws {ProblemError} `drill.*`, `adopt.api-down`
+ */
+export async function planDrill(context: CareContext, request: CareRequestFor<'drill'>): Promise<CarePlan> {
+  const { cluster, nodeOf, onMeasured, signal } = context;
+  throwAll(findDrillBlockers(cluster));
+  const master = requireApi(cluster);
+  const controlPlane = cluster.hosts.filter((host) => isMaster(host) || host.etcd !== undefined);
+  const [podSubnet, vipHolder] = [podSubnetOf(master), findVipHolder(cluster)];
+  const possible: TimedFault[] = [
+    'api-server',
+    'etcd-member',
+    'etcd-leader',
+    ...(podSubnet && !vipHolder ? (['master-network'] as const) : []),
+  ];
+  const impossible = request.faults.filter((fault) => !possible.includes(fault));
+  if (impossible.length > 0) throw new ProblemError(problem('drill.no-such-fault', { faults: impossible, possible }));
+  const faults = possible.filter((fault) => request.faults.length === 0 || request.faults.includes(fault));
+  for (const host of controlPlane) {
+    const queries = [run(15, ['test', '-e', faultDirectory]), run(15, ['ip', 'xfrm', 'policy', 'list'])] as const;
+    const [active, policies] = await nodeOf(host).request(queries, signal);
+    const where = { host: host.entry.name };
+    if (active.status === 0) throw new ProblemError(problem('drill.fault-active', {}, where));
+    if (faults.includes('master-network') && isMaster(host) && (policies.status !== 0 || /^\s*dir /m.test(policies.output)))
+      throw new ProblemError(problem('drill.cannot-isolate', {}, where));
+  }
+
+  const budget = drillBudget.parse({});
+  const setup: MeasurementSetup = {
+    ...findProbeRoute(cluster),
+    ...{ budget, seconds: faultSeconds(budget), nodes: cluster.hosts.map(toDrillNode), isBalanced: vipHolder === undefined },
+    ...{ vip: undefined, endpointHosts: [], namespace: `barque-drill-${formatBackupName(new Date())}`, probes: [] },
+  };
+  const nodes = new Map(cluster.hosts.map((host) => [host.entry.name, nodeOf(host)]));
+  const drill = new Drill(setup, nodes, faultTargets(context, setup, podSubnet ?? '', vipHolder));
+  const emit = (event: ResourceEvent): void => {
+    if (event.type !== 'fault-measured') return;
+    const { result } = event;
+    onMeasured({ result, summary: { en: formatFaultResult(result, 'en'), zh: formatFaultResult(result, 'zh') } });
+  };
+  const checkHealth = async () => void (await Promise.all(controlPlane.map((host) => awaitReady(nodeOf(host), signal))));
+  const onNamespace = (abort: AbortSignal, verb: string, ...args: string[]) =>
+    mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, kubectl(master.layout, verb, 'namespace', ...args), abort);
+  const deleteNamespaces = (abort: AbortSignal) => onNamespace(abort, 'delete', '-l', drillLabel, '--wait=false');
+  return {
+    steps: [
+      ...stepOn('create-namespace', [master], [setup.namespace], async () => {
+        await onNamespace(signal, 'create', setup.namespace);
+        await onNamespace(signal, 'label', setup.namespace, `${drillLabel}=true`);
+      }),
+      ...faults.map((fault) => ({
+        ...{ step: 'inject-fault' as const, hosts: [], details: [fault] },
+        run: () => drill.measure({ fault, hosts: [] }, { node: nodeOf(master), signal, emit }, checkHealth),
+      })),
+      ...stepOn('remove-objects', [master], [], async () => {
+        await deleteNamespaces(signal);
+        throwAll(drill.findings);
+      }),
+    ],
+    notices: ['faults-injected'],
+    warnings: [],
+    undo: async (abort) => {
+      drill.stop();
+      await Promise.allSettled(controlPlane.map((host) => nodeOf(host).request([run(30, ['sh', revertScript])], abort)));
+      await deleteNamespaces(abort);
+    },
+  };
+}
+
+/** Faults hit etcd's leader, a follower, or the master that has the VIP or else the leader. Earlier faults may have moved the leader. */
+function faultTargets(
+  { cluster, nodeOf }: CareContext,
+  { seconds }: MeasurementSetup,
+  podSubnet: string,
+  vipHolder?: ObservedHost,
+): FaultTargets {
+  const members = cluster.hosts.filter(({ etcd }) => etcd);
+  const notInjected = (fault: string, host?: string) => new ProblemError(problem('drill.not-injected', { fault }, { host }));
+  return {
+    pick: async ({ fault }, signal) => {
+      const answers = await Promise.all(
+        members.map(async (host) => host.etcd && queryEtcd(nodeOf(host), host, host.etcd, signal)),
+      );
+      const leader = members[answers.findIndex((answer) => answer?.status.ok && answer.status.isLeader)];
+      const victim =
+        fault === 'etcd-leader'
+          ? leader
+          : fault === 'etcd-member'
+            ? members.find((host) => host !== leader)
+            : [vipHolder, leader, ...cluster.hosts].find((host) => host && isMaster(host));
+      if (victim === undefined) throw notInjected(fault);
+      return toDrillNode(victim);
+    },
+    commands: async (fault, victim, node, signal) => {
+      const sshPorts = [...new Set([22, ...cluster.hosts.map(({ entry }) => entry.port)])].slice(0, 20);
+      if (fault === 'master-network') return [isolateHost(sshPorts, podSubnet, seconds)];
+      const processes = processesOf(await inspectSetup(node, signal), fault === 'api-server' ? 'kube-apiserver' : 'etcd');
+      // 0 and 1 would signal a process group and systemd
+      const pids = processes.map(({ pid }) => Number(pid)).filter((pid) => pid > 1);
+      if (pids.length === 0) throw notInjected(fault, victim.name);
+      return [fault === 'api-server' ? killProcesses(pids) : freezeProcesses(pids)];
+    },
+  };
+}
+
+/** The arguments of kubectl that delete the namespaces of drills that were killed. */
+export const deleteTestNamespaces = ['delete', 'namespace', '-l', drillLabel, '--wait=false'];

@@ -1,0 +1,165 @@
+import { type Component, controlPlanePods } from '../../../shared/adopt/layout.ts';
+import { type HostCertificate, isMaster, type ObservedHost, processesOf } from '../../../shared/adopt/observed.ts';
+import { kubectl } from '../../../shared/model/host-layout.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { extendAuthority } from '../secrets/pki/authority.ts';
+import { DAY } from '../secrets/pki/certificate.ts';
+import { splitPem } from '../secrets/pki/inspect.ts';
+import { type CareContext, type CarePlan, mustRun, type PlannedStep, stepOn } from './care.ts';
+import { readAuthorityKey, replaceCertificate, withCertificate } from './certificate-files.ts';
+import { isIssuedBy, ownServerFlag, tryDescribe } from './inspect-host.ts';
+import { type HostFilter, planRenewal } from './renew.ts';
+
+const lifetime = 3650 * DAY;
+/** A CA with more time left than this is not extended, so that a second run has nothing to do. */
+const sufficientLifetime = lifetime - 365 * DAY;
+
+/** The certificate that all copies of a CA are to become. */
+interface Target extends Pick<HostCertificate, 'pin' | 'subject' | 'notAfter'> {
+  /** The path of the CA that `pem` signs again; undefined if a host already has the extended certificate. */
+  readonly signs: string | undefined;
+  readonly pem: () => Promise<string>;
+}
+
+/** Finds, for each CA in use, its extended certificate or the reason why it cannot have one. */
+function findTargets({ cluster, nodeOf, signal }: CareContext, now: number): (Target | Problem)[] {
+  const copies = cluster.hosts
+    .flatMap((host) => host.certificates.filter(({ isCa }) => isCa).map((certificate) => ({ host, certificate })))
+    .sort((a, b) => b.certificate.notAfter - a.certificate.notAfter);
+  const inUse = copies.filter(
+    ({ host, certificate }) => (isMaster(host) || host.etcd) && certificate.users.includes('authority'),
+  );
+  return [...new Map(inUse.map((copy) => [copy.certificate.pin, copy])).values()].flatMap(
+    ({ host, certificate }): (Target | Problem)[] => {
+      const { pin, subject, path } = certificate;
+      // only the holder of the key can make a certificate that this CA has signed
+      const selfSigned = copies.filter(
+        ({ certificate: other }) => other.pin === pin && other.subject === subject && isIssuedBy(other.pem, certificate.pem),
+      );
+      const latest = selfSigned[0]?.certificate;
+      if (latest && latest.notAfter > now + sufficientLifetime)
+        return [{ pin, subject, notAfter: latest.notAfter, signs: undefined, pem: () => Promise.resolve(latest.pem) }];
+      if (certificate.notAfter > now + sufficientLifetime) return [];
+      const refusal = problem(
+        'adopt.cannot-extend',
+        { path, reason: latest ? 'no-key' : 'intermediate' },
+        { host: host.entry.name },
+      );
+      const holder = selfSigned.find((copy) => copy.certificate.keyPath !== undefined);
+      if (holder === undefined) return [refusal];
+      const validity = { notBefore: new Date(holder.certificate.notBefore), notAfter: new Date(now + lifetime) };
+      const sign = async (): Promise<string> => {
+        const key = await readAuthorityKey(nodeOf(holder.host), holder.certificate, signal);
+        if (key === undefined) throw new ProblemError(refusal);
+        return extendAuthority(
+          { certificate: holder.certificate.pem, key: key.export({ type: 'pkcs8', format: 'pem' }).toString() },
+          validity,
+        );
+      };
+      let signed: Promise<string> | undefined;
+      return [{ pin, subject, notAfter: now + lifetime, signs: path, pem: () => (signed ??= sign()) }];
+    },
+  );
+}
+
+const componentsOf = (host: ObservedHost): Component[] => [
+  ...(isMaster(host) ? controlPlanePods : []),
+  ...(host.etcd ? (['etcd'] as const) : []),
+  ...(host.kubeletServer ? (['kubelet'] as const) : []),
+];
+
+/** The components that are older than a CA file on their host: an earlier run ended before it had restarted them. */
+function findUnrestarted(host: ObservedHost): Component[] {
+  const written = Math.max(
+    ...host.certificates.flatMap(({ users, modified }) =>
+      users.includes('authority') && modified <= host.clock + 2000 ? [modified] : [],
+    ),
+  );
+  const hasStaleProcess = (component: Component): boolean =>
+    (component === 'kubelet' ? host.probe.processes.filter(({ name }) => name === component) : processesOf(host, component)).some(
+      ({ ageSeconds }) => host.clock - ageSeconds * 1000 + 3000 < written,
+    );
+  return componentsOf(host).filter(hasStaleProcess);
+}
+
+/**
+ * Plans ten more years for the CAs. The old and the new certificate of a CA verify the same certificates, so all copies are replaced
+ * at once. A renewal then restarts the components, and renews the certificates that expire within a year.
+ * @throws {ProblemError} `adopt.cannot-extend` if no CA can be extended; those of `planRenewal`
+ */
+export async function planExtension(context: CareContext, only: HostFilter = () => true): Promise<CarePlan> {
+  const { cluster, nodeOf, signal } = context;
+  const found = findTargets(context, Date.now());
+  const [targets, refusals] = [found.filter((one) => 'pem' in one), found.filter((one) => 'code' in one)];
+  const targetOf: TargetOf = ({ pin, subject, notAfter }) =>
+    targets.find((target) => target.pin === pin && target.subject === subject && target.notAfter > notAfter);
+  // the CA files come last, because their time tells a later run which components have restarted since
+  const outdatedOn = (host: ObservedHost) => [...host.embeddedAuthorities, ...host.certificates].filter(targetOf);
+  const outdated = cluster.hosts.filter((host) => only(host) && outdatedOn(host).length > 0);
+  const publication = await planPublication(context, targetOf, outdated.length > 0);
+  if (outdated.length + publication.length === 0) throwAll(refusals);
+
+  const withExtendedCas = (host: ObservedHost): ObservedHost => ({
+    ...host,
+    certificates: host.certificates.map((one) => ({ ...one, notAfter: targetOf(one)?.notAfter ?? one.notAfter })),
+  });
+  const renewal = planRenewal(
+    { ...context, cluster: { ...cluster, hosts: cluster.hosts.map(withExtendedCas) } },
+    {
+      only,
+      alsoRestart: (host) => (outdated.some(({ entry }) => entry === host.entry) ? componentsOf(host) : findUnrestarted(host)),
+      planOthers: planExtension,
+    },
+  );
+  const toSign = targets.flatMap(({ signs }) => signs ?? []);
+  const signAll = async () => {
+    for (const { pem } of targets) await pem();
+  };
+  const replaceOn = async (host: ObservedHost) => {
+    for (const copy of outdatedOn(host))
+      await replaceCertificate(nodeOf(host), copy, (await targetOf(copy)?.pem()) ?? '', signal);
+  };
+  const paths = outdated.flatMap((host) => outdatedOn(host).map(({ path }) => path));
+  return {
+    steps: [
+      ...(toSign.length === 0 ? [] : [{ step: 'sign-ca' as const, hosts: [], details: toSign, run: signAll }]),
+      ...stepOn('replace-ca', outdated, paths, replaceOn),
+      ...renewal.steps,
+      ...publication,
+    ],
+    notices: [...renewal.notices, ...(outdated.length > 0 ? (['ca-copies'] as const) : [])],
+    warnings: [...refusals, ...renewal.warnings],
+  };
+}
+
+/** Finds the newer certificate for a copy of a CA. */
+type TargetOf = (copy: Pick<HostCertificate, 'pin' | 'subject' | 'notAfter'>) => Target | undefined;
+
+/** `kubeadm join` takes the CA from the cluster-info ConfigMap. While the API is down, `isCaChanging` decides whether to update it. */
+async function planPublication(
+  { cluster, nodeOf, signal }: CareContext,
+  targetOf: TargetOf,
+  isCaChanging: boolean,
+): Promise<PlannedStep[]> {
+  const master = cluster.hosts.find(({ apiServer }) => apiServer?.ok) ?? cluster.hosts.find(isMaster);
+  if (master === undefined) return [];
+  const onClusterInfo = (verb: string, ...args: string[]) => {
+    const argv = kubectl(master.layout, ownServerFlag(master), '-n', 'kube-public', verb, 'configmap', 'cluster-info', ...args);
+    return mustRun(nodeOf(master), `kubectl ${verb} configmap cluster-info`, 30, argv, signal);
+  };
+  const findOutdated = async () => {
+    const text = await onClusterInfo('get', '--ignore-not-found', '-o', 'jsonpath={.data.kubeconfig}');
+    const [, embedded = ''] = /certificate-authority-data: (\S+)/.exec(text) ?? [];
+    const [pem = ''] = splitPem(Buffer.from(embedded, 'base64').toString('utf8'));
+    const fields = tryDescribe(pem);
+    const target = fields && targetOf(fields);
+    return target && { text, target, copy: { pem, embedded } };
+  };
+  const isNeeded = master.apiServer?.ok ? (await findOutdated()) !== undefined : isCaChanging;
+  return stepOn('publish-ca', isNeeded ? [master] : [], [], async () => {
+    const outdated = await findOutdated();
+    if (outdated === undefined) return;
+    const kubeconfig = withCertificate(outdated.text, outdated.copy, await outdated.target.pem());
+    await onClusterInfo('patch', '--type=merge', `--patch=${JSON.stringify({ data: { kubeconfig } })}`);
+  });
+}
