@@ -41,6 +41,20 @@ async function openDeployedCluster(masters: number, workers: number): Promise<Ui
   return { ...ui, dir };
 }
 
+/** Cancels the next run when a step starts. This follows the engine and not the page, which may lag behind by many steps. */
+async function cancelAtStep(api: UiSession['api'], dir: string, step: string): Promise<void> {
+  const latestRun = async () => (await api['clusters.open']({ dir }, signal)).run?.id ?? '';
+  const previous = await latestRun();
+  await expect.poll(latestRun, { interval: 10, timeout: 120_000 }).not.toBe(previous);
+  const run = await latestRun();
+  for await (const item of api['runs.follow']({ dir, run }, signal))
+    if (item.type === 'events' && item.events.some((event) => event.type === 'step-started' && event.step.startsWith(step))) {
+      await api['runs.cancel']({ dir, run }, signal);
+      return;
+    }
+  throw new Error(`the run ended without the step ${step}`);
+}
+
 /** Starts the operation whose dialog is open. @param confirmation the name that must be typed */
 async function confirmOperation(page: Page, button: string, confirmation?: string): Promise<void> {
   const dialog = page.getByRole('dialog');
@@ -177,11 +191,9 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
       await expect.poll(() => page.evaluate("document.querySelector('[role=dialog]').scrollTop")).toBe(0);
       await checkScreen(page, 'operation-upgrade-plan', '.impact');
       await page.getByPlaceholder("Cluster's name").focus();
-      await confirmOperation(page, 'Upgrade', 'practice');
+      await Promise.all([cancelAtStep(api, dir, 'upgrade-control-plane/'), confirmOperation(page, 'Upgrade', 'practice')]);
     });
     expect(clicksToUpgrade).toBe(3);
-    await page.locator('.matrix .cell.changed').first().waitFor();
-    await api['runs.cancel']({ dir, run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' }, signal);
     await waitForHeading(page, 'Upgrade cancelled');
     await page.getByText(/^Kubernetes: the target is 1\.37\.3\. Next: master-1 to 1\.3\d/).waitFor();
     await openOverview(page);

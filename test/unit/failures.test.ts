@@ -128,7 +128,7 @@ test('an event of the scheduler, which has no lastTimestamp, has its time and so
 });
 
 test('a pod’s details have all its containers with their last exit; a pod that is gone has none', () => {
-  const details = (objects: Objects) => parsePodDetails(answer(podQueries('shop', 'web'), objects), mask);
+  const details = (objects: Objects) => parsePodDetails(answer(podQueries('shop', 'web'), objects), 0, mask);
   const sidecar = container({ running: {} }, { name: 'proxy', ready: true });
   const failing = container(
     { waiting: { reason: 'CrashLoopBackOff' } },
@@ -146,6 +146,19 @@ test('a pod’s details have all its containers with their last exit; a pod that
   expect(details({})).toBeUndefined();
 });
 
+test('a container that is caught running between two crashes still shows its exit, for ten minutes', () => {
+  const finishedAt = '2026-01-01T00:00:00Z';
+  const restarted = container(
+    { running: {} },
+    { ready: true, lastState: { terminated: { exitCode: 3, reason: 'Error', finishedAt } } },
+  );
+  const pods = [pod({ conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: [restarted] })];
+  const evidenceAfter = (minutes: number) =>
+    parsePodDetails(answer(podQueries('shop', 'web'), { pods }), Date.parse(finishedAt) + minutes * 60_000, mask)?.evidence;
+  expect(evidenceAfter(1)).toEqual(['container app exited with code 3 (Error)']);
+  expect(evidenceAfter(11)).toEqual([]);
+});
+
 test('any answer gives a valid result', () => {
   const field = fc.oneof(
     fc.string({ unit: 'binary' }),
@@ -161,7 +174,7 @@ test('any answer gives a valid result', () => {
       ),
       (answers) => {
         expect(failures.safeParse(parseFailures(answers, 0, mask)).error).toBeUndefined();
-        expect(podDetails.optional().safeParse(parsePodDetails(answers, mask)).error).toBeUndefined();
+        expect(podDetails.optional().safeParse(parsePodDetails(answers, 0, mask)).error).toBeUndefined();
       },
     ),
     { seed: 62, numRuns: 20 },

@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { chmod, cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { yaml } from '../../../shared/model/text/yaml.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { releaseNames, releasesFolder } from '../../../test/compatibility/interface.ts';
 import { stored } from '../../../test/compatibility/write-workspace.ts';
@@ -18,8 +19,7 @@ import { openWorkspace } from '../workspace/workspace.ts';
 const success = { outcome: 'success', problems: [] };
 /** The first release stored no cluster record. */
 const firstRelease = 'd10c1bf';
-/** Not 0.2: its record lacks defaults that today's deployment gives the hosts, so that the workspace would count as stale. */
-const releases = (await releaseNames()).filter((name) => name !== '2dcda2f6');
+const releases = await releaseNames();
 
 let practice: Practice;
 afterEach(() => practice.close());
@@ -47,6 +47,8 @@ async function start(release: string): Promise<void> {
   practice.onHost('master-1').removeFile(layout.record);
   // the record names its cluster by the uid of kube-system, which each deployment draws anew
   const [released, deployed] = await Promise.all([practice, deployer].map(({ workspace }) => readRecord(workspace.dir)));
+  // without generations, the spec on the master tells whether a workspace is stale, and a release wrote the one in its record
+  if (released && !released.generations) practice.onHost('master-1').writeFile(layout.applied, yaml(released.spec));
   if (!released?.seen || !deployed?.seen) return;
   const path = join(practice.workspace.dir, 'cluster-record.json');
   const text = (await readFile(path, 'utf8')).replace(released.seen.uid, deployed.seen.uid);

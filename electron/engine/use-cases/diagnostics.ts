@@ -117,7 +117,7 @@ export async function readPod(
   via: string | undefined,
   signal: AbortSignal,
 ): Promise<PodDetails> {
-  const details = parsePodDetails(await queryApi(access, podQueries(namespace, pod), via, signal), access.sanitize);
+  const details = parsePodDetails(await queryApi(access, podQueries(namespace, pod), via, signal), Date.now(), access.sanitize);
   if (details === undefined) throw new ProblemError(problem('diagnostics.no-pod', { pod: `${namespace}/${pod}` }));
   return details;
 }

@@ -91,7 +91,7 @@ function PodPanels({ pod, status }: { readonly pod: PodDetails; readonly status:
   const cause = findWorkloadCause(evidence);
   return (
     <>
-      {!isReady && pod.status !== 'Completed' && (
+      {(isReady ? evidence.length > 0 : pod.status !== 'Completed') && (
         <Panel title={messages.cause}>
           <div className="pod-cause">
             {cause ? <KnownCause recognised={cause} /> : <p>{evidence.length > 0 ? messages.unknownCause : messages.noCause}</p>}

@@ -245,11 +245,14 @@ function podStatusText(pod: Pod): string {
   return phase === 'Running' && !isReady ? 'NotReady' : phase;
 }
 
+const exitLine = (name: string, { exitCode, reason, message }: NonNullable<Container['state']['terminated']>): string =>
+  `container ${name} exited with code ${exitCode} (${reason}) ${message}`.trim();
+
 /** Describes a container that is not ready: its last exit, and why it is waiting. */
 function containerLines({ name, state: { waiting, terminated }, lastState }: Container): string[] {
   const exit = terminated ?? (waiting?.reason === 'CrashLoopBackOff' ? lastState.terminated : undefined);
   return [
-    ...(exit ? [`container ${name} exited with code ${exit.exitCode} (${exit.reason}) ${exit.message}`.trim()] : []),
+    ...(exit ? [exitLine(name, exit)] : []),
     ...(waiting && waiting.message !== '' ? [`${waiting.reason}: ${waiting.message}`] : []),
   ];
 }
@@ -312,13 +315,27 @@ export function parseFailures([pods = '', ...others]: readonly string[], at: num
   };
 }
 
-/** Parses the outputs of `podQueries`; undefined if there is no such pod. */
-export function parsePodDetails([pods = '', ...others]: readonly string[], mask: Mask): PodDetails | undefined {
+/** The kubelet forgets a container's crashes once it has run this long. */
+const backOffResetMs = 10 * 60_000;
+
+/** A container in a crash loop is running for a moment after each restart, and then even ready if it has no probe. */
+const recentCrashLines = ({ containers }: Pod, now: number): string[] =>
+  containers.flatMap(({ name, state, lastState: { terminated: exit } }) =>
+    state.running && exit && exit.exitCode !== 0 && (parseTime(exit.finishedAt) ?? 0) > now - backOffResetMs
+      ? [exitLine(name, exit)]
+      : [],
+  );
+
+/** Parses the outputs of `podQueries`; undefined if there is no such pod. @param now the time of the queries */
+export function parsePodDetails([pods = '', ...others]: readonly string[], now: number, mask: Mask): PodDetails | undefined {
   const [pod] = parsePods(pods);
   if (pod === undefined) return undefined;
   const context = parseContext(others, mask);
+  const summary = summarizePod(pod, context);
+  const crashes = recentCrashLines(pod, now).slice(0, 12);
   return {
-    ...summarizePod(pod, context),
+    ...summary,
+    evidence: summary.evidence.length > 0 ? summary.evidence : crashes.map((line) => sanitizeMessage(line, mask)),
     containers: [...pod.initContainers, ...pod.containers].map((container) => {
       const { name, image, ready, restartCount, state, lastState } = container;
       const exit = state.terminated ?? lastState.terminated;

@@ -33,6 +33,10 @@ import { findOverwrittenEdits, readMovableRecord } from './prepare.ts';
 import { searchOldAddresses } from './search.ts';
 import { saveMovedSpec, updateExports } from './workspace.ts';
 
+/** The health findings about a host that a changed address does not explain. */
+const unrelatedToAddresses =
+  /^(health\.(address-dynamic|certificate-|clock|disk-|kernel-off|module-|mount-|node-pressure|renewal-failed|swap|sysctl-)|drift\.(manifest-|unit-disabled))/;
+
 export const prepareNodeMove: Prepare<MoveNodesRequest> = (request, context, signal) =>
   prepareRolling(moveNodesOperation, moveNodes, request, context, signal);
 
@@ -84,11 +88,15 @@ async function prepareRolling<Request extends RollingRequest>(
       ...deployment,
       site,
       spec: site.spec,
-      // the run mends what the health check says about the moving nodes, and it keeps the edits in kubeadm's files
+      // the run mends what a changed address has broken on the moving nodes, and it keeps the edits in kubeadm's files
       warnings: [
         ...deployment.warnings.filter(
           ({ check, problem: { code, host = '' } }) =>
-            check !== 'health' || !(moving.has(host) || ['drift.edit-overwritten', 'health.move-unfinished'].includes(code)),
+            check !== 'health' ||
+            !(
+              (moving.has(host) && !unrelatedToAddresses.test(code)) ||
+              ['drift.edit-overwritten', 'health.move-unfinished'].includes(code)
+            ),
         ),
         ...edits.map((cause) => ({ check: request.operation, ...warning(cause) })),
       ],

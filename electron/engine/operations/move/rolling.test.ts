@@ -214,3 +214,16 @@ it('changes between all kinds of endpoint, with HAProxy, a registry and Calico',
   expect(await move({ list: 'master-2 10.90.0.112' })).toMatchObject(success);
   await expectHealthy();
 });
+
+it('a move warns about a fault of the moving node that its address does not explain', async () => {
+  await start();
+  await reboot({ 'worker-2': '10.90.0.122' });
+  practice.onHost('worker-2').writeFile('/etc/fstab', '/swapfile none swap sw 0 0\n');
+  const codes: string[] = [];
+  const onPlanned: OperateOptions['onPlanned'] = ({ warnings }) =>
+    void codes.push(
+      ...warnings.flatMap(({ check, problem }) => (check === 'health' && problem.host === 'worker-2' ? [problem.code] : [])),
+    );
+  await move({ list: 'worker-2 10.90.0.122' }, { onPlanned });
+  expect(codes).toEqual(['health.swap']);
+});

@@ -173,7 +173,7 @@ export const diagnostics: Scenario = {
       await pictured('without an API server, the journal is followed and a static pod’s log is read', 'no-api', async () => {
         await onNode(lab, 'm1', `mv ${layout.staticPods}/kube-apiserver.yaml /tmp/`);
         await open({ step: 'diagnostics' });
-        await page.getByText('No API server is responding').waitFor({ timeout: 120_000 });
+        await page.getByText('No API server is responding', { exact: true }).waitFor({ timeout: 120_000 });
         await link(page, 'Open Logs').click();
         await page.getByRole('log', { name: 'kubelet' }).locator('.line').first().waitFor();
         await onNode(lab, 'm1', 'systemctl stop kubelet');
