@@ -80,7 +80,7 @@ describe('a formatted problem', () => {
       'w1: A command failed: kubeadm join  [command.failed]',
       '    cause: The running kernel has no module vxlan',
       `    Linux log: ${evidence[0] ?? ''}`,
-      '    fix: If the kernel was updated, restart the host: the modules for 6.1.0-9 are gone',
+      '    fix: If the kernel was updated, restart the host: the modules for 6.1.0-9 have been removed',
       '    fix: Otherwise install the extra modules of the kernel (`kernel-modules-extra`, `linux-modules-extra`)',
       '    on the host: uname -r',
       '    on the host: ls /lib/modules',

@@ -114,7 +114,7 @@ const init: readonly Mutant[] = [
   {
     name: 'bootstrap-not-recorded-before-init',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: "      await store.save({ ...deployment.recordTransition.atBegin, stage: 'founding' });\n",
+    text: '      await store.save({ ...deployment.recordTransition.atBegin, stage: initStartedStage });\n',
     replacement: '      await Promise.resolve();\n',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
@@ -159,7 +159,7 @@ const ordering: readonly Mutant[] = [
   {
     name: 'init-without-a-quorum',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, first)] : []),",
+    text: "...(spec.etcd.topology === 'external' ? [stepId(core.etcdQuorum, firstMaster)] : []),",
     replacement: '',
     killers: ['shared/operations/planner/plan.test.ts'],
   },

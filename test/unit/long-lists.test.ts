@@ -7,6 +7,7 @@ const shortLists: Readonly<Record<string, string>> = {
   'renderer/shell/practice-faults.tsx': 'the faults of a few practice hosts',
   'renderer/shell/wizard-steps.tsx': 'the steps of the wizard',
   'renderer/features/adopt/care-dialog.tsx': 'a few steps for each master',
+  'renderer/features/adopt/operations-panel.tsx': 'six operations',
   'renderer/features/console/health-answers.tsx': 'a line for each master',
   'renderer/features/console/advice-list.tsx': 'one line for each kind of advice',
   'renderer/features/renew/renew-dialog.tsx': 'one line for each kind of host',

@@ -8,7 +8,7 @@ import { barqueFiles, unitPath } from '../../../shared/model/layout.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { BackupSpec } from '../../../shared/spec/cluster-spec.ts';
 import { backupScript, backupService, backupTimer, scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
-import { mkdir, put, run, statPaths } from '../node/verbs.ts';
+import { put, run, statPaths } from '../node/verbs.ts';
 import { makeOwnedDirectory } from '../util/owned-file.ts';
 import { backupFolder, ensureBackupKey, snapshotFile } from '../workspace/backups/backups.ts';
 import { download, requireDiskSpace, verifyBackupFile } from '../workspace/backups/save-snapshot.ts';
@@ -116,12 +116,12 @@ export function planSchedule({ cluster, nodeOf, signal }: CareContext, schedule:
   if (!members.some(hasEtcdLeader)) throw new ProblemError(problem('adopt.no-etcd', {}));
   const install = async (host: (typeof members)[number]) => {
     const node = nodeOf(host);
-    // `secret`: the helper keeps no record of these files, which a release would have to remove
-    const write = (path: string, mode: number, text: string) => put(path, mode, Buffer.from(text), 'secret');
+    // the helper would record the directories that it creates in its state directory, and leave a trace
+    await mustRun(node, 'mkdir', 60, ['mkdir', '-p', barqueFiles.config], signal);
+    const write = (path: string, mode: number, text: string) => put(path, mode, Buffer.from(text), 'own');
     const system = /^3\.10\./.test(host.probe.kernel) ? 'rhel7' : undefined;
     await node.request(
       [
-        mkdir(barqueFiles.config, 0o700),
         write(script, 0o600, backupScript(schedule, host.command)),
         write(unitPath(service), 0o644, backupService),
         write(unitPath(timer), 0o644, backupTimer(schedule, system)),

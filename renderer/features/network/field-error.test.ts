@@ -32,7 +32,7 @@ test.each<[string, Draft, string, string]>([
   ['endpoint.address', endpoint({ address: '10.0.0.300' }), 'four numbers from 0 to 255', '四个 0 到 255 的数字'],
   ['endpoint.address', endpoint({ address: '10.0.0. 6' }), 'An IPv4 address, such as', 'IPv4 地址，例如'],
   ['endpoint.address', endpoint({ address: '10.0.0.11' }), 'A node uses this address', '该地址属于某个节点'],
-  ['endpoint.address', endpoint({ address: '10.244.0.9' }), 'It is in 10.244.0.0/16', '位于 10.244.0.0/16 内'],
+  ['endpoint.address', endpoint({ address: '10.244.0.9' }), 'This address is in 10.244.0.0/16', '位于 10.244.0.0/16 内'],
   ['endpoint.address', endpoint({ address: '127.0.0.1' }), 'This address is reserved', '任何主机都不能使用该地址'],
   ['endpoint.name', endpoint({ name: 'API.corp' }), 'Use lowercase letters', '不能使用大写字母'],
   ['endpoint.port', endpoint({ port: '0' }), '1 to 65535', '1 到 65535'],

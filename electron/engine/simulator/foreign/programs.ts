@@ -209,6 +209,7 @@ const programs: Readonly<Record<string, Program>> = {
       return etcdctl(call, ['save', `${barqueFiles.backups}/${formatBackupName(new Date()).slice(0, 15)}.db`]);
     return scripts[name.replace(/^barque-/, '')]?.(call, args) ?? fail(call, `the simulator does not support the script ${name}`);
   },
+  mkdir: ({ machine, argv }) => (machine.files.makeDirectories(argv.at(-1) ?? '', 0o755), 0),
   rm: ({ machine, argv }) => (argv.slice(2).forEach((path) => machine.files.removeTree(path)), 0),
   kubectl: (call) =>
     apiWorks(call, call.machine) ? (call.print(runKubectl(call)), 0) : fail(call, 'The connection to the server was refused'),
