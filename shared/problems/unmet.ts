@@ -94,7 +94,7 @@ const kinds = {
     en: (host) => `the connection to ${host} is lost`,
     zh: (host) => `与 ${host} 的连接已断开`,
   },
-  // the next two are shown during a failover drill
+  // the next two are shown while a fault is injected
   'fault-heals': {
     en: (host) => `the fault injected on ${host} will be reverted automatically`,
     zh: (host) => `${host} 上的故障将自行恢复`,

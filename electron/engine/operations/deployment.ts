@@ -38,7 +38,7 @@ export interface DeploymentOptions extends SecretSource {
 /** The stages of preparing a deployment: probe the hosts (`survey`), run preflight checks, plan, and diff against the hosts. */
 export type PreparationStage = 'survey' | 'check' | 'plan' | 'compare';
 
-/** Hooks with which an operation, such as the failover drill, extends the runner for one run. */
+/** Hooks with which an operation extends the runner for one run. */
 export interface RunExtension {
   readonly handlers: ResourceHandlers;
   /** Decides the run's result after its last step, before the clean-up. */

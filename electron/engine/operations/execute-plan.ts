@@ -163,7 +163,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     let result = await runSteps(plan.steps, performInWindow, concurrency, emit, runSignal, options.pausing);
     if (stepsPastWindow.length > 0)
       result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: stepsPastWindow })] };
-    // an extension, such as the failover drill, may override the result
+    // an operation's extension may override the result
     if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
       const ended = await reconnector

@@ -1,7 +1,7 @@
 import type { FaultResource } from '../../../shared/plan/resources/fault.ts';
 import type { HealthCheckHandler } from './kind.ts';
 
-/** A fault of the failover drill, which the operation's handler injects and measures. Never satisfied, so it runs every time. */
+/** A fault of a failover test, which the operation's handler injects and measures. Never satisfied, so it runs every time. */
 export const fault: HealthCheckHandler<FaultResource> = {
   probes: () => ({}),
   differences: () => [{ aspect: 'fault', found: 'not injected in this run', wanted: 'measured' }],

@@ -1,7 +1,7 @@
 import type { FaultName } from '../../plan/resources/fault.ts';
 import { type Availability, type Outage, AvailabilityTracker } from './availability.ts';
 
-// The measurements of a failover drill, which injects faults into a cluster while it sends probe requests.
+// The measurements of a failover test, which injects faults into a cluster while it sends probe requests.
 
 /** A probe request that was answered or timed out. Times are in ms since the epoch. */
 export interface TimedSample {
