@@ -119,7 +119,7 @@ describe('barque', () => {
 
   test.each([
     [['aply'], 'unknown command aply. Did you mean apply?'],
-    [['spec'], 'a command is missing after spec'],
+    [['spec'], 'spec'],
     [['spec', 'chekc', 'x.yaml'], 'unknown command chekc. Did you mean check?'],
     [['--frce'], 'unknown option --frce'],
     [['constructor'], 'unknown command constructor'],
@@ -145,7 +145,7 @@ describe('barque', () => {
     [['join-command', '-w', 'x', '--ttl', 'ever'], '--ttl ever: expected 90m'],
     [['tokens', 'delete'], 'ID is missing'],
     [['tokens', 'delete', 'abcdef.0123456789abcdef', '-w', 'x'], 'ID: expected a token ID'],
-    [['certs'], 'a command is missing after certs'],
+    [['certs'], 'certs'],
     [['certs', 'list', '--within', 'soon', '-w', 'x'], 'soon'],
     [['certs', 'renew', '--only', 'etcd,everything', '-w', 'x'], 'everything'],
     [['export'], '-f SPEC or -w DIR is missing'],

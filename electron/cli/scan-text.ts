@@ -4,7 +4,8 @@ import { padTo } from './columns.ts';
 
 const messages = {
   en: {
-    counts: (recommended: number, all: number) => `${recommended} of ${all} settings follow the recommendation. These do not:`,
+    counts: (recommended: number, all: number) =>
+      `${recommended} of ${all} settings match the recommended values. The following do not:`,
     wanted: 'recommended',
     listeners: 'TLS listeners',
     unreachable: 'UNREACHABLE',

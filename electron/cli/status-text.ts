@@ -68,7 +68,7 @@ const messages = {
     },
     vip: 'VIP',
     noHolder: 'no host',
-    skipped: 'skipped at deployment',
+    skipped: 'steps skipped during deployment',
     backup: 'latest backup',
     scheduled: 'scheduled backups',
     noneYet: 'none yet',

@@ -10,8 +10,8 @@ import { detectLanguage } from '../cli/language.ts';
 const messages = {
   en: {
     noScreen: 'No display is available.',
-    root: 'Electron cannot use its sandbox as root. To open the window without it, add --no-sandbox.',
-    noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing it (npm install -g electron@45) needs Node.js 22.12 or later; the installed version is ${process.versions.node}.`,
+    root: 'Electron’s sandbox does not work when run as root. To open the window without the sandbox, add --no-sandbox.',
+    noElectron: `Electron is not installed, or its runtime could not be downloaded. Installing Electron (npm install -g electron@45) needs Node.js 22.12 or later; this machine has Node.js ${process.versions.node}.`,
     web: 'Barque serves its UI to a browser on this machine instead.',
   },
   zh: {

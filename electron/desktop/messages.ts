@@ -10,7 +10,7 @@ export const systemLanguage = (): Language => (app.getLocale().toLowerCase().sta
 export const desktopMessages = {
   en: {
     running: 'A run is in progress',
-    consequence: 'It can continue in the background. You can also stop it and resume later; completed steps are kept.',
+    consequence: 'The run can continue in the background. You can also stop it and resume later; completed steps are kept.',
     background: 'Close the window and keep running',
     stop: 'Stop the run and quit',
     stay: 'Cancel',

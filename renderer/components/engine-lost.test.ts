@@ -16,7 +16,7 @@ const renderWithProtocol = (protocol: string): string => {
 it('after losing its backend, the browser UI offers no reload, since another process may have taken the port, and asks for the printed URL', () => {
   const html = renderWithProtocol('http:');
   expect(html).not.toMatch(/<button|<a /);
-  expect(html).toContain('Open the address that Barque prints');
+  expect(html).toContain('Open the URL that Barque prints');
 });
 
 it('after losing its backend, the desktop UI offers a reload, since no other process can serve its URL', () => {

@@ -3,7 +3,7 @@ import { type Dictionary, dictionary } from './dictionary.ts';
 
 /** The names of the OS keyrings, by the ids in electron/desktop/keyring.ts. */
 const keyringNames: Dictionary<Readonly<Record<string, string>>> = {
-  en: { keychain: 'Keychain', dpapi: 'Windows data protection', 'secret-service': 'desktop keyring' },
+  en: { keychain: 'Keychain', dpapi: 'Windows DPAPI', 'secret-service': 'desktop keyring' },
   zh: { keychain: '系统钥匙串', dpapi: 'Windows 数据保护', 'secret-service': '桌面密钥环' },
 };
 
@@ -18,14 +18,15 @@ const en = {
   secrets: (n: number) => (n === 1 ? '1 secret' : `${n} secrets`),
   otherUnlockMethods: (names: string) => `can also be unlocked with ${names}`,
   keyringName: (name: string) => keyringNames.en[name] ?? name,
-  enableKeyring: (keyring: string) => `Let this computer unlock it too (${keyring})`,
-  disableKeyring: (keyring: string) => `Stop unlocking it with this computer (${keyring})`,
+  enableKeyring: (keyring: string) => `Also unlock the vault with this computer (${keyring})`,
+  disableKeyring: (keyring: string) => `Stop unlocking the vault with this computer (${keyring})`,
   unlockWithKeyring: (keyring: string) => `Unlock with this computer (${keyring})`,
   handedOver: (at: string, by: string, to: string) => `${at}: ${by} handed the keys over to ${to}`,
-  erased: (at: string, by: string, n: number) => `${at}: ${by} erased ${n} secrets here`,
+  erased: (at: string, by: string, n: number) => `${at}: ${by} erased ${n} secrets from this computer`,
   protect: 'Protect with a passphrase…',
   protectTitle: 'Protect the vault with a passphrase',
-  protectLead: 'Without the passphrase nobody can open the vault, and it cannot be recovered. Keep it in a safe place.',
+  protectLead:
+    'Nobody can open the vault without the passphrase. A lost passphrase cannot be recovered, so keep it in a safe place.',
   change: 'Change the passphrase…',
   changeTitle: 'Change the passphrase of the vault',
   currentPassphrase: 'Current passphrase',
@@ -48,9 +49,9 @@ const en = {
   eraseKeys: 'Erase the keys…',
   eraseKeysTitle: 'Erase the cluster’s keys from this computer',
   eraseKeysLead:
-    'This erases the vault, which holds the cluster’s keys and your passwords, and every export that contains a key. This cannot be undone: without a copy nobody can add a node, renew the certificates or log in as administrator. Certificates, journals and the report are kept.',
-  noCopyWarning: 'No copy was handed over from this computer, so the keys will be lost.',
-  typeName: (name: string) => `Type the name of the cluster, ${name}, to erase`,
+    'This erases the vault, which holds the cluster’s keys and your passwords, and every export that contains a key. This cannot be undone: without a copy of the vault, nobody can add a node, renew the certificates or log in as administrator. Certificates, journals and the report are kept.',
+  noCopyWarning: 'The keys have not been handed over from this computer, so erasing them loses them permanently.',
+  typeName: (name: string) => `To erase the keys, type the cluster name: ${name}`,
   confirmErase: 'Erase',
 
   timeLeft: 'Time left',
@@ -81,8 +82,9 @@ const en = {
   length: { shorter: 'shorter validity than specified', longer: 'longer validity than specified' },
   attention: (n: number) => (n === 1 ? '1 needs attention' : `${n} need attention`),
   noProblems: 'no problems',
-  onlyAttention: 'Only those that need attention',
-  unfinished: (since: string) => `The renewal started at ${since} is incomplete. Its certificates were already issued.`,
+  onlyAttention: 'Only certificates that need attention',
+  unfinished: (since: string) =>
+    `The renewal that started at ${since} is incomplete. The new certificates have already been issued.`,
   resumeRenewal: 'Resume the renewal',
   renew: 'Renew now…',
 };

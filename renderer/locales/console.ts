@@ -5,14 +5,15 @@ import { dictionary } from './dictionary.ts';
 const advice: Readonly<Record<Advice['kind'], (nodes: string) => string>> = {
   start: () => 'Power on the hosts, and start the cluster.',
   'finish-replacement': (nodes) => `Join the replacement host for ${nodes}.`,
-  'resume-upgrade': () => 'An upgrade is paused. It resumes from the versions that the nodes are currently running.',
+  'resume-upgrade': () =>
+    'An upgrade is paused. When resumed, it continues from the versions that the nodes are currently running.',
   renew: () => `Renew the certificates: they have expired, or will within ${adviceThresholdDays.renew} days.`,
   defragment: () => 'The etcd database is at or near its quota.',
   repair: () => 'Some findings can be repaired automatically.',
   replace: (nodes) => `Bring ${nodes} back online, or replace the host.`,
   inspect: (nodes) => `Fix the problems reported for ${nodes}.`,
   uncordon: (nodes) => `Cordoned, so no pods are scheduled: ${nodes}.`,
-  'back-up': () => `No recent backup: none in the last ${adviceThresholdDays.backUp} days, or the scheduled backup is overdue.`,
+  'back-up': () => `No backup was taken in the last ${adviceThresholdDays.backUp} days, or the scheduled backup is overdue.`,
   upgrade: () => 'This Kubernetes version no longer receives security fixes.',
 };
 
@@ -53,7 +54,7 @@ const en = {
     discard: 'Discard…',
     discardTitle: 'Discard the pending changes?',
     discardLead:
-      'The settings revert to their last applied values. SSH logins are kept, and so are nodes that have started to join.',
+      'The settings revert to their last applied values. SSH credentials and nodes that have started to join are kept.',
     confirmDiscard: 'Discard',
     requested: 'Requested changes',
     what: 'Change',
@@ -74,7 +75,7 @@ const en = {
     lead: 'Barque connects to the new hosts with the default SSH login. You see their preflight checks and the plan before anything changes.',
     range: 'Or a range: 10.0.0.21-23',
     nodeCountHint: (n: number) => `${n} nodes will be added.`,
-    table: 'Import a list, or use another login',
+    table: 'Import a list, or use other SSH credentials',
     review: 'Review',
   },
   newHost: {
@@ -82,7 +83,7 @@ const en = {
     address: 'SSH address',
     port: 'SSH port',
     sameAddress: 'unchanged',
-    mayBeSame: 'Can be the same address, if the host was reinstalled',
+    mayBeSame: 'You can reuse the old address if the host was reinstalled',
   },
   nodes: {
     all: 'All nodes',
@@ -114,7 +115,7 @@ const en = {
     uncordon: 'Uncordon…',
     rebootAll: 'Reboot all…',
     noSuchNode: 'The cluster has no such node',
-    noApi: 'No API server is responding, so conditions, pods and events are unknown.',
+    noApi: 'No API server is responding, so conditions, pods and events cannot be shown.',
     noObject: 'Kubernetes has no Node object for this host.',
     refresh: 'Refresh',
     conditions: 'Conditions',
@@ -129,11 +130,12 @@ const en = {
     lead: 'Encrypted snapshots of etcd. They do not contain the data in volumes.',
     deployFirst: 'To restore a backup, deploy the cluster first.',
     none: 'No backup in this workspace',
-    schedule: (interval: string, retention: number) => `The masters back up etcd ${interval}, and each keeps ${retention}.`,
+    schedule: (interval: string, retention: number) =>
+      `The masters back up etcd ${interval}, and each master keeps the latest ${retention}.`,
     noSchedule: 'Off: the masters take no scheduled backups.',
     changeSchedule: 'Change the schedule',
     saved: 'In this workspace',
-    createdAt: 'Made',
+    createdAt: 'Created',
     nodes: 'Nodes',
     size: 'Size',
     testRestore: 'Test restore',
@@ -164,7 +166,7 @@ const en = {
     joinWillFail: (node: string) => `${node} will fail to join.`,
     isPoweredOff: (node: string) => `${node} was powered off.`,
     isFull: (node: string) => `The disk of ${node} was filled.`,
-    isDamaged: (node: string) => `Manifests were deleted, and the kubelet of ${node} was disabled.`,
+    isDamaged: (node: string) => `Some manifests were deleted, and the kubelet of ${node} was disabled.`,
   },
 };
 

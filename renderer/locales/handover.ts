@@ -1,7 +1,7 @@
 import { dictionary } from './dictionary.ts';
 
 const en = {
-  lead: 'The cluster is deployed. Save the delivery document and an export for its new owner.',
+  lead: 'The cluster is deployed. Save the delivery document and an export archive for the new owner.',
   notYet: 'There is nothing to hand over yet',
   notYetLead: 'The documents are available once the cluster is deployed.',
   toDeploy: 'Go to the deployment',
@@ -17,7 +17,7 @@ const en = {
   days: (n: number) => (n < 0 ? 'expired' : n === 1 ? '1 day left' : `${n} days left`),
   exportTitle: 'Export',
   exportLead:
-    'One zip file with the report, certificates, configuration files and journals. The kubeconfig is included only together with the private keys.',
+    'One zip file with the report, certificates, configuration files and journals. The kubeconfig is included only if you export the private keys.',
   keys: 'With private keys',
   keysHint:
     'Anyone with the private keys can create administrator certificates for this cluster. Include them only if you keep the file in a safe place.',
@@ -25,11 +25,11 @@ const en = {
   passphraseLead: 'The passphrase encrypts the file and is not stored anywhere. The file cannot be opened without it.',
   repeat: 'Repeat the passphrase',
   passphrasesDiffer: 'The passphrases do not match',
-  needsPassphrase: 'Private keys need a passphrase',
+  needsPassphrase: 'A passphrase is required to export private keys',
   exportButton: 'Export',
   document: 'Delivery document',
   documentLead:
-    'Deployment record, assets, test results, expiry dates and signature fields, as .docx. Barque runs a health check first and shows the result on the first page.',
+    'A .docx file with the deployment record, asset list, test results, expiry dates and signature fields. Barque runs a health check first and shows the result on the first page.',
   createDocument: 'Create the document',
   template: 'Template:',
   ownTemplate: 'Use your own template…',

@@ -29,13 +29,13 @@ export const networkMessages = dictionary({
       'first-master': 'the first master',
     },
     servers: 'NTP servers',
-    skew: (ms: number) => `The clocks of the connected hosts differ from this machine's by up to ${ms} ms`,
+    skew: (ms: number) => `The clocks of the connected hosts differ from this computer’s clock by up to ${ms} ms`,
     validity: 'Certificate validity',
     validityPeriods: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
     otherValidity: 'other',
     validityHints: {
       'year-1':
-        'The certificates must be renewed every year, on the “Certificates” page. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
+        'The certificates must be renewed every year, on the “Certificates” page. The cluster stays available during renewal. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
         'No renewal is needed for 10 years. Then all certificates expire on the same day, and the cluster stops working. A stolen key works until then: Kubernetes cannot revoke certificates.',
       'years-100':
@@ -49,13 +49,13 @@ export const networkMessages = dictionary({
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups to keep on each master',
     backupHint:
-      'Backups contain every Secret in the cluster, and are stored on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the “Backups” page, you can save an encrypted copy of the latest one to this machine.',
+      'Backups contain every Secret in the cluster, and are stored on the masters in /var/lib/barque/backups, readable by root only. A backup is skipped when the disk is nearly full. On the “Backups” page, you can save an encrypted copy of the latest backup to this computer.',
     applications: 'Applications from the bundle',
     applicationsHint: 'Deployed in this order once the cluster is running. To set a chart’s values, use “Further settings”.',
     advanced: 'Advanced: certificates, ports, paths',
     parent: 'Sign the cluster’s CAs with a corporate CA',
     parentHint:
-      'The corporate CA’s private key is needed only once, to sign the cluster’s CAs. The cluster trusts its own CAs, not other certificates that the corporate CA issues.',
+      'The corporate CA’s private key is needed only once, to sign the cluster’s CAs. The cluster trusts only its own CAs. It does not trust other certificates issued by the corporate CA.',
     parentCertificate: 'Corporate CA certificate (PEM), followed by its issuer chain',
     certificateFile: 'Certificate from a file…',
     keyFile: 'Import the key into the vault…',

@@ -23,7 +23,7 @@ const en = {
   bastionAddress: 'Bastion',
   via: 'The bastion is behind a jump host',
   viaAddress: 'Jump host',
-  bastionLogin: 'Login name format, if it includes the target host',
+  bastionLogin: 'Bastion user name format (includes the target host)',
   bastionLoginHint: 'For bastions such as JumpServer, which log in to the target host on your behalf. Otherwise leave it empty.',
   port: 'Port',
   table: 'Nodes',
@@ -58,22 +58,22 @@ const en = {
   template: 'Download a template for the customer (.xlsx)',
   importTitle: 'Import nodes',
   importLead:
-    'A table (Excel, CSV), ranges such as 10.0.0.11-13, an Ansible inventory (kubespray, kubeasz, k3s), the configuration of KubeKey, k0sctl, RKE, sealos or kubeadm, an SSH configuration or a hosts file. Passwords in it are stored in the vault.',
+    'Supported formats: a table (Excel, CSV), ranges such as 10.0.0.11-13, an Ansible inventory (kubespray, kubeasz, k3s), the configuration of KubeKey, k0sctl, RKE, sealos or kubeadm, an SSH configuration or a hosts file. Imported passwords are stored in the vault.',
   importLabel: 'The list',
   importEncoding: 'Decoded as GB18030: check that the names are correct.',
-  importKind: (what: string) => `This is ${what}.`,
+  importKind: (what: string) => `Recognised as ${what}.`,
   importBastion: (address: string) => `The nodes are reached through the bastion ${address}.`,
   importAssumed: 'Inferred values: check them',
   importSkipped: 'Not imported, and why',
   importSubmit: (n: number) => (n === 0 ? 'Import the settings' : n === 1 ? 'Add 1 node' : `Add ${n} nodes`),
   importSecrets: (n: number) => (n === 1 ? '1 secret will be stored in the vault' : `${n} secrets will be stored in the vault`),
-  importCluster: 'Also use the cluster settings in the list',
+  importCluster: 'Also import the cluster settings',
   quorum: (masters: number, tolerated: number) =>
     masters === 0
-      ? 'No master yet: choose 1, 3 or 5 nodes'
+      ? 'No master yet: assign the master role to 1, 3 or 5 nodes'
       : `${masters} ${masters === 1 ? 'master' : 'masters'}: ${tolerated === 0 ? 'cannot tolerate a failure' : tolerated === 1 ? 'tolerates 1 failure' : `tolerates ${tolerated} failures`}`,
   // appended to `quorum` if the number of masters is even
-  quorumEven: (masters: number) => `, no more than with ${masters - 1}`,
+  quorumEven: (masters: number) => `, the same fault tolerance as ${masters - 1}`,
   connect: 'Connect',
   connectAgain: 'Connect again',
   states: {
@@ -87,9 +87,9 @@ const en = {
   facts: (os: string, cpus: number, memory: string, nic: string) => `${os} · ${cpus} CPUs · ${memory} · ${nic}`,
   selectedNodeTitle: (name: string) => `Selected node: ${name}`,
   noNodeSelected: 'Select a row to see the details of its node',
-  ownAccess: 'This node has its own login',
+  ownAccess: 'This node has its own SSH credentials',
   notTried: 'not tried',
-  refusedElsewhere: 'Another host rejected the login',
+  refusedElsewhere: 'Another host rejected the same credentials',
   neverTried: 'Not connected yet',
   os: 'System',
   kernel: 'Kernel',

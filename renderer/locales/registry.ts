@@ -21,7 +21,7 @@ export const registryMessages = dictionary({
       ca: 'TLS, with its own CA',
       none: 'Plain HTTP, without TLS',
     },
-    ca: 'Certificate of its CA (PEM)',
+    ca: 'Registry CA certificate (PEM)',
     caFile: 'Certificate from a file…',
     tokenHost: 'Token service',
     tokenHostHint:
@@ -30,7 +30,7 @@ export const registryMessages = dictionary({
       'Anybody on the network can read the password, and read or replace the images. Choose this only if the registry has no TLS.',
     user: 'Robot account',
     userHint:
-      'Such as robot$barque; empty if no login is needed. The account needs pull permission, and push permission for the preflight check',
+      'For example, robot$barque. Leave empty if no login is needed. The account needs pull permission. The preflight check also needs push permission',
     passwordMissing: 'The password of the robot account is missing',
   },
   zh: {

@@ -10,7 +10,7 @@ export const scanPanelMessages = dictionary({
     practice:
       'Practice nodes simulate only some of these settings and have no TLS listeners, so the result differs from a real cluster’s.',
     counts: (recommended: number, all: number) =>
-      `${recommended} of ${all} settings follow the recommendation (counted per node).`,
+      `${recommended} of ${all} settings comply with the benchmark (counted per node).`,
     differing: 'Settings that differ from the benchmark',
     headers: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
     listenerSummary: (reached: number, all: number, outdated: number) =>

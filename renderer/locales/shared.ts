@@ -14,10 +14,10 @@ export const commonMessages = dictionary({
     compareKeys: 'Compare the keys…',
     keyChanged: (host: string) => `The host key of ${host} has changed`,
     keyChangedLead:
-      'A reinstalled host has a new key. But a changed key can also mean that another machine is impersonating the host, and would receive the password. On the host’s own console, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` prints its key (or use another ssh_host_*_key.pub).',
+      'A reinstalled host has a new key. But a changed key can also mean that another machine is impersonating the host, and would receive the password. To see the fingerprint, run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host’s console. For other key types, use the matching ssh_host_*_key.pub.',
     keyBefore: 'Before',
     keyNow: 'Now',
-    keyCompared: 'I have compared the keys: the host’s console shows the same key as “Now”',
+    keyCompared: 'I have compared the keys: the host’s console shows the key listed under “Now”',
     acceptKey: 'Accept the new key',
     loading: 'Loading…',
     cancel: 'Cancel',

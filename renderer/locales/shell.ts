@@ -29,7 +29,7 @@ const en = {
   practiceLead: 'These nodes are simulated. No real server is changed.',
   noAccess: 'This tab has no access to Barque',
   noAccessLead: 'Access requires the URL that Barque printed at startup. Open that URL from the terminal, or paste it here.',
-  printedAddress: 'The address from the terminal',
+  printedAddress: 'URL printed in the terminal',
   invalidAddress: 'The URL must end with # followed by a 43-character token',
   connect: 'Connect',
   skipToContent: 'Skip to content',
@@ -40,10 +40,10 @@ const en = {
   disconnectedWithoutState: 'Barque has exited, or this page cannot reach it. A run may still be in progress.',
   restartHint: 'If Barque has exited, start it again. You can then resume the interrupted run.',
   reopenAddressHint:
-    'Open the address that Barque prints. Do not reload this page: once Barque has exited, another program may answer at this address.',
+    'Open the URL that Barque prints at startup. Do not reload this page: once Barque has exited, another program may answer at this address.',
   reload: 'Reload the page',
   notLoaded: 'This page could not be loaded',
-  notLoadedLead: 'Barque is not responding. Start it again, and open the address that it prints.',
+  notLoadedLead: 'Barque is not responding. Start it again, and open the URL that it prints at startup.',
   crashed: 'This page could not be shown',
   crashedLead: (error: string) =>
     `This is a bug in Barque. A run in progress continues, and the other pages still work. ${error}`,

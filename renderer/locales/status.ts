@@ -23,7 +23,10 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
   ],
   'shut-down': ['The cluster was shut down gracefully.', 'Start the cluster.'],
   'upgrade-paused': ['The cluster works, but its nodes may run different versions.', 'Resume the upgrade.'],
-  'replacement-unfinished': ['A lost node was removed, and its new host has not joined yet.', 'Continue the replacement.'],
+  'replacement-unfinished': [
+    'A lost node was removed, and its replacement host has not joined yet.',
+    'Continue the replacement.',
+  ],
   'etcd-full': [
     'The etcd database has reached its quota. Its data is intact, but the cluster rejects all writes.',
     'Defragment etcd. You can still take a backup.',
@@ -33,12 +36,12 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
     'Repair these nodes, then check again.',
   ],
   'locked-out': [
-    'The API servers respond, but reject the credentials on the masters. Usually the certificates have expired.',
+    'The API servers respond, but reject the credentials stored on the masters. The usual cause is expired certificates.',
     'Renew the certificates, and check the clocks of the hosts.',
   ],
   silent: [
     'The cluster was deployed, but is unavailable: no API server responds, etcd has no quorum, or no master is reachable.',
-    'Power on the masters that are off, check etcd, containerd and the kubelet on them, then check again. Do not deploy a new cluster.',
+    'Power on any masters that are off. Inspect etcd, containerd and the kubelet on the masters, then check again. Do not deploy a new cluster.',
   ],
   split: [
     'The masters belong to different clusters, or etcd’s data has reverted to an older revision.',
@@ -50,8 +53,8 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
 /** The text after a master's name: what the cluster would lose without that master. */
 const masterLoss: Readonly<Record<Answer, (missing: string) => string>> = {
   yes: () => 'can fail without an outage',
-  no: (missing) => `is required: its loss would leave no ${missing}`,
-  unknown: (missing) => (missing === '' ? 'unknown' : `unknown: its loss may leave no ${missing}`),
+  no: (missing) => `is a single point of failure: without it, the cluster has no ${missing}`,
+  unknown: (missing) => (missing === '' ? 'unknown' : `unknown: without this master, the cluster may have no ${missing}`),
 };
 
 const en = {
@@ -67,9 +70,9 @@ const en = {
   loading: 'Querying the hosts…',
   notChecked: 'The hosts were not checked',
   notCheckedLead: 'The check was cancelled. Check again to query the hosts.',
-  lastSeen: 'The hosts could not be checked again. The last known status is shown.',
+  lastSeen: 'The status of the hosts could not be refreshed. The last known status is shown.',
   stale: 'This status is stale. Check again to refresh it.',
-  awaitRun: 'Finish the run first.',
+  awaitRun: 'Let the current run finish first.',
   fixFirst: 'Correct the problem above, then check again.',
   checkedAt: (at: string, ago: string) => `Checked ${at} (${ago})`,
   meaning: 'Meaning',
@@ -132,7 +135,7 @@ const en = {
   heldBySeveral: (hosts: string) => `held by several hosts: ${hosts}`,
   backup: 'Backup',
   latestBackup: 'Last backup',
-  deployFirst: 'To restore the lost cluster, deploy it to these hosts first. Then choose a backup here.',
+  deployFirst: 'To restore the lost cluster, first deploy a cluster to these hosts. Then choose a backup here.',
   scheduled: (at: string, host: string) => `Last scheduled backup: ${at}, on ${host}.`,
   noScheduled: 'The masters have taken no scheduled backup yet.',
   scheduledUnknown: (hosts: string) => `Could not list the scheduled backups on ${hosts}: no response.`,

@@ -5,12 +5,12 @@ export const troubleshootingMessages = dictionary({
   en: {
     title: 'Troubleshooting',
     lead: 'What a message means, and what to do. Nothing that you paste here leaves this computer.',
-    ask: 'A symptom, an error message or code, or lines from a log',
+    ask: 'Symptom, error message, error code or log lines',
     recognised: 'Recognised in these lines',
     known: 'Barque’s errors and warnings',
     causes: 'Known causes in Kubernetes and Linux',
     example: (found: string, expected: string) => `Example. Found: ${found}. Expected: ${expected}.`,
-    none: 'No results. Try fewer words, or the line with the first error.',
+    none: 'No results. Try fewer words, or paste the log line with the first error.',
   },
   zh: {
     title: '故障排查',

@@ -9,11 +9,11 @@ const en = {
   trusted: 'trusted',
   untrusted: 'not trusted',
   untrustedLead: 'The signature is valid, but you do not trust this key yet. The deployment is blocked until you trust it.',
-  trustedLead: 'The bundle’s manifest is signed with a trusted key. Every file is verified against it.',
+  trustedLead: 'The bundle’s manifest is signed with a trusted key. Every file is verified against the manifest.',
   trust: 'Trust this key…',
   trustTitle: 'Trust this key?',
   trustTitleLead:
-    'This computer will accept every bundle that is signed with this key. Verify the key with the bundle’s publisher through another channel, such as by phone or with their .pub file.',
+    'This computer will accept every bundle that is signed with this key. Verify the key with the bundle’s publisher through another channel, for example by phone or against the publisher’s .pub file.',
   compared: 'I have compared every character: this key belongs to our bundle publisher.',
   trustNow: 'Trust',
   manage: 'Trusted keys…',

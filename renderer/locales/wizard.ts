@@ -18,7 +18,7 @@ const en = {
 
   bundleLead:
     'The bundle determines the Kubernetes version and the pod network, so you choose it first. Barque verifies it in the background.',
-  bundleField: 'Bundle: a .barque file, its first part, or a folder',
+  bundleField: 'Bundle: a .barque file, the first part of a split bundle, or a folder',
   bundleBrowse: 'Choose a bundle',
   bundleNone: 'No bundle chosen yet',
   bundleNoneLead:
@@ -57,7 +57,7 @@ const en = {
   byHost: 'By host',
   byCheck: 'By check',
   siteWideGroup: 'The whole site',
-  openAcceptDialog: 'Accept it…',
+  openAcceptDialog: 'Accept finding…',
   acceptTitle: 'Accept this finding',
   acceptLead:
     'You take responsibility for continuing in spite of this finding. The report lists it as an open issue, with the details that you enter here.',
@@ -74,9 +74,9 @@ const en = {
   bundleFirst: 'Choose a bundle first: the checks depend on its contents',
 
   confirmLead: 'The planned changes for each host. Nothing has been changed yet.',
-  confirmRemainingLead: 'The difference between your settings and the hosts. Nothing is changed until you apply it.',
+  confirmRemainingLead: 'The changes needed to make the hosts match your settings. Nothing is changed until you apply them.',
   runInProgress: 'An operation is running on this cluster',
-  runInProgressLead: 'You can monitor, pause or cancel it on the run’s page. The plan is refreshed when the run ends.',
+  runInProgressLead: 'You can monitor, pause or cancel the operation on the run’s page. The plan is refreshed when the run ends.',
   compareAgain: 'Compare again',
   savePlan: 'Save the plan',
   saveMarkdown: 'Save as Markdown',
@@ -100,7 +100,7 @@ const en = {
   preflight: 'Preflight checks',
   preflightPassed: 'passed',
   nothingToDo: 'Everything is up to date; only the health checks will run',
-  typeName: "Cluster's name",
+  typeName: 'Cluster name',
 };
 
 /** The texts of the wizard's screens for the bundle, the preflight checks and the review of the plan. */

@@ -14,10 +14,13 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
     zh: '列出节点，并为 API 不可用期间未能发现的节点续期证书',
   },
   'sign-ca': {
-    en: 'sign the CAs again for ten years, with the same names and keys',
+    en: 're-sign the CA certificates for ten years, with the same names and keys',
     zh: '重新签发 CA，有效期十年，名称和密钥不变',
   },
-  'replace-ca': { en: 'replace the CA certificates, also in kubeconfigs', zh: '替换 CA 证书，包括 kubeconfig 中的副本' },
+  'replace-ca': {
+    en: 'replace the CA certificates, including those in kubeconfigs',
+    zh: '替换 CA 证书，包括 kubeconfig 中的副本',
+  },
   'publish-ca': { en: 'update the CA in the cluster-info ConfigMap', zh: '更新 ConfigMap cluster-info 中的 CA' },
   snapshot: {
     en: 'save an etcd snapshot, and store an encrypted copy in the workspace',
@@ -53,7 +56,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
     zh: '删除 Barque 的测试命名空间、节点标签和注解',
   },
   'remove-leftovers': {
-    en: 'remove Barque’s temporary files, and old etcd data left by restores',
+    en: 'remove Barque’s temporary files and the old etcd data that restores left behind',
     zh: '删除 Barque 的临时文件，以及恢复时保留的 etcd 原数据',
   },
   forget: { en: 'remove the host records; the workspace keeps its backups', zh: '清除主机记录；工作区中的备份会保留' },
@@ -66,11 +69,11 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
     zh: 'API server 重启期间无法应答。正在运行的 Pod 不受影响。',
   },
   'copied-kubeconfigs': {
-    en: 'Copies of admin.conf outside /root/.kube keep their old certificate: copy the file again.',
+    en: 'Copies of admin.conf outside /root/.kube keep their old certificate: replace them with the new admin.conf.',
     zh: '/root/.kube 以外的 admin.conf 副本仍使用旧证书，请重新复制。',
   },
   'ca-copies': {
-    en: 'Pods and kubeconfigs outside the hosts keep the previous CA certificate. Before it expires, distribute new kubeconfigs, and restart the pods that use the API: kube-proxy, CoreDNS, the CNI, ingress controllers and operators.',
+    en: 'Running pods keep the previous CA certificate, as do kubeconfigs stored outside the hosts. Before that certificate expires, distribute new kubeconfigs, and restart the pods that use the API: kube-proxy, CoreDNS, the CNI, ingress controllers and operators.',
     zh: 'Pod 和主机之外的 kubeconfig 仍使用原 CA 证书。请在其到期前分发新的 kubeconfig，并重启访问 API 的 Pod：kube-proxy、CoreDNS、CNI、Ingress 控制器和各 Operator。',
   },
   'snapshots-unencrypted': {
@@ -86,7 +89,7 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
     zh: '节点不会被排空：其上的 Pod 将停止，直到主机恢复。',
   },
   'faults-injected': {
-    en: 'Each fault may interrupt the API, and pods on an isolated master are unreachable meanwhile. A timer on the host reverts each fault after a few seconds. Only the API is measured, not DNS or pod traffic.',
+    en: 'Each fault may interrupt the API, and pods on a master are unreachable while that master is isolated. A timer on the host reverts each fault after a few seconds. Only the API is measured, not DNS or pod traffic.',
     zh: '每个故障都可能使 API 中断，被隔离的 master 上的 Pod 在此期间无法访问。主机上的定时器会在数秒后恢复故障。只测量 API，不测量 DNS 和 Pod 通信。',
   },
   'data-lost': {
@@ -94,7 +97,7 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
     zh: '备份之后的所有更改都会丢失，恢复完成前 API 不可用。存储卷不会恢复。',
   },
   'revision-not-bumped': {
-    en: 'This etcd cannot bump the revision, so controllers may keep stale caches. Afterwards restart the pods that watch the API: CoreDNS, kube-proxy, the CNI, ingress controllers and operators.',
+    en: 'This etcd version cannot bump the revision during a restore, so controllers may keep stale caches. Afterwards restart the pods that watch the API: CoreDNS, kube-proxy, the CNI, ingress controllers and operators.',
     zh: '此版本的 etcd 不支持提升 revision，控制器的缓存可能过期。恢复后请重启 watch API 的 Pod：CoreDNS、kube-proxy、CNI、Ingress 控制器和各 Operator。',
   },
 };

@@ -1,4 +1,5 @@
 import { formatSize } from '../model/text/size.ts';
+import { faultName } from '../plan/resources/fault.ts';
 import { kind, list, type SamplesOf } from '../problems/define.ts';
 
 /** Why a host is not a master of a cluster that can be adopted. */
@@ -6,8 +7,8 @@ const refusals = {
   en: {
     nothing: 'no kubelet',
     worker: 'a kubelet, but no API server',
-    other: 'no API server as a static pod, or no /etc/kubernetes/admin.conf',
-    old: 'an older version of Kubernetes',
+    other: 'no API server running as a static pod, or no /etc/kubernetes/admin.conf',
+    old: 'a Kubernetes version older than 1.20',
   },
   zh: {
     nothing: '没有 kubelet',
@@ -43,14 +44,14 @@ export const adoptProblems = {
   'adopt.own-cluster': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'Barque deployed this cluster',
+      what: 'This cluster cannot be adopted because Barque deployed it',
       found: 'a Barque cluster ID on the host',
       expected: 'a cluster installed by another tool',
       remedies: [
-        'Open its workspace',
+        'Open the cluster’s existing workspace',
         {
           cli: 'If the workspace is lost: `barque workspace recover`',
-          ui: 'If the workspace is lost, start a deployment with this master: the Nodes page offers to recover it',
+          ui: 'If the workspace is lost, start a deployment with this master: the Nodes page offers to recover the workspace',
         },
       ],
     }),
@@ -76,7 +77,7 @@ export const adoptProblems = {
       remedies: [
         {
           cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `adopt`',
-          ui: 'Open it from the list of adopted clusters on the start page',
+          ui: 'Open the cluster from the list of adopted clusters on the start page',
         },
         'For everything else, use the tool that installed the cluster',
       ],
@@ -116,7 +117,7 @@ export const adoptProblems = {
     en: () => ({
       what: 'This host belongs to another cluster',
       found: 'a Kubernetes CA that differs from the adopted cluster’s',
-      expected: 'the same CA',
+      expected: 'the adopted cluster’s CA',
       remedies: ['Check the address. If the cluster was reinstalled or its CA replaced, adopt it into a new workspace'],
     }),
     zh: () => ({
@@ -130,11 +131,11 @@ export const adoptProblems = {
     retry: false,
     en: (p) => ({
       what: 'These certificates cannot be renewed',
-      found: `their CA has expired, or its private key is missing: ${list(p.paths)}`,
-      expected: 'a valid CA with its key next to it, such as ca.key or ca-key.pem',
+      found: `the issuing CA has expired, or its private key is missing, for ${list(p.paths)}`,
+      expected: 'a valid CA with its private key (such as ca.key or ca-key.pem) in the same directory',
       remedies: [
         { cli: 'If the CA has expired: `barque certs extend-ca`', ui: 'If the CA has expired, extend the CAs' },
-        'Copy the key next to the CA certificate on the masters; KubeKey 4 keeps the etcd CA key on the deployment machine',
+        'Copy the CA’s private key to the CA certificate’s directory on the masters; KubeKey 4 keeps the etcd CA key on the deployment machine',
         'Or have the CA’s owner issue the certificates',
       ],
     }),
@@ -157,11 +158,11 @@ export const adoptProblems = {
         p.reason === 'intermediate'
           ? 'an intermediate CA, issued by another CA'
           : 'no private key next to the CA certificate on any host',
-      expected: 'a self-signed CA with its key next to it, such as ca.key or ca-key.pem',
+      expected: 'a self-signed CA with its private key (such as ca.key or ca-key.pem) in the same directory',
       remedies: [
         p.reason === 'intermediate'
-          ? 'Ask the owner of the parent CA to issue it again with the same key'
-          : 'Copy the key next to the CA certificate on one master; KubeKey 4 keeps the etcd CA key on the deployment machine, as pki/root.key',
+          ? 'Ask the owner of the parent CA to reissue this CA certificate with the same key'
+          : 'Copy the CA’s private key to the CA certificate’s directory on one master; KubeKey 4 keeps the etcd CA key on the deployment machine, as pki/root.key',
       ],
     }),
     zh: (p) => ({
@@ -179,9 +180,9 @@ export const adoptProblems = {
     retry: true,
     en: () => ({
       what: 'This operation needs the Kubernetes API',
-      found: 'no master on which kubectl works with admin.conf',
+      found: 'kubectl with admin.conf does not work on any master',
       expected: 'a ready API server behind the endpoint',
-      remedies: ['See the assessment. If certificates have expired, renew them first'],
+      remedies: ['Check the cluster’s assessment report. If certificates have expired, renew them first'],
     }),
     zh: () => ({
       what: '该操作需要 Kubernetes API',
@@ -195,8 +196,8 @@ export const adoptProblems = {
     en: (p) => ({
       what: 'This host would not rejoin the cluster after a reboot',
       found: list(p.findings),
-      expected: 'enabled units, valid certificates, and no swap in /etc/fstab',
-      remedies: ['Fix these findings of the assessment first, or reboot only the other nodes'],
+      expected: 'systemd units enabled at boot, valid certificates, and no swap in /etc/fstab',
+      remedies: ['Fix these assessment findings first, or reboot only the other nodes'],
     }),
     zh: (p) => ({
       what: '该主机重启后无法重新加入集群',
@@ -208,16 +209,37 @@ export const adoptProblems = {
   'adopt.etcd-full': kind<{ size: number; quota: number }>({
     retry: false,
     en: (p) => ({
-      what: 'etcd’s data still fills its quota, so it cannot accept writes',
+      what: 'etcd cannot accept writes: its database still fills the storage quota',
       found: formatSize(p.size),
       expected: `less than the quota of ${formatSize(p.quota)}`,
-      remedies: ['Raise --quota-backend-bytes of every member, or delete objects; then defragment again'],
+      remedies: ['Raise --quota-backend-bytes on every etcd member, or delete objects; then defragment again'],
     }),
     zh: (p) => ({
       what: 'etcd 的数据仍占满配额，无法写入',
       found: formatSize(p.size),
       expected: `小于配额 ${formatSize(p.quota)}`,
       remedies: ['调大各成员的 --quota-backend-bytes，或删除对象，然后再次整理碎片'],
+    }),
+  }),
+  'adopt.etcd-failover': kind<{ fault: string; members: number }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The API servers keep sending requests to an unresponsive etcd member',
+      found: `${faultName(p.fault, 'en')}: API requests timed out until the fault was reverted. Each API server lists ${p.members} members in --etcd-servers`,
+      expected: 'API requests that succeed while one etcd member is unresponsive',
+      remedies: [
+        'With the installer, point each API server at the etcd member on its own host, and let the load balancer check /readyz',
+        'Or accept the risk: a member that crashes closes its connections, so only a hung or unreachable member has this effect',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'API server 持续向无响应的 etcd 成员发送请求',
+      found: `${faultName(p.fault, 'zh')}：API 请求持续超时，直到故障恢复。每个 API server 的 --etcd-servers 都列出了 ${p.members} 个成员`,
+      expected: '一个 etcd 成员无响应时，API 请求仍然成功',
+      remedies: [
+        '通过原安装工具让每个 API server 只使用本机的 etcd 成员，并让负载均衡器检查 /readyz',
+        '或接受该风险：崩溃的成员会关闭连接，只有挂起或网络不通的成员才会造成这种影响',
+      ],
     }),
   }),
   'adopt.no-snapshot': kind<Record<string, never>>({
@@ -239,9 +261,9 @@ export const adoptProblems = {
     retry: true,
     en: (p) => ({
       what: 'This host’s clock differs from this computer’s',
-      found: `${p.minutes} minutes`,
-      expected: '5 minutes at most, or new certificates may not be valid on the host',
-      remedies: ['Correct the clock that is wrong. If it was set back because certificates had expired, correct it now'],
+      found: `a clock skew of ${p.minutes} minutes`,
+      expected: 'a clock skew of 5 minutes at most; otherwise new certificates may not be valid on the host',
+      remedies: ['Correct whichever clock is wrong, even if it was set back to work around expired certificates'],
     }),
     zh: (p) => ({
       what: '该主机与本机的时钟不一致',
@@ -269,9 +291,9 @@ export const adoptProblems = {
     retry: true,
     en: () => ({
       what: 'No etcd member can provide a snapshot',
-      found: 'no member with a leader on the reachable hosts',
+      found: 'no etcd member on the reachable hosts has a leader',
       expected: 'a healthy member that runs as a static pod or a systemd unit',
-      remedies: ['See the assessment. If certificates have expired, renew them first'],
+      remedies: ['Check the cluster’s assessment report. If certificates have expired, renew them first'],
     }),
     zh: () => ({
       what: '没有可提供快照的 etcd 成员',
@@ -298,7 +320,7 @@ export const adoptProblems = {
   'adopt.unknown-backup': kind<{ name: string; known: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: `This workspace has no usable backup ${p.name}`,
+      what: `This workspace has no usable backup named ${p.name}`,
       found: p.known.length === 0 ? 'no backups' : list(p.known),
       expected: 'a backup of this cluster, with its key in the vault',
       remedies: ['Choose one of the workspace’s backups'],
@@ -331,7 +353,7 @@ export const adoptProblems = {
     retry: false,
     en: (p) => ({
       what: 'The restore was not confirmed',
-      found: 'a wrong cluster name, or none',
+      found: 'the cluster name was not entered, or does not match',
       expected: p.name,
       remedies: [{ cli: `Type the cluster’s name, or pass \`--confirm ${p.name}\``, ui: 'Type the cluster’s name' }],
     }),
@@ -363,7 +385,7 @@ export const adoptProblems = {
       what: `${p.component} has not become ready`,
       found: `not ready after ${p.seconds} s`,
       expected: 'ready',
-      remedies: ['Check its log and the kubelet’s log on this host, fix the cause, and start the operation again'],
+      remedies: ['Check the logs of this component and the kubelet on this host, fix the cause, and start the operation again'],
     }),
     zh: (p) => ({
       what: `${p.component} 未就绪`,
@@ -390,6 +412,7 @@ export const adoptSamples: SamplesOf<typeof adoptProblems> = {
   'adopt.api-down': [{}],
   'adopt.reboot-unsafe': [{ findings: ['unit-disabled: kubelet.service'] }],
   'adopt.etcd-full': [{ size: 2.2e9, quota: 2 ** 31 }],
+  'adopt.etcd-failover': [{ fault: 'etcd-member', members: 3 }],
   'adopt.no-snapshot': [{}],
   'adopt.clock': [{ minutes: 1440 }],
   'adopt.quorum': [{ available: 2, members: 3 }],

@@ -9,8 +9,8 @@ export const certificateNameMismatch: KnownCause = {
     en: (address = '') => ({
       what: `The server certificate is not valid for ${address}`,
       remedies: [
-        `If clients should use ${address}, add it to the certificate’s SANs (\`extraSans\`) and renew it`,
-        'Otherwise, a different server is responding at this address: identify it',
+        `If clients should use ${address}, add it to the certificate’s SANs (\`extraSans\`) and renew the certificate`,
+        'Otherwise, find out which other server is responding at this address',
       ],
     }),
     zh: (address = '') => ({
@@ -90,7 +90,7 @@ export const storageClassMissing: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `A PersistentVolumeClaim requests the StorageClass ${name}, which does not exist`,
-      remedies: ['Set an existing StorageClass in the application’s values, or create this one'],
+      remedies: ['Set an existing StorageClass in the application’s values, or create the missing StorageClass'],
     }),
     zh: (name = '') => ({
       what: `PersistentVolumeClaim 请求的 StorageClass ${name} 在集群中不存在`,
@@ -131,7 +131,7 @@ export const containerCrashes: KnownCause = {
   messages: {
     en: (container = '', pod = '') => ({
       what: `The container ${container} keeps crashing`,
-      remedies: [`Check the container’s last log lines in the pod ${pod}`],
+      remedies: [`Check the container’s last log lines (pod ${pod})`],
     }),
     zh: (container = '', pod = '') => ({
       what: `容器 ${container} 反复退出`,
@@ -172,7 +172,7 @@ export const noRouteToHost: KnownCause = {
   pattern: /^(?!.*(?:proxyconnect|socks connect)).*?(?:dial tcp ([\d.]{7,15}):(\d{1,5}): connect: no route to host)/,
   messages: {
     en: (address = '', port = '') => ({
-      what: `${address} is unreachable on port ${port}: the host is down, or a firewall rejects it`,
+      what: `${address} is unreachable on port ${port}: the host is down, or a firewall rejects the connection`,
       remedies: [
         `Check that ${address} is up`,
         `Open port ${port} between the hosts; firewalld causes this error when it rejects a connection`,
@@ -214,7 +214,9 @@ export const connectionRefused: KnownCause = {
   messages: {
     en: (address = '', port = '') => ({
       what: `Connection refused by ${address} on port ${port}`,
-      remedies: ['Check why that component is not running: 6443 is the API server, 2379 etcd, 10248 the kubelet'],
+      remedies: [
+        'Check why the component on that port is not running: the API server (6443), etcd (2379) or the kubelet (10248)',
+      ],
     }),
     zh: (address = '', port = '') => ({
       what: `${address} 的端口 ${port} 拒绝连接`,
@@ -231,7 +233,7 @@ export const deadlineExceeded: KnownCause = {
   messages: {
     en: () => ({
       what: 'A request timed out',
-      remedies: ['Find the target of the request in the preceding lines, and check that it is running and reachable'],
+      remedies: ['Find the target of the request in the preceding log lines, and check that it is running and reachable'],
     }),
     zh: () => ({ what: '未能及时收到应答', remedies: ['在其之前的输出中查看请求的对象，以及它是否在运行、能否访问'] }),
   },

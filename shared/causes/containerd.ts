@@ -37,7 +37,7 @@ export const xfsWithoutFtype: KnownCause = {
       what: 'containerd’s file system was created without `ftype=1` and cannot store images',
       remedies: [
         'Put the data on another file system (`storage.root`)',
-        'Or recreate it: `mkfs.xfs -n ftype=1`; this erases all its files',
+        'Or recreate the file system: `mkfs.xfs -n ftype=1`; this erases all its files',
       ],
     }),
     zh: () => ({
@@ -92,7 +92,7 @@ export const containerdDataDamaged: KnownCause = {
     /panic: (?:invalid page type|invalid freelist page|freepages: failed to get all reachable pages|assertion failed: Page expected to be)|failed to recover state: failed to (?:reserve|get metadata|load|add)/,
   messages: {
     en: () => ({
-      what: 'A database is corrupt, most likely after a power failure',
+      what: 'The containerd or etcd database is corrupt, most likely after a power failure',
       remedies: [
         'For containerd’s database: stop `barque-containerd`, rename `/var/lib/barque/containerd` (or your `storage.containerd`), and resume the run, which imports the images again',
         'For etcd’s database: provided the other masters are healthy, remove this master from the cluster and rejoin it',
@@ -157,7 +157,7 @@ export const sandboxImageMissing: KnownCause = {
       what: `The image ${image} is not on the host`,
       remedies: [
         'Resume the run: it imports missing images again',
-        'If it happens again, find out what deletes images on the host',
+        'If the image disappears again, find out what deletes images on the host',
       ],
     }),
     zh: (image = '') => ({
@@ -178,10 +178,10 @@ export const imageMissing: KnownCause = {
       what: `The image ${image} is not on the node and cannot be pulled`,
       remedies: [
         {
-          cli: 'Check whether the bundle has it (`barque doctor`), and resume the run, which reimports missing images',
-          ui: 'Check whether the bundle has it, and resume the run, which reimports missing images',
+          cli: 'Check whether the bundle contains the image (`barque doctor`), and resume the run, which reimports missing images',
+          ui: 'Check whether the bundle contains the image, and resume the run, which reimports missing images',
         },
-        'If it comes from a registry, check that the node can reach it',
+        'If the image comes from a registry, check that the node can reach that registry',
       ],
     }),
     zh: (image = '') => ({
@@ -209,7 +209,7 @@ export const runtimeUnreachable: KnownCause = {
       what: `containerd is not responding at ${socket}`,
       remedies: [
         'Check the containerd log to find out why it is down',
-        'If it is running, the client is using the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
+        'If containerd is running, the client is using the wrong socket: Barque’s is `/run/barque/containerd/containerd.sock`',
       ],
     }),
     zh: (socket = '') => ({

@@ -9,10 +9,10 @@ export const routerIdTaken: KnownCause = {
     en: (id = '') => ({
       what: `Another VRRP group on this network also uses virtual router ID ${id}`,
       remedies: [
-        'Change the ID of the other group: the cluster’s ID is fixed once its first master is deployed',
+        'Change the other group’s virtual router ID: the cluster’s cannot be changed after its first master is deployed',
         {
-          cli: 'If there is no data in the cluster yet, delete it (`barque reset --all`), choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
-          ui: 'If there is no data in the cluster yet, delete it, choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
+          cli: 'If the cluster holds no data yet, delete the cluster (`barque reset --all`), choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
+          ui: 'If the cluster holds no data yet, delete the cluster, choose an `endpoint.virtualRouterId` that is unused in this network, and deploy again',
         },
       ],
     }),

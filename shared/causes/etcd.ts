@@ -66,7 +66,7 @@ export const etcdDataMissing: KnownCause = {
     en: () => ({
       what: 'This etcd member has lost its data, but is still in the member list',
       remedies: [
-        'If its disk is just not mounted, mount it and resume the run',
+        'If the etcd data disk is only unmounted, mount it and resume the run',
         {
           cli: 'Otherwise run `barque repair`, which rebuilds the member from the others',
           ui: 'Otherwise, click “Repair” to rebuild the member from the others',
@@ -120,7 +120,7 @@ export const etcdMembersDiffer: KnownCause = {
   pattern: /error validating peerURLs|member count is unequal/,
   messages: {
     en: () => ({
-      what: 'This etcd member’s member list differs from the cluster’s',
+      what: 'The member list configured on this etcd member differs from the cluster’s',
       remedies: [
         {
           cli: 'Check the member list (`barque status`), and remove members that no longer exist',
@@ -149,7 +149,7 @@ export const etcdMemberRemoved: KnownCause = {
   pattern: /the member has been permanently removed from the cluster/,
   messages: {
     en: () => ({
-      what: 'This master was removed from etcd, and its old data is still there',
+      what: 'This master was removed from etcd, but still has its old etcd data',
       remedies: ['Remove the master from the cluster completely, which deletes its data, and rejoin it'],
     }),
     zh: () => ({

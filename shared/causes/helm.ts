@@ -9,7 +9,7 @@ export const releasePending: KnownCause = {
     en: () => ({
       what: 'An earlier Helm operation on this release is still pending, and may have been interrupted',
       remedies: [
-        'If nobody else is working on it, run `helm rollback`, or `helm uninstall` if it was the first install',
+        'If nobody else is working on the release, run `helm rollback`, or `helm uninstall` if it was the first install',
         'Then resume the run',
       ],
     }),

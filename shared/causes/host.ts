@@ -59,7 +59,10 @@ export const diskFails: KnownCause = {
   messages: {
     en: () => ({
       what: 'A host disk is failing',
-      remedies: ['Identify the disk in the kernel log, and replace it', 'On a virtual machine, ask the storage administrator'],
+      remedies: [
+        'Identify the disk in the kernel log, and replace it',
+        'On a virtual machine, contact the storage administrator',
+      ],
     }),
     zh: () => ({ what: '主机磁盘发生故障', remedies: ['在内核日志中找出该磁盘并更换', '如果是虚拟机，请联系底层存储的管理员'] }),
   },
@@ -144,7 +147,7 @@ export const binaryMissing: KnownCause = {
       what: `A binary is missing on the host: ${path}`,
       remedies: [
         'Find out what removed it (a virus scanner, configuration management), and add an exclusion in that tool',
-        'Resume the run: Barque reinstalls it',
+        'Resume the run: Barque reinstalls the binary',
       ],
     }),
     zh: (path = '') => ({
@@ -188,7 +191,7 @@ export const oldProcessor: KnownCause = {
     en: (level = '') => ({
       what: `The CPU lacks instructions that a binary or image needs${level && ` (x86-64-${level})`}`,
       remedies: [
-        'On a virtual machine, change its CPU type from kvm64 or qemu64 to host, or raise the EVC mode on VMware; then power it off and on',
+        'On a virtual machine, change its CPU type from kvm64 or qemu64 to host, or raise the EVC mode on VMware; then power-cycle the VM',
         'On an old server, choose an image that is built for its CPU',
       ],
     }),
@@ -214,7 +217,7 @@ export const cgroupControllerMissing: KnownCause = {
       what: `The kernel does not provide a cgroup controller that Kubernetes needs: ${controllers}`,
       remedies: [
         'Remove `cgroup_disable=` from the kernel command line, or add `cgroup_enable=memory` for the memory controller, and restart the host',
-        'If the kernel was built without it, install the distribution’s standard kernel. A real-time process can also prevent the cpu controller from being enabled',
+        'If the kernel was built without the controller, install the distribution’s standard kernel. A real-time process can also prevent the cpu controller from being enabled',
       ],
     }),
     zh: (controllers = '') => ({
@@ -286,7 +289,7 @@ export const bridgeFilterOff: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kernel module `br_netfilter` is not loaded',
-      remedies: ['Load it, and check that nothing unloads or blacklists it (`/etc/modprobe.d`)'],
+      remedies: ['Load the module, and check that nothing unloads or blacklists it (`/etc/modprobe.d`)'],
     }),
     zh: () => ({
       what: '内核模块 `br_netfilter` 未加载',
@@ -327,7 +330,7 @@ export const requestsViaProxy: KnownCause = {
         : 'Requests probably go through a proxy that does not forward them',
       remedies: [
         'Find where the proxy is set on the host: in the environment of systemd, in a drop-in of the unit, or in /etc/environment',
-        'Remove it, or add the nodes, the API endpoint, the registry and the pod and service CIDRs to `NO_PROXY`; then restart the service',
+        'Remove the proxy setting, or add the nodes, the API endpoint, the registry and the pod and service CIDRs to `NO_PROXY`; then restart the service',
       ],
     }),
     zh: (proxy = '') => ({
@@ -440,7 +443,7 @@ export const noDefaultRoute: KnownCause = {
   messages: {
     en: () => ({
       what: 'The host has no default route',
-      remedies: ['Add one, even with a dummy gateway: kubeadm and Flannel use it to select the host’s address'],
+      remedies: ['Add a default route, even one with a dummy gateway: kubeadm and Flannel use it to select the host’s address'],
     }),
     zh: () => ({
       what: '主机没有默认路由',
@@ -458,7 +461,10 @@ export const containerOomKilled: KnownCause = {
   messages: {
     en: (name = '') => ({
       what: `A container has reached its memory limit: ${name} was killed`,
-      remedies: ['Raise the memory limit of its pod', 'Or find out what uses the memory; the host itself has enough'],
+      remedies: [
+        'Raise the memory limit of its pod',
+        'Or find out what uses the memory in the container; the host itself has enough memory',
+      ],
     }),
     zh: (name = '') => ({
       what: `容器达到内存上限：${name} 被终止`,

@@ -5,7 +5,7 @@ import type { KnownCause } from './known-cause.ts';
 /** The remedies for an invalid flag or feature gate. It comes from the spec's `merge` overrides, or from a file on the host. */
 const mergeRemedies = {
   en: [
-    'Find it under `merge` in the cluster spec, and remove or correct it',
+    'Find the flag or feature gate under `merge` in the cluster spec, and remove or correct it',
     'For the kubelet, also check `KUBELET_EXTRA_ARGS` in `/etc/default/kubelet` and `/etc/sysconfig/kubelet`',
   ],
   zh: [
@@ -66,7 +66,7 @@ export const unknownAdmissionPlugin: KnownCause = {
   messages: {
     en: (plugin = '') => ({
       what: `This version of Kubernetes has no admission plugin ${plugin}`,
-      remedies: ['Remove it from `merge.kubeadm.cluster.apiServer.extraArgs`'],
+      remedies: ['Remove the plugin from `merge.kubeadm.cluster.apiServer.extraArgs`'],
     }),
     zh: (plugin = '') => ({
       what: `该版本的 Kubernetes 没有准入插件 ${plugin}`,
@@ -105,7 +105,7 @@ export const residualClusterFiles: KnownCause = {
     en: (path = '') => ({
       what: `The host belonged to a previous cluster: ${path} still exists`,
       remedies: [
-        'Make sure that cluster is no longer needed: its data is on this host',
+        'Make sure the previous cluster is no longer needed: its data is on this host',
         'Then reset the host with the tool that installed that cluster (`kubeadm reset`), and resume the run',
       ],
     }),
@@ -227,7 +227,7 @@ export const controlPlaneUnhealthy: KnownCause = {
   messages: {
     en: (component = '') => ({
       what: `${component || 'A control plane component'} fails to start`,
-      remedies: ['Check its container’s exit status and last log lines'],
+      remedies: ['Check the exit status and last log lines of the component’s container'],
     }),
     zh: (component = '') => ({
       what: `${component || '控制平面组件'} 未能启动`,

@@ -38,7 +38,7 @@ export const configDamaged: KnownCause = {
     en: () => ({
       what: 'The kubelet’s configuration file is empty or damaged',
       remedies: [
-        repairAdvice.en('this restores the file if it is empty, and reports manual edits'),
+        repairAdvice.en('this restores the file if it is empty, and reports it if it was edited manually'),
         'Check that the disk is not full',
       ],
     }),
@@ -109,7 +109,7 @@ export const kubeconfigUnusable: KnownCause = {
   messages: {
     en: () => ({
       what: 'The kubelet has no credentials: `kubelet.conf` or its client certificate is missing, empty or expired',
-      remedies: [repairAdvice.en('this restores both')],
+      remedies: [repairAdvice.en('this restores the file and the certificate')],
     }),
     zh: () => ({
       what: 'kubelet 没有可用的凭据：`kubelet.conf` 或其客户端证书缺失、为空或已过期',
@@ -141,8 +141,8 @@ export const manifestDamaged: KnownCause = {
     en: (path = '') => ({
       what: `The static Pod manifest ${path} is empty or damaged`,
       remedies: [
-        repairAdvice.en('this restores a control plane manifest if it is empty, and reports manual edits'),
-        'Move any other file out of that directory',
+        repairAdvice.en('this restores an empty control plane manifest, and reports one that was edited manually'),
+        'If the file is not a control plane manifest, move it out of the static Pod directory',
       ],
     }),
     zh: (path = '') => ({
@@ -165,7 +165,7 @@ export const resolvConfMissing: KnownCause = {
       remedies: [
         path.startsWith('/etc/barque/')
           ? repairAdvice.en('this restores the file')
-          : 'Start the service that writes the file, usually systemd-resolved, or create it with the site’s nameservers',
+          : 'Start the service that writes the file (usually systemd-resolved), or create the file with the site’s nameservers',
         'Or set `merge.kubeadm.kubelet.resolvConf` to another file',
       ],
     }),
@@ -261,7 +261,7 @@ export const mountTableUnreadable: KnownCause = {
       what: 'The kubelet cannot parse a line in /proc/mounts',
       remedies: [
         'Find the mount whose line does not have six fields; often it is a network share with a space in its options',
-        'Unmount it, or mount it without the space, and restart the kubelet',
+        'Unmount that file system, or mount it with no space in its options; then restart the kubelet',
       ],
     }),
     zh: () => ({
@@ -308,7 +308,7 @@ export const checkpointDamaged: KnownCause = {
       what: `A kubelet checkpoint file is corrupt${path && `: ${path}`}`,
       remedies: [
         'Rename the file shown in the kubelet log, and restart the kubelet, which recreates it',
-        'If pods on this node have exclusive CPUs or memory, drain it first',
+        'If pods on this node have exclusive CPUs or memory, drain the node first',
       ],
     }),
     zh: (path = '') => ({
@@ -329,7 +329,7 @@ export const imagesNotFreed: KnownCause = {
     en: () => ({
       what: 'The image file system is nearly full, and image garbage collection did not free enough space',
       remedies: [
-        'Find out what else uses the space, such as logs, volumes or other files, and free it up; or expand the disk',
+        'Find out what else uses the space, such as logs, volumes or other files, and free it up. Or expand the disk',
         'Act quickly: the kubelet deletes every image that is not in use, and without a registry it cannot pull them again',
       ],
     }),

@@ -28,7 +28,7 @@ export const cniPluginMissing: KnownCause = {
       what: `The CNI plugin ${name} is missing on the node`,
       remedies: [
         'Resume the run: it installs missing plugins in `/opt/cni/bin`',
-        'For a custom CNI, install its plugin binary there',
+        'For a custom CNI, install its plugin binary in /opt/cni/bin',
       ],
     }),
     zh: (name = '') => ({
@@ -48,7 +48,7 @@ export const podCidrsExhausted: KnownCause = {
     en: () => ({
       what: 'The cluster’s pod CIDR is too small for this number of nodes',
       remedies: [
-        'Each node is allocated a /24 from it. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger one',
+        'Each node is allocated a /24 from the pod CIDR. `network.podSubnet` cannot change in a deployed cluster: use fewer nodes, or recreate the cluster with a larger CIDR',
       ],
     }),
     zh: () => ({
@@ -155,7 +155,7 @@ export const noNameserver: KnownCause = {
     en: () => ({
       what: 'CoreDNS fails to start: its node has no nameserver configured',
       remedies: [
-        'Add one to the host’s `/etc/resolv.conf`; if the site has none, use the node’s own address',
+        'Add a nameserver to the host’s `/etc/resolv.conf`; if the site has none, use the node’s own address',
         'Then delete the CoreDNS pod, so that its replacement reads the updated file',
       ],
     }),
@@ -183,7 +183,7 @@ export const dnsLoop: KnownCause = {
       what: 'CoreDNS forwards queries to itself: the host is its own nameserver',
       remedies: [
         'Set a real DNS server in `/etc/resolv.conf` of the host, or in the file that the kubelet gives to pods (`resolvConf`)',
-        'If the site has no DNS server, use the node’s own address there, never 127.0.0.1: CoreDNS does not start with an empty file',
+        'If the site has no DNS server, use the node’s own address as the nameserver, never 127.0.0.1. CoreDNS does not start with an empty resolv.conf',
       ],
     }),
     zh: () => ({
@@ -238,7 +238,7 @@ export const flannelNotRunning: KnownCause = {
   messages: {
     en: () => ({
       what: 'Flannel is not running on the node',
-      remedies: ['Check the log of its pod on that node, in the namespace `kube-flannel`'],
+      remedies: ['Check the log of the Flannel pod on that node, in the namespace `kube-flannel`'],
     }),
     zh: () => ({
       what: '节点上的 Flannel 未运行',
@@ -259,7 +259,7 @@ export const podNetworkMissing: KnownCause = {
     en: () => ({
       what: 'The pod network is not set up on the node',
       remedies: [
-        'Check whether the CNI pods run on the node, and if not, why',
+        'Check whether the CNI pods are running on the node. If they are not, find out why',
         'If you use a custom CNI, install it now: the node then becomes Ready',
       ],
     }),

@@ -9,7 +9,7 @@ export const packagesLocked: KnownCause = {
     en: (name = '') => ({
       what: `Another package installation is in progress on the host${name ? `: ${name}` : ''}`,
       remedies: [
-        'Wait for it to finish, then resume the run',
+        'Wait for that installation to finish, then resume the run',
         'Consider disabling automatic updates (`unattended-upgrades`) on cluster nodes',
       ],
     }),

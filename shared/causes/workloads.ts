@@ -53,7 +53,7 @@ const objectMissing: KnownCause = {
   messages: {
     en: (kind = '', name = '') => ({
       what: `The pod needs the ${kind} ${name}, which does not exist`,
-      remedies: ['Create it in the pod’s namespace, or correct its name in the workload'],
+      remedies: ['Create the missing object in the pod’s namespace, or correct its name in the workload'],
     }),
     zh: (kind = '', name = '') => ({
       what: `Pod 引用的 ${kind} ${name} 不存在`,
@@ -82,7 +82,10 @@ const oomKilled: KnownCause = {
   messages: {
     en: (container = '') => ({
       what: `The container ${container} ran out of memory and was killed`,
-      remedies: ['Raise its memory limit, or reduce its memory use', 'If it has no limit, check the node’s free memory'],
+      remedies: [
+        'Raise the container’s memory limit, or reduce its memory use',
+        'If the container has no memory limit, check the node’s free memory',
+      ],
     }),
     zh: (container = '') => ({
       what: `容器 ${container} 因内存不足被终止`,
@@ -114,7 +117,7 @@ const containerExited: KnownCause = {
   messages: {
     en: (container = '', code = '') => ({
       what: `The container ${container} exited with code ${code}`,
-      remedies: ['Read the last lines of its log'],
+      remedies: ['Read the last lines of the container’s log'],
     }),
     zh: (container = '', code = '') => ({ what: `容器 ${container} 已退出，退出码 ${code}`, remedies: ['查看其日志的最后几行'] }),
   },

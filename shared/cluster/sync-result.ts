@@ -23,7 +23,7 @@ const messages = {
     removed: (names: readonly string[]) => `Nodes removed: ${names.join(', ')}`,
     settings: (paths: readonly string[]) => `Settings changed: ${paths.join(', ')}`,
     unfinished:
-      'A change started from another copy of the workspace is incomplete. Ask the owner of that copy to resume the change: applying from this workspace would overwrite it.',
+      'A change started from another copy of the workspace is incomplete. Ask the owner of that copy to resume it. Applying from this workspace would overwrite that change.',
   },
   zh: {
     current: '工作区已是最新。',

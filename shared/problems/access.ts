@@ -47,7 +47,7 @@ export const accessProblems = {
       what: 'Invalid validity period for the kubeconfig',
       found: `${p.days} days`,
       expected: `a whole number of days from 1 to ${p.longest}`,
-      remedies: [{ cli: 'Correct --days', ui: 'Correct the number of days' }],
+      remedies: [{ cli: 'Correct the value of --days', ui: 'Correct the number of days' }],
     }),
     zh: (p) => ({
       what: 'kubeconfig 的有效期不合法',
@@ -65,10 +65,10 @@ export const accessProblems = {
       expected: 'a group whose permissions come from RBAC and can be revoked, such as kubeadm:cluster-admins',
       remedies: [
         {
-          cli: 'Use it only to repair broken RBAC, with a short validity (--days)',
-          ui: 'Use it only to repair broken RBAC, with a validity of a few days',
+          cli: 'Use this kubeconfig only to repair broken RBAC, with a short validity (--days)',
+          ui: 'Use this kubeconfig only to repair broken RBAC, with a validity of a few days',
         },
-        'Delete the file afterwards',
+        'Delete the kubeconfig file afterwards',
       ],
     }),
     zh: (p) => ({
@@ -117,7 +117,7 @@ export const accessProblems = {
       what: 'This token does not exist',
       found: p.id,
       expected: 'the ID (first six characters) of an existing token',
-      remedies: [{ cli: 'List them: barque tokens list' }, 'It may have expired'],
+      remedies: [{ cli: 'List the existing tokens: barque tokens list' }, 'The token may have expired'],
     }),
     zh: (p) => ({
       what: '没有该令牌',

@@ -81,7 +81,7 @@ export const doctorProblems = {
     retry: false,
     en: ({ held: bundled, system, arch }) => ({
       what: 'The bundle has no packages for this operating system',
-      found: `packages for ${bundled.join(', ')}`,
+      found: `packages only for ${bundled.join(', ')}`,
       expected: `packages for ${system} on ${arch}`,
       remedies: [
         {
@@ -108,7 +108,7 @@ export const doctorProblems = {
           cli: `Rebuild the bundle with --os ${system} --package ${packageName}`,
           ui: `Rebuild the bundle with the OS package ${packageName} for ${system}`,
         },
-        'Or remove it from `packages` in the spec',
+        'Or remove the package from `packages` in the spec',
       ],
     }),
     zh: ({ system, arch, held: bundled, package: packageName }) => ({

@@ -57,7 +57,7 @@ export const documentProblems = {
       what: 'The health check timed out',
       found: `no result after ${p.seconds} s`,
       expected: 'a completed health check, whose result goes on the document’s first page',
-      remedies: ['Check the network to the hosts and their load, and create the document again'],
+      remedies: ['Check the network connection to the hosts and the load on the hosts, then create the document again'],
     }),
     zh: (p) => ({
       what: '健康检查超时',

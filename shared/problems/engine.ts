@@ -10,7 +10,7 @@ export const engineProblems = {
       found: 'the backend has stopped, or this page can no longer reach it',
       expected: 'a responding backend',
       remedies: [
-        'In a browser: open the address that Barque prints. Do not reload the page: another program may be using that port by now',
+        'In a browser: open the URL that Barque prints in the terminal. Do not reload this page: another program may now be using its port',
         'In the desktop application: restart Barque',
         'An interrupted run can be resumed afterwards',
       ],
@@ -50,7 +50,7 @@ export const engineProblems = {
       what: 'A folder cannot be listed',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a folder that is readable by the current user',
-      remedies: ['Choose another folder', 'Correct its permissions'],
+      remedies: ['Choose another folder', 'Correct the folder’s permissions'],
     }),
     zh: (p) => ({
       what: '无法列出目录内容',
@@ -96,7 +96,7 @@ export const engineProblems = {
     en: ({ schema, known: maxSupportedSchema }) => ({
       what: 'This practice cluster was saved by a newer version of Barque',
       found: schema,
-      expected: `at most ${maxSupportedSchema}`,
+      expected: `schema ${maxSupportedSchema} or earlier`,
       remedies: ['Open it with the version of Barque that created it, or a newer one', 'Start a new practice cluster'],
     }),
     zh: ({ schema, known: maxSupportedSchema }) => ({
@@ -110,7 +110,7 @@ export const engineProblems = {
     retry: false,
     en: () => ({
       what: 'The simulated nodes of this practice cluster no longer exist',
-      found: 'they existed only in a Barque process that has exited',
+      found: 'the nodes existed only in a Barque process that has exited',
       expected: 'simulated nodes created by the running Barque process',
       remedies: ['Start a new practice cluster'],
     }),

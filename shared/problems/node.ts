@@ -3,7 +3,7 @@ import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
 /** The state of the run that holds a host's lease. */
 const holderStates = {
-  alive: 'is connected now',
+  alive: 'is still connected',
   busy: 'has disconnected, but still has commands running',
   gone: 'disconnected',
 };
@@ -93,7 +93,7 @@ export const nodeProblems = {
       expected: 'one change at a time on a host',
       remedies: [
         'Try again in a few minutes',
-        'If it does not finish, check its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops the renewal, which resumes the next night',
+        'If the renewal does not finish, check its log on the host: `journalctl -u barque-renewal`. `systemctl stop barque-renewal` stops the renewal until the next night',
       ],
     }),
     zh: () => ({
@@ -115,7 +115,7 @@ export const nodeProblems = {
       expected: 'one run at a time on a host',
       remedies: [
         'Wait for that run to finish',
-        'Or stop it on the machine that started it, and retry',
+        'Or stop that run on the machine where it was started, and retry',
         ...(holderState === 'alive' && session !== undefined
           ? [
               `If that run’s SSH connection was dropped, the host may not notice for two hours: terminate the session on the host with \`kill ${session}\``,

@@ -10,8 +10,8 @@ export const notifyProblems = {
       expected: 'a success response within 10 seconds',
       remedies: [
         'Copy the complete webhook URL again',
-        'For DingTalk, use the keyword `Barque` in the bot’s security settings',
-        'Check that this machine can reach that service',
+        'For DingTalk, add `Barque` as a custom keyword in the bot’s security settings',
+        'Check that this machine can reach the webhook’s host',
       ],
     }),
     zh: ({ host, reason }) => ({

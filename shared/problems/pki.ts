@@ -48,7 +48,7 @@ export const pkiProblems = {
       expected: 'the original certificate and key',
       remedies: [
         'Restore the workspace, with its vault, from a backup',
-        'If the cluster was never deployed, start with an empty workspace. In an existing cluster a new CA would lock out every node',
+        'If the cluster was never deployed, start with an empty workspace. Do not do this for an existing cluster: a new CA would lock out every node',
       ],
     }),
     zh: (p) => ({
@@ -65,13 +65,13 @@ export const pkiProblems = {
     retry: false,
     en: (p) => ({
       what: `The cluster’s CA ${p.authority} has expired or is not yet valid`,
-      found: `valid from ${p.notBefore} to ${p.notAfter}, but the clock that is furthest behind reads ${p.clock}`,
+      found: `valid from ${p.notBefore} to ${p.notAfter}, but the earliest clock reading is ${p.clock}`,
       expected: 'a current time within the validity period',
       remedies: [
         'Check the clocks of this machine and of the nodes',
         {
           cli: 'If the clocks are right, run barque certs extend-ca',
-          ui: 'If the clocks are right, extend the CAs on the “Certificates” page',
+          ui: 'If the clocks are right, extend the CAs’ validity on the “Certificates” page',
         },
       ],
     }),
@@ -116,7 +116,7 @@ export const pkiProblems = {
   'pki.parent-ends': kind<{ subject: string; notAfter: string; days: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The corporate CA expires before the cluster’s CAs would',
+      what: 'The corporate CA expires before the requested expiry date of the cluster’s CAs',
       found: `${p.subject} expires on ${p.notAfter}`,
       expected: `${p.days} days, as set in certificates.validity.authorities; the cluster's CAs cannot outlive the corporate CA`,
       remedies: ['Use a CA that is valid for longer, or continue if this is intended'],

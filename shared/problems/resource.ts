@@ -12,7 +12,7 @@ export const resourceProblems = {
       found: translateProperty(p.aspect, p.found, 'en'),
       expected: translateProperty(p.aspect, p.wanted, 'en'),
       remedies: [
-        'Find out what reverts it on the host: configuration management, another administrator, a read-only or full disk',
+        'Find out what reverts the change on the host: configuration management, another administrator, a read-only or full disk',
         'Then resume the run',
       ],
     }),
@@ -64,7 +64,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: 'A disk on the host is full',
       found: `no space left on device for: ${translateResourceName(p.resource, 'en')}`,
-      expected: 'as much free space as during the preflight checks',
+      expected: 'at least as much free space as the preflight checks found',
       remedies: [
         'Find the full file system on the host (`df -h`; `df -i` for inodes) and what is filling it, and free up space',
         'Then retry: files that were transferred completely are not sent again',
@@ -134,9 +134,9 @@ export const resourceProblems = {
       expected: 'a quorum of members that are running and can reach each other',
       remedies: [
         unreachablePeers.length === 0
-          ? `Check its log for what it is waiting for (full log: \`journalctl -u ${unit}\` on the host)`
+          ? `Check the service’s log to see what it is waiting for (full log: \`journalctl -u ${unit}\` on the host)`
           : `Check on ${list(unreachablePeers)} whether ${unit} is running (\`systemctl status ${unit}\`), and whether the hosts can reach each other`,
-        'Do not wipe its data directory: it is not damaged',
+        'Do not wipe the service’s data directory: the data is not damaged',
         'Then resume the run: the service recovers as soon as its peers are reachable',
       ],
     }),
@@ -177,7 +177,10 @@ export const resourceProblems = {
       what: `A command timed out and was stopped: ${p.command}`,
       found: `still running after ${p.seconds} s; the end of its output is below`,
       expected: `completion within ${p.seconds} s`,
-      remedies: ['Check its output for what it was waiting for, fix that, and resume the run', raiseTimeoutsRemedy.en],
+      remedies: [
+        'Check the output to see what the command was waiting for, fix the cause, and resume the run',
+        raiseTimeoutsRemedy.en,
+      ],
     }),
     zh: (p) => ({
       what: `命令超时并已停止：${p.command}`,
@@ -191,7 +194,7 @@ export const resourceProblems = {
     retry: false,
     en: (p) => ({
       what: `Refused to run a command: ${p.command}`,
-      found: `found on the host: ${p.found}`,
+      found: `the host already has ${p.found}`,
       expected: 'no files or data from an existing cluster',
       remedies: [
         { cli: 'Check the cluster’s status: barque status', ui: 'Open the “Overview” page' },
@@ -214,7 +217,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: `A command succeeded earlier, but its result cannot be found in the cluster: ${p.command}`,
       found: `no result for ${p.seconds} seconds: the cluster is not responding, or the result was deleted`,
-      expected: 'a responding cluster; Barque does not rerun the command',
+      expected: 'a responding cluster that shows the command’s result, because Barque does not rerun the command',
       remedies: ['Find out why the API server is not responding (kubelet, etcd, API endpoint), then resume the run'],
     }),
     zh: (p) => ({
@@ -231,7 +234,7 @@ export const resourceProblems = {
       found: 'its process is gone, and there is no exit status',
       expected: 'the command to exit with a status',
       remedies: [
-        'Check whether the host was restarted or the command’s systemd unit was stopped, and resume the run: the command then continues or is run again',
+        'Check whether the host restarted or the command’s systemd unit was stopped. Then resume the run: Barque continues or reruns the command',
       ],
     }),
     zh: (p) => ({
@@ -248,9 +251,9 @@ export const resourceProblems = {
       found: `${list(p.objects)}${p.count > p.objects.length ? `, ${p.count} in all` : ''}`,
       expected: 'no existing objects with these names, unless they have the annotation barque/digest',
       remedies: [
-        'To keep them, remove the add-on, manifest or RuntimeClass that contains the same objects',
-        'Or uninstall the application that owns them. Deleting a CustomResourceDefinition deletes all objects of its kind',
-        'Or let Barque overwrite them, possibly with an older version. On a master, run for each object: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
+        'To keep the existing objects, remove the add-on, manifest or RuntimeClass that would replace them',
+        'Or uninstall the application that owns the objects. Deleting a CustomResourceDefinition deletes all objects of its kind',
+        'Or let Barque overwrite the objects, possibly with an older version. On a master, run for each object: `kubectl annotate -n NAMESPACE KIND/NAME barque/digest=adopted`',
       ],
     }),
     zh: (p) => ({
@@ -271,8 +274,8 @@ export const resourceProblems = {
       found: list(p.names),
       expected: 'at most one default',
       remedies: [
-        'For the add-ons local-path and nfs, set “default: false” in the spec; in a manifest, remove the annotation is-default-class',
-        `Or remove that annotation from the current default. On a master: \`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,
+        'For the add-ons local-path and nfs, set “default: false” in the spec. In a manifest, remove the is-default-class annotation',
+        `Or remove the is-default-class annotation from the current default. On a master: \`kubectl annotate ${p.kind}/NAME ${p.kind.toLowerCase()}.kubernetes.io/is-default-class-\``,
       ],
     }),
     zh: (p) => ({

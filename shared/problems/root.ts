@@ -8,7 +8,7 @@ export const rootProblems = {
       what: `${method} rejected the password`,
       found: `user ${user}, password${savedAs(secret, 'en')}: refused by ${method}`,
       expected: method === 'su' ? "root's password" : `the password of ${user}`,
-      remedies: ['Correct the password. It was tried only once, on this host, to avoid locking the account'],
+      remedies: ['Correct the password. Barque tried it only once, and only on this host, to avoid locking the account'],
     }),
     zh: ({ how: method, user, secret }) => ({
       what: `${method} 拒绝了密码`,
@@ -21,12 +21,12 @@ export const rootProblems = {
     retry: false,
     en: ({ how: method, user }) => ({
       what: `The user is not allowed to become root with ${method}`,
-      found: `${method} does not allow it for ${user}`,
+      found: `${method} denies root access to ${user}`,
       expected: 'a user that can run any command as root',
       remedies: [
         method === 'su'
           ? `Add ${user} to the group that may use su (often wheel)`
-          : `Allow it in sudoers, for example: \`${user} ALL=(ALL) ALL\``,
+          : `Grant root access in sudoers, for example: \`${user} ALL=(ALL) ALL\``,
         'Or log in as another user',
       ],
     }),
@@ -48,7 +48,7 @@ export const rootProblems = {
     en: ({ how: method }) => ({
       what: `The host has no ${method}`,
       found: `${method}: command not found`,
-      expected: `${method} installed on the host, as set in the spec`,
+      expected: `${method} installed on the host, because the spec uses it to become root`,
       remedies: [`Install ${method}, or choose another way to become root in the spec (none, sudo, su)`],
     }),
     zh: ({ how: method }) => ({
@@ -64,7 +64,7 @@ export const rootProblems = {
       what: 'sudo requires a password, but none is set in the spec',
       found: `sudo needs the password of ${p.user}`,
       expected: 'the name of a secret in access.become.secret, or NOPASSWD in sudoers',
-      remedies: ['Set access.become.secret in the spec', `Or allow it without a password: ${p.user} ALL=(ALL) NOPASSWD: ALL`],
+      remedies: ['Set access.become.secret in the spec', `Or allow sudo without a password: ${p.user} ALL=(ALL) NOPASSWD: ALL`],
     }),
     zh: (p) => ({
       what: 'sudo 需要密码，但配置中没有指定',

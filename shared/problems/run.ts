@@ -86,7 +86,7 @@ export const runProblems = {
       expected: 'a fully deployed cluster with no pending changes',
       remedies: [
         { cli: 'See the diff: barque plan', ui: 'See the diff on the “Review changes” page' },
-        { cli: 'Apply the changes: barque apply, or barque resume', ui: 'Apply the changes from that page' },
+        { cli: 'Apply the changes: barque apply, or barque resume', ui: 'Apply the changes from the “Review changes” page' },
       ],
     }),
     zh: (p) => ({
@@ -105,7 +105,7 @@ export const runProblems = {
       what: 'This step cannot be skipped',
       found: {
         unknown: `the latest run has no step ${step}`,
-        needed: `${step}: the cluster would not work without it, or data would be lost`,
+        needed: `skipping ${step} would break the cluster or cause data loss`,
         'not-failed': `${step} has not failed`,
       }[reason],
       expected: skippable.length > 0 ? `one of: ${skippable.join(', ')}` : 'an optional step that has failed',
@@ -150,7 +150,7 @@ export const runProblems = {
       found: `${p.path}, line ${p.line}: ${describeReason(p.reason, 'en')}`,
       expected: 'one JSON event per line',
       remedies: [
-        'If a newer Barque wrote it, read it with that version',
+        'If a newer version of Barque wrote the journal, read it with that version',
         {
           cli: 'The cluster is not affected, and `barque resume` still works: it reads the state of the hosts, not the journal',
           ui: 'The cluster is not affected, and the run can still be resumed: resuming reads the state of the hosts, not the journal',

@@ -4,8 +4,8 @@ import type { FrontEndMessage } from '../model/front-end-message.ts';
 /** The remedy for a problem that a slow host may have caused. */
 export const raiseTimeoutsRemedy: Readonly<Record<Language, FrontEndMessage>> = {
   en: {
-    cli: 'If the hosts are only slow, increase the timeouts: add --timeout-factor 3',
-    ui: 'If the hosts are only slow, select longer timeouts before you resume',
+    cli: 'If the hosts are just slow, increase the timeouts: add --timeout-factor 3',
+    ui: 'If the hosts are just slow, select longer timeouts before you resume',
   },
   zh: {
     cli: '如果只是主机较慢，可延长超时时间：加上 --timeout-factor 3',

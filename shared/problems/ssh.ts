@@ -18,7 +18,7 @@ const unreachableReasons = {
     zh: '连接在登录之前被关闭（连接数过多或有地址过滤？）',
   },
   'turned-away': {
-    en: 'sshd is temporarily rejecting this machine: after failed logins (PerSourcePenalties), or while too many are in progress (MaxStartups)',
+    en: 'sshd is temporarily rejecting this machine because of failed logins (PerSourcePenalties) or too many concurrent login attempts (MaxStartups)',
     zh: 'sshd 暂时拒绝本机的连接：此前登录失败过（PerSourcePenalties），或同时进行的登录过多（MaxStartups）',
   },
   'only-root': {
@@ -162,7 +162,7 @@ export const sshProblems = {
       found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: refused`,
       expected: 'valid SSH credentials',
       remedies: [
-        'Check the user name and credentials. They were tried only once, on this host, to avoid locking the account',
+        'Check the user name and credentials. Barque tried them only once, and only on this host, to avoid locking the account',
         'Check that sshd allows this user (AllowUsers, PermitRootLogin, authorized_keys)',
       ],
     }),
@@ -199,8 +199,8 @@ export const sshProblems = {
     en: (p) => ({
       what: 'These credentials were not tried on this host, because another host rejected them',
       found: `user ${p.user}, secret${savedAs(p.secret, 'en')}: refused by ${p.refusedBy}`,
-      expected: 'credentials that are accepted by the first host they are tried on',
-      remedies: [`Correct the credential for ${p.refusedBy}, or give this host its own \`access\`, and try again`],
+      expected: 'credentials that the first host accepts; only then does Barque try them on other hosts',
+      remedies: [`Correct the credential for ${p.refusedBy}, or give this host its own \`access\` settings, and try again`],
     }),
     zh: (p) => ({
       what: '未在此主机上尝试该凭据，因为另一台主机已拒绝它',
@@ -291,7 +291,7 @@ export const sshProblems = {
       found: `${p.bastion} refuses a connection to ${p.address}:${p.port}`,
       expected: 'a bastion that allows TCP forwarding (direct-tcpip) to the hosts',
       remedies: [
-        'Allow it in the bastion’s sshd_config (AllowTcpForwarding yes, PermitOpen)',
+        'Allow TCP forwarding in the bastion’s sshd_config (AllowTcpForwarding yes, PermitOpen)',
         {
           cli: 'Or run Barque on the first master itself, with --local',
           ui: 'Or run Barque on a machine that reaches the hosts directly',

@@ -17,7 +17,7 @@ const kinds = {
   },
   'etcd-alarm': { en: (alarm) => `etcd has an active ${alarm} alarm`, zh: (alarm) => `etcd 存在 ${alarm} 告警` },
   'etcd-compacts': { en: (name) => `${name} is still compacting`, zh: (name) => `${name} 仍在压缩历史版本` },
-  'other-data': { en: () => 'it has the data of another cluster', zh: () => '其中是另一个集群的数据' },
+  'other-data': { en: () => 'the snapshot contains the data of another cluster', zh: () => '其中是另一个集群的数据' },
   'still-runs': { en: (name) => `${name} is still running`, zh: (name) => `${name} 仍在运行` },
   'etcd-away': { en: (name) => `etcd member ${name} is not responding`, zh: (name) => `etcd 成员 ${name} 无应答` },
   'etcd-learns': {
@@ -79,17 +79,20 @@ const kinds = {
     zh: (name) => `${name} 的状态已过时，其中的容器已不在运行`,
   },
   'not-running': { en: (name) => `${name} is not running`, zh: (name) => `${name} 未在运行` },
-  'older-files': { en: (name) => `${name} is still running with outdated files`, zh: (name) => `${name} 仍在使用旧文件` },
+  'older-files': {
+    en: (name) => `${name} is still running with outdated configuration files`,
+    zh: (name) => `${name} 仍在使用旧文件`,
+  },
   'no-clock': { en: () => "cannot read the host's clock", zh: () => '无法读取主机的时钟' },
   // the next three are about which host holds the VIP
-  'still-held': { en: (address) => `it still holds ${address}`, zh: (address) => `仍持有 ${address}` },
-  'held-by-none': { en: (address) => `no host holds ${address}`, zh: (address) => `没有主机持有 ${address}` },
+  'still-held': { en: (address) => `the host still holds the VIP ${address}`, zh: (address) => `仍持有 ${address}` },
+  'held-by-none': { en: (address) => `no host holds the VIP ${address}`, zh: (address) => `没有主机持有 ${address}` },
   'held-by-several': { en: (hosts) => `several hosts hold the VIP: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
   'not-in-pool': {
     en: (detail) => `not in the backend pool of an LVS load balancer: ${detail}`,
     zh: (detail) => `不在调度器的后端池中：${detail}`,
   },
-  'not-served': { en: (detail) => `not served: ${detail}`, zh: (detail) => `未提供服务：${detail}` },
+  'not-served': { en: (detail) => `certificate not served: ${detail}`, zh: (detail) => `未提供服务：${detail}` },
   connection: {
     en: (host) => `the connection to ${host} is lost`,
     zh: (host) => `与 ${host} 的连接已断开`,

@@ -9,9 +9,9 @@ export const vaultProblems = {
     en: (p) => ({
       what: 'The vault is locked',
       found: `${p.path} is encrypted, and no passphrase was given`,
-      expected: 'its passphrase',
+      expected: 'the vault’s passphrase',
       remedies: [
-        { cli: 'Pass it with --passphrase FILE (mode 0600) or --passphrase fd:N, or enter it at the prompt' },
+        { cli: 'Provide the passphrase with --passphrase FILE (mode 0600) or --passphrase fd:N, or enter it at the prompt' },
         { cli: 'In the UI, unlock the cluster’s vault', ui: 'Unlock the vault, then try again' },
       ],
     }),
@@ -30,7 +30,7 @@ export const vaultProblems = {
     retry: false,
     en: () => ({
       what: 'The OS keyring is not available',
-      found: 'no keychain, DPAPI or secret service that Barque can use, or Barque runs in a browser',
+      found: 'Barque has no access to a Keychain, DPAPI or Secret Service, or it is running in a browser',
       expected: 'the desktop application, on a system with an OS keyring',
       remedies: ['Open the vault with its passphrase', 'On Linux, start GNOME Keyring or KWallet before Barque'],
     }),
@@ -45,7 +45,7 @@ export const vaultProblems = {
     retry: false,
     en: (p) => ({
       what: 'Incorrect vault passphrase',
-      found: `this is not the passphrase of ${p.path}`,
+      found: `the passphrase does not decrypt ${p.path}`,
       expected: 'the current passphrase of the vault',
       remedies: [
         'Try again; check the keyboard layout and Caps Lock',
@@ -150,7 +150,7 @@ export const vaultProblems = {
     retry: false,
     en: (p) => ({
       what: 'Erasing the keys was not confirmed',
-      found: 'a wrong cluster name, or none',
+      found: 'the cluster name was entered incorrectly or not at all',
       expected: p.name,
       remedies: [
         { cli: `Type the cluster's name, or pass --confirm ${p.name}`, ui: "Type the cluster's name" },
@@ -175,7 +175,7 @@ export const vaultProblems = {
     retry: false,
     en: ({ by: erasedBy, at: erasedAt, to: copies }) => ({
       what: 'The keys of this cluster are no longer in this workspace',
-      found: `${erasedBy} erased them at ${erasedAt}; ${copies.length === 0 ? 'no copy had been handed over' : `copies handed over: ${copies.join(', ')}`}`,
+      found: `${erasedBy} erased the keys at ${erasedAt}; ${copies.length === 0 ? 'no copy had been handed over' : `copies handed over: ${copies.join(', ')}`}`,
       expected: 'the keys of the cluster’s CAs, which this operation needs',
       remedies: [
         {

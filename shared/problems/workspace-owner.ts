@@ -14,7 +14,7 @@ export const workspaceOwnerProblems = {
       expected: `user id ${p.user} (the user running Barque)`,
       remedies: [
         'Run Barque as the user who owns it',
-        `If you trust its contents and want to take ownership, run chown -R ${p.user} on its folder`,
+        `If you trust the workspace’s contents and want to take ownership, run chown -R ${p.user} on its folder`,
       ],
     }),
     zh: (p) => ({
@@ -32,7 +32,7 @@ export const workspaceOwnerProblems = {
       expected: 'a mode that allows only its owner to write',
       remedies: [
         'Check that nobody has tampered with its spec, trusted host keys or run history',
-        `Then remove the permission: chmod go-w ${quotedForLocalShell(p.path)}`,
+        `Then remove group and other write access: chmod go-w ${quotedForLocalShell(p.path)}`,
       ],
     }),
     zh: (p) => ({
@@ -52,8 +52,8 @@ export const workspaceOwnerProblems = {
       found: `${p.path} is ${p.found === 'link' ? 'a symbolic link' : `not a ${p.wanted === 'file' ? 'regular file' : 'folder'}`}`,
       expected: p.wanted === 'file' ? 'a regular file' : 'a folder',
       remedies: [
-        'Find out who created it: Barque does not create links in a workspace',
-        'Remove it; if the link’s target is the intended content, copy that into the workspace',
+        'Find out who created this path: Barque does not create links in a workspace',
+        'Remove this path. If it is a link to the content that you want, copy the link’s target into the workspace',
       ],
     }),
     zh: (p) => ({

@@ -9,11 +9,11 @@ import { describeReason } from './failure-reasons.ts';
 /** The remedy for changing a setting that apply cannot change in place. */
 const immutableSettingRemedies = {
   'new-cluster': {
-    en: 'To change it, deploy a new cluster with a different name and workspace, and migrate your workloads',
+    en: 'To change this field, deploy a new cluster with a different name and workspace, and migrate your workloads',
     zh: '如需不同的值，请用另一个名称和工作区新建集群，再迁移业务',
   },
   'change-back': {
-    en: 'This version of Barque cannot change it in place',
+    en: 'This version of Barque cannot change this field in place',
     zh: '当前版本的 Barque 不支持就地更改此项',
   },
   rejoin: {
@@ -21,7 +21,7 @@ const immutableSettingRemedies = {
     zh: '节点只有在加入集群时才会采用新值。请逐台处理：移除节点，在该节点自己的条目中设置新值，然后重新部署',
   },
   'once-finished': {
-    en: 'Finish the deployment first, then change it and apply again',
+    en: 'Finish the deployment first, then change the field and apply again',
     zh: '请先完成集群部署，再修改此项并重新部署',
   },
 } as const satisfies Readonly<Record<string, LocalizedText>>;
@@ -78,7 +78,10 @@ export const workspaceProblems = {
       what: 'A workspace file has an invalid format',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'the file as Barque wrote it',
-      remedies: ['Restore the file from a backup of the workspace', 'If a newer Barque wrote it, use that version'],
+      remedies: [
+        'Restore the file from a backup of the workspace',
+        'If a newer version of Barque wrote the file, use that version',
+      ],
     }),
     zh: (p) => ({
       what: '无法识别工作区中的文件',
@@ -92,8 +95,8 @@ export const workspaceProblems = {
     en: ({ path, schema, known: maxSupportedSchema }) => ({
       what: 'A workspace file was written by a newer version of Barque',
       found: `${path}: ${schema}`,
-      expected: `at most ${maxSupportedSchema}, the latest that this version supports; the workspace was not modified`,
-      remedies: ['Use the version of Barque that wrote it, or a newer one'],
+      expected: `schema ${maxSupportedSchema} or earlier, which this version of Barque supports`,
+      remedies: ['Use the version of Barque that wrote the file, or a newer one. The workspace was not modified'],
     }),
     zh: ({ path, schema, known: maxSupportedSchema }) => ({
       what: '工作区中的文件由更新版本的 Barque 创建',
@@ -128,7 +131,7 @@ export const workspaceProblems = {
       found: `run ${p.run}, started by ${p.user} on ${p.machine} at ${p.since} (process ${p.pid})`,
       expected: 'one run at a time',
       remedies: [
-        'Wait for it to finish, or stop it on that machine',
+        'Wait for that process to finish, or stop it on the machine where it is running',
         `If you are sure that the process is no longer running, delete ${p.path} and try again`,
       ],
     }),
@@ -173,9 +176,9 @@ export const workspaceProblems = {
       remedies: [
         {
           cli: `Add a line "${p.name}: ..." to the file given with --secrets`,
-          ui: 'Enter it on the “Nodes” or “Cluster settings” page',
+          ui: 'Enter the secret on the “Nodes” or “Cluster settings” page',
         },
-        { cli: 'Or run the command in a terminal, where Barque prompts for it' },
+        { cli: 'Or run the command in a terminal, where Barque prompts for the secret' },
       ],
     }),
     zh: (p) => ({
@@ -209,7 +212,10 @@ export const workspaceProblems = {
       what: 'A secrets file is owned by another user',
       found: `${p.path} belongs to user id ${p.owner}`,
       expected: `user id ${p.user} (the user running Barque)`,
-      remedies: ['Make a copy of your own with mode 0600', `chown ${p.user} ${quotedForLocalShell(p.path)}`],
+      remedies: [
+        'Make a copy of the file that is owned by you and has mode 0600',
+        `chown ${p.user} ${quotedForLocalShell(p.path)}`,
+      ],
     }),
     zh: (p) => ({
       what: '存放凭据的文件属于其他用户',
@@ -223,7 +229,7 @@ export const workspaceProblems = {
     en: (p) => ({
       what: 'The secrets contain unexpected characters, probably from pasting or an input method',
       found: `${p.source}, line ${p.line}: ${describePasteArtifacts(p.character)[p.kind].en}`,
-      expected: 'one `name: value` pair per line; Barque never alters a value',
+      expected: 'one `name: value` pair per line, without stray characters: Barque uses each value exactly as written',
       remedies: [
         'Retype the line with the input method (IME) off, and save the file as UTF-8',
         ...(p.kind === 'fence' || p.kind === 'encoding'

@@ -76,7 +76,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     version: 'Version',
     certificates: 'Certificates',
     certificatesNote: {
-      cli: 'The certificates in this workspace, sorted by expiry. For those on the nodes run `barque certs list`. To renew: `barque certs renew`.',
+      cli: 'The certificates in this workspace, sorted by expiry. To list the certificates on the nodes, run `barque certs list`. To renew: `barque certs renew`.',
       ui: 'The certificates in this workspace, sorted by expiry. Use the “Certificates” page to list and renew those on the nodes.',
     },
     certificate: 'Certificate',
@@ -122,7 +122,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     when: 'When',
     hardeningScanHeading: 'Hardening',
     scanned: (at, benchmark, recommended, all) =>
-      `On ${at} the nodes were checked against the ${benchmark}. ${recommended} of ${all} settings followed the recommendation. These did not:`,
+      `On ${at} the nodes were checked against the ${benchmark}. ${recommended} of ${all} settings followed the recommendation. The following settings did not:`,
     setting: 'Setting',
     recommended: 'Recommended',
     reason: 'Reason',

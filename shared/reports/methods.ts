@@ -31,7 +31,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['比对各主机与操作机的时钟', '时间一致'],
   },
   resolver: {
-    en: ['Read the nameservers', 'Usable by pods, or pods get a separate resolv.conf'],
+    en: ['Read the nameservers', 'Pods can use the nameservers, or get a separate resolv.conf'],
     zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
   },
   // NICs
@@ -53,7 +53,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['列出新节点的监听端口', '集群所需端口空闲'],
   },
   firewall: {
-    en: ['Look for running firewalls', 'None, or the deployment opens the ports'],
+    en: ['Look for running firewalls', 'No firewall is running, or the deployment opens the required ports'],
     zh: ['查找运行中的防火墙', '未运行，或由部署放行'],
   },
   leftovers: {
@@ -85,7 +85,10 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['将 Kubernetes 版本、内核和 CPU 与 Pod 网络及附加组件的要求比对', '全部满足'],
   },
   vxlan: {
-    en: ['Look for VMware NICs', 'None, or checksum offload can be turned off and NSX does not drop the VXLAN port'],
+    en: [
+      'Look for VMware NICs',
+      'No VMware NICs. If there are any: checksum offload can be turned off, and NSX does not drop traffic on the VXLAN port',
+    ],
     zh: ['查找 VMware 网卡', '没有，或可关闭校验和卸载且未使用 NSX 的端口'],
   },
   'pod-routes': {
@@ -97,7 +100,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取路由表', '有通往 Service 网段的路由'],
   },
   proxy: {
-    en: ['Read the proxy variables of systemd and the login shell', 'None is set, or the cluster does not use them'],
+    en: ['Read the proxy variables of systemd and the login shell', 'No proxy is set, or cluster traffic bypasses it'],
     zh: ['读取 systemd 和登录环境的代理变量', '未设置，或集群不使用它们'],
   },
   system: {
@@ -114,13 +117,13 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['读取系统名称和版本', 'Barque 已在该系统上测试'],
   },
   disks: {
-    en: ['Read the file systems’ types and free space', 'Suitable and large enough'],
+    en: ['Read the file systems’ types and free space', 'Supported file system types, with enough free space'],
     zh: ['读取文件系统类型和可用空间', '类型适用，空间充足'],
   },
   kernel: { en: ['Read the kernel version', 'Accepted by kubeadm'], zh: ['读取内核版本', '满足 kubeadm 的要求'] },
   modules: { en: ['Check for the required kernel modules', 'All available'], zh: ['查找集群所需的内核模块', '没有缺失'] },
   fapolicyd: {
-    en: ['Check whether fapolicyd is running', 'It does not block the cluster’s binaries'],
+    en: ['Check whether fapolicyd is running', 'fapolicyd does not block the cluster’s binaries'],
     zh: ['查看 fapolicyd 是否运行', '不阻止集群的程序'],
   },
   'cloud-setup': { en: ['Check whether nm-cloud-setup is enabled', 'Disabled'], zh: ['查看是否启用了 nm-cloud-setup', '未启用'] },
@@ -148,7 +151,7 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['在节点之间尝试连接', '集群流量可达'],
   },
   time: {
-    en: ['Check for an NTP client, if a time source is set', 'On the host or in the bundle'],
+    en: ['Check for an NTP client, if a time source is set', 'An NTP client is on the host or in the bundle'],
     zh: ['设置了时间源时，查找时间服务', '主机或离线包中已有'],
   },
   'pod-security': {
@@ -157,11 +160,14 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
   quorum: { en: ['Count the masters', 'An odd number, at least three'], zh: ['统计 master 数量', '奇数，至少三台'] },
   'new-masters': {
-    en: ['Look for masters that join an existing cluster', 'No quorum risk, no manual follow-up'],
+    en: [
+      'Check any masters that are being added to an existing cluster',
+      'No risk to etcd quorum, and no manual steps needed afterwards',
+    ],
     zh: ['查找加入已有集群的 master', '没有风险和遗留工作'],
   },
   settings: {
-    en: ['Compare the settings with those last applied', 'No downtime, no manual follow-up'],
+    en: ['Compare the settings with those last applied', 'The changes cause no downtime and need no manual steps afterwards'],
     zh: ['与上次应用的配置比对', '不中断服务，没有遗留工作'],
   },
   registry: {
@@ -169,12 +175,12 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['使用自有仓库时，推送并拉取镜像', '取回的镜像一致'],
   },
   certificates: {
-    en: ['Read the configured validity period', 'Within the usual range'],
+    en: ['Read the configured certificate validity period', 'Within the usual range'],
     zh: ['读取配置的有效期', '在常规范围内'],
   },
   // simulated hosts need a simulated bundle
   practice: {
-    en: ['Compare the host and bundle types', 'Both real, or both simulated'],
+    en: ['Check whether the hosts and the bundle are real or simulated (practice mode)', 'Both real, or both simulated'],
     zh: ['比对主机与离线包的类型', '同为真实或同为演练'],
   },
 };
@@ -206,7 +212,7 @@ export const testMethods: Readonly<Record<string, Method>> = {
     zh: ['用 etcdctl 查询每个成员的健康状态', '每台 master 对应一个健康的成员'],
   },
   'single-vip': {
-    en: ['Look for the VIP on the NICs of every master', 'Exactly one master has it'],
+    en: ['Look for the VIP on the NICs of every master', 'Exactly one master holds the VIP'],
     zh: ['在每台 master 的网卡上查找虚拟 IP', '恰好一台 master 持有'],
   },
   'balancer-serves': {

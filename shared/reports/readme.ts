@@ -52,7 +52,7 @@ const messages = {
       ...(keys
         ? [
             "`kubeconfig/admin.conf`: the administrator's kubeconfig",
-            '`values`: the certificates and keys used by a plan that was exported as a shell script before the deployment',
+            '`values`: the certificates and keys needed by the shell script, if the plan was exported as a script before the deployment',
           ]
         : []),
       ...(pkcs12
@@ -63,7 +63,7 @@ const messages = {
       '`SHA256SUMS`: the checksum of every other file',
     ],
     keys: {
-      with: '**This export holds private keys.** Anyone with a CA key can issue certificates that the cluster trusts, and gain administrator access, until the CAs are rotated. Store the export encrypted, where only administrators can read it.',
+      with: '**This export holds private keys.** Anyone with a CA key can issue certificates that the cluster trusts, and gain administrator access, until the CAs are rotated. Encrypt the export, and store it where only administrators can read it.',
       without: 'This export contains no private keys or passwords, and gives no access to the cluster.',
     },
     check: `To check the files: \`sha256sum --check SHA256SUMS\`. In PowerShell: \`${powerShellCheck}\`.`,

@@ -17,7 +17,7 @@ const en = {
   unknownDate: 'not known to this version of Barque',
   backupSchedule: 'Scheduled etcd backups',
   schedule: (hours: number, retention: number) =>
-    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each master keeps its last ${retention}`,
+    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each master keeps its last ${retention} backup(s)`,
   noSchedule: 'none',
   renewals: 'Renewal dates',
   // `what`: the kind of certificate; `then`: the consequence of its expiry
@@ -31,7 +31,7 @@ const en = {
   noOwner: 'not assigned',
   expiryConsequences: {
     cluster: {
-      what: 'Control plane components and administrator',
+      what: 'Control plane components and admin kubeconfig',
       then: 'The API becomes unavailable: nothing can be deployed, and failed pods are not replaced. Existing containers keep running. Barque can still renew the certificates.',
     },
     user: { what: 'Users', then: 'The user cannot log in, and needs a new kubeconfig. The cluster is not affected.' },
@@ -45,7 +45,7 @@ const en = {
     unchecked: (at: string) => `The cluster could not be checked at ${at}. Its health is unknown.`,
     questionAndAnswer: (question: string, answer: string) => `${question} ${answer.charAt(0).toUpperCase()}${answer.slice(1)}.`,
     nodes: (ready: number, all: number) => `Nodes Ready: ${ready} of ${all}.`,
-    openFindingCount: (count: number) => `${count} ${count === 1 ? 'finding is an open issue' : 'findings are open issues'}.`,
+    openFindingCount: (count: number) => `${count} ${count === 1 ? 'finding is still open' : 'findings are still open'}.`,
     earlierTests: 'The tests in this document are from earlier runs. They do not describe the current state.',
     latestRun: (operation: string, outcome: string) => `The latest run${operation && ` (${operation})`}: ${outcome}.`,
     unknownState: 'The current state of the cluster is unknown.',

@@ -61,7 +61,7 @@ const messages = {
   en: {
     title: (cluster: string) => `Shut down and start: ${cluster}`,
     intro:
-      "To shut down and start with Barque, run these commands on the machine that has the cluster's workspace. Run the second one after the hosts are powered on again:",
+      "To shut down and start the cluster with Barque, run these commands on the machine that has the cluster's workspace. Run the second one after the hosts are powered on again:",
     hosts: 'Hosts',
     order: 'Shut down in this order. Start in any order.',
     name: 'Name',
@@ -73,7 +73,7 @@ const messages = {
     off: '3. When the containers have stopped on all hosts, power them off:',
     start: 'Start',
     on: 'Power on all hosts. All services start automatically. After a few minutes all nodes must be Ready. On a master:',
-    stopped: 'On a host that was stopped but not powered off:',
+    stopped: 'On a host whose containers were stopped but that was not powered off:',
     mastersOnly: 'only on masters',
   },
   zh: {

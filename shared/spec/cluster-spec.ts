@@ -78,9 +78,9 @@ export type Become = z.infer<typeof become>;
 /** The schema of a bastion or a jump host. @param host its name in the Chinese texts */
 const hop = (host: string) =>
   z.strictObject({
-    address: setting(address, { about: { en: 'its address', zh: `${host}的地址` } }),
-    port: setting(port.default(22), { about: { en: 'the SSH port of that host', zh: `${host}的 SSH 端口` } }),
-    user: setting(user, { about: { en: 'the SSH user on that host', zh: `登录${host}的用户` } }),
+    address: setting(address, { about: { en: 'the address of the bastion or jump host', zh: `${host}的地址` } }),
+    port: setting(port.default(22), { about: { en: 'the SSH port of the bastion or jump host', zh: `${host}的 SSH 端口` } }),
+    user: setting(user, { about: { en: 'the SSH user on the bastion or jump host', zh: `登录${host}的用户` } }),
     auth: setting(authentication, { about: { en: 'the login method', zh: '登录方式' } }),
   });
 
@@ -96,7 +96,7 @@ const bastionLogin = z
 export const bastion = hop('堡垒机').extend({
   login: setting(bastionLogin.optional(), {
     about: {
-      en: 'the login name format, for a bastion that takes the target host from the login name',
+      en: 'the SSH user name template, for a bastion that selects the target host from the user name',
       zh: '用于由登录名指定目标主机的堡垒机：登录名的格式',
     },
   }),
@@ -115,7 +115,7 @@ export const access = z.strictObject({
     },
   }),
   become: setting(become.default({ kind: 'none' }), {
-    about: { en: 'how the user becomes root. `none`: the user is root', zh: '如何提权为 root。`none`：本身就是 root' },
+    about: { en: 'how the user becomes root. Use `none` if the SSH user is root', zh: '如何提权为 root。`none`：本身就是 root' },
   }),
   bastion: setting(bastion.optional(), {
     about: {
@@ -144,19 +144,19 @@ export const storage = z.strictObject({
     },
   }),
   etcd: setting(path.optional(), {
-    about: { en: 'etcd’s data', zh: 'etcd 的数据' },
+    about: { en: 'the etcd data directory', zh: 'etcd 的数据' },
     form: { label: { en: 'etcd data directory', zh: 'etcd 数据目录' }, draftField: 'storage.etcd' },
   }),
   containerd: setting(path.optional(), {
-    about: { en: 'images and containers', zh: '镜像和容器' },
+    about: { en: 'the directory for images and containers', zh: '镜像和容器' },
     form: { label: { en: 'containerd data directory', zh: 'containerd 数据目录' }, draftField: 'storage.containerd' },
   }),
   kubelet: setting(path.optional(), {
-    about: { en: 'the pods’ local data', zh: 'Pod 在节点上的数据' },
+    about: { en: 'the directory for the pods’ local data', zh: 'Pod 在节点上的数据' },
     form: { label: { en: 'kubelet data directory', zh: 'kubelet 数据目录' }, draftField: 'storage.kubelet' },
   }),
   logs: setting(path.optional(), {
-    about: { en: 'the pod logs', zh: 'Pod 的日志' },
+    about: { en: 'the directory for pod logs', zh: 'Pod 的日志' },
     form: { label: { en: 'Pod log directory', zh: 'Pod 日志目录' }, draftField: 'storage.logs' },
   }),
 });
@@ -171,7 +171,7 @@ const labelValue = z.string(withFormat('labelValue')).regex(new RegExp(`^(${labe
 
 export const taint = z.strictObject({
   key: setting(labelKey, { about: { en: 'the key of the taint', zh: '污点的键' } }),
-  value: setting(labelValue.default(''), { about: { en: 'its value', zh: '污点的值' } }),
+  value: setting(labelValue.default(''), { about: { en: 'the value of the taint', zh: '污点的值' } }),
   effect: setting(z.enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute']), {
     about: { en: 'the taint’s effect on pods that do not tolerate it', zh: '对没有相应容忍度的 Pod 的作用' },
   }),
@@ -226,7 +226,7 @@ const endpointHost = z.strictObject({
   port: nodeSpec.shape.port,
   nodeAddress: setting(address.optional(), {
     about: {
-      en: 'its address in the VIP’s subnet, if different from the SSH address',
+      en: 'the director’s address in the VIP’s subnet, if different from the SSH address',
       zh: '虚拟 IP 所在网段中的地址，仅当与上面不同时填写',
     },
   }),
@@ -297,17 +297,17 @@ export type KeyAlgorithm = z.infer<typeof keyAlgorithm>;
 
 const parentAuthority = z.strictObject({
   certificate: setting(certificatePem, {
-    about: { en: 'the CA’s certificate and chain', zh: '企业 CA 的证书，含其上级证书' },
+    about: { en: 'the corporate CA’s certificate and chain', zh: '企业 CA 的证书，含其上级证书' },
   }),
   secret: setting(secretName, {
     about: {
-      en: 'the CA’s private key, needed only to create, extend or rotate the cluster’s CAs',
+      en: 'the corporate CA’s private key, needed only to create, extend or rotate the cluster’s CAs',
       zh: '企业 CA 的私钥，仅在创建、延期或轮换 CA 时使用',
     },
     mutability: 'operators-own',
   }),
   passphrase: setting(secretName.optional(), {
-    about: { en: 'the passphrase of this key', zh: '该私钥的口令' },
+    about: { en: 'the passphrase of the corporate CA’s private key', zh: '该私钥的口令' },
     mutability: 'operators-own',
   }),
 });
@@ -338,7 +338,7 @@ export const certificates = z.strictObject({
       }),
       leaves: setting(days.default(365), {
         about: {
-          en: 'how long all other certificates are valid, effective from the next renewal',
+          en: 'how long non-CA certificates are valid; a change takes effect at the next renewal',
           zh: '其他证书的有效期，从下一次续期起生效',
         },
         mutability: 'reconfigure',
@@ -437,7 +437,7 @@ const etcd = z.strictObject({
   }),
   files: setting(z.enum(['standard', 'classic']).default('standard'), {
     about: {
-      en: '`classic`: use legacy file names for external etcd, which older tools at the site may expect, such as `/etc/kubernetes/pki/etcd/server.pem`; `kubeadm reset` deletes these files',
+      en: '`classic`: use legacy file names for external etcd, such as `/etc/kubernetes/pki/etcd/server.pem`. Older tools at the site may expect these names. `kubeadm reset` deletes these files',
       zh: '`classic`：外部 etcd 的文件使用现场旧程序可能需要的名称，例如 `/etc/kubernetes/pki/etcd/server.pem`；`kubeadm reset` 会删除这些文件',
     },
     mutability: 'never',
@@ -637,7 +637,7 @@ export const clusterSpec = z.strictObject({
     form: {
       label: { en: 'Open the cluster’s ports in the host firewalls', zh: '在主机防火墙中放行集群所需的连接' },
       hint: {
-        en: 'Opens only the required ports, without reloading the firewall. Otherwise, open them manually before the deployment.',
+        en: 'Opens only the required ports, without reloading the firewall. If you turn this off, open the ports manually before the deployment.',
         zh: '只放行所需的连接，不重载防火墙。如果不选，请在部署前由相关人员放行。',
       },
       checked: 'manage',
@@ -652,7 +652,7 @@ export const clusterSpec = z.strictObject({
     form: {
       label: { en: 'Set SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
       hint: {
-        en: 'Otherwise the mode is unchanged, and files are labelled according to the policy. Neither option has been tested on a host with SELinux.',
+        en: 'If this is off, the SELinux mode is unchanged, and files are labelled according to the policy. Neither option has been tested on a host with SELinux.',
         zh: '如果不选，SELinux 保持现状，文件按其策略打标签。两者均未在启用 SELinux 的主机上验证。',
       },
       checked: 'permissive',

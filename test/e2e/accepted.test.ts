@@ -27,7 +27,7 @@ describe.skipIf(browser === undefined)('accepting a preflight blocker on simulat
 
         const dialog = page.getByRole('dialog');
         const fillAcceptDialog = async () => {
-          await card.getByRole('button', { name: 'Accept it…' }).click();
+          await card.getByRole('button', { name: 'Accept finding…' }).click();
           await dialog.getByRole('button', { name: 'Accept' }).and(page.locator(':disabled')).waitFor();
           await dialog.getByLabel('Your name').fill(by);
           await dialog.getByLabel('Reason').fill(reason);

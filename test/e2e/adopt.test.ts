@@ -72,7 +72,7 @@ test.skipIf(browser === undefined)(
       await page.getByLabel('Type the cluster’s name').fill('practice-adopted');
       await finishDialog('Restore');
 
-      await page.getByText('this needs three masters, and kubelets that do not depend on one of them').waitFor();
+      await page.getByText('the drill requires three masters').waitFor();
       expect(await button('Start the drill…').isDisabled()).toBe(true);
       await button('Schedule backups…').click();
       await finishDialog('Schedule backups');

@@ -48,7 +48,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('link', { name: /Make a bundle/ }).click();
       await page.getByText('Enter the output file.').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('latest');
-      await page.getByText('A version such as 1.36').waitFor();
+      await page.getByText('Enter a version such as 1.36').waitFor();
       await page.getByRole('textbox', { name: 'Mirrors' }).fill('somewhere');
       await page.getByText('“somewhere” is not a valid rule').waitFor();
       await page.getByRole('combobox', { name: 'Kubernetes version' }).fill('1.34.4');
@@ -138,7 +138,7 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.locator('.rail a[href$="/confirm"][data-state=attention]').waitFor();
       await page.getByRole('link', { name: 'Checks' }).click();
       const card = page.getByRole('article').filter({ hasText: 'bundle.untrusted' });
-      await card.getByRole('button', { name: 'Accept it…' }).click();
+      await card.getByRole('button', { name: 'Accept finding…' }).click();
       await dialog.getByLabel('Your name').fill('Li Lei');
       await dialog.getByLabel('Reason').fill('made here');
       await dialog.getByRole('button', { name: 'Accept' }).click();

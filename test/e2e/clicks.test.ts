@@ -21,7 +21,7 @@ async function goToConfirm(page: Page): Promise<void> {
 }
 
 async function deploy(page: Page): Promise<void> {
-  await page.getByRole('textbox', { name: "Cluster's name" }).click();
+  await page.getByRole('textbox', { name: 'Cluster name' }).click();
   await page.keyboard.type(await page.locator('.header .name').innerText());
   await primaryAction(page).click();
 }

@@ -24,7 +24,7 @@ describe.skipIf(browser === undefined)('changing a deployed cluster (needs chrom
       const card = (code: string) => page.getByRole('article').filter({ hasText: code });
 
       await openStep(page, dir, 'confirm');
-      await card('cluster.host-replaced').getByRole('button', { name: 'Accept it…' }).click();
+      await card('cluster.host-replaced').getByRole('button', { name: 'Accept finding…' }).click();
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel('Your name').fill('Li Lei');
       await dialog.getByLabel('Reason').fill('the id was made anew');

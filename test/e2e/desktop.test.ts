@@ -172,8 +172,8 @@ else
           await dialog.getByLabel('New passphrase').fill(passphrase);
           await dialog.getByLabel('Repeat the passphrase').fill(passphrase);
           await dialog.getByRole('button').last().click();
-          await press(vault, /^Let this computer unlock it too/);
-          await vault.getByRole('button', { name: /^Stop unlocking it/ }).waitFor();
+          await press(vault, /^Also unlock the vault with this computer/);
+          await vault.getByRole('button', { name: /^Stop unlocking the vault/ }).waitFor();
 
           // a new start, without typing anything
           await window.kill();
@@ -195,8 +195,8 @@ else
           window = await open('keyring', service.env);
           vault = await openVault(window);
           await press(vault, /^Unlock with this computer/);
-          await press(vault, /^Stop unlocking it/);
-          await vault.getByRole('button', { name: /^Let this computer unlock it too/ }).waitFor();
+          await press(vault, /^Stop unlocking the vault/);
+          await vault.getByRole('button', { name: /^Also unlock the vault with this computer/ }).waitFor();
           await press(vault, /^Lock$/);
           await expectLocked(vault);
           await vault.getByRole('button', { name: /^Unlock with this computer/ }).waitFor({ state: 'detached' });

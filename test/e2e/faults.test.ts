@@ -307,7 +307,7 @@ describe.skipIf(browser === undefined)('simulated faults in the browser UI (need
       await runs.last().scrollIntoViewIfNeeded();
       await captureScreen(page, 'runs', '.plain');
       await runs.filter({ hasText: 'failed' }).getByRole('link').click();
-      await page.getByText('There is a later run.').waitFor();
+      await page.getByText('A more recent run exists.').waitFor();
       await cards(page).first().waitFor();
       await page.getByRole('log').waitFor();
       await expect.poll(() => page.locator('.problem .do').count(), uiTimeout).toBe(0);

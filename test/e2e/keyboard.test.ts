@@ -112,7 +112,7 @@ describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)'
       await press(page, primaryAction(page));
 
       await page.locator('.planned').first().waitFor();
-      await tabTo(page, page.getByRole('textbox', { name: "Cluster's name" }));
+      await tabTo(page, page.getByRole('textbox', { name: 'Cluster name' }));
       await page.keyboard.type(await page.locator('.header .name').innerText());
       await press(page, primaryAction(page));
 

@@ -20,7 +20,7 @@ const formatErrors: readonly InvalidInput[] = [
   ['time.servers', 'ntp.corp，10.0.0.300', '“10.0.0.300”: An IPv4 address has four', '“10.0.0.300”：IPv4 地址由四个'],
   ['extraSans', '*.corp', '“*.corp”: A name may contain', '“*.corp”：名称'],
   ['certificates.leaves', '-5', 'from 1 to 36500', '1 到 36500'],
-  ['network.nodePorts', '32767-30000', 'The smaller number comes first', '从小到大'],
+  ['network.nodePorts', '32767-30000', 'Put the lower number first', '从小到大'],
   ['network.dnsDomain', 'a_b', 'A name may contain', '名称只能包含'],
 ];
 const conflicts: readonly InvalidInput[] = [

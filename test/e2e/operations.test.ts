@@ -62,7 +62,7 @@ async function confirmOperation(page: Page, button: string, confirmation?: strin
   await expect.poll(() => dialog.locator('.stack > :first-child dt').allInnerTexts()).toEqual(['Lost', 'Kept', 'Duration']);
   await expect.poll(() => dialog.innerText()).not.toMatch(/\/etc\/|\w@\d/);
   // so that typing it takes no click
-  const name = dialog.getByPlaceholder(/'s name$/);
+  const name = dialog.getByPlaceholder(/^(Cluster|Node) name$/);
   if (confirmation !== undefined) await name.and(page.locator(':focus')).waitFor();
   await checkScreen(page, `operation-${button.toLowerCase().replace(' ', '-')}`, '[role=dialog]');
   const confirm = dialog.getByRole('button', { name: button, exact: true });
@@ -116,7 +116,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     const notice = page.getByRole('dialog').getByRole('article');
     expect(await notice.textContent()).not.toMatch(/Found|Expected|restore\.|T\d\d:.*Z/);
     await page.getByText('Details and paths').click();
-    await page.getByPlaceholder("Cluster's name").focus();
+    await page.getByPlaceholder('Cluster name').focus();
     await confirmOperation(page, 'Restore', 'practice');
     await expectSuccess(page, 'Backup restored', 'Restore', 'healthy');
 
@@ -185,12 +185,12 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
       await openPage(page, 'Upgrade');
       await click(page, 'Plan the upgrade…');
       await page.getByText('Kubernetes: 1.34.4 → 1.35.12 → 1.36.8 → 1.37.3').waitFor();
-      await page.getByPlaceholder("Cluster's name").and(page.locator(':focus')).waitFor();
+      await page.getByPlaceholder('Cluster name').and(page.locator(':focus')).waitFor();
       await page.keyboard.type('p');
       // the dialog is longer than the window, and its first lines stay in view
       await expect.poll(() => page.evaluate("document.querySelector('[role=dialog]').scrollTop")).toBe(0);
       await checkScreen(page, 'operation-upgrade-plan', '.impact');
-      await page.getByPlaceholder("Cluster's name").focus();
+      await page.getByPlaceholder('Cluster name').focus();
       await Promise.all([cancelAtStep(api, dir, 'upgrade-control-plane/'), confirmOperation(page, 'Upgrade', 'practice')]);
     });
     expect(clicksToUpgrade).toBe(3);
@@ -214,7 +214,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
       new RegExp(`# 变更申请[^]*- Lost: [^]*End: ${windowEnd}[^]*## Rollback[^]*Approved by`),
     );
     expect((await saveChangeRequest(/Word/)).name).toBe('practice-upgrade.docx');
-    await page.getByPlaceholder("Cluster's name").focus();
+    await page.getByPlaceholder('Cluster name').focus();
     await confirmOperation(page, 'Upgrade', 'practice');
     await waitForHeading(page, 'Cluster upgraded');
     await page.getByText('Kubernetes is at 1.37.3 on all masters.').waitFor();
@@ -230,7 +230,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
       .first()
       .click();
     await page.getByLabel('Bundle of 1.34.4').fill(deployedBundle);
-    await page.getByPlaceholder("Cluster's name").fill('practice');
+    await page.getByPlaceholder('Cluster name').fill('practice');
     await checkScreen(page, 'operation-roll-back', '[role=dialog]');
     await click(page, 'Roll back');
     await expectSuccess(page, 'Backup restored', 'Restore', 'healthy');
@@ -289,7 +289,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expect.poll(() => requested.innerText()).toMatch(/^Add worker-2\t–\tworker · 10\.90\.0\.101/);
     await checkScreen(page, 'review-add', '.planned');
     await expect.poll(() => page.locator('section:has(> .planned) h2').first().innerText()).toBe('worker-2');
-    await page.getByText('kubectl will show other names: worker-2 → spare-1').waitFor();
+    await page.getByText('the names in kubectl will differ from the spec: worker-2 → spare-1').waitFor();
     await page.locator('.facts > div', { hasText: /^Preflight checkspassed/ }).waitFor();
     await click(page, 'Apply');
     await expectSuccess(page, 'Nodes added: worker-2', 'Scale-out: worker-2', 'healthy');
@@ -312,12 +312,12 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     const { page, api, dir } = await openDeployedCluster(3, 1);
     await api['practice.inject']({ dir, host: 'spare-1', fault: 'disk-full' }, signal);
     expect(await replaceLostMaster(page, (name, readySelector) => checkScreen(page, name, readySelector))).toBe(3);
-    await page.getByText('The new host would be unable to join, so nothing was removed').first().waitFor();
+    await page.getByText('The new host would be unable to join, so the lost node was not removed').first().waitFor();
     await api['practice.mend']({ dir, host: 'spare-1', fault: 'disk-full' }, signal);
     await api['practice.inject']({ dir, host: 'spare-1', fault: 'join-fails' }, signal);
     await openOverview(page);
     await click(page, 'Replace…');
-    await page.getByRole('dialog').getByPlaceholder("Node's name").fill('master-1');
+    await page.getByRole('dialog').getByPlaceholder('Node name').fill('master-1');
     await page.getByRole('dialog').getByRole('button', { name: 'Replace node' }).click();
     await waitForHeading(page, 'The replacement stopped: master-1');
     await openOverview(page);
@@ -327,7 +327,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
 
     await api['practice.mend']({ dir, host: 'spare-1', fault: 'join-fails' }, signal);
     await page.getByRole('link', { name: 'Continue to join the new host' }).click();
-    await page.getByPlaceholder("Cluster's name").fill('practice');
+    await page.getByPlaceholder('Cluster name').fill('practice');
     await click(page, 'Apply');
     await expectSuccess(page, 'Node replaced: master-1', 'Replacement, step 2 of 2: master-1', 'healthy');
     await page.getByText('The cluster can tolerate the loss of 1 master').waitFor();

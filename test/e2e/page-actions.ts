@@ -86,7 +86,7 @@ export async function runSurvey({ page, saved }: OpenWindow, onScreen: ScreenVis
   await page.getByRole('link', { name: 'Make a bundle' }).click();
   const file = { name: inventory.name, mimeType: 'application/json', buffer: inventory.content };
   await page.getByLabel('Open a site’s inventory…').setInputFiles(file);
-  await page.getByText('Filled in for 5 hosts').waitFor();
+  await page.getByText('Inventory loaded for 5 hosts').waitFor();
 
   await page.getByRole('link', { name: /^Barque/ }).click();
   await page.locator('.clusters').getByRole('link').first().click();
@@ -119,7 +119,7 @@ export async function confirmDeployment(page: Page, onScreen: ScreenVisitor = sk
   await page.getByRole('region', { name: 'Cannot be changed after the deployment' }).getByText('Flannel').waitFor();
   await onScreen('confirm', '.planned');
   expect(await primaryAction(page).isEnabled()).toBe(false);
-  await page.getByRole('textbox', { name: "Cluster's name" }).fill(await page.locator('.header .name').innerText());
+  await page.getByRole('textbox', { name: 'Cluster name' }).fill(await page.locator('.header .name').innerText());
   await primaryAction(page).click();
   await page.locator('.matrix').waitFor();
 }
@@ -217,7 +217,7 @@ export async function replaceLostMaster(page: Page, onScreen: ScreenVisitor): Pr
   const clicks = await countClicks(page, async () => {
     await page.getByRole('button', { name: 'Replace…' }).click();
     await page.locator(plannedSteps).waitFor();
-    await dialog.getByPlaceholder("Node's name").click();
+    await dialog.getByPlaceholder('Node name').click();
     await page.keyboard.type('master-1');
     await onScreen('operation-replace', plannedSteps);
     await dialog.getByRole('button', { name: 'Replace node' }).click();

@@ -115,10 +115,7 @@ describe.skipIf(browser === undefined)('the browser UI with simulated hosts (nee
         await page.getByRole('link', { name: /^Handbook/ }).click();
         await page.locator('.chapter').waitFor();
         await sockets.at(-1)?.close();
-        await page
-          .getByRole('alert', { name: 'No connection to Barque' })
-          .getByText('Open the address that Barque prints')
-          .waitFor();
+        await page.getByRole('alert', { name: 'No connection to Barque' }).getByText('Open the URL that Barque prints').waitFor();
       } finally {
         await close();
       }

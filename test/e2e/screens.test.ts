@@ -252,7 +252,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
 
     await open({ page: 'cluster', dir, step: 'nodes', field: 'access.auth', node: 'w7' });
     const nodePanel = page.getByRole('region', { name: 'Selected node: w7' });
-    await nodePanel.getByRole('checkbox', { name: 'This node has its own login' }).check();
+    await nodePanel.getByRole('checkbox', { name: 'This node has its own SSH credentials' }).check();
     await nodePanel.locator('.host-facts').waitFor();
   });
 
@@ -336,7 +336,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await page.getByRole('radio', { name: 'A VIP (Keepalived)' }).check();
     await expect.poll(() => address.inputValue()).toBe('10.0.0.5');
     await page.getByText('Strict', { exact: true }).click();
-    await page.getByText('Also keeps an audit log').waitFor();
+    await page.getByText('keeps an audit log for 180 days').waitFor();
   });
 
   test('immutable fields of a deployed cluster are marked', async () => {

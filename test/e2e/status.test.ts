@@ -92,7 +92,7 @@ describe.skipIf(browser === undefined)('the status of a simulated cluster in the
 
         await openOverview(page);
         await headline(page).locator('.chip.ok', { hasText: 'healthy' }).waitFor(hostTimeout);
-        await page.locator('.to-do').getByText('No recent backup').waitFor();
+        await page.locator('.to-do').getByText('No backup was taken in the last').waitFor();
         await expect.poll(() => page.locator('.seen-state').innerText()).toMatch(/Checked \d.* \(\d+ seconds? ago\)/);
         await page.locator('.gauge', { hasText: 'Nodes Ready' }).getByText('5 of 5').waitFor();
         await expect
@@ -113,7 +113,7 @@ describe.skipIf(browser === undefined)('the status of a simulated cluster in the
         await openPage(page, 'Security');
         await button(page, 'Scan now').click();
         const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
-        await differing.getByText('Load balancers check API server health').waitFor(hostTimeout);
+        await differing.getByText('Load balancers need anonymous access').waitFor(hostTimeout);
         await differing.scrollIntoViewIfNeeded();
         await captureScreen(page, 'scan', 'table');
 

@@ -81,8 +81,8 @@ describe.skipIf(browser === undefined)('the vault of a simulated cluster (needs 
         await dialog.getByRole('button', { name: 'Erase', exact: true }).and(page.locator(':disabled')).waitFor();
         await captureScreen(page, 'vault-erase', '[role=dialog]');
         const name = await header.innerText();
-        await submitDialog(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
-        await vault.getByText(/erased \d+ secrets here/).waitFor();
+        await submitDialog(page, { [`To erase the keys, type the cluster name: ${name}`]: name });
+        await vault.getByText(/erased \d+ secrets from this computer/).waitFor();
         await captureScreen(page, 'vault-erased', '.screen h2');
         await openPage(page, 'Hand-over');
         await page

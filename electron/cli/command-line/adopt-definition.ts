@@ -26,7 +26,7 @@ export const adoptDefinition = define(
         ...options.file,
         name: 'file',
         about: {
-          en: 'read `access` and `nodes` from a spec, to use a bastion or per-node SSH credentials',
+          en: 'read SSH settings, such as a bastion or per-node credentials, from a spec’s `access` and `nodes`',
           zh: '从集群配置中读取 `access` 和 `nodes`，用于堡垒机或各不相同的登录方式',
         },
       },
@@ -43,7 +43,7 @@ export const adoptDefinition = define(
     json: ['assessment', 'care-plan', 'care-step', 'care-measurement'],
     examples: ['adopt 10.0.0.11 -w shop.barque --user ops --to shop.html', 'adopt --schedule-backup 6h -w shop.barque'],
     helpFooter: {
-      en: 'One master is enough; separate more addresses with commas. The secrets are named ssh.password, ssh.key and ssh.become. Afterwards these work with -w: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot` and `drill`.',
+      en: 'The address of one master is enough; separate multiple addresses with commas. The SSH secrets are named ssh.password, ssh.key and ssh.become. After adoption, these commands work with -w: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot` and `drill`.',
       zh: '只需一台 master 的地址，也可用逗号分隔多个地址。凭据名称为 ssh.password、ssh.key 和 ssh.become。此后可用 -w 执行 `status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot` 和 `drill`。',
     },
   },

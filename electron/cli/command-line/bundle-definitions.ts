@@ -71,7 +71,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('verify', {
     about: {
-      en: 'verify all checksums and the signature; without a trusted signature, also decompress and verify the binaries',
+      en: 'verify a bundle’s checksums and signature; if it has no trusted signature, also decompress and verify the binaries',
       zh: '校验全部摘要，并检查签名是否可信；没有可信签名时还会解压并比对程序',
     },
     operand: bundle,
@@ -106,7 +106,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
   }),
   define('delta', {
     about: {
-      en: 'create a delta bundle with only the content missing from an earlier bundle, for a smaller transfer',
+      en: 'create a delta bundle that omits the content already in an earlier bundle, to reduce the transfer size',
       zh: '只写出旧离线包中没有的内容，以减少传输量',
     },
     operand: bundle,

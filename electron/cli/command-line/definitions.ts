@@ -70,7 +70,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'allowlist',
       about: {
-        en: 'list the paths, processes and digests that security agents must allow; contacts no host',
+        en: 'list the paths, processes and digests to allowlist in host security software; contacts no host',
         zh: '列出主机安全软件需要放行的路径、进程和摘要；不连接任何主机',
       },
       oneOf: ['file', 'workspace'],
@@ -141,7 +141,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'verify',
       about: {
-        en: 'run all health checks on a deployed cluster, including pod-to-pod traffic',
+        en: 'run all health checks on a deployed cluster, including a pod-to-pod connectivity test',
         zh: '执行全部验证，包括 Pod 之间的通信',
       },
       oneOf: ['file', 'workspace'],
@@ -201,7 +201,7 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'doctor',
       about: {
-        en: 'check whether a bundle has everything that this spec and these hosts need',
+        en: 'check whether a bundle has everything that a spec and its hosts need',
         zh: '检查离线包是否包含该配置和这些主机所需的全部内容',
       },
       oneOf: ['file', 'workspace'],
@@ -262,14 +262,14 @@ export const definitions: readonly CommandDefinition[] = [
     {
       commandName: 'classic',
       about: {
-        en: 'generate the legacy (2018) manual procedure for Kubernetes 1.10, which is long out of support; Barque does not run it, and it was tested only with Kubernetes 1.23',
+        en: 'generate the legacy (2018) manual procedure written for Kubernetes 1.10 (long out of support) and tested only with 1.23; Barque does not run the procedure',
         zh: '生成 2018 年的 Kubernetes 1.10 部署步骤：该版本多年前已停止安全更新，Barque 不会执行，仅用 Kubernetes 1.23 测试过',
       },
       required: ['file', 'to'],
       options: ['file', toDirectory],
       examples: ['classic -f cluster.yaml --to classic', 'classic -f cluster.yaml --to /srv/classic --lang zh'],
       helpFooter: {
-        en: 'For sites that must follow or document exactly that procedure. Writes a guide, a script and each host’s files, with new certificates. Contacts no host.',
+        en: 'For sites that must follow or document the exact 2018 procedure. Writes a guide, a script and each host’s files, with new certificates. Contacts no host.',
         zh: '供必须沿用或记录该部署方式的现场使用：包含说明、脚本、各主机所需的全部文件以及新签发的证书。不连接任何主机。',
       },
     },

@@ -16,7 +16,7 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
       json: ['clusters'],
       examples: ['list', 'list --json'],
       helpFooter: {
-        en: 'Lists the clusters on the UI’s start page, and the NAME.barque workspaces in this directory. -w also accepts their names.',
+        en: 'Lists the clusters shown on the UI’s start page and the NAME.barque workspaces in this directory. You can pass a listed cluster name to -w.',
         zh: '包括首页中的集群，以及当前目录中的工作区（名称.barque）。-w 也可以使用这些集群的名称。',
       },
     },
@@ -26,7 +26,7 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'diagnose',
       about: {
-        en: 'list pods that are not ready, unbound claims and warning events, with known causes',
+        en: 'list pods that are not ready, unbound PVCs and warning events, with the cause where known',
         zh: '列出未就绪的 Pod、未绑定的存储卷申领和告警事件，并给出已知原因',
       },
       oneOf: ['file', 'workspace'],
@@ -34,7 +34,7 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
       json: ['failures'],
       examples: ['diagnose -w prod.barque', 'diagnose -w prod.barque --json'],
       helpFooter: {
-        en: 'Exits with 1 if a pod is not ready or a claim is not bound.',
+        en: 'Exits with 1 if a pod is not ready or a PVC is not bound.',
         zh: '存在未就绪的 Pod 或未绑定的申领时，退出码为 1。',
       },
     },
@@ -55,7 +55,7 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
       json: ['log', 'logs'],
       examples: ['logs kubelet --node w1 -w prod.barque --follow', 'logs shop/web-0 -w prod.barque --previous'],
       helpFooter: {
-        en: `LOG is NAMESPACE/POD, or one of ${serviceLogs.join(', ')}.\nWithout LOG, the logs of the node are listed. With --node, no API server is needed.`,
+        en: `LOG is NAMESPACE/POD, or one of ${serviceLogs.join(', ')}.\nWithout LOG, the command lists the logs available on the node. With --node, no API server is needed.`,
         zh: `日志可以是 命名空间/POD，或 ${serviceLogs.join('、')} 之一。\n不指定日志时，列出该节点上的所有日志。指定 --node 时不需要 API server。`,
       },
     },

@@ -23,7 +23,7 @@ const operation = (buildRequest: RequestBuilder) => async (): Promise<Command> =
 function parseRollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
   if (!monitorFields.services.safeParse(services).success)
     throw invalidValueError('--service', {
-      en: `NAMESPACE/NAME, at most ${maxMonitoredServices}`,
+      en: `NAMESPACE/NAME, for at most ${maxMonitoredServices} Services`,
       zh: `命名空间/名称，最多 ${maxMonitoredServices} 个`,
     });
   return { skipDrain, losePods, services };
@@ -52,7 +52,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'repair',
       about: {
-        en: 'restore missing or empty files and start stopped or disabled services on nodes, even if the API is down',
+        en: 'repair nodes: restore missing or empty files, and start stopped or disabled services; works even if the API server is down',
         zh: '恢复节点上缺失、为空、已停止或未启用的内容；API 不可用时同样适用',
       },
       oneOf: ['file', 'workspace'],
@@ -81,7 +81,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'node replace',
       about: {
-        en: 'replace a lost host with a new one, at the address now set for that node in the spec',
+        en: 'replace a node’s permanently failed host with a new host; set the new host’s address in the spec first',
         zh: '用新主机替换已永久失效的主机；新主机的地址以配置中该节点一行为准',
       },
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
@@ -121,7 +121,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['move -w prod.barque --prefix 10.77.0.0/24=10.78.0.0/24', 'move addresses.txt -w prod.barque --vip 10.78.0.5'],
       helpFooter: {
-        en: 'Each line of LIST is `NAME NEW-IP`, `OLD-IP NEW-IP`, or just a new IP (the SSH host key then identifies the node). With -f, the new addresses come from that spec. With no addresses, an incomplete change is resumed. On a running cluster, a rolling update changes either the endpoint, or the addresses of workers and at most one master. For other changes, shut the cluster down first.',
+        en: 'Each line of LIST is `NAME NEW-IP`, `OLD-IP NEW-IP`, or just a new IP (the SSH host key then identifies the node). With -f, the new addresses come from that spec. If you give no addresses, the command resumes an incomplete change. On a running cluster, a rolling update can change the endpoint or node addresses, but not both at once. It can change the addresses of any workers, but of only one master. For other changes, shut the cluster down first.',
         zh: '列表每行为“名称 新IP”“原IP 新IP”或单独的新 IP（按主机密钥识别节点）。使用 -f 时，新 IP 取自该配置。均未指定时，继续未完成的更换。运行中的集群采用滚动更新：单独更换 API 地址，或更换 worker 和至多一台 master；其他更换需先停机。',
       },
     },
@@ -133,7 +133,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     zh: '停止调度并驱逐节点上的 Pod，以便维护',
   }),
   defineMaintenanceCommand('uncordon', {
-    en: 'mark nodes that Barque cordoned as schedulable again',
+    en: 'make nodes schedulable again after Barque cordoned them',
     zh: '恢复由 Barque 停止调度的节点',
   }),
   define(
@@ -236,7 +236,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'restore',
       about: {
-        en: 'restore the cluster data from a backup; with an earlier bundle, also roll back an upgrade',
+        en: 'restore the cluster data from a backup; to also roll back an upgrade, pass the earlier bundle',
         zh: '将集群数据恢复为备份时的状态；指定旧离线包时同时回退升级',
       },
       operand: { name: { en: 'BACKUP', zh: '备份' } },
@@ -343,7 +343,7 @@ export const caDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'certs rotate-ca',
       about: {
-        en: 'rotate the CA keys in three phases: trust (default), switch, drop; to roll back: switch-back, undo',
+        en: 'rotate the CA keys in three phases: trust (default), switch, drop; the phases switch-back and undo roll back a rotation',
         zh: '分三个阶段更换 CA 的密钥：trust（默认）、switch、drop；回退：switch-back、undo',
       },
       operand: { name: { en: 'PHASE', zh: '阶段' }, completes: rotationPhases },

@@ -48,7 +48,7 @@ export const options = define({
     value: secretFile,
     completes: 'file',
     about: {
-      en: 'a JSON or YAML map of secret names to passwords and keys, from a file with mode 0600 or an open file descriptor',
+      en: 'read passwords and keys from a file (mode 0600) or an open file descriptor, as a JSON or YAML map keyed by secret name',
       zh: '按名称提供密码与密钥（JSON 或 YAML），来自权限 0600 的文件或已打开的描述符',
     },
   },
@@ -96,7 +96,7 @@ export const options = define({
     value: { en: 'STEP', zh: '步骤' },
     repeated: true,
     about: {
-      en: 'skip a failed step that the cluster does not require; may be repeated',
+      en: 'skip a failed step if the cluster can work without it; may be repeated',
       zh: '跳过已失败、但没有它集群也能工作的步骤；可重复指定',
     },
   },
@@ -133,7 +133,7 @@ export const options = define({
   },
   notify: {
     about: {
-      en: 'report expiring certificates to the webhook (its URL is the secret notify.webhook)',
+      en: 'report expiring certificates to the webhook whose URL is stored in the secret notify.webhook',
       zh: '有证书即将到期时通知 Webhook（凭据 notify.webhook）',
     },
   },
@@ -170,12 +170,12 @@ export const options = define({
   },
   keys: {
     about: {
-      en: 'include the private keys; encrypted with AES-256 if --new-passphrase is given',
+      en: 'include the private keys; add --new-passphrase to encrypt the archive with AES-256',
       zh: '包含私钥；指定 --new-passphrase 则加密（AES-256）',
     },
   },
   'hide-addresses': {
-    about: { en: 'replace every IP address with a number', zh: '将地址替换为编号' },
+    about: { en: 'anonymize IP addresses by replacing each one with a number', zh: '将地址替换为编号' },
   },
   user: { value: name, about: { en: "the user's name", zh: '用户名' } },
   group: {
@@ -219,7 +219,7 @@ export const options = define({
   batch: {
     value: 'N',
     about: {
-      en: 'workers to process in parallel, after one canary node (default: 10%)',
+      en: 'the number of workers to process in parallel, after one canary node (default: 10%)',
       zh: '第一台 worker 之后，每批同时处理的数量（默认十分之一）',
     },
   },
@@ -235,17 +235,17 @@ export const options = define({
     value: { en: 'NAME', zh: '名称' },
     repeated: true,
     about: {
-      en: `inject only this fault; may be repeated: ${timedFaults.join(', ')}`,
+      en: `inject only this fault (${timedFaults.join(', ')}); may be repeated`,
       zh: `只注入该故障，可重复指定：${timedFaults.join('、')}`,
     },
   },
   reboot: {
     value: { en: 'NODE', zh: '节点' },
-    about: { en: 'at the end, reboot this node without draining it', zh: '最后重启该节点，不先排空' },
+    about: { en: 'at the end of the drill, reboot this node without draining it', zh: '最后重启该节点，不先排空' },
   },
   unplug: {
     value: { en: 'NODE', zh: '节点' },
-    about: { en: 'at the end, wait for you to power off this node', zh: '最后等待您切断该节点的电源' },
+    about: { en: 'at the end of the drill, wait for you to power off this node', zh: '最后等待您切断该节点的电源' },
   },
   base: {
     value: { en: 'BUNDLE', zh: '离线包' },
@@ -268,7 +268,10 @@ export const options = define({
     },
   },
   'keep-old-endpoint': {
-    about: { en: 'keep the old endpoint running until you run move again', zh: '保留原有的 API 地址，直到再次执行 move' },
+    about: {
+      en: 'keep the old endpoint running until you run `barque move` again',
+      zh: '保留原有的 API 地址，直到再次执行 move',
+    },
   },
   vip: {
     value: { en: 'ADDRESS', zh: '地址' },
@@ -278,13 +281,16 @@ export const options = define({
     value: { en: 'METHOD', zh: '方式' },
     completes: ['password', 'key', 'agent'],
     strict: true,
-    about: { en: 'how the user logs in (password)', zh: '登录方式（默认 password）' },
+    about: { en: 'the SSH authentication method (default: password)', zh: '登录方式（默认 password）' },
   },
   become: {
     value: { en: 'METHOD', zh: '方式' },
     completes: ['sudo', 'su', 'none'],
     strict: true,
-    about: { en: 'how a user other than root becomes root (sudo)', zh: '非 root 用户的提权方式（默认 sudo）' },
+    about: {
+      en: 'the privilege escalation method for a non-root user (default: sudo)',
+      zh: '非 root 用户的提权方式（默认 sudo）',
+    },
   },
   release: {
     about: {
@@ -295,22 +301,25 @@ export const options = define({
   'schedule-backup': {
     value: { en: 'INTERVAL', zh: '间隔' },
     about: {
-      en: 'install a timer that saves etcd snapshots on the hosts: 1h, 2h, 3h, 4h, 6h, 8h, 12h or 24h; off removes it',
+      en: 'install a timer that saves etcd snapshots on the hosts every 1h, 2h, 3h, 4h, 6h, 8h, 12h or 24h; "off" removes the timer',
       zh: '安装在主机上保存 etcd 快照的定时器：1h、2h、3h、4h、6h、8h、12h 或 24h；off 表示删除',
     },
   },
   retention: {
     value: 'N',
-    about: { en: 'scheduled snapshots kept per host (default: 14)', zh: '每台主机保留的定时快照份数（默认 14）' },
+    about: {
+      en: 'the number of scheduled snapshots to keep per host (default: 14)',
+      zh: '每台主机保留的定时快照份数（默认 14）',
+    },
   },
   'skip-unreachable': {
     about: {
-      en: 'continue without unreachable workers; run move again later to update them',
+      en: 'skip unreachable workers; run `barque move` again later to update them',
       zh: '跳过无法连接的 worker，之后可再次执行以完成',
     },
   },
   'discard-edits': {
-    about: { en: 'overwrite files on the nodes that were edited manually', zh: '覆盖节点上被手工修改过的文件' },
+    about: { en: 'overwrite manually edited files on the nodes', zh: '覆盖节点上被手工修改过的文件' },
   },
   metrics: {
     value: { en: 'FILE|-', zh: '文件|-' },
@@ -325,7 +334,7 @@ export const options = define({
   },
   stage: {
     about: {
-      en: 'only run the preflight checks and copy the images and binaries to the nodes, before the maintenance window; restarts nothing',
+      en: 'prepare for the maintenance window: only run the preflight checks and copy the images and binaries to the nodes; restarts nothing',
       zh: '在维护窗口之前，仅执行预检并发送镜像和程序；不重启任何组件',
     },
   },
@@ -338,7 +347,7 @@ export const options = define({
   run: {
     value: { en: 'COMMAND', zh: '命令' },
     about: {
-      en: 'a shell command to run as root before each reboot, such as an OS update; it is logged, so it must not contain secrets',
+      en: 'a shell command to run as root before each reboot, such as an OS update; the command is logged, so do not put secrets in it',
       zh: '每次重启前以 root 执行的 shell 命令，例如系统更新；命令会写入日志，不得包含机密',
     },
   },
@@ -378,7 +387,7 @@ export const options = define({
     value: { en: 'INVENTORY', zh: '主机清单' },
     completes: 'file',
     about: {
-      en: 'a file written by `barque probe` on site, which sets the version, architectures and operating systems',
+      en: 'take the Kubernetes version, architectures and operating systems from a file written by `barque probe` on site',
       zh: '现场由 `barque probe` 写出的文件，从中取得版本、架构和系统',
     },
   },
@@ -398,7 +407,7 @@ export const options = define({
   },
   network: {
     value: name,
-    about: { en: 'the CNI whose images to include (default: flannel)', zh: 'Pod 网络的镜像（默认 flannel）' },
+    about: { en: 'include the images of this CNI plugin (default: flannel)', zh: 'Pod 网络的镜像（默认 flannel）' },
   },
   arch: {
     value: 'amd64[,arm64]',
@@ -436,7 +445,7 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: 'a Helm chart (.tgz) to include, with its images if Helm is installed on this machine; may be repeated',
+      en: 'a Helm chart (.tgz) to include; if Helm is installed on this machine, the chart’s images are included too; may be repeated',
       zh: 'Helm chart（.tgz），本机装有 Helm 时包含其镜像；可重复指定',
     },
   },
@@ -473,7 +482,7 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: 'the SHA-256 of a downloaded binary, or a checksum file; required for plain HTTP downloads without a checksum pinned in Barque',
+      en: 'the SHA-256 of a downloaded binary, or a checksum file; required for a plain HTTP download if Barque has no built-in checksum for it',
       zh: '程序下载文件的 SHA-256，或校验清单；使用明文 HTTP 且版本目录中没有其摘要时需要',
     },
   },
@@ -498,7 +507,7 @@ export const options = define({
     value: file,
     completes: 'file',
     about: {
-      en: 'a JSON or YAML file of per-host credentials, with mode 0600: {"host": {"user": "...", "password": "..."}} or {"token": "..."}',
+      en: 'a JSON or YAML file (mode 0600) with the credentials for each download host: {"host": {"user": "...", "password": "..."}} or {"token": "..."}',
       zh: '按主机的登录信息，JSON 或 YAML，权限 0600：{"host": {"user": "...", "password": "..."}} 或 {"token": "..."}',
     },
   },

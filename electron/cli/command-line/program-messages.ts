@@ -17,7 +17,7 @@ export const programMessages = {
     helpCommand: 'show help for a command',
     titles: {} as Readonly<Record<string, string>>,
     more: (words: string) => `More: barque ${words === '' ? '' : `${words} `}--help`,
-    commandMissing: (word: string) => (word === '' ? 'a command is missing' : `a command is missing after ${word}`),
+    commandMissing: (word: string) => (word === '' ? 'no command specified' : `${word} requires a subcommand`),
     unknownCommand: (words: string, hint: string) => `unknown command ${words}. ${hint}`,
     or: ' or ',
     unexpectedArgument: (word: string, suggestion?: string) =>

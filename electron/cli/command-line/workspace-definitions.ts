@@ -80,7 +80,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
         'workspace recover -f cluster.yaml -w new.barque --vault vault.json',
       ],
       helpFooter: {
-        en: 'The spec only needs to list one master: masters store the full spec, unless they were deployed by an older version of Barque.',
+        en: 'The spec that you pass needs to list only one master, because the masters store the full spec. This does not apply to clusters deployed by an older version of Barque.',
         zh: '配置中只写一台 master 即可：master 上存有完整配置；早期版本部署的集群除外。',
       },
     },
@@ -90,7 +90,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'workspace sync',
       about: {
-        en: 'sync a workspace with cluster changes made from its other copies; changes no host',
+        en: 'update this workspace with cluster changes made from other copies of the workspace; changes no host',
         zh: '将其他副本对集群所做的更改同步到此工作区；不更改任何主机',
       },
       oneOf: ['file', 'workspace'],
@@ -151,7 +151,7 @@ export const workspaceDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'vault hand-over',
       about: {
-        en: 'copy the workspace for handover to the customer, encrypting its vault with their passphrase',
+        en: 'copy the workspace for handover to the customer, encrypting its vault with the customer’s passphrase',
         zh: '为客户制作工作区副本，用客户的口令加密',
       },
       oneOf: ['file', 'workspace'],

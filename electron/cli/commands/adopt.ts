@@ -27,7 +27,7 @@ const messages = {
     connecting: 'Connecting to the hosts and inspecting them …',
     adopted: (dir: string) => `No host was changed. The cluster’s workspace is ${dir}`,
     written: (path: string) => `The assessment is in ${path}`,
-    typeName: (name: string) => `Type the cluster’s name (${name}) to restore it: `,
+    typeName: (name: string) => `Type the cluster’s name (${name}) to confirm the restore: `,
     start: 'Proceed?',
     nothing: 'There is nothing to do.',
     declined: 'Nothing was started.',

@@ -17,7 +17,7 @@ const messages = {
     passed: 'passed',
     untested: 'not run',
     fromPreviousCluster: (name: string) => `${name} (previous cluster)`,
-    confirm: (name: string) => `Delete the backup ${name}? The cluster can no longer be restored to it.`,
+    confirm: (name: string) => `Delete the backup ${name}? You will no longer be able to restore the cluster from it.`,
     deleted: (name: string) => `The backup ${name} was deleted.`,
   },
   zh: {

@@ -21,7 +21,7 @@ const messages = {
   en: {
     keys: (files: readonly string[]) =>
       `${files.join(', ')}: keep the private key (the first file) secret, because it signs bundles; give the public key to the operators who verify the bundles.`,
-    trusted: (keys: number, file: string) => `${keys} keys added to ${file}`,
+    trusted: (keys: number, file: string) => `${keys} public keys added to ${file}`,
     signed: (key: string) => `signed by ${key}`,
     unsigned: 'not signed',
     intact: (blobs: number, megabytes: string) => `All ${blobs} blobs are intact (${megabytes} MB).`,

@@ -54,7 +54,7 @@ const messages: Readonly<Record<Language, Messages>> = {
     validitySuffix: { 'as-specified': '', shorter: ', SHORTER THAN SPECIFIED', longer: ', LONGER THAN SPECIFIED' },
     allValid: (count) => `${count} certificates, no problems`,
     attention: (count, days) =>
-      `${count} need attention (!): they differ from the workspace’s copy, have a validity period that differs from the spec, or expire within ${days} days. To renew: barque certs renew`,
+      `${count} certificates, marked (!), need attention. Each differs from the workspace’s copy, has a validity period that does not match the spec, or expires within ${days} days. To renew: barque certs renew`,
   },
   zh: {
     columnHeaders: ['到期', '剩余', '节点', '证书', '签发者', '与此处比对'],

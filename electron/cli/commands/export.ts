@@ -11,10 +11,11 @@ import { jsonLine } from '../json-lines.ts';
 const messages = {
   en: {
     written: (path: string, size: number) => `${path} (${size} bytes)`,
-    notHealthy: (result: string) => `${result} This is noted on the report's first page; run barque status for details.`,
-    keys: 'It contains private keys: anyone who has them can gain administrator access to the cluster.',
-    unencrypted: 'It is not encrypted. To encrypt it, use --new-passphrase FILE.',
-    noKeys: 'It contains no private keys (--keys adds them).',
+    notHealthy: (result: string) =>
+      `${result} This result is recorded on the report's first page; run barque status for details.`,
+    keys: 'The archive contains private keys: anyone who has them can gain administrator access to the cluster.',
+    unencrypted: 'The archive is not encrypted. To encrypt it, use --new-passphrase FILE.',
+    noKeys: 'The archive contains no private keys. To include them, use --keys.',
   },
   zh: {
     written: (path: string, size: number) => `${path}（${size} 字节）`,

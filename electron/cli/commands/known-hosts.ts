@@ -13,9 +13,9 @@ const messages = {
     imported: (added: number, known: number, skipped: number) =>
       `${added} host keys added, ${known} already known, ${skipped} other lines ignored`,
     conflict: (host: string) =>
-      `${host}: a different key is already trusted and was kept. If the new one is correct, first run: barque known-hosts remove ${quotedForLocalShell(host)}`,
+      `${host}: not imported, because a different host key is already trusted. If the new key is correct, first run: barque known-hosts remove ${quotedForLocalShell(host)}`,
     exported: (added: number, to: string) => `${to}: ${added} host keys added`,
-    removed: (host: string) => `${host}: removed; the next connection prompts for its key`,
+    removed: (host: string) => `${host}: host key removed; the next connection prompts you to trust the host again`,
     unknown: (host: string) => `${host}: no trusted key`,
   },
   zh: {

@@ -9,7 +9,7 @@ const defaultDays = 90;
 
 const messages = {
   en: (path: string, until: string) =>
-    `${path}: valid until ${until}. It contains a private key and cannot be revoked before it expires.`,
+    `${path}: valid until ${until}. This kubeconfig contains a private key and cannot be revoked before it expires.`,
   zh: (path: string, until: string) => `${path}：有效期至 ${until}。其中包含私钥，到期之前无法吊销。`,
 };
 

@@ -81,7 +81,7 @@ export async function resolveWorkspaceName(name: string, console: Console, place
   const all = [dir, ...others].map((one) => `\n  ${one}`).join('');
   if (others.length > 0)
     throw new UsageError({
-      en: `several clusters are named ${name}; pass -w one of these workspaces:${all}`,
+      en: `several clusters are named ${name}; specify one of these workspaces with -w:${all}`,
       zh: `有多个集群名为 ${name}，请用 -w 指定以下工作区之一：${all}`,
     });
   console.note(messages[console.language].using(name, dir));

@@ -9,7 +9,7 @@ import { runInTerminal } from './run.ts';
 const messages = {
   en: {
     simulated: 'Practice mode: the hosts are simulated. No real server is touched.',
-    removed: 'The simulated cluster and its workspace have been deleted. To keep them, add -w DIR.',
+    removed: 'The simulated cluster and its workspace have been deleted. To keep them next time, add -w DIR.',
     kept: (dir: string) => `To continue with this cluster, run barque web and open ${dir}`,
   },
   zh: {

@@ -12,9 +12,9 @@ import { jsonLine } from '../json-lines.ts';
 /** `barque status`: checks the health of the cluster, even if some hosts are unreachable. Exits with 1 for any finding above advice. */
 export const status: Command = async ({ arguments: args, console, signal }) => {
   const { json, metrics } = args;
-  if (metrics === '') throw invalidValueError('--metrics', { en: 'a file, or -', zh: '文件或 -' });
+  if (metrics === '') throw invalidValueError('--metrics', { en: 'a file path, or - for stdout', zh: '文件或 -' });
   if (json && metrics === '-')
-    throw new UsageError({ en: '--json or --metrics -, not both', zh: '--json 与 --metrics - 不能同时使用' });
+    throw new UsageError({ en: '--json cannot be combined with `--metrics -`', zh: '--json 与 --metrics - 不能同时使用' });
   const session = await openSession(args, console, false, signal);
   const result = await clusterStatus(session, signal);
   if (metrics === '-') console.print(formatStatusMetrics(session.spec.name, result));

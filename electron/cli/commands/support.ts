@@ -7,7 +7,7 @@ import { version } from '../version.ts';
 import type { Command } from './command.ts';
 
 const messages = {
-  en: (path: string, size: string) => `${path} (${size}). Secrets were redacted. Review it before you share it.`,
+  en: (path: string, size: string) => `${path} (${size}). Secrets were redacted. Review the support bundle before you share it.`,
   zh: (path: string, size: string) => `${path}（${size}）。其中的凭据已替换。发送前请先查看内容。`,
 };
 

@@ -72,6 +72,9 @@ export function parseTtlMinutes(ttl: string): number {
   const [, number, unit] = /^([1-9]\d{0,4})([mhd])$/.exec(ttl) ?? [];
   const minutes = Number(number) * (unit === 'm' || unit === 'h' || unit === 'd' ? units[unit] : NaN);
   if (!(minutes <= 30 * units.d))
-    throw invalidValueError(`--ttl ${ttl}`, { en: '90m, 24h or 7d, at most 30d', zh: '90m、24h 或 7d，最长 30d' });
+    throw invalidValueError(`--ttl ${ttl}`, {
+      en: 'a duration such as 90m, 24h or 7d, up to 30d',
+      zh: '90m、24h 或 7d，最长 30d',
+    });
   return minutes;
 }

@@ -18,7 +18,7 @@ const messages = {
     currentPassphrasePrompt: 'current passphrase',
     protected: 'The vault is now encrypted. It cannot be opened without the passphrase, so keep the passphrase safe.',
     alreadyEncrypted: 'The vault is already encrypted. To change its passphrase: barque vault passphrase',
-    backupsSkipped: (names: string) => `These backups cannot be opened and were not copied: ${names}`,
+    backupsSkipped: (names: string) => `These backups were not copied because they cannot be opened: ${names}`,
     copied: (to: string, count: number) =>
       `${to}: ${count} keys and the certificates were copied and verified. To erase the local keys: barque vault forget`,
     confirm: (name: string) =>

@@ -13,7 +13,7 @@ const messages = {
     done: (name: string, nodes: number, dir: string) =>
       `${dir} is now the workspace of the cluster ${name}, with ${nodes} nodes. No host was changed. Next: barque status -w ${quotedForLocalShell(dir)}`,
     specAt: (path: string) =>
-      `The cluster’s current spec is ${path}. Copy its changes into your own spec file, or your next apply will revert them.`,
+      `The cluster’s current spec is in ${path}. Copy the changes from that file into your own spec file, or your next apply will revert them.`,
   },
   zh: {
     connecting: '正在连接主机并读取集群信息……',

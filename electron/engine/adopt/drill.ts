@@ -139,7 +139,7 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
       })),
       ...stepOn('remove-objects', [master], [], async () => {
         await deleteNamespaces(signal);
-        throwAll(drill.findings);
+        throwAll(drill.findings.map((finding) => blameEtcdClients(finding, master)));
       }),
     ],
     notices: ['faults-injected'],
@@ -150,6 +150,16 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
       await deleteNamespaces(abort);
     },
   };
+}
+
+/** API servers that use all etcd members all fail with a frozen one, so the load balancer is not the cause. */
+export function blameEtcdClients(finding: Problem, { etcdServers }: Pick<ObservedHost, 'etcdServers'>): Problem {
+  const { code, params, host } = finding;
+  const fault = String(params['fault']);
+  const keepsFailing = code === 'drill.no-health-check' || code === 'drill.keeps-failing';
+  return keepsFailing && fault.startsWith('etcd-') && etcdServers.length > 1
+    ? problem('adopt.etcd-failover', { fault, members: etcdServers.length }, { host })
+    : finding;
 }
 
 /** Faults hit etcd's leader, a follower, or the master that has the VIP or else the leader. Earlier faults may have moved the leader. */

@@ -11,7 +11,7 @@ export const adoptMessages = dictionary({
   en: {
     lead: 'You only need one master’s address and SSH credentials. Barque inspects the cluster, changes nothing, and needs no bundle.',
     supported:
-      'For kubeadm clusters from Kubernetes 1.20 on, with containerd or Docker. Barque does not upgrade, repair or reset them.',
+      'Supports kubeadm clusters that run Kubernetes 1.20 or later, with containerd or Docker. Barque does not upgrade, repair or reset these clusters.',
     address: 'Address of a master',
     addressHint:
       'For example 10.0.0.11 or 10.0.0.11:2222. Barque discovers the other nodes and uses the same SSH credentials for them.',
@@ -47,7 +47,7 @@ export const adoptMessages = dictionary({
         restore: 'Restore',
         release: 'Release',
       },
-      ...{ 'schedule-backup': 'Schedule backups', 'unschedule-backup': 'Turn off', 'fetch-backup': 'Fetch the newest' },
+      ...{ 'schedule-backup': 'Schedule backups', 'unschedule-backup': 'Turn off', 'fetch-backup': 'Fetch latest backup' },
       ...{
         defrag: 'Defragment',
         cordon: 'Cordon',
@@ -61,20 +61,20 @@ export const adoptMessages = dictionary({
       title: 'Operations',
       schedule: 'Save etcd snapshots on the hosts at this interval',
       interval: 'Backup interval',
-      extend: 'Make the CAs valid for ten more years, with the same keys',
+      extend: 'Extend the validity of the CAs by ten years, keeping their keys',
       defragment: 'Reclaim space in etcd, and disarm the NOSPACE alarm',
-      maintain: 'Maintain one node',
+      maintain: 'Node maintenance',
       node: 'Node',
       losePods: 'Delete pods without a controller',
       rebootAll: 'Drain and reboot all nodes, one at a time',
       failover: 'Inject faults into the control plane, and measure the API’s downtime',
       needsEtcd: 'Not available: no etcd member was found on the reachable hosts.',
       needsApi: 'Not available while the API is down.',
-      needsRedundancy: 'Not available: this needs three masters, and kubelets that do not depend on one of them.',
+      needsRedundancy: 'Not available: the drill requires three masters, and no kubelet may depend on a single master.',
     },
     unavailable: 'Not available for an adopted cluster:',
     unavailableLead:
-      'Upgrades, adding and removing nodes, repair, reset and address changes would rewrite what another tool installed: use that tool.',
+      'Upgrade, repair, reset, adding or removing nodes, and changing addresses. These would overwrite what another tool installed, so use that tool instead.',
     planning: 'Inspecting the hosts…',
     nothing: 'There is nothing to do.',
     typeName: (name: string) => `Type the cluster’s name to confirm: ${name}`,

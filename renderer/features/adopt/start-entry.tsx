@@ -9,7 +9,7 @@ import { routeToHash } from '../../router/route.ts';
 export const entryMessages = dictionary({
   en: {
     open: 'Open an existing cluster',
-    lead: 'Installed by kubeadm, KubeKey, Kubespray or sealos? Assess it, back it up, and renew its certificates.',
+    lead: 'Assess, back up and renew the certificates of a cluster installed by kubeadm, KubeKey, Kubespray or sealos.',
   },
   zh: { open: '打开已有集群', lead: '集群由 kubeadm、KubeKey、Kubespray 或 sealos 安装？可以评估、备份并续期证书。' },
 });

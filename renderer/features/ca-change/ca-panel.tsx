@@ -11,7 +11,7 @@ import { OperationButton } from '../console/operation-button.tsx';
 const caMessages = dictionary({
   en: {
     title: 'Certificate authorities',
-    lead: 'Extend the CAs if they expire soon or have expired; their keys do not change. Rotate them after a key leak; old credentials then stop working.',
+    lead: 'Extend the CAs if they expire soon or have expired; their keys do not change. Rotate the CAs after a key leak; old credentials then stop working.',
     unfinished: 'The last CA change was interrupted. Run it again to resume.',
   },
   zh: {

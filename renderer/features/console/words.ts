@@ -16,8 +16,8 @@ const en = {
       open: 'Download…',
       title: (time: string) => `Download the backup of ${time}`,
       submit: 'Download',
-      encrypted: 'The copy stays encrypted. Its key is in this workspace’s vault, so keep a copy of the vault too.',
-      toRestore: 'To restore from it, unpack it into the folder `backups` of this workspace.',
+      encrypted: 'The downloaded backup stays encrypted. Its key is in this workspace’s vault, so back up the vault too.',
+      toRestore: 'To restore the downloaded backup, extract it into the `backups` folder of this workspace.',
       tooLarge: 'This backup is too large to download. Copy its folder instead:',
     },
     delete: {

@@ -6,10 +6,10 @@ const en = {
   lead: 'Failures across all namespaces. This page does not change the cluster.',
   checkedAt: (time: string) => `Checked at ${time}`,
   refresh: 'Refresh',
-  noApi: 'No API server is responding, so pods, claims and events are unknown',
+  noApi: 'No API server is responding, so pods, PVCs and events cannot be listed',
   noApiLead: 'The logs of services and containers can still be read from each node.',
   toLogs: 'Open Logs',
-  nothingFails: (pods: number) => `All ${count(pods, 'pod')} are ready, and every claim is bound`,
+  nothingFails: (pods: number) => `All ${count(pods, 'pod')} are ready, and every PVC is bound`,
   banner: {
     title: 'Workloads',
     loading: 'checking…',
@@ -60,7 +60,7 @@ const en = {
   terminal: {
     node: 'Terminal…',
     nodeTitle: (node: string) => `Log in to ${node}`,
-    nodeLead: 'ssh asks for the password or uses your own keys: Barque does not pass it any credentials.',
+    nodeLead: 'Barque passes no credentials to ssh, so ssh prompts for the password or uses your own keys.',
     kubectl: 'Kubeconfig…',
     kubectlTitle: 'Use kubectl',
     kubectlLead: 'This kubeconfig has administrator rights and contains a private key. kubectl must be installed.',

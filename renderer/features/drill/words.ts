@@ -8,7 +8,7 @@ export const drillPageMessages = dictionary({
     hostFaults: { none: 'No', reboot: 'Reboot it', unplug: 'I will cut its power' },
     host: 'Host',
     latest: 'Latest drill',
-    none: 'There has been no drill yet.',
+    none: 'No drill has been run yet.',
     save: 'Save the report',
     saveJson: 'Save as JSON',
     toRun: 'Show the run',

@@ -3,16 +3,17 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const moveDialogMessages = dictionary({
   en: {
     title: 'Change the cluster’s addresses',
-    lead: 'Configure new addresses on the hosts first. While the cluster is running, you can change either the endpoint, or the addresses of workers and one master. For other changes, shut the cluster down.',
+    lead: 'Configure the new addresses on the hosts first. On a running cluster, you can change the addresses of workers and of one master. Alternatively, you can change the endpoint. For any other change, shut the cluster down.',
     list: 'New addresses',
     listHint:
-      'One entry per line: a node name and its new address; old and new address; old and new subnet; or just a new address. Leave empty to finish an earlier address change.',
+      'One entry per line, in any of these forms: NODE NEW_IP, OLD_IP NEW_IP, OLD_SUBNET NEW_SUBNET, or NEW_IP. Leave empty to finish an earlier address change.',
     kind: 'Endpoint',
     endpoint: 'New VIP',
     address: 'Address of the new endpoint',
     keepOldEndpoint: 'Keep the old endpoint running until I finish the change',
     losePods: 'Accept the loss of these pods',
-    endpointHint: (address: string) => `Currently ${address}. Leave empty if it does not change, or if it is in the list above.`,
+    endpointHint: (address: string) =>
+      `Currently ${address}. Leave empty if the endpoint does not change or is already in the list above.`,
     check: 'Check the addresses',
     skipUnreachable: 'Continue without these workers',
     discardEdits: 'Discard the manual edits',

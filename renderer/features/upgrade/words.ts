@@ -6,7 +6,7 @@ export const upgradePageMessages = dictionary({
     target: 'Target',
     supported: (version: string, until: string) => `Kubernetes ${version} has upstream support until ${until}.`,
     supportEnded: (version: string, until: string) =>
-      `Upstream support for Kubernetes ${version} ended on ${until}. It gets no security fixes.`,
+      `Upstream support for Kubernetes ${version} ended on ${until}. This version no longer receives security fixes.`,
     reached: (part: string, version: string) => `${part} is at ${version} on all masters.`,
     progress: (part: string, target: string, isRunning: boolean, host: string, version: string) =>
       `${part}: the target is ${target}. ${isRunning ? 'Now' : 'Next'}: ${host} to ${version}.`,

@@ -13,7 +13,7 @@ test('what no check has found is unknown, and never looks good', () => {
   expect(figures({ ...checked, verdict: 'unknown' }).map(({ text }) => text)).toEqual([
     'unknown',
     'unknown',
-    'none known',
+    'no backup found',
     'unknown',
   ]);
 });

@@ -4,23 +4,23 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const startMessages = dictionary({
   en: {
     practiceTitle: 'Practice mode',
-    practiceLead: 'Simulated servers let you go through every screen of a deployment, and inject faults.',
+    practiceLead: 'Walk through a complete deployment on simulated servers, and inject faults.',
     masters: 'Masters',
     mastersHint: '3 masters tolerate one failure; 5 tolerate two',
     workers: 'Workers',
     speed: 'Speed',
     speeds: { '1': 'Real time', '10': 'Ten times as fast', '50': 'Fifty times as fast' },
-    durationHint: 'It takes a few minutes.',
+    durationHint: 'A practice deployment takes a few minutes.',
     openTitle: 'Open a workspace',
     openIntro: 'Each cluster has a workspace: a folder with its settings, certificates and run history.',
     openScenarios: [
       [
         'If the cluster was handed over to you',
-        'Copy its whole folder to this computer, and choose it above. If its vault has a passphrase, you need that too.',
+        'Copy the whole workspace folder to this computer, and select it above. If the vault has a passphrase, you also need the passphrase.',
       ],
       [
         'If the folder is lost',
-        'Start a new cluster on the start page, and enter one master on the “Nodes” page. “Recover the workspace…” then rebuilds it from the data on the masters.',
+        'Start a new cluster on the start page, and enter one master on the “Nodes” page. “Recover the workspace…” then rebuilds the workspace from the data on the masters.',
       ],
     ],
     openButton: 'Open',

@@ -28,7 +28,7 @@ export const bundleApplicationProblems = {
       expected: 'YAML or JSON that kubectl can apply',
       remedies: [
         'Correct the file at or near this line',
-        'To bundle it as a plain file, give it another extension, such as .txt',
+        'To bundle the manifest as a plain file, give it another extension, such as .txt',
       ],
     }),
     zh: (p) => ({
@@ -41,12 +41,12 @@ export const bundleApplicationProblems = {
   'build.manifest-too-large': kind<{ path: string; size: number; most: number }>({
     retry: false,
     en: ({ path, size, most: maxSize }) => ({
-      what: 'A manifest, or the total of all manifests, exceeds the size limit',
+      what: 'The size of one manifest, or of all manifests combined, exceeds the limit',
       found: `${path}: ${mebibytes(size)}`,
       expected: `at most ${mebibytes(maxSize)}`,
       remedies: [
         'Split a single large file at a --- line, or bundle the application as a Helm chart',
-        'To bundle it as a plain file, give it another extension, such as .txt',
+        'To bundle a manifest as a plain file, give it another extension, such as .txt',
       ],
     }),
     zh: ({ path, size, most: maxSize }) => ({
@@ -63,7 +63,7 @@ export const bundleApplicationProblems = {
       found: `${path} (${errorLocation}): ${describeReason(reason, 'en')}`,
       expected: 'a chart that Helm renders to Kubernetes objects',
       remedies: [
-        `If the chart needs values, put them in ${valuesFile(path)}. That file is not bundled, and passwords can be placeholders`,
+        `If the chart needs values, put them in ${valuesFile(path)}. That file is not bundled, and you can use placeholders for passwords`,
         'Otherwise fix the chart, or use a newer version of Helm',
       ],
     }),
@@ -131,8 +131,8 @@ export const bundleApplicationProblems = {
       expected: 'helm in the PATH',
       remedies: [
         'Install Helm and rebuild the bundle',
-        { cli: 'Or list its images with --image', ui: 'Or add its images under “Additional images”' },
-        'Also list manually added images in the chart’s `images` in the spec',
+        { cli: 'Or list the chart’s images with --image', ui: 'Or add the chart’s images under “Additional images”' },
+        'If you add images manually, also list them in the chart’s `images` in the spec',
       ],
     }),
     zh: (p) => ({
@@ -154,7 +154,7 @@ export const bundleApplicationProblems = {
       expected: 'images with a tag and no digest',
       remedies: [
         `Clear the digests in the chart’s values in the spec${p.values.length > 0 ? `: ${list(p.values)}` : ''}`,
-        'To verify this, put the same values next to the chart (NAME.values.yaml for NAME.tgz) and rebuild the bundle',
+        'To verify that no digests remain, save the same values in a file next to the chart (NAME.values.yaml for NAME.tgz) and rebuild the bundle',
       ],
     }),
     zh: (p) => ({
@@ -250,10 +250,12 @@ export const bundleApplicationProblems = {
     en: ({ why: mismatch, file }) => ({
       what: 'A file was not recognised as a manifest: it is bundled as is, without images, and cannot be deployed as an application',
       found:
-        mismatch === 'name' ? `${file} looks like a manifest, but has another extension` : `${file} has no Kubernetes objects`,
+        mismatch === 'name'
+          ? `${file} looks like a manifest, but its extension is not .yaml, .yml or .json`
+          : `${file} has no Kubernetes objects`,
       expected: 'for a manifest: objects with apiVersion, kind and metadata, in a .yaml, .yml or .json file',
       remedies: [
-        `If it is meant as a manifest, ${mismatch === 'name' ? 'rename it' : 'check its content'} and rebuild the bundle`,
+        `If the file is meant to be a manifest, ${mismatch === 'name' ? 'rename it' : 'check its content'} and rebuild the bundle`,
       ],
     }),
     zh: ({ why: mismatch, file }) => ({

@@ -21,7 +21,7 @@ export const bundleBuildProblems = {
     en: (p) => ({
       what: 'This Kubernetes version is not in Barque’s version catalogue',
       found: p.version,
-      expected: `a version no newer than one of ${p.known.join(', ')}`,
+      expected: `one of these versions or an earlier patch release: ${p.known.join(', ')}`,
       remedies: ['Choose one of the listed versions', { cli: 'Or, in a source checkout, update the catalogue: npm run catalog' }],
     }),
     zh: (p) => ({
@@ -74,8 +74,8 @@ export const bundleBuildProblems = {
       remedies: [
         'Use the mirror over HTTPS',
         {
-          cli: `Or get ${p.checksum ?? 'its published checksum'} from a machine with upstream access, and pass the checksum or the file with --program-sha256`,
-          ui: `Or get ${p.checksum ?? 'its published checksum'} from a machine with upstream access, and enter the checksum or the file under “Binary checksums”`,
+          cli: `Or get ${p.checksum ?? 'its published checksum'} from a machine with upstream access, and pass the checksum or checksum file with --program-sha256`,
+          ui: `Or get ${p.checksum ?? 'its published checksum'} from a machine with upstream access, and enter the checksum or checksum file under “Binary checksums”`,
         },
       ],
     }),
@@ -96,7 +96,7 @@ export const bundleBuildProblems = {
   'build.unpinned': kind<{ programs: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Some binaries were verified only against a checksum from the same server',
+      what: 'Some binaries were verified only against a checksum from the server that they were downloaded from',
       found: p.programs.join(', '),
       expected: 'a digest pinned in Barque’s version catalogue',
       remedies: [
@@ -142,7 +142,7 @@ export const bundleBuildProblems = {
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a file that is readable by the current user',
       remedies: [
-        p.reason.includes('SHA-256') ? 'Use a file of complete SHA-256 sums, as sha256sum prints them' : 'Check the path',
+        p.reason.includes('SHA-256') ? 'Use a file with full-length SHA-256 checksums in sha256sum format' : 'Check the path',
       ],
     }),
     zh: (p) => ({
@@ -161,7 +161,7 @@ export const bundleBuildProblems = {
       remedies: [
         'Try again: the download resumes where it stopped',
         { cli: 'Set HTTPS_PROXY if you use a proxy', ui: 'If you use a proxy, enter it under “Downloads”' },
-        { cli: 'In mainland China: --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' },
+        { cli: 'In mainland China, pass --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' },
         mirrorRemedy.en,
       ],
     }),
@@ -185,8 +185,8 @@ export const bundleBuildProblems = {
       expected: 'the requested file',
       remedies:
         p.status === 404
-          ? ['Check the name and the version', mirrorRemedy.en]
-          : ['Check that this account has permission to download it', mirrorRemedy.en],
+          ? ['Check the name and version of the requested file or image', mirrorRemedy.en]
+          : ['Check that your account has permission to download the file', mirrorRemedy.en],
     }),
     zh: (p) => ({
       what: '下载被拒绝',
@@ -202,10 +202,10 @@ export const bundleBuildProblems = {
       found: `${p.url} returned ${p.status}; ${p.snapshot}: ${describeReason(p.reason, 'en')}`,
       expected: 'the pinned version of the package at one of these URLs',
       remedies: [
-        'Try again later: snapshot.debian.org limits downloads, and finished downloads stay in the cache',
+        'Try again later: snapshot.debian.org is rate-limited. Finished downloads stay in the cache',
         {
           cli: 'Allow snapshot.debian.org in the proxy or firewall, or add a rule: --mirror snapshot.debian.org=MIRROR/PATH',
-          ui: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
+          ui: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct a rule for that host under “Mirrors”',
         },
         'Or use a newer version of Barque, which pins newer packages',
       ],
@@ -231,7 +231,7 @@ export const bundleBuildProblems = {
       what: 'A bundle is already being built',
       found: `${p.path} is being built`,
       expected: 'one bundle at a time',
-      remedies: ['Wait for it to finish, or stop it'],
+      remedies: ['Wait for the current build to finish, or stop it'],
     }),
     zh: (p) => ({
       what: '已有一个离线包正在制作',
@@ -246,7 +246,7 @@ export const bundleBuildProblems = {
       what: 'No package repository is known for this operating system',
       found: `${p.system}: Barque has no default repository for it`,
       expected: `a repository for ${p.system}`,
-      remedies: ['Add one: deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)'],
+      remedies: ['Add a repository: deb URL SUITE COMPONENT..., rpm URL, or the path of an ISO image (FILE.iso)'],
     }),
     zh: (p) => ({
       what: '该系统没有已知的软件仓库',
@@ -302,8 +302,8 @@ export const bundleBuildProblems = {
       expected: `valid credentials for ${host}`,
       remedies: [
         {
-          cli: `Put them in a file with mode 0600, {"${host}": {"user": "…", "password": "…"}}, and pass it with --credentials FILE`,
-          ui: `Enter them under “Logins” for ${host}`,
+          cli: `Save the credentials in a file with mode 0600 as {"${host}": {"user": "…", "password": "…"}}, and pass the file with --credentials FILE`,
+          ui: `Enter the credentials for ${host} under “Logins”`,
         },
       ],
     }),
@@ -354,7 +354,7 @@ export const bundleBuildProblems = {
     retry: false,
     en: ({ image, held: platforms, arch }) => ({
       what: 'An image is not available for this architecture',
-      found: `${image}: ${platforms.join(', ') || 'no platforms'}`,
+      found: `${image}: ${platforms.join(', ') || 'no platforms listed'}`,
       expected: `linux/${arch}`,
       remedies: ['Choose another tag', 'Or remove the architecture or the image from the build'],
     }),

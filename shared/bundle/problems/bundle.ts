@@ -51,10 +51,10 @@ export const bundleProblems = {
       expected: 'a .barque file, its first part (.001), or a folder',
       remedies: [
         {
-          cli: 'Choose it again, or correct the path (on the command line: --bundle)',
-          ui: 'Choose it again, or correct the path',
+          cli: 'Choose the bundle again, or correct the path (on the command line: --bundle)',
+          ui: 'Choose the bundle again, or correct the path',
         },
-        'If it is on removable media, check that the device is connected and mounted',
+        'If the bundle is on removable media, check that the device is connected and mounted',
       ],
     }),
     zh: ({ path, folder, lies: entries, others: omittedCount }) => ({
@@ -224,7 +224,7 @@ export const bundleProblems = {
       what: 'A file in the bundle has changed since the bundle was built',
       found: `${p.path} (${p.part}) has the digest ${p.found}`,
       expected: p.expected,
-      remedies: [copyAgain.en, 'If it happens again, use another storage device'],
+      remedies: [copyAgain.en, 'If a new copy is also corrupt, use another storage device'],
     }),
     zh: (p) => ({
       what: '离线包中的文件在制作之后被改动',
@@ -238,7 +238,7 @@ export const bundleProblems = {
     retry: false,
     en: (p) => ({
       what: 'A binary in the bundle does not match the manifest',
-      found: `${p.part} in ${p.path}, decompressed: ${p.found}`,
+      found: `after decompression, ${p.part} in ${p.path} has the digest ${p.found}`,
       expected: p.expected,
       remedies: ['Do not use this bundle: its manifest is wrong', 'Rebuild the bundle'],
     }),
@@ -307,7 +307,7 @@ export const bundleProblems = {
       found: bundled.length > 0 ? `the bundle has ${list(bundled)}` : 'the bundle has no manifests',
       expected: file,
       remedies: [
-        'If it belongs to a CNI or an add-on, rebuild the bundle with that component',
+        'If the manifest belongs to a CNI or an add-on, rebuild the bundle with that component',
         `For a custom manifest, add the file ${file} when building the bundle`,
       ],
     }),

@@ -9,8 +9,8 @@ export const repositoryProblems = {
       what: 'A package repository cannot be trusted',
       found: `${p.url}: ${describeReason(p.reason, 'en')}`,
       expected: {
-        cli: 'unexpired metadata (or rpm packages) signed by a key in --repository-keys, and files that match its digests',
-        ui: 'unexpired metadata (or rpm packages) signed by one of the repository’s keys, and files that match its digests',
+        cli: 'unexpired metadata, files that match its digests, and a signature on the metadata or rpm packages by a key in --repository-keys',
+        ui: 'unexpired metadata, files that match its digests, and a signature on the metadata or rpm packages by one of the repository’s keys',
       },
       remedies: [
         {
@@ -47,7 +47,7 @@ export const repositoryProblems = {
       what: 'An ISO image cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a complete ISO 9660 image, as published by the distribution',
-      remedies: ['Compare its SHA-256 with the published one', 'Download or copy it again'],
+      remedies: ['Compare the image’s SHA-256 with the published checksum', 'Download or copy the image again'],
     }),
     zh: (p) => ({
       what: '无法读取 ISO 映像',
@@ -147,7 +147,10 @@ export const repositoryProblems = {
       expected: 'every requested package and its dependencies',
       remedies: [
         'Check the package names',
-        { cli: 'Add the repository that has them: --repository SYSTEM=…', ui: 'Add the repository that has them' },
+        {
+          cli: 'Add the repository that provides the missing packages: --repository SYSTEM=…',
+          ui: 'Add the repository that provides the missing packages',
+        },
       ],
     }),
     zh: (p) => ({

@@ -8,7 +8,7 @@ export const bundleSignatureProblems = {
     retry: false,
     en: (p) => ({
       what: 'The signature does not match the bundle',
-      found: `${p.path}: the signature of ${p.key} does not match barque.json`,
+      found: `${p.path}: the signature made with the key ${p.key} does not match barque.json`,
       expected: 'a manifest that has not changed since it was signed',
       remedies: ['Do not use this bundle: it was changed after it was signed', 'Copy the bundle again from its source'],
     }),
@@ -27,12 +27,12 @@ export const bundleSignatureProblems = {
       expected: 'a bundle signed with a key that you trust',
       remedies: [
         {
-          cli: `Sign it on the machine that built it: barque bundle sign ${quotedForLocalShell(p.path)} --key FILE.key`,
-          ui: 'Rebuild it with a signing key',
+          cli: `Sign the bundle on the machine that built it: barque bundle sign ${quotedForLocalShell(p.path)} --key FILE.key`,
+          ui: 'Rebuild the bundle with a signing key',
         },
         {
-          cli: 'If you trust its source, pass --allow-unsigned',
-          ui: 'If you trust its source, enter your name and accept this finding',
+          cli: 'If you trust the bundle’s source, pass --allow-unsigned',
+          ui: 'If you trust the bundle’s source, enter your name and accept this finding',
         },
       ],
     }),
@@ -55,8 +55,8 @@ export const bundleSignatureProblems = {
       expected: `a signature by a key that you trust (trusted keys: ${p.trusted === 0 ? 'none yet' : p.trusted})`,
       remedies: [
         {
-          cli: 'Get the public key from the person who built the bundle, compare it with the one above, and trust it: barque bundle trust FILE.pub',
-          ui: 'Get the public key from the person who built the bundle, compare it with the one above, and trust it on the “Bundle” page',
+          cli: 'Get the public key from the person who built the bundle, compare it with the signing key shown above, and trust it: barque bundle trust FILE.pub',
+          ui: 'Get the public key from the person who built the bundle, compare it with the signing key shown above, and trust it on the “Bundle” page',
         },
         {
           cli: 'If you trust the bundle’s source, pass --allow-unsigned',

@@ -9,7 +9,7 @@ export const certificateProblems = {
       what: 'A certificate renewal is incomplete',
       found: `a renewal that was started at ${p.begun}`,
       expected:
-        'no renewal in progress: a renewal replaces certificates one master at a time, whereas applying the spec would replace them on all masters at once',
+        'no renewal in progress: applying the spec would replace the certificates on all masters at once, not one master at a time',
       remedies: [{ cli: 'Complete the renewal: barque certs renew', ui: 'Resume the renewal on the “Certificates” page' }],
     }),
     zh: (p) => ({
@@ -43,8 +43,8 @@ export const certificateProblems = {
       remedies: [
         { cli: 'Deploy the cluster first: barque apply', ui: 'Deploy the cluster first' },
         {
-          cli: 'If it was deployed from another workspace, use that one: -w WORKSPACE',
-          ui: 'If it was deployed from another workspace, open that one',
+          cli: 'If the cluster was deployed from another workspace, use that workspace: -w WORKSPACE',
+          ui: 'If the cluster was deployed from another workspace, open that workspace',
         },
       ],
     }),

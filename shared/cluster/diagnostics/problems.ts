@@ -37,8 +37,8 @@ export const diagnosticsProblems = {
       expected: 'an existing pod',
       remedies: [
         {
-          cli: 'It may have been replaced: `barque diagnose` lists the pods that are not ready',
-          ui: 'It may have been replaced: “Diagnostics” lists the pods that are not ready',
+          cli: 'The pod may have been replaced: `barque diagnose` lists the pods that are not ready',
+          ui: 'The pod may have been replaced: “Diagnostics” lists the pods that are not ready',
         },
       ],
     }),
@@ -57,7 +57,10 @@ export const diagnosticsProblems = {
       what: `No log found for ${p.log}`,
       found: 'no log file on any node that Barque manages',
       expected: 'a container that has started',
-      remedies: ['If the container has not started, its pod’s events say why', 'Deleting a pod also deletes its logs'],
+      remedies: [
+        'If the container has not started, check the pod’s events for the cause',
+        'Deleting a pod also deletes its logs',
+      ],
     }),
     zh: (p) => ({
       what: `没有 ${p.log} 的日志`,

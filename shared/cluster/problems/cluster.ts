@@ -19,8 +19,8 @@ export const clusterProblems = {
       expected: 'a responsive API server, and etcd quorum',
       remedies: [
         {
-          cli: 'If it was shut down, start it: barque start',
-          ui: 'If it was shut down, start it on the “Overview” page',
+          cli: 'If the cluster was shut down, start it: barque start',
+          ui: 'If the cluster was shut down, start it on the “Overview” page',
         },
         'Start any powered-off masters, check barque-etcd, containerd and the kubelet on them, and try again',
         'Barque will not redeploy: the cluster may only be slow, and a second kubeadm init could destroy its data',
@@ -48,8 +48,8 @@ export const clusterProblems = {
       expected: 'certificates that are currently valid',
       remedies: [
         {
-          cli: 'If they have expired, renew the certificates first (barque certs renew)',
-          ui: 'If they have expired, renew the certificates first, on the “Certificates” page',
+          cli: 'If the certificates have expired, renew them first (barque certs renew)',
+          ui: 'If the certificates have expired, renew them first on the “Certificates” page',
         },
         "Check that the hosts' clocks are correct",
       ],
@@ -103,9 +103,12 @@ export const clusterProblems = {
     en: () => ({
       what: 'The cluster is running on the hosts, but its state file is missing from the workspace',
       found: 'no cluster-record.json',
-      expected: 'the state file, which records how the cluster was deployed and is compared with the spec',
+      expected: 'the state file, which Barque needs to compare the deployed cluster with the spec',
       remedies: [
-        { cli: 'Fetch it from the masters: barque workspace sync', ui: 'Sync the workspace to fetch it from the masters' },
+        {
+          cli: 'Fetch the state file from the masters: barque workspace sync',
+          ui: 'Sync the workspace to fetch the state file from the masters',
+        },
         'Or restore cluster-record.json from a backup of the workspace',
         'Barque does not deploy without this file, because it could restart running services unnecessarily',
       ],
@@ -127,7 +130,7 @@ export const clusterProblems = {
     en: () => ({
       what: 'A node has lost its data',
       found: 'no etcd data, no kubelet and no certificates: its disk was replaced, or the OS was reinstalled',
-      expected: 'the node’s data to be intact',
+      expected: 'a node with its data intact',
       remedies: [
         'If a disk is not mounted, mount it and check again',
         {
@@ -154,8 +157,8 @@ export const clusterProblems = {
     retry: false,
     en: ({ others: joinedNodes }) => ({
       what: 'The first master has lost its data, and other masters have already joined',
-      found: `the host is empty; the cluster is running on ${list(joinedNodes)}`,
-      expected: 'the first master’s data to be intact',
+      found: `the host has no cluster data; the cluster is running on ${list(joinedNodes)}`,
+      expected: 'the first master with its data intact',
       remedies: [
         'If a disk is not mounted, mount it and check again',
         'Otherwise start over: reset the hosts, and deploy with a new workspace',
@@ -226,9 +229,9 @@ export const clusterProblems = {
       what: 'Renewing certificates requires a fully deployed cluster',
       found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected:
-        'a deployed cluster in which a quorum of masters is responding, or is down only because certificates have expired',
+        'a deployed cluster with a quorum of responding masters. An outage caused only by expired certificates does not block renewal',
       remedies: [
-        { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
+        { cli: 'Check the cluster’s status: barque status', ui: 'Open the “Overview” page' },
         'Finish the deployment first, or recover the unavailable masters',
       ],
     }),
@@ -269,7 +272,7 @@ export const clusterProblems = {
       found: `cluster state: ${clusterStateLabels.en[p.state] ?? p.state}`,
       expected: 'a deployed cluster with enough running nodes',
       remedies: [
-        { cli: 'Check its status: barque status', ui: 'Open the “Overview” page' },
+        { cli: 'Check the cluster’s status: barque status', ui: 'Open the “Overview” page' },
         'Finish the deployment, or recover the unavailable nodes',
       ],
     }),

@@ -16,7 +16,7 @@ const defragment: Readonly<Record<Language, FrontEndMessage>> = {
   zh: { cli: '整理 etcd 碎片：barque etcd defrag', ui: '在“概览”页面整理 etcd 碎片' },
 };
 const freeSpace: Readonly<Record<Language, string>> = {
-  en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete objects (often Events, or an operator’s custom resources)',
+  en: 'If live data fills the quota, raise `etcd: { quota: … }` and apply the spec. Or delete unneeded objects (often Events, or an operator’s custom resources)',
   zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
 };
 
@@ -45,7 +45,7 @@ export const etcdProblems = {
       expected: 'no alarm',
       remedies: [
         'Find the member with `etcdctl alarm list`, and check the disk and memory of its host',
-        'Replace that member, and only then run `etcdctl alarm disarm` (etcd.io: Data Corruption)',
+        'Replace the corrupt member, and only then run `etcdctl alarm disarm` (etcd.io: Data Corruption)',
       ],
     }),
     zh: () => ({
@@ -61,7 +61,7 @@ export const etcdProblems = {
   'etcd.nearly-full': kind<{ size: number; inUse: number; quota: number }>({
     retry: false,
     en: (p) => ({
-      what: 'The etcd database is close to its quota; etcd rejects writes once it is reached',
+      what: 'The etcd database is close to its quota; at the quota, etcd rejects writes',
       found: `${formatBinarySize(p.size)} of ${formatBinarySize(p.quota)}, with ${formatBinarySize(p.inUse)} in use`,
       expected: 'less than 80 % of the quota',
       remedies: [defragment.en, freeSpace.en],
@@ -109,9 +109,9 @@ export const etcdProblems = {
     en: () => ({
       what: 'etcd cannot be defragmented while a member is unavailable',
       found: 'the etcd member on this master is unreachable, has no quorum, or is still joining',
-      expected: 'all members healthy, because each is blocked while it is defragmented',
+      expected: 'all members healthy, because a member cannot serve requests during its defragmentation',
       remedies: [
-        'Bring the master back, or replace it',
+        'Bring the master back online, or replace it',
         'If a defragmentation was interrupted, wait until the member has finished',
       ],
     }),

@@ -7,7 +7,7 @@ const vxlanRemedies = {
   en: (port: number): string[] => [
     `A firewall or the hypervisor may drop VXLAN on UDP ${port}; VMware NSX drops it on 8472. Allow this port, or choose another port, such as 4790: \`network.plugin.port\``,
     'Checksum offload may corrupt VXLAN packets, especially with vmxnet3 NICs. Try this on each node, with the name of its VXLAN device: `ethtool -K flannel.1 tx-checksum-ip-generic off`',
-    'With Flannel and all nodes in one subnet, host-gw needs no VXLAN: `network.plugin.backend`',
+    'If you use Flannel and all nodes are in one subnet, switch to host-gw, which needs no VXLAN: `network.plugin.backend`',
   ],
   zh: (port: number): string[] => [
     `防火墙或虚拟化平台可能丢弃了 UDP ${port} 上的 VXLAN 数据包（VMware NSX 会丢弃 8472）。请放行该端口，或改用其他端口，例如 4790：\`network.plugin.port\``,

@@ -13,8 +13,8 @@ export const membershipProblems = {
       remedies: [
         `Add ${p.node} back to the spec`,
         {
-          cli: `To remove the node from the cluster: barque node remove ${p.node}. This drains it and cleans the host`,
-          ui: `To remove ${p.node} from the cluster, open the “Nodes” page. This drains it and cleans the host`,
+          cli: `To remove the node from the cluster: barque node remove ${p.node}. This drains the node and cleans the host`,
+          ui: `To remove ${p.node} from the cluster, open the “Nodes” page. Removal drains the node and cleans the host`,
         },
         'If you have only renamed the node in the spec, restore its old name',
       ],
@@ -125,16 +125,18 @@ export const membershipProblems = {
     {
       retry: false,
       en: (p) => ({
-        what: 'The workspace is out of date: the cluster was changed from another copy of it',
+        what: 'The workspace is out of date: the cluster was changed from another copy of the workspace',
         found: [
           p.generation > 0
             ? `generation ${p.generation} on the masters, written by ${p.by}`
-            : 'a change by an earlier release of Barque',
+            : 'a change made by an earlier version of Barque',
           ...(p.nodes.length > 0 ? [`nodes not in this workspace: ${list(p.nodes)}`] : []),
           ...(p.settings.length > 0 ? [`changed settings: ${list(p.settings)}`] : []),
         ].join('; '),
-        expected: `generation ${p.own}, as recorded in this workspace; nothing was changed`,
-        remedies: [{ cli: 'Sync it, then try again: barque workspace sync', ui: 'Sync the workspace, then try again' }],
+        expected: `generation ${p.own}, as recorded in this workspace`,
+        remedies: [
+          { cli: 'Sync the workspace, then try again: barque workspace sync', ui: 'Sync the workspace, then try again' },
+        ],
       }),
       zh: (p) => ({
         what: '工作区已过期：另一份副本更改了集群',
@@ -171,7 +173,7 @@ export const membershipProblems = {
       expected: 'a readable state file, to check that this workspace is up to date',
       remedies: [
         'If another administrator uses a newer version of Barque, use that version too',
-        'Otherwise, make sure that this is the most recently used workspace, and delete the file on the master',
+        'Otherwise, make sure that no other copy of the workspace was used more recently, then delete the state file on the master',
       ],
     }),
     zh: () => ({

@@ -75,7 +75,7 @@ export const formatExpectedValue = (wanted: string, language: Language): string 
 export const deviationReasons: Readonly<Record<string, LocalizedText>> = {
   '1.1.12': { en: 'etcd runs as root, as it does with kubeadm.', zh: 'etcd 以 root 运行，与 kubeadm 相同。' },
   '1.2.1': {
-    en: 'Load balancers check API server health anonymously. Strict hardening rejects all other anonymous requests.',
+    en: 'Load balancers need anonymous access to the API server’s health checks. Strict hardening rejects all other anonymous requests.',
     zh: '负载均衡器在不登录的情况下检查 API server 的健康状态。采用严格加固后，仅应答此类请求。',
   },
   '1.2.5': {

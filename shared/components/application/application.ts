@@ -54,7 +54,7 @@ export const pullSetting = setting(z.boolean().optional(), {
 /** The setting `verifyKubelets` of an add-on that reads metrics from the kubelets. */
 export const verifyKubeletsSetting = setting(z.boolean().default(true), {
   about: {
-    en: '`false` if kubelets have self-signed certificates, as on nodes that were joined manually',
+    en: 'set to `false` if kubelets have self-signed certificates, as on nodes that were joined manually',
     zh: 'kubelet 使用自签证书时（例如手工加入的节点）设为 `false`',
   },
 });

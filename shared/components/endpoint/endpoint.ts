@@ -98,7 +98,7 @@ export const endpoint = <const Id extends string, Schema extends z.ZodObject>(
 /** The setting `port` of every endpoint. */
 export const portSetting = setting(port.default(6443), {
   about: {
-    en: 'the API endpoint’s port. The API servers listen on the same port, except with `external`, where they use 6443',
+    en: 'the API endpoint’s port. The API servers listen on the same port; with an `external` endpoint, they listen on 6443',
     zh: 'API 地址的端口。API server 使用相同的端口，但 `external` 时固定为 6443',
   },
 });

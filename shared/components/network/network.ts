@@ -64,7 +64,7 @@ export const network = <const Id extends string, Schema extends z.ZodObject>(
 /** The VXLAN `port` setting. It has no default in the schema, so that the stored specs of existing clusters stay as they are. */
 export const portSetting = setting(anyPort.optional(), {
   about: {
-    en: 'the VXLAN UDP port; the default is 8472, or 4789 with Calico. VMware NSX may drop 8472',
+    en: 'the VXLAN UDP port; the default is 8472, or 4789 with Calico. VMware NSX may drop traffic on port 8472',
     zh: 'VXLAN 的 UDP 端口；默认为 8472，Calico 为 4789。VMware NSX 可能丢弃 8472 端口的数据包',
   },
   mutability: 'deploy',
@@ -73,7 +73,7 @@ export const portSetting = setting(anyPort.optional(), {
 export const portField = (defaultPort: number): FieldLabels => ({
   label: { en: 'VXLAN port (UDP)', zh: 'VXLAN 端口（UDP）' },
   hint: {
-    en: `Defaults to ${defaultPort}. Choose another, such as 4790, if the hypervisor drops that port (VMware NSX).`,
+    en: `Defaults to ${defaultPort}. If the hypervisor drops traffic on this port, as VMware NSX may, choose another, such as 4790.`,
     zh: `留空则为 ${defaultPort}。如果虚拟化平台（VMware NSX）会丢弃该端口的数据包，请改用其他端口，例如 4790。`,
   },
   advanced: true,

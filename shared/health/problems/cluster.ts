@@ -21,11 +21,11 @@ const stateRemedies = {
 
 const damageLabels = {
   en: {
-    missing: 'Its data directory has no member data.',
-    damaged: 'Its log shows that it cannot read its data.',
-    removed: 'It was removed from the member list.',
-    diverged: 'It runs as a separate cluster from the other members.',
-    learner: 'It is a learner that was never promoted.',
+    missing: 'The etcd data directory contains no member data.',
+    damaged: 'The etcd log shows that the member cannot read its data.',
+    removed: 'The member was removed from the member list.',
+    diverged: 'The member runs as a separate etcd cluster from the others.',
+    learner: 'The member is a learner that was never promoted.',
   },
   zh: {
     missing: '其数据目录中没有成员数据。',
@@ -46,7 +46,9 @@ export const clusterHealthProblems = {
     (p) => [
       'The cluster is not in its normal state',
       clusterStateLabels.en[p.state] ?? p.state,
-      p.state === 'upgrade-paused' ? 'Its components run different versions.' : 'It is not operating as a single cluster.',
+      p.state === 'upgrade-paused'
+        ? 'The cluster’s components run different versions.'
+        : 'The hosts are not operating as a single cluster.',
       stateRemedies.en[p.state],
     ],
     (p) => [
@@ -59,7 +61,7 @@ export const clusterHealthProblems = {
   'health.api-down': finding(
     () => [
       'No API server is responding',
-      'Each reachable master was queried directly.',
+      'Barque queried the API server on each reachable master directly.',
       'Running pods keep running, but nothing can be scheduled, rescheduled or changed.',
       'Fix the problems reported for the masters',
     ],
@@ -101,7 +103,7 @@ export const clusterHealthProblems = {
   'health.component-down': finding<{ component: string }>(
     (p) => [
       `${p.component} is down on this host`,
-      'Its container is not running, or is not ready.',
+      'The component’s container is not running, or is not ready.',
       'The cluster has one less replica of this component.',
       'Fix the other problems reported for this host. If there are none, check the pod’s log in /var/log/pods',
     ],
@@ -115,9 +117,9 @@ export const clusterHealthProblems = {
   'health.etcd-member-down': finding(
     () => [
       'The etcd member is unhealthy',
-      'It is not responding, or has no leader.',
-      'It does not count towards quorum, and the API server on this master is down.',
-      'Fix the other problems reported for the masters. If there are none, check ports 2379 and 2380 between them',
+      'The member is not responding, or has no leader.',
+      'The member does not count towards quorum, and the API server on this master is down.',
+      'Fix the other problems reported for the masters. If there are none, check ports 2379 and 2380 between the masters',
     ],
     () => [
       'etcd 成员未提供服务',
@@ -131,7 +133,7 @@ export const clusterHealthProblems = {
     (p) => [
       'The etcd member is damaged or cannot vote',
       damageLabels.en[p.how],
-      'It does not reliably count towards quorum, and restarting it does not help.',
+      'The member does not reliably count towards quorum, and restarting it does not help.',
       ...(p.quorum === 'kept'
         ? [repairRemedy.en]
         : [
@@ -153,7 +155,7 @@ export const clusterHealthProblems = {
     (p) => [
       'etcd has a member that is not a master of this cluster',
       `${p.member} (${p.id})`,
-      'A voting member raises the quorum size, and a learner blocks masters from joining.',
+      'If the extra member votes, it raises the quorum size. If it is a learner, it blocks masters from joining.',
       `If the member’s host no longer exists, remove the member: \`etcdctl member remove ${p.id}\``,
     ],
     (p) => [
@@ -167,7 +169,7 @@ export const clusterHealthProblems = {
     (p) => [
       'An add-on was deleted',
       `The cluster has no ${p.object}.`,
-      'Without it, DNS, Services or the pod network fail.',
+      'DNS, Services or the pod network will fail without this add-on.',
       repairRemedy.en,
     ],
     (p) => ['集群插件已被删除', `集群中没有 ${p.object}。`, '缺少它，DNS、Service 或 Pod 网络将无法工作。', repairRemedy.zh],
@@ -212,7 +214,7 @@ export const clusterHealthProblems = {
   'health.dns-one-node': finding<{ replicas: number }>(
     (p) => [
       'CoreDNS runs on only one node',
-      `${p.replicas} of its pods ${p.replicas === 1 ? 'is' : 'are'} Ready, all on this node.`,
+      `${p.replicas} CoreDNS ${p.replicas === 1 ? 'pod is' : 'pods are'} Ready, all on this node.`,
       'If the node fails, pods cannot resolve names for about six minutes.',
       p.replicas > 1 ? repairRemedy.en : 'Run two replicas: `kubectl -n kube-system scale deployment coredns --replicas=2`',
     ],
@@ -242,7 +244,7 @@ export const clusterHealthProblems = {
       'A system DaemonSet has no pod on this node',
       `${p.namespace}/${p.daemonSet}`,
       'Service rules or the pod network are no longer updated on this node, and will fail after a reboot.',
-      `Check its node selector and events: \`kubectl -n ${p.namespace} describe daemonset ${p.daemonSet}\``,
+      `Check the DaemonSet’s node selector and events: \`kubectl -n ${p.namespace} describe daemonset ${p.daemonSet}\``,
     ],
     (p) => [
       '系统 DaemonSet 在此节点上没有 Pod',
@@ -255,7 +257,7 @@ export const clusterHealthProblems = {
   'health.single-point': finding<{ lacks: readonly string[] }>(
     ({ lacks: missing }) => [
       'The cluster would not survive the loss of this master',
-      `Without it, the cluster would have no ${formatMissingComponents(missing, 'en')}.`,
+      `Without this master, the cluster would have no ${formatMissingComponents(missing, 'en')}.`,
       'A power failure or reboot of this host would cause an outage.',
       'Fix the other reported problems before doing maintenance on this master',
     ],
@@ -286,7 +288,7 @@ export const clusterHealthProblems = {
       'Barque cannot check the external load balancer’s backend pool',
       p.address,
       'The fault tolerance shown assumes that every master is in the pool, with health checks.',
-      { cli: 'Test it with `barque drill`', ui: 'Test it with a failover drill' },
+      { cli: 'Test the load balancer with `barque drill`', ui: 'Test the load balancer with a failover drill' },
     ],
     (p) => [
       'Barque 无法查看外部负载均衡的后端',
@@ -300,7 +302,7 @@ export const clusterHealthProblems = {
       'Scheduled backups are off',
       '`backup` is not set in the spec.',
       'If etcd’s data is lost, all changes since the last manual backup are lost too.',
-      'Turn on `backup` in the spec, and apply it',
+      'Turn on `backup` in the spec, and apply the spec',
     ],
     () => [
       '未开启定时备份',
@@ -313,7 +315,7 @@ export const clusterHealthProblems = {
     () => [
       'A scheduled backup is overdue',
       'The newest snapshot is older than the schedule allows.',
-      'A restore would lose more data than the schedule intends.',
+      'A restore would lose more than one backup interval of changes.',
       'Check `journalctl -u barque-backup` on the masters',
     ],
     () => [
@@ -330,8 +332,8 @@ export const clusterHealthProblems = {
       '`certificates.autoRenew` is not set.',
       'The control plane stops when its certificates expire, unless they are renewed manually.',
       p.obstacles.length === 0
-        ? 'Turn on `certificates.autoRenew` in the spec, and apply it'
-        : 'This cluster’s Kubernetes version, hardening level or certificate validity does not support automatic renewal. Renew the certificates with Barque before they expire',
+        ? 'Turn on `certificates.autoRenew` in the spec, and apply the spec'
+        : 'Automatic renewal is not available with this cluster’s Kubernetes version, hardening level or certificate validity period. Renew the certificates with Barque before they expire',
     ],
     (p) => [
       '未开启证书自动续期',

@@ -14,8 +14,8 @@ export const driftProblems = {
       `A file is ${lossLabels.en[fileState]}`,
       path,
       component === ''
-        ? 'No running component is affected, but later operations or the next boot may need it.'
-        : `${component} cannot start without it.`,
+        ? 'No running component is affected, but later operations or the next boot may need the file.'
+        : `${component} cannot start without this file.`,
       repairRemedy.en,
     ],
     ({ path, how: fileState, user: component }) => [
@@ -29,7 +29,7 @@ export const driftProblems = {
     (p) => [
       'A file was edited manually',
       p.path,
-      'The edit is kept. An operation that would overwrite it stops before making any change.',
+      'Barque keeps the edit. Any operation that would overwrite it stops before making any change.',
       'To preserve the edit across upgrades, move the setting into the spec',
       discardEditsRemedy.en,
     ],
@@ -45,7 +45,7 @@ export const driftProblems = {
     (p) => [
       `A second manifest defines the static pod ${p.pod}`,
       p.path,
-      'The kubelet reads every file in that directory whose name does not begin with a dot. It may run the copy instead of the original, even after an upgrade.',
+      'The kubelet reads every file in the static pod directory whose name does not begin with a dot. It may run the copy instead of the original, even after an upgrade.',
       'Move the file out of /etc/kubernetes/manifests',
       discardEditsRemedy.en,
     ],
@@ -61,8 +61,8 @@ export const driftProblems = {
     (p) => [
       'The static pod directory has a file that Barque did not write',
       p.path,
-      'Barque neither checks nor repairs it.',
-      'If it is not needed, move it out of /etc/kubernetes/manifests',
+      'Barque neither checks nor repairs this file.',
+      'If the file is not needed, move it out of /etc/kubernetes/manifests',
     ],
     (p) => [
       '静态 Pod 目录中有非 Barque 写入的文件',
@@ -72,14 +72,14 @@ export const driftProblems = {
     ],
   ),
   'drift.unit-stopped': finding<{ unit: string; state: string }>(
-    (p) => [`${p.unit} is not running`, `Its state is ${p.state}.`, unitConsequence(p.unit, 'en'), repairRemedy.en],
+    (p) => [`${p.unit} is not running`, `The unit’s state is ${p.state}.`, unitConsequence(p.unit, 'en'), repairRemedy.en],
     (p) => [`${p.unit} 未运行`, `状态为 ${p.state}。`, unitConsequence(p.unit, 'zh'), repairRemedy.zh],
   ),
   'drift.unit-disabled': finding<{ unit: string; state: string }>(
     (p) => [
       `${p.unit} is not enabled`,
       `Its unit file state is ${p.state}.`,
-      'It will not start after a reboot.',
+      'The unit will not start after a reboot.',
       repairRemedy.en,
     ],
     (p) => [`${p.unit} 未设为开机启动`, `单元文件状态为 ${p.state}。`, '主机重启后该服务不会启动。', repairRemedy.zh],
@@ -111,7 +111,7 @@ export const driftProblems = {
         'Move the setting into the spec (`merge`), so that the new file includes it',
         {
           cli: 'Then discard the edit: add `--discard-edits`, or run `barque repair --discard-edits` first',
-          ui: 'Then discard the edit: click “Repair” on the “Overview” page, and discard the manual edits',
+          ui: 'Then click “Repair” on the “Overview” page, and discard the manual edits',
         },
       ],
     }),
@@ -141,8 +141,8 @@ export const driftProblems = {
   'repair.skips-host': finding<{ reasons: readonly string[] }>(
     (p) => [
       'The repair skips this host for now',
-      `These problems were reported for it: ${list(p.reasons)}.`,
-      'The kubelet would fail to restart until they are fixed.',
+      `These problems were reported for the host: ${list(p.reasons)}.`,
+      'The kubelet would fail to restart until the host’s problems are fixed.',
       'Fix these problems, then run the repair again',
     ],
     (p) => [
@@ -156,7 +156,7 @@ export const driftProblems = {
     ({ what: skippedItems }) => [
       'Part of the repair is postponed, because another master is unavailable',
       list(skippedItems),
-      'It would interrupt an etcd member or an API server that the cluster currently depends on.',
+      'The postponed steps would interrupt an etcd member or an API server that the cluster currently depends on.',
       'Bring the other masters back, then run the repair again',
     ],
     ({ what: skippedItems }) => [
@@ -189,7 +189,7 @@ export const driftProblems = {
   'repair.restore-unfinished': finding(
     () => [
       'A restore is incomplete',
-      'It has stopped the control plane on this master.',
+      'The restore has stopped the control plane on this master.',
       'A repair would start etcd members with inconsistent data.',
       { cli: 'Continue the restore: `barque resume`', ui: 'Resume the restore' },
     ],
@@ -203,7 +203,7 @@ export const driftProblems = {
   'repair.keeps-etcd-data': finding<{ path: string }>(
     (p) => [
       'This etcd member will be rebuilt from the other members',
-      `Its remaining data is moved to ${p.path}.`,
+      `The member’s remaining data will be moved to ${p.path}.`,
       'The member is removed, then rejoins as a learner. The other members maintain quorum.',
       'Delete the old data when the cluster is healthy',
     ],
@@ -232,7 +232,7 @@ export const driftProblems = {
 };
 
 function unitConsequence(unit: string, language: 'en' | 'zh'): string {
-  if (unit.endsWith('.timer')) return { en: 'Its scheduled job does not run.', zh: '其定时任务不会执行。' }[language];
+  if (unit.endsWith('.timer')) return { en: 'The timer’s scheduled job does not run.', zh: '其定时任务不会执行。' }[language];
   if (/kubelet|containerd/.test(unit))
     return {
       en: 'The node is NotReady: no pod starts or restarts there, and its pods are evicted after five minutes.',

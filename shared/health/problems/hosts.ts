@@ -15,9 +15,9 @@ export const hostHealthProblems = {
           ]
         : [
             'The host is unreachable',
-            'It does not respond over SSH, and its node is not known to be Ready.',
-            'If it is down, so are its pods and any control plane components on it.',
-            'Check its power and network',
+            'The host does not respond over SSH, and its node status is NotReady or unknown.',
+            'If the host is down, so are its pods and any control plane components on it.',
+            'Check the host’s power and network connection',
             moveRemedy.en,
             replaceNodeRemedy.en,
           ],
@@ -42,10 +42,10 @@ export const hostHealthProblems = {
     (p) => [
       p.reason === 'login' ? 'Barque cannot log in to the host as root' : 'The SSH host key does not match the trusted one',
       'The host is reachable, and may be healthy.',
-      'Barque cannot check or manage it.',
+      'Barque cannot check or manage the host.',
       p.reason === 'login'
         ? 'Correct the SSH credentials: the password, the key or the sudo settings'
-        : 'Compare the fingerprint on the host’s console, and trust the new key only if it matches',
+        : 'Compare the new key’s fingerprint with the one on the host’s console, and trust the key only if they match',
     ],
     (p) => [
       p.reason === 'login' ? 'Barque 无法以 root 权限登录主机' : 'SSH 主机密钥与已信任的不一致',
@@ -68,10 +68,10 @@ export const hostHealthProblems = {
   'health.host-emptied': finding(
     () => [
       'None of the cluster’s files are on the host',
-      'Its disk was replaced, or its OS was reinstalled.',
-      'It is no longer a working node.',
+      'The host’s disk was replaced, or its OS was reinstalled.',
+      'The host is no longer a working node.',
       'If a disk is just unmounted, mount it',
-      { cli: 'Otherwise run `barque node replace`', ui: 'Otherwise replace it on the “Nodes” page' },
+      { cli: 'Otherwise run `barque node replace`', ui: 'Otherwise replace the node on the “Nodes” page' },
     ],
     () => [
       '主机上没有集群的任何痕迹',
@@ -84,7 +84,7 @@ export const hostHealthProblems = {
   'health.not-joined': finding(
     () => [
       'The host has not joined the cluster',
-      'It is in the spec, but has not finished joining.',
+      'The host is in the spec, but has not finished joining.',
       'The cluster has fewer nodes than the spec lists.',
       'Apply the spec again',
     ],
@@ -94,9 +94,9 @@ export const hostHealthProblems = {
   'health.host-renamed': finding<{ found: string; expected: string; where: 'now' | 'boot' }>(
     (p) => [
       p.where === 'now' ? 'The host was renamed' : 'The host will have a different name after a reboot',
-      `${p.where === 'now' ? 'Its host name is' : '/etc/hostname says'} ${p.found}; its node name is ${p.expected}.`,
-      'When the kubelet next starts, it has no credentials for that name, and the node becomes NotReady.',
-      `Restore its name: \`hostnamectl set-hostname ${p.expected}\``,
+      `${p.where === 'now' ? 'The hostname is' : '/etc/hostname says'} ${p.found}; the node name is ${p.expected}.`,
+      'When the kubelet next starts, it will have no credentials for the new hostname, and the node will become NotReady.',
+      `Restore the hostname: \`hostnamectl set-hostname ${p.expected}\``,
       discardEditsRemedy.en,
     ],
     (p) => [
@@ -111,7 +111,7 @@ export const hostHealthProblems = {
     (p) => [
       'The host no longer has its node address',
       `No NIC has ${p.expected}; the host has ${list(p.found)}.`,
-      'Other nodes cannot reach its kubelet, its pods or its etcd member.',
+      'Other nodes cannot reach this node’s kubelet, pods or etcd member.',
       `Configure ${p.expected} on the host again`,
       moveRemedy.en,
     ],
@@ -127,7 +127,7 @@ export const hostHealthProblems = {
     (p) => [
       `The node ${p.node} has a new IP address`,
       `${p.address} has the SSH host key of ${p.node}, which was at ${p.recorded}.`,
-      'Its kubelet, its certificates and its etcd member still use the old address.',
+      'The node’s kubelet, certificates and etcd member still use the old address.',
       moveRemedy.en,
     ],
     (p) => [
@@ -175,8 +175,8 @@ export const hostHealthProblems = {
     (p) => [
       'A disk is nearly full',
       `${p.path} has ${formatSize(p.free)} of ${formatSize(p.size)} free (${Math.floor((100 * p.free) / p.size)} %).`,
-      'By default the kubelet evicts pods below 10 % free, or 15 % on the image file system. etcd stops on a full disk.',
-      `Free space or expand the disk. \`du -xh --max-depth=2 ${p.path}\` shows what uses it`,
+      'By default the kubelet evicts pods when free space falls below 10 % (15 % on the image file system). etcd stops when its disk is full.',
+      `Free up space or expand the disk. \`du -xh --max-depth=2 ${p.path}\` shows what is using the space`,
     ],
     (p) => [
       '磁盘空间不足',
@@ -203,7 +203,7 @@ export const hostHealthProblems = {
     (p) => [
       'A disk for the cluster’s data is not mounted',
       `/etc/fstab has ${p.path}.`,
-      'The services that store their data on it do not start.',
+      'The services that store their data on this disk cannot start.',
       `Mount it: \`mount ${p.path}\``,
     ],
     (p) => [
@@ -215,10 +215,10 @@ export const hostHealthProblems = {
   ),
   'health.mount-transient': finding<{ path: string }>(
     (p) => [
-      'A disk with the cluster’s data is not mounted at boot',
+      'A disk with the cluster’s data is not configured to mount at boot',
       `Neither /etc/fstab nor a systemd mount unit lists ${p.path}.`,
       'After a reboot the node starts without its data.',
-      'Add it to /etc/fstab',
+      'Add the mount to /etc/fstab',
     ],
     (p) => [
       '存放集群数据的磁盘不会在开机时挂载',
@@ -230,9 +230,9 @@ export const hostHealthProblems = {
   'health.clock': finding<{ seconds: number }>(
     (p) => [
       'The host’s clock is out of sync',
-      `It is ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} the other hosts.`,
+      `The clock is ${Math.abs(p.seconds)} s ${p.seconds > 0 ? 'ahead of' : 'behind'} the other hosts.`,
       'New certificates and tokens may be refused, and log timestamps are wrong.',
-      'Check its time synchronization: `timedatectl`',
+      'Check the host’s time synchronization: `timedatectl`',
     ],
     (p) => [
       '时钟不准',
@@ -246,7 +246,7 @@ export const hostHealthProblems = {
       'Swap is enabled, or will be after a reboot',
       list(p.sources),
       'The kubelet does not start while swap is on.',
-      'Run `swapoff -a`, and remove the swap line or mask the swap unit',
+      'Run `swapoff -a`, and remove the swap entry from /etc/fstab or mask the swap unit',
       discardEditsRemedy.en,
     ],
     (p) => [
@@ -275,7 +275,7 @@ export const hostHealthProblems = {
     (p) => [
       'Kernel modules cannot be loaded',
       list(p.names),
-      'Containers or the pod network do not work without them.',
+      'Containers or the pod network do not work without these modules.',
       'Install the modules for the running kernel, and remove any rules in /etc/modprobe.d that block them',
     ],
     (p) => [
@@ -290,7 +290,7 @@ export const hostHealthProblems = {
       'A file overrides kernel parameters that pods need',
       `${p.path} sets ${list(p.keys)}.`,
       'After a reboot or `sysctl --system`, pods on this node may lose their network.',
-      'Remove these lines',
+      'Remove these parameters from the file',
       discardEditsRemedy.en,
     ],
     (p) => [
@@ -305,8 +305,8 @@ export const hostHealthProblems = {
     (p) => [
       'KUBELET_EXTRA_ARGS has flags that this kubelet rejects',
       list(p.flags),
-      'The kubelet does not start with them.',
-      'Remove them from /etc/default/kubelet or /etc/sysconfig/kubelet',
+      'The kubelet does not start with these flags.',
+      'Remove these flags from /etc/default/kubelet or /etc/sysconfig/kubelet',
     ],
     (p) => [
       'KUBELET_EXTRA_ARGS 中有此 kubelet 不支持的参数',
@@ -320,7 +320,7 @@ export const hostHealthProblems = {
       `${p.unit} keeps failing`,
       'The unit keeps exiting and being restarted by systemd.',
       'This service is unavailable on this host.',
-      `Check its log: \`journalctl -u ${p.unit}\``,
+      `Check the unit’s log: \`journalctl -u ${p.unit}\``,
     ],
     (p) => [
       `${p.unit} 反复失败`,
@@ -333,7 +333,7 @@ export const hostHealthProblems = {
     (p) => [
       'A certificate has expired',
       `${p.path} was valid until ${p.until}.`,
-      'New connections that use it are rejected.',
+      'New connections that use this certificate are rejected.',
       repairRemedy.en,
     ],
     (p) => ['证书已过期', `${p.path} 的有效期至 ${p.until}。`, '使用该证书的新连接会被拒绝。', repairRemedy.zh],
@@ -342,7 +342,7 @@ export const hostHealthProblems = {
     (p) => [
       p.count === 1 ? 'A certificate expires soon' : `${p.count} certificates expire soon`,
       `${p.path} is valid until ${p.until}.`,
-      'After that, new connections that use it are rejected.',
+      'Once a certificate expires, new connections that use it are rejected.',
       { cli: 'Run `barque certs renew`', ui: 'Renew the certificates on the “Certificates” page' },
     ],
     (p) => [
@@ -356,8 +356,8 @@ export const hostHealthProblems = {
     (p) => [
       'A CA certificate has expired or expires soon',
       `${p.path} is valid until ${p.until}.`,
-      'After that, all certificates signed by this CA are rejected.',
-      { cli: 'Run `barque certs extend-ca`', ui: 'Extend the CAs on the “Certificates” page' },
+      'Once the CA expires, all certificates that it signed are rejected.',
+      { cli: 'Run `barque certs extend-ca`', ui: 'Extend the validity of the CAs on the “Certificates” page' },
     ],
     (p) => [
       'CA 证书有效期将尽',
@@ -387,8 +387,8 @@ export const hostHealthProblems = {
     (p) => [
       `The node ${p.node} is NotReady`,
       p.reason === '' ? 'Kubernetes reports no reason.' : p.reason,
-      'No new pods are scheduled on it, and its pods are evicted after five minutes.',
-      'Fix the other problems reported for this host. If there are none, check `journalctl -u kubelet` on it',
+      'No new pods are scheduled on the node, and its pods are evicted after five minutes.',
+      'Fix the other problems reported for this host. If there are none, check `journalctl -u kubelet` on the host',
     ],
     (p) => [
       `节点 ${p.node} 处于 NotReady`,
@@ -401,7 +401,7 @@ export const hostHealthProblems = {
     (p) => [
       'Kubernetes has no Node object for this host',
       `The node ${p.node} was deleted, or its kubelet has not registered it.`,
-      'No pods can be scheduled on it.',
+      'No pods can be scheduled on this host.',
       {
         cli: 'Remove the node with `barque node remove`, then add it again',
         ui: 'Remove the node on the “Nodes” page, then add it again',
@@ -417,7 +417,7 @@ export const hostHealthProblems = {
   'health.node-address': finding<{ reported: string; expected: string }>(
     (p) => [
       'The node reports an unexpected IP address',
-      `Its InternalIP is ${p.reported}; it joined with ${p.expected}.`,
+      `The node’s InternalIP is ${p.reported}, but it joined the cluster with ${p.expected}.`,
       'The pod network and `kubectl logs` may use the wrong NIC.',
       `Set \`--node-ip=${p.expected}\` again: look in /var/lib/kubelet/kubeadm-flags.env and KUBELET_EXTRA_ARGS`,
     ],
@@ -432,7 +432,7 @@ export const hostHealthProblems = {
     (p) => [
       'The node reports a problem',
       list(p.conditions),
-      'No new pods are scheduled on it, and the kubelet may evict running ones.',
+      'No new pods are scheduled on the node, and the kubelet may evict running ones.',
       'Free up the resource named in the node condition. The condition clears five minutes later',
     ],
     (p) => [
@@ -446,8 +446,8 @@ export const hostHealthProblems = {
     (p) => [
       'The node is cordoned',
       `${p.node} is unschedulable.`,
-      'No new pods are scheduled on it.',
-      `When its maintenance is over, uncordon it: \`kubectl uncordon ${p.node}\``,
+      'No new pods are scheduled on the node.',
+      `When maintenance is complete, uncordon the node: \`kubectl uncordon ${p.node}\``,
     ],
     (p) => [
       '节点已停止调度',
@@ -460,7 +460,7 @@ export const hostHealthProblems = {
     () => [
       'Automatic certificate renewal failed',
       'The node has the condition CertificateRenewalFailed.',
-      'Its certificates expire unless a later attempt succeeds.',
+      'The node’s certificates will expire unless a later attempt succeeds.',
       'Check `journalctl -u barque-renewal` on the host',
     ],
     () => [

@@ -9,7 +9,7 @@ export function nodeNameNotes(joining: readonly { readonly name: string; readonl
   if (pairs.length === 0) return [];
   return [
     {
-      en: `Kubernetes names a node after its host, so kubectl will show other names: ${listed.join(', ')}.`,
+      en: `Kubernetes uses host names as node names, so the names in kubectl will differ from the spec: ${listed.join(', ')}.`,
       zh: `Kubernetes 以主机名作为节点名，因此 kubectl 中显示的名称会有所不同：${listed.join('、')}。`,
     },
   ];

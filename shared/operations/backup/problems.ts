@@ -8,7 +8,7 @@ export const backupProblems = {
     en: () => ({
       what: 'Cannot take a backup: no etcd member is responding',
       found: 'no master has a running etcd member',
-      expected: 'one etcd member that responds locally on its master; quorum is not needed',
+      expected: 'at least one etcd member that responds locally on its master; quorum is not needed',
       remedies: [
         'Power on the masters that are off, and start barque-etcd on them',
         {
@@ -35,10 +35,10 @@ export const backupProblems = {
     en: () => ({
       what: 'The masters have no scheduled backup yet',
       found: 'no snapshot in /var/lib/barque/backups on any reachable master',
-      expected: 'one snapshot',
+      expected: 'at least one snapshot',
       remedies: [
         { cli: 'Take a backup now: barque backup', ui: 'Take a backup now' },
-        'Enable scheduled backups: set `backup.interval` and apply',
+        'Enable scheduled backups: set `backup.interval` and apply the spec',
       ],
     }),
     zh: () => ({
@@ -72,10 +72,10 @@ export const backupProblems = {
   'backup.scheduled-unknown': kind<{ hosts: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Cannot list the scheduled backups on some masters, which may have the latest one',
+      what: 'Cannot list the scheduled backups on some masters, so the latest backup may be missed',
       found: `no response from ${list(p.hosts)}`,
-      expected: 'a response from every master, because the masters take turns taking scheduled backups',
-      remedies: ['Recover these masters, and try again'],
+      expected: 'a response from every master, because the masters take scheduled backups in rotation',
+      remedies: ['Bring these masters back online, and try again'],
     }),
     zh: (p) => ({
       what: '未能查询部分 master 上的定时备份，最新的备份可能在其中',
@@ -90,7 +90,7 @@ export const backupProblems = {
     en: (p) => ({
       what: 'Not enough disk space on the host',
       found: `${formatSize(p.free)} free for ${p.path}`,
-      expected: `${formatSize(p.needed)}; nothing was started`,
+      expected: `${formatSize(p.needed)} free before the operation can start`,
       remedies: ['Free up space on that file system'],
     }),
     zh: (p) => ({
@@ -122,7 +122,7 @@ export const backupProblems = {
       what: 'The snapshot is corrupt',
       found: `${p.path} does not match its embedded hash, or changed during the transfer`,
       expected: 'a snapshot whose hash is valid on both the host and this machine',
-      remedies: ["Back up again; if it happens again, check the host's disk and memory"],
+      remedies: ["Take another backup; if that snapshot is also corrupt, check the host's disk and memory"],
     }),
     zh: (p) => ({
       what: '快照已损坏',
@@ -134,9 +134,12 @@ export const backupProblems = {
   'backup.required': kind<{ latest: string }>({
     retry: true,
     en: (p) => ({
-      what: 'This operation is irreversible, and the backup that precedes it cannot be taken',
-      found: p.latest === '' ? 'the workspace has no backups' : `the latest backup in the workspace is ${p.latest}`,
-      expected: 'a current etcd backup; nothing was changed',
+      what: 'Cannot take a backup before this irreversible operation',
+      found:
+        p.latest === ''
+          ? 'no earlier backup in the workspace to fall back on'
+          : `the latest backup in the workspace to fall back on is ${p.latest}`,
+      expected: 'a current etcd backup before any change is made',
       remedies: [
         'Fix the backup failure, and try again',
         {
@@ -156,7 +159,10 @@ export const backupProblems = {
     retry: false,
     en: (p) => ({
       what: 'The backup before this operation is skipped, as requested',
-      found: p.latest === '' ? 'the workspace has no backups' : `the latest backup in the workspace is ${p.latest}`,
+      found:
+        p.latest === ''
+          ? 'no earlier backup in the workspace to fall back on'
+          : `the latest backup in the workspace to fall back on is ${p.latest}`,
       expected: 'a current backup',
       remedies: ['Continue only if you can afford to lose changes made since the last backup'],
     }),
@@ -214,7 +220,7 @@ export const backupProblems = {
     en: (p) => ({
       what: `The backup ${p.name} cannot be deleted`,
       found: 'an unfinished restore that uses this backup',
-      expected: 'no run that needs it',
+      expected: 'no unfinished run that uses this backup',
       remedies: ['Finish the restore, or restore another backup'],
     }),
     zh: (p) => ({
@@ -229,8 +235,8 @@ export const backupProblems = {
     retry: false,
     en: (p) => ({
       what: `The backup ${p.name} cannot be deleted yet`,
-      found: `Barque needs it to determine the Kubernetes version of ${p.later}, a backup from the same upgrade`,
-      expected: 'no other backup that depends on it',
+      found: `Barque needs this backup to determine the Kubernetes version of ${p.later}, a backup from the same upgrade`,
+      expected: 'no other backup that depends on this one',
       remedies: [`Delete ${p.later} first`],
     }),
     zh: (p) => ({

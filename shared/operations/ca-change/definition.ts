@@ -39,7 +39,7 @@ export const extendCaOperation = clusterOperation(extendCaRequest, {
     },
   },
   successMessage: (_, { exports }) => ({
-    en: `The CAs are extended. Before the previous expiry date, restart your pods that use the Kubernetes API and replace your kubeconfigs; the administrator's is in ${exports}.`,
+    en: `The CAs are extended. Before the previous expiry date, restart your pods that use the Kubernetes API and replace your kubeconfigs; the administrator’s new kubeconfig is in ${exports}.`,
     zh: `CA 已延期。请在原到期时间之前重启访问 Kubernetes API 的业务 Pod，并更换各 kubeconfig；管理员的 kubeconfig 位于 ${exports}。`,
   }),
 });
@@ -88,7 +88,7 @@ export const phaseTexts: Readonly<Record<RotationPhase, Readonly<Record<Language
     en: {
       action: 'Switch back to the old CAs',
       result: 'Switched back to the old CAs',
-      next: 'Switch again, or undo the rotation.',
+      next: 'Switch to the new CAs again, or undo the rotation.',
     },
     zh: { action: '切回旧 CA', result: '已切回旧 CA', next: '可以再次切换，或撤销轮换。' },
   },

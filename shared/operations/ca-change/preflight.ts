@@ -120,7 +120,7 @@ const losses: Readonly<Record<CaPhase, LocalizedText>> = {
   },
   trust: { en: 'Lost: nothing. All credentials keep working.', zh: '丢失：无。所有凭据继续有效。' },
   switch: {
-    en: 'Lost: clients that trust only the old CA can no longer connect, such as those with older kubeconfigs, and pods that were not restarted.',
+    en: 'Lost: API access for clients that trust only the old CA, such as users of older kubeconfigs and pods that were not restarted.',
     zh: '丢失：只信任旧 CA 的客户端将无法连接，包括此前的 kubeconfig 和未重启的 Pod。',
   },
   drop: {
@@ -144,7 +144,7 @@ export const describeImpact = (phase: CaPhase, isAllAtOnce: boolean): LocalizedT
         zh: '中断：证书已过期或 API 不可用，因此所有 master 同时重启。',
       }
     : {
-        en: 'Interrupted: the control plane restarts one master at a time; then the kubelets, kube-proxy, the CNI and CoreDNS.',
+        en: 'Interrupted: the control plane restarts one master at a time; then the kubelets, kube-proxy, the CNI and CoreDNS restart.',
         zh: '中断：控制平面逐台 master 重启，随后依次重启 kubelet、kube-proxy、CNI 和 CoreDNS。',
       },
 ];

@@ -7,7 +7,10 @@ const formatNames = ({ names, count }: { names: readonly string[]; count: number
 /** What is unknown if a type of object cannot be listed, and what to do about it. */
 const listFailureTexts = {
   nodes: {
-    en: ['whether nodes have joined without Barque', 'Afterwards, reset such nodes and join them again'],
+    en: [
+      'whether nodes have joined without Barque',
+      'After this operation, reset any nodes that joined without Barque, and join them again',
+    ],
     zh: ['是否有未通过 Barque 加入的节点', '完成之后，请重置此类节点并重新加入集群'],
   },
   pods: {
@@ -28,7 +31,9 @@ export const caChangeProblems = {
       what: `A CA ${p.phase === 'extend' ? 'extension' : 'rotation'} is in progress`,
       found: `the “${p.phase}” phase ${p.state === 'paused' ? 'has finished' : 'has not finished'}`,
       expected: 'the same CAs on all nodes and in the workspace',
-      remedies: [{ cli: `Continue with ${p.next.map(command).join(', or ')}`, ui: 'Continue it on the “Certificates” page' }],
+      remedies: [
+        { cli: `Continue with ${p.next.map(command).join(', or ')}`, ui: 'Continue the operation on the “Certificates” page' },
+      ],
     }),
     zh: (p) => ({
       what: `CA ${p.phase === 'extend' ? '延期' : '轮换'}正在进行`,
@@ -43,7 +48,7 @@ export const caChangeProblems = {
       what: 'No CA rotation is in progress',
       found: 'no rotation recorded in this workspace',
       expected: 'a rotation that has been started',
-      remedies: [{ cli: `Start one with ${command('trust')}`, ui: 'Start one on the “Certificates” page' }],
+      remedies: [{ cli: `Start a rotation with ${command('trust')}`, ui: 'Start a rotation on the “Certificates” page' }],
     }),
     zh: () => ({
       what: '没有正在进行的 CA 轮换',
@@ -83,12 +88,12 @@ export const caChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The CAs’ validity cannot be extended',
-      found: `they expire on ${p.current}, and new certificates would expire on ${p.limit}`,
+      found: `the CAs expire on ${p.current}, and the re-signed CA certificates would expire on ${p.limit}`,
       expected: 'a later expiry date',
       remedies: [
         p.limitedBy === 'parent'
           ? {
-              cli: 'Have the corporate CA renewed with the same key. Put its certificate in certificates.parent in a copy of the spec, and pass that copy to this command only, with -f',
+              cli: 'Have the corporate CA renewed with the same key. In a copy of the spec, set certificates.parent to the renewed certificate. Pass that copy with -f, to this command only',
               ui: 'Have the corporate CA renewed with the same key, and extend the CAs on the command line',
             }
           : 'Check the clock of this machine, and certificates.validity.authorities in the spec',
@@ -112,7 +117,7 @@ export const caChangeProblems = {
     retry: false,
     en: () => ({
       what: 'This workspace lacks the key of the old etcd CA',
-      found: 'only the CA’s certificate, as in a workspace that was recovered from the masters',
+      found: 'only the CA’s certificate; a workspace recovered from the masters does not have the key',
       expected: 'the CA’s private key, to sign certificates',
       remedies: [
         {
@@ -162,8 +167,13 @@ export const caChangeProblems = {
     en: () => ({
       what: 'This worker is unreachable, and keeps the old CA certificate',
       found: 'no SSH connection',
-      expected: 'a reachable host; otherwise it loses access to the API when the old CA expires',
-      remedies: [{ cli: `When it is back, run ${command('extend')} again`, ui: 'When it is back, extend the CAs again' }],
+      expected: 'a reachable host; otherwise the worker loses access to the API when the old CA expires',
+      remedies: [
+        {
+          cli: `When the worker is reachable, run ${command('extend')} again`,
+          ui: 'When the worker is reachable, extend the CAs again',
+        },
+      ],
     }),
     zh: () => ({
       what: '此 worker 不可达，将保留旧的 CA 证书',
@@ -179,7 +189,7 @@ export const caChangeProblems = {
       found: formatNames(p),
       expected: 'a restart of each pod that uses the Kubernetes API, since most programs read the CA only once',
       remedies: [
-        'Restart them before the switch phase, for example with kubectl rollout restart',
+        'Restart these pods before the switch phase, for example with kubectl rollout restart',
         'Pods that do not use the API need no restart',
       ],
     }),
@@ -193,7 +203,7 @@ export const caChangeProblems = {
   'ca.token-secrets': kind<{ names: readonly string[]; count: number }>({
     retry: false,
     en: (p) => ({
-      what: 'These Secrets hold long-lived tokens, which stop working if the old key signed them',
+      what: 'These Secrets hold long-lived tokens; tokens signed with the old key will stop working',
       found: formatNames(p),
       expected: 'tokens that were issued after the switch phase',
       remedies: ['Delete each Secret and recreate it without data, then give the new token to its users'],
@@ -226,7 +236,7 @@ export const caChangeProblems = {
       what: 'These users only have kubeconfigs signed by the old CA',
       found: list(p.users),
       expected: 'a kubeconfig that was issued during the rotation; earlier ones stop working in the switch phase',
-      remedies: [{ cli: 'Issue new ones with barque kubeconfig', ui: 'Issue new ones on the command line' }],
+      remedies: [{ cli: 'Issue new kubeconfigs with barque kubeconfig', ui: 'Issue new kubeconfigs on the command line' }],
     }),
     zh: (p) => ({
       what: '以下用户只有旧 CA 签发的 kubeconfig',

@@ -15,7 +15,7 @@ export const defragOperation = clusterOperation(defragRequest, {
       masters.length < 3
         ? { en: 'The API is unavailable while a member is defragmented.', zh: '整理期间 API 不可用。' }
         : { en: 'One etcd member pauses at a time, so the API stays available.', zh: 'etcd 成员逐个暂停，API 保持可用。' },
-      { en: 'A large database takes longer.', zh: '数据库较大时用时更长。' },
+      { en: 'A large database takes longer to defragment.', zh: '数据库较大时用时更长。' },
     ),
     seconds: typicalSeconds,
   }),

@@ -255,7 +255,7 @@ function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], w
       ? []
       : [
           {
-            en: `${stoppedHosts}: not drained first, so all pods on it stop.`,
+            en: `All pods on ${stoppedHosts} stop, without a drain.`,
             zh: `${stoppedHosts}：不会先排空，其上所有 Pod 都将停止。`,
           },
         ]),

@@ -27,9 +27,9 @@ export const drillProblems = {
     retry: false,
     en: (p) => ({
       what: 'The chosen faults do not apply to this cluster',
-      found: list(p.faults) || 'no fault',
+      found: list(p.faults) || 'no fault selected',
       expected: `one or more of ${list(p.possible)}`,
-      remedies: ['Use a listed fault'],
+      remedies: ['Choose a fault that applies to this cluster'],
     }),
     zh: (p) => ({
       what: '所选故障不适用于此集群',
@@ -43,7 +43,7 @@ export const drillProblems = {
     en: (p) => ({
       what: 'Not highly available: etcd loses quorum if any master fails',
       found: `${p.masters} master${p.masters === 1 ? '' : 's'}`,
-      expected: 'at least three masters; no fault was injected',
+      expected: 'at least three masters before the drill can start',
       remedies: ['Add masters'],
     }),
     zh: (p) => ({
@@ -58,8 +58,10 @@ export const drillProblems = {
     en: (p) => ({
       what: `Not highly available: the etcd member ${p.name || p.id} is only a learner`,
       found: `${p.voters} voting members`,
-      expected: 'a voting member on every master; no fault was injected',
-      remedies: [`Resume the run that added it, or promote it once it has caught up: etcdctl member promote ${p.id}`],
+      expected: 'a voting member on every master before the drill can start',
+      remedies: [
+        `Resume the run that added the member, or promote the member once it has caught up: etcdctl member promote ${p.id}`,
+      ],
     }),
     zh: (p) => ({
       what: `不具备高可用：etcd 成员 ${p.name || p.id} 只是 learner`,
@@ -73,7 +75,7 @@ export const drillProblems = {
     en: () => ({
       what: 'The cluster may not survive another fault',
       found: 'a node, an API server or an etcd member that is unreachable or unhealthy',
-      expected: 'a healthy cluster; no fault was injected',
+      expected: 'a healthy cluster before the drill can start',
       remedies: ['Fix the problems shown in the cluster status'],
     }),
     zh: () => ({
@@ -88,9 +90,9 @@ export const drillProblems = {
     en: (p) => ({
       what: 'Not highly available: all DNS pods run on one node',
       found: `CoreDNS only on ${p.node}`,
-      expected: 'CoreDNS on two nodes or more; no fault was injected',
+      expected: 'CoreDNS on at least two nodes before the drill can start',
       remedies: [
-        'Delete one pod, so that its replacement is scheduled on another node: kubectl -n kube-system get pods -l k8s-app=kube-dns',
+        'Delete one CoreDNS pod, so that it is rescheduled on another node. To list the pods: kubectl -n kube-system get pods -l k8s-app=kube-dns',
       ],
     }),
     zh: (p) => ({
@@ -106,7 +108,7 @@ export const drillProblems = {
     en: (p) => ({
       what: `Not highly available: ${p.client} depends on one master`,
       found: `its kubeconfig points to the address of ${p.master}`,
-      expected: 'the cluster’s API endpoint; no fault was injected',
+      expected: 'a kubeconfig that points to the cluster’s API endpoint',
       remedies: [
         `Correct the server field in ${p.client === 'kubelet' ? '/etc/kubernetes/kubelet.conf' : 'the kube-proxy ConfigMap'}, and restart ${p.client}`,
       ],
@@ -124,9 +126,9 @@ export const drillProblems = {
     retry: true,
     en: () => ({
       what: 'A fault from an earlier drill has not been reverted yet',
-      found: '/run/barque/fault',
+      found: '/run/barque/fault still exists on the host',
       expected: 'one fault at a time',
-      remedies: ['Wait for it to be reverted automatically, or run as root on the host: sh /run/barque/fault/heal'],
+      remedies: ['Wait for the fault to be reverted automatically, or run this as root on the host: sh /run/barque/fault/heal'],
     }),
     zh: () => ({
       what: '上一次测试的故障尚未恢复',
@@ -156,7 +158,7 @@ export const drillProblems = {
       what: 'The test Service and pod-to-pod traffic will not be measured',
       found: 'no busybox image on the host',
       expected: 'the busybox image from the bundle',
-      remedies: ['Import it again from the bundle, or specify your own Services to monitor'],
+      remedies: ['Import the busybox image again from the bundle, or specify your own Services to monitor'],
     }),
     zh: () => ({
       what: '不测量测试 Service 和 Pod 间通信',
@@ -185,7 +187,7 @@ export const drillProblems = {
     en: (p) => ({
       what: `The fault was not injected: ${faultName(p.fault, 'en')}`,
       found: 'the process was not found, the command failed, or the host stayed up',
-      expected: 'the fault to take effect',
+      expected: 'a fault that takes effect on the host',
       remedies: ["Check the cluster's status, and start the drill again"],
     }),
     zh: (p) => ({
@@ -199,7 +201,7 @@ export const drillProblems = {
     retry: false,
     en: (p) => ({
       what: 'Not highly available: several hosts hold the VIP (split brain)',
-      found: `${faultName(p.fault, 'en')}: the VIP on ${list(p.holders)}`,
+      found: `${faultName(p.fault, 'en')}: the VIP was held by ${list(p.holders)}`,
       expected: 'exactly one host holding the VIP',
       remedies: [
         'Allow VRRP (IP protocol 112) between these hosts in both directions. Each host holds the VIP until VRRP traffic is restored',
@@ -245,9 +247,9 @@ export const drillProblems = {
   'drill.keeps-failing': kind<{ fault: string; failed: number; sent: number }>({
     retry: true,
     en: (p) => ({
-      what: 'API requests were still failing after the downtime budget was exceeded',
+      what: 'API requests were still failing after the downtime budget ran out',
       found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed or took more than 2 s`,
-      expected: 'enough capacity to lose one master',
+      expected: 'enough capacity to tolerate the loss of one master',
       remedies: ["Check the remaining masters' CPU load and etcd's disk latency"],
     }),
     zh: (p) => ({
@@ -281,8 +283,8 @@ export const drillProblems = {
       found: `${faultName(p.fault, 'en')}: ${p.seconds} s without a successful request`,
       expected: `${p.budget} s at most`,
       remedies: [
-        'A Service needs replicas on several nodes. For the API, check whether the switches accept gratuitous ARP, and check the masters’ load',
-        'If this outage is acceptable, raise the budget under `drill` in the spec; an adopted cluster has the default budget',
+        'For a Service outage, run replicas on several nodes. For an API outage, check whether the network switches accept gratuitous ARP, and check the masters’ load',
+        'If this outage is acceptable, raise the budget under `drill` in the spec; adopted clusters always use the default budget',
       ],
     }),
     zh: (p) => ({

@@ -10,7 +10,12 @@ export const moveOperation = engineOperation(moveRequest, {
   supersedesEarlierRuns: true,
   impact: moveImpact,
   titles: {
-    en: { name: 'Move', running: 'Moving to the new addresses', success: 'Cluster moved', failed: 'The move stopped' },
+    en: {
+      name: 'Address change',
+      running: 'Moving to the new addresses',
+      success: 'Cluster moved',
+      failed: 'The address change stopped',
+    },
     zh: { name: '更换 IP', running: '正在更换集群 IP', success: '集群 IP 已更换', failed: '更换 IP 已停止' },
   },
   display: {

@@ -44,7 +44,7 @@ export const moveNodesImpact: DescribeImpact<MoveNodesRequest> = (request, plan)
     kept: everythingKept,
     interrupted: sentences(
       nodes.length > 0 && {
-        en: `All containers stop on ${en}, ${drains ? 'after' : 'without'} a drain, one node at a time. The API stays available.`,
+        en: `All containers stop on ${en}, one node at a time, ${drains ? 'after' : 'without'} a drain. The API stays available.`,
         zh: `${zh}上的所有容器会停止（${drains ? '先排空' : '不排空'}），逐个节点进行。API 保持可用。`,
       },
     ),

@@ -6,7 +6,7 @@ const listFaults = {
     zh: ['不是有效的 IPv4 地址', '请写四段数字，不带前导零和端口'],
   },
   'no-address': {
-    en: ['a node without an address', 'Add its new address, or delete the line'],
+    en: ['a node without an address', 'Add the node’s new address, or delete the line'],
     zh: ['节点没有对应的 IP', '补上新 IP，或删除该行'],
   },
   'several-nodes': { en: ['several nodes on one line', 'Write one node per line'], zh: ['包含多个节点', '每行只写一个节点'] },
@@ -15,7 +15,10 @@ const listFaults = {
     zh: ['一个节点对应的 IP 多于两个', '删除子网掩码、网关等其他列'],
   },
   'unknown-node': {
-    en: ['an address with an unknown node name', 'Use the node’s name in the spec or its host name, or give only the address'],
+    en: [
+      'an address with an unknown node name',
+      'Use the node’s name from the spec or its host name. You can also omit the name',
+    ],
     zh: ['有 IP，但名称不是任何节点', '使用配置中的节点名称或主机名，或者只写 IP'],
   },
   'unknown-old-address': {
@@ -23,7 +26,7 @@ const listFaults = {
     zh: ['原 IP 不属于该节点或本集群', '先写原 IP，再写新 IP'],
   },
   'listed-twice': {
-    en: ['a second new address for the same node or endpoint', 'Keep only one line for it'],
+    en: ['a second new address for the same node or endpoint', 'Keep only one line per node or endpoint'],
     zh: ['重复指定了不同的新 IP', '只保留一行'],
   },
   'one-prefix': {
@@ -31,7 +34,7 @@ const listFaults = {
     zh: ['网段没有成对出现', '写出原网段和新网段，主机位为零'],
   },
   'prefix-too-small': {
-    en: ['a new subnet that is too small for this address', 'List the nodes one by one'],
+    en: ['a new subnet that is too small to contain this address', 'List the nodes one by one'],
     zh: ['新网段容纳不下该 IP', '请逐个列出节点'],
   },
   empty: { en: ['no address', 'Write one node per line'], zh: ['没有 IP', '每行写一个节点'] },
@@ -39,9 +42,9 @@ const listFaults = {
     en: ['more than 2 MiB of text', 'Check that this is the right file'],
     zh: ['文本超过 2 MiB', '确认文件是否正确'],
   },
-  unreadable: { en: ['a file that cannot be opened', 'Check its path'], zh: ['无法打开文件', '检查文件路径'] },
+  unreadable: { en: ['a file that cannot be opened', 'Check the file’s path'], zh: ['无法打开文件', '检查文件路径'] },
   'not-text': {
-    en: ['a file that is not text', 'Save it as CSV, or copy its cells'],
+    en: ['a file that is not text', 'Save the spreadsheet as CSV, or copy and paste its cells'],
     zh: ['不是文本文件', '另存为 CSV，或复制其中的单元格'],
   },
 } as const;
@@ -65,11 +68,14 @@ const unsupported = {
     zh: ['工作区没有已完成部署的记录', '先在原有 IP 上应用配置'],
   },
   'joining-master': {
-    en: ['a master that has not finished joining', 'At the old addresses, finish the apply or remove that master'],
+    en: [
+      'a master that has not finished joining',
+      'While the hosts have their old addresses, finish applying the spec or remove the joining master',
+    ],
     zh: ['有 master 尚未完成加入', '在原有 IP 上完成应用，或移除该 master'],
   },
   'no-namespace': {
-    en: ['`unshare --net --mount` fails on this master', 'Install util-linux, and allow root to create namespaces'],
+    en: ['`unshare --net --mount` fails on this master', 'Install util-linux, and allow root to create Linux namespaces'],
     zh: ['此 master 上无法执行 `unshare --net --mount`', '安装 util-linux，并允许 root 创建命名空间'],
   },
 } as const;
@@ -103,7 +109,7 @@ export const moveProblems = {
       found: 'the same node addresses and endpoint that the cluster already has',
       expected: 'at least one new address',
       remedies: [
-        { cli: 'Pass the new addresses as a list, --prefix, --vip or -f', ui: 'Enter the new addresses' },
+        { cli: 'Pass the new addresses as a list, or with --prefix, --vip or -f', ui: 'Enter the new addresses' },
         'On a line with two addresses, write the old one first',
         'If only the SSH addresses have changed, edit them in the spec',
       ],
@@ -156,7 +162,7 @@ export const moveProblems = {
       found: 'etcd has a quorum',
       expected: 'a cluster that is shut down, because this address change stops every container',
       remedies: [
-        'To keep the cluster running, change only the endpoint, or only the addresses of workers and at most one master (out of three or more)',
+        'To keep the cluster running, change the endpoint and the node addresses in separate runs. A run can include any workers, but at most one master, and that requires a cluster with three or more masters',
         {
           cli: 'Or run barque shutdown, give the hosts their new addresses, and run barque move again',
           ui: 'Or shut the cluster down, give the hosts their new addresses, and change the addresses again',
@@ -198,7 +204,7 @@ export const moveProblems = {
     en: (p) => ({
       what: `The host at ${p.address} is not recognised as a node of the cluster`,
       found: {
-        key: 'an SSH host key that matches no node, and an address that no node has',
+        key: 'neither the SSH host key nor the address matches any node',
         marker: 'the host lacks this cluster’s ID',
         'shared-key': 'an SSH host key that several nodes share',
       }[p.by],
@@ -209,7 +215,7 @@ export const moveProblems = {
           : [
               'Check the address',
               'If the node has new host keys, remove the host key recorded for its old address from the workspace, and list the node by name',
-              'If a worker was reinstalled, power it off, change the addresses without it, and then replace it',
+              'If a worker was reinstalled, power it off, change the other nodes’ addresses, and then replace that worker',
             ],
     }),
     zh: (p) => ({
@@ -233,10 +239,10 @@ export const moveProblems = {
   'move.master-missing': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'Changing the addresses requires every master',
+      what: 'Changing the addresses requires all masters to be reachable',
       found: 'no SSH connection to this master',
       expected: 'all masters reachable at their new addresses',
-      remedies: ['Power it on, and check its new address. A node that is not listed keeps its address'],
+      remedies: ['Power on the master, and check its new address. A node that is not listed keeps its address'],
     }),
     zh: () => ({
       what: '更换 IP 需要所有 master 在线',
@@ -252,7 +258,7 @@ export const moveProblems = {
       found: `no connection to ${list(p.nodes)}`,
       expected: 'all nodes reachable at their new addresses',
       remedies: [
-        'Power them on, and check their new addresses',
+        'Power on these workers, and check their new addresses',
         { cli: 'Or continue without them: barque move --skip-unreachable', ui: 'Or continue without them' },
       ],
     }),
@@ -268,9 +274,11 @@ export const moveProblems = {
     isNotice: true,
     en: () => ({
       what: 'This worker is unreachable, so its address is not updated',
-      found: 'It stays NotReady.',
-      expected: 'Its pods are evicted five minutes after the cluster has started.',
-      remedies: [{ cli: `When it is back, ${moveAgain.en.cli}`, ui: `When it is back, ${moveAgain.en.ui}` }],
+      found: 'The node stays NotReady.',
+      expected: 'The pods on this worker are evicted five minutes after the cluster has started.',
+      remedies: [
+        { cli: `When the worker is reachable, ${moveAgain.en.cli}`, ui: `When the worker is reachable, ${moveAgain.en.ui}` },
+      ],
     }),
     zh: () => ({
       what: '无法连接此 worker，不会更换其 IP',
@@ -284,8 +292,8 @@ export const moveProblems = {
     en: (p) => ({
       what: 'A file that holds the node’s address is missing or damaged',
       found: `no usable ${p.path}`,
-      expected: 'the file unchanged since kubeadm or Barque wrote it',
-      remedies: ['Restore it from the copy in /var/lib/barque/baseline.json on the same host'],
+      expected: 'the file as kubeadm or Barque wrote it',
+      remedies: ['Restore the file from the copy in /var/lib/barque/baseline.json on the same host'],
     }),
     zh: (p) => ({
       what: '保存节点 IP 的文件缺失或已损坏',
@@ -299,8 +307,10 @@ export const moveProblems = {
     en: (p) => ({
       what: 'An incomplete address change has already assigned different addresses to etcd',
       found: `members at ${list(p.addresses)}`,
-      expected: 'no further change to the masters’ addresses until that address change is complete',
-      remedies: ['Give the masters these addresses, finish that address change, and then start a new one'],
+      expected: 'no further change to the masters’ addresses until the earlier address change is complete',
+      remedies: [
+        'Give the masters the addresses that etcd now uses, finish the earlier address change, and then start a new one',
+      ],
     }),
     zh: (p) => ({
       what: '未完成的 IP 更换已为 etcd 设置了其他地址',
@@ -316,7 +326,7 @@ export const moveProblems = {
       found: `no snapshot from ${list(p.hosts)}`,
       expected: `snapshots from a majority of the ${p.masters} members, which together have every acknowledged write`,
       remedies: [
-        'Fix the error shown in the output, and resume. The old data is unchanged, in barque-before-* in etcd’s directory',
+        'Fix the error shown in the output, and resume the run. The old data is intact in barque-before-* under etcd’s directory',
         'If the data is lost, restore a backup, and then finish the address change',
       ],
     }),
@@ -336,8 +346,8 @@ export const moveProblems = {
     en: (p) => ({
       what: 'The load balancer must be updated with the new addresses',
       found: `Barque does not manage ${p.address}.`,
-      expected: 'The run waits until an API server responds through it.',
-      remedies: [`Set its backends to ${list(p.masters)}`],
+      expected: 'The run waits until an API server responds through the load balancer.',
+      remedies: [`Set the load balancer’s backends to ${list(p.masters)}`],
     }),
     zh: (p) => ({
       what: '负载均衡需要使用新 IP',
@@ -351,9 +361,10 @@ export const moveProblems = {
     isNotice: true,
     en: () => ({
       what: 'The CNI comes from a custom manifest',
-      found: 'Barque does not change its objects.',
-      expected: 'If they refer to the old endpoint, the CNI pods will not start, and the run will stop at its health checks.',
-      remedies: ['In that case, update those objects with kubectl, and resume'],
+      found: 'Barque does not change the objects in that manifest.',
+      expected:
+        'If the CNI’s objects refer to the old endpoint, the CNI pods will not start, and the run will stop at its health checks.',
+      remedies: ['If the CNI’s objects refer to the old endpoint, update them with kubectl, and resume the run'],
     }),
     zh: () => ({
       what: 'Pod 网络使用的是自定义清单',
@@ -384,8 +395,8 @@ export const moveProblems = {
     en: (p) => ({
       what: 'Objects in the cluster still refer to the old subnet',
       found: `${list(p.objects, '; ')}.`,
-      expected: `Barque has not changed them. ${p.path} lists all ${p.count}. Secrets were not searched.`,
-      remedies: ['Change them with kubectl, or with the tool that created them'],
+      expected: `Barque has not changed these objects. ${p.path} lists all ${p.count} of them. Secrets were not searched.`,
+      remedies: ['Update these objects with kubectl, or with the tool that created them'],
     }),
     zh: (p) => ({
       what: '集群中仍有对象使用原网段',
@@ -398,7 +409,7 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'The move also extends the CAs',
+      what: 'The address change also extends the CAs’ validity',
       found: 'A CA had expired, or its extension had not finished.',
       expected: 'The CAs keep their keys. Your pods start with the old CA certificate, which existing kubeconfigs also contain.',
       remedies: ['After the move, restart your pods that use the Kubernetes API, and issue new kubeconfigs'],
@@ -416,7 +427,7 @@ export const moveProblems = {
     en: (p) => ({
       what: 'Nodes that joined without Barque were not updated',
       found: `${list(p.nodes)}.`,
-      expected: 'Their kubelets still have the old addresses, and may no longer reach the API.',
+      expected: 'The kubelets on these nodes still have the old addresses, and may no longer reach the API.',
       remedies: ['Delete these nodes with kubectl, reset them, and join them again'],
     }),
     zh: (p) => ({
@@ -430,10 +441,10 @@ export const moveProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'Not all objects could be searched for old addresses',
+      what: 'Some objects could not be searched for old addresses',
       found: 'The API server could not list some resource types.',
-      expected: 'The address change is complete regardless.',
-      remedies: ['Check load balancer pools, NFS volumes, external IPs and network policies yourself'],
+      expected: 'The address change itself is complete.',
+      remedies: ['Check load balancer pools, NFS volumes, external IPs and network policies for old addresses manually'],
     }),
     zh: () => ({
       what: '未能在所有对象中搜索原有 IP',

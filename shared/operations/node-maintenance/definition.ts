@@ -26,7 +26,7 @@ export const maintenanceOperation = clusterOperation(maintenanceRequest, {
     ...(request.action === 'drain' && {
       lost: lostByDrain(request),
       interrupted: {
-        en: 'Evicted pods are recreated on other nodes. A workload with one replica is down until then.',
+        en: 'Evicted pods are recreated on other nodes. A workload with one replica is down until its new pod is running.',
         zh: '被驱逐的 Pod 会在其他节点上重建；只有一个副本的工作负载在此之前不可用。',
       },
     }),

@@ -17,7 +17,7 @@ export const rebootImpact: DescribeImpact<RebootRequest> = (request, plan) => {
         ? { en: `Pods are evicted from ${en}.`, zh: `${zh}上的 Pod 会被驱逐。` }
         : { en: `The pods on ${en} are down while their host reboots.`, zh: `${zh}重启期间，其上的 Pod 不可用。` },
       stopsApi && { en: 'The API is unavailable while a master reboots.', zh: 'master 重启期间 API 不可用。' },
-      { en: 'The estimate assumes that a host boots in a minute.', zh: '用时按每台主机 1 分钟启动估算。' },
+      { en: 'The estimated duration assumes that each host boots in one minute.', zh: '用时按每台主机 1 分钟启动估算。' },
     ),
     seconds: plan.typicalSeconds,
     rollback: {

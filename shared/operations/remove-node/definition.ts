@@ -12,7 +12,7 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   successMessage: ({ gone: hostLoss }) =>
     hostLoss === 'replaced'
       ? {
-          en: 'Lost node removed. The new host joins with the next apply.',
+          en: 'Lost node removed. The new host joins the next time you apply the spec.',
           zh: '失效的节点已移出集群。新主机将在下一次 apply 时加入。',
         }
       : undefined,

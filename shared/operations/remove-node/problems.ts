@@ -23,7 +23,7 @@ export const removeNodeProblems = {
     en: () => ({
       what: 'Keepalived on this master will still list the removed master as a peer',
       found: 'Keepalived is not running, or is too old to reload its configuration.',
-      expected: 'Replacing its pod requires the bundle.',
+      expected: 'Replacing the Keepalived pod requires the bundle.',
       remedies: [{ cli: 'Run barque apply after the removal', ui: 'Apply the spec after the removal' }],
     }),
     zh: () => ({
@@ -59,8 +59,8 @@ export const removeNodeProblems = {
       remedies: [
         'Start the host again, then remove the node',
         {
-          cli: 'If it is permanently lost, `barque node remove --gone` removes the node without contacting the host',
-          ui: 'If it is permanently lost, remove the node while the “Nodes” page shows it as Unreachable',
+          cli: 'If the host is permanently lost, `barque node remove --gone` removes the node without connecting to it',
+          ui: 'If the host is permanently lost, remove the node while the “Nodes” page shows it as Unreachable',
         },
       ],
     }),
@@ -86,10 +86,10 @@ export const removeNodeProblems = {
       expected: 'a host that is permanently lost or freshly installed',
       remedies: [
         {
-          cli: 'To remove the node: barque node remove without --gone. This drains the node and cleans its host',
-          ui: 'To remove the node, refresh the status first: the node is then drained and its host cleaned',
+          cli: 'To remove the node: run barque node remove without --gone. This drains the node and cleans its host',
+          ui: 'To remove the node, refresh the status and try again. Barque then drains the node and cleans its host',
         },
-        'To replace it: power off the old machine, or remove the node first',
+        'To replace the host, power off the old one, or remove the node first',
       ],
     }),
     zh: () => ({
@@ -108,7 +108,7 @@ export const removeNodeProblems = {
   'leave.still-ready': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The node is still Ready in Kubernetes, so its host is not gone',
+      what: 'The node is still Ready in Kubernetes, so its host cannot be treated as lost',
       found: 'Ready',
       expected: 'NotReady, about a minute after the host is powered off',
       remedies: ['Power off the old host, wait a minute, and try again'],
@@ -126,13 +126,13 @@ export const removeNodeProblems = {
     isNotice: true,
     en: () => ({
       what: 'The host will not be cleaned up',
-      found: 'It is unreachable, so Kubernetes stays installed on it',
-      expected: 'If it boots again, its services will try to rejoin the cluster',
+      found: 'The host is unreachable, so Kubernetes stays installed on it',
+      expected: 'If the host boots again, its services will try to rejoin the cluster',
       remedies: [
         'Make sure that the host is powered off: if it is still running, two hosts could write to the volumes of its pods',
         {
-          cli: 'If it comes back, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with a spec that still lists the node',
-          ui: 'If it comes back, disconnect it from the network, and reinstall it. Or add it to the node list again: the “Review changes” page then offers to clean it',
+          cli: 'If the host comes back online, disconnect it from the network and clean it: barque reset --node NAME -f SPEC, with a spec that still lists the node',
+          ui: 'If the host comes back online, disconnect it from the network and reinstall its OS. Or add it to the node list again and clean it from the “Review changes” page',
         },
       ],
     }),
@@ -153,7 +153,7 @@ export const removeNodeProblems = {
   'leave.successor-unfit': kind<{ nodes: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'The new host would be unable to join, so nothing was removed',
+      what: 'The new host would be unable to join, so the lost node was not removed',
       found: `still in the cluster: ${list(p.nodes)}`,
       expected: 'a reachable new host that passes preflight, and no unfinished upgrade',
       remedies: [
@@ -240,7 +240,7 @@ export const removeNodeProblems = {
     en: (p) => ({
       what: 'Cannot determine the impact of draining the node',
       found: `the API server did not list ${list(p.kinds)}`,
-      expected: 'a list of its pods, their PodDisruptionBudgets and its volumes; nothing was changed',
+      expected: 'a list of the node’s pods and volumes, and of the pods’ PodDisruptionBudgets',
       remedies: [
         {
           cli: 'Check the API servers with barque status, and try again',

@@ -31,7 +31,7 @@ export const renewOperation = engineOperation(request, {
   // `unnamedRuns`: the title of the first step identifies a renewal in old journals, which do not name their operation
   display: { result: { next: 'certificates' }, unnamedRuns: ['renew', 'renew-kubelet'] },
   successMessage: (_, { exports }) => ({
-    en: `The certificates are renewed and in use. The administrator’s kubeconfig in ${exports} is also renewed if you selected it.`,
+    en: `The certificates are renewed and in use. The administrator’s kubeconfig in ${exports} was also renewed if you selected it for renewal.`,
     zh: `证书已续期并已启用。如果所选范围包含管理员的 kubeconfig，${exports} 中的文件也已更新。`,
   }),
 });

@@ -30,10 +30,10 @@ const texts: Readonly<Record<Language, Texts>> = {
     heading: (count, hosts) => `${count} new certificates on ${hosts} nodes, signed by the cluster's own CAs:`,
     leaf: (where, subject, names) => `  ${where}: ${subject}${names === '' ? '' : `, for ${names}`}`,
     workspace: 'this workspace',
-    resuming: (startedAt) => `Resuming the renewal started at ${startedAt}, whose certificates were already issued.`,
+    resuming: (startedAt) => `Resuming the renewal started at ${startedAt}. The new certificates were already issued.`,
     skippedHost: (host) => `  ${host} is unreachable and is skipped. When it is back, run: barque certs renew --node ${host}`,
     strategies: {
-      'in-turns': 'Rolling update: masters are taken out of service and restarted with new certificates one at a time.',
+      'in-turns': 'Rolling update: one at a time, each master is taken out of service and restarted with new certificates.',
       together: 'The cluster rejects all credentials, so all masters get their certificates and restart at the same time.',
     },
     nothing: 'There is nothing to renew.',

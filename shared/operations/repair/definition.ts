@@ -24,7 +24,7 @@ export const repairOperation = engineOperation(repairRequest, {
     lost: sentences(
       discardEdits === true && manualEditsLost,
       targetsOf(plan, steps.retireMember, steps.replaceMember).length > 0 && {
-        en: 'The local data of the damaged etcd member, which resyncs from the other members.',
+        en: 'The damaged etcd member’s local data. The member resyncs from the other members.',
         zh: '损坏的 etcd 成员的本地数据；它会从其他成员重新同步。',
       },
     ),

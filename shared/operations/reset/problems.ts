@@ -33,7 +33,7 @@ export const resetProblems = {
   'reset.not-named': kind<{ typed: string; name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'Deleting the cluster and all its data requires confirming its name',
+      what: 'To delete the cluster and all its data, confirm the cluster’s name',
       found: p.typed === '' ? 'no name entered' : p.typed,
       expected: p.name,
       remedies: [
@@ -60,7 +60,7 @@ export const resetProblems = {
       what: 'The host is unreachable and will not be changed',
       found: 'no SSH connection',
       expected: 'a reachable host',
-      remedies: ['Make it reachable, then reset it', 'Or reinstall its OS before you use it again'],
+      remedies: ['Restore SSH access to the host, then reset it', 'Or reinstall the host’s OS before you reuse it'],
     }),
     zh: () => ({
       what: '主机无应答，保持原样',
@@ -91,7 +91,7 @@ export const resetProblems = {
       what: 'These paths and their contents will be deleted',
       found: list(p.paths, ' '),
       expected:
-        'only files created by Barque or Kubernetes. Their systemd units and CNI plugins are removed too, and replaced files are restored',
+        'only files created by Barque or Kubernetes in these paths. Barque also removes the systemd units and CNI plugins it installed, and restores files it replaced',
       remedies: ['Move your own files out of these paths'],
     }),
     zh: (p) => ({
@@ -106,9 +106,9 @@ export const resetProblems = {
     isNotice: true,
     en: (p) => ({
       what: 'The scheduled backups are kept on the host',
-      found: `They will be moved to ${p.path}`,
-      expected: 'They are unencrypted etcd snapshots, and contain the cluster’s Secrets',
-      remedies: ['Copy them to a safe place or delete them before the host is reused'],
+      found: `The backups will be moved to ${p.path}`,
+      expected: 'The backups are unencrypted etcd snapshots, and contain the cluster’s Secrets',
+      remedies: ['Before you reuse the host, copy the backups to a safe place or delete them'],
     }),
     zh: (p) => ({
       what: '定时备份会保留在主机上',

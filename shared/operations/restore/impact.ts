@@ -3,7 +3,7 @@ import { type DescribeImpact, sentences } from '../impact.ts';
 /** What an etcd restore loses, keeps and interrupts, for its confirmation prompt. */
 export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
   lost: {
-    en: 'Every change to Kubernetes objects since the backup. Objects that were deleted since then come back.',
+    en: 'Every change to Kubernetes objects since the backup. Objects that were deleted since then are restored.',
     zh: '备份之后对 Kubernetes 对象的所有更改。此后删除的对象会重新出现。',
   },
   kept: sentences(

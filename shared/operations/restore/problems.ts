@@ -21,7 +21,7 @@ export const restoreProblems = {
   'restore.not-named': kind<{ typed: string; name: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A restore discards all changes since the backup, and requires confirming the cluster’s name',
+      what: 'A restore discards all changes since the backup. Confirm the cluster’s name to continue',
       found: p.typed === '' ? 'no name entered' : p.typed,
       expected: p.name,
       remedies: [
@@ -115,7 +115,7 @@ export const restoreProblems = {
     en: (p) => ({
       what: 'The bundle and the backup have different Kubernetes minor versions',
       found: `${p.bundle} in the bundle`,
-      expected: `the same minor version as ${p.backup}; nothing was changed`,
+      expected: `the same minor version as ${p.backup}`,
       remedies: [
         'Use the bundle that the cluster had at the time of the backup',
         'Or choose the backup taken at the start of the upgrade',
@@ -136,9 +136,9 @@ export const restoreProblems = {
       what: `Rolling back to ${p.version} has three stages: reset all hosts, redeploy, and restore ${p.name}`,
       found:
         'All pods are down until the rollback completes. Changes to Kubernetes objects since the backup are lost, and so are images that are not in the bundle',
-      expected: 'The hosts are reachable, and the bundle and the backup are intact',
+      expected: 'Barque has verified that the hosts are reachable, and that the bundle and the backup are intact',
       remedies: [
-        'After an interruption, run the same command again',
+        'If the rollback is interrupted, run the same command again',
         'Afterwards, update kubernetes.version in your own copy of the spec',
       ],
     }),
@@ -159,7 +159,7 @@ export const restoreProblems = {
       remedies: [
         'Afterwards, rerun the upgrade with the same bundle: completed steps are skipped',
         {
-          cli: 'To roll back to an earlier minor version instead, add -b with its bundle',
+          cli: 'To roll back to an earlier minor version instead, pass that version’s bundle with -b',
           ui: 'To roll back to an earlier minor version instead, see “Upgrade” in the handbook',
         },
       ],
@@ -178,8 +178,8 @@ export const restoreProblems = {
     retry: false,
     en: () => ({
       what: 'The cluster would be unable to decrypt the Secrets in this backup',
-      found: 'they are encrypted, and Barque cannot confirm that every API server currently uses the key',
-      expected: 'strict hardening, as at the time of the backup',
+      found: 'the Secrets are encrypted, and Barque cannot confirm that every API server currently uses their encryption key',
+      expected: 'strict hardening enabled, as it was when the backup was taken',
       remedies: [
         'Set `hardening` to strict and apply the spec first, then restore',
         'If the cluster no longer works: reset the hosts, deploy it with strict hardening, then restore',
@@ -198,8 +198,8 @@ export const restoreProblems = {
     isNotice: true,
     en: () => ({
       what: 'The backup was taken before the cluster was recreated',
-      found: 'the current cluster has different data',
-      expected: 'the previous cluster is restored onto the current hosts, and all current cluster data is lost',
+      found: 'The current cluster’s data is unrelated to this backup',
+      expected: 'The previous cluster will be restored onto the current hosts, and all current cluster data will be lost',
       remedies: ['Continue only if the previous cluster is lost'],
     }),
     zh: () => ({
@@ -215,7 +215,7 @@ export const restoreProblems = {
       what: 'A master that took part in the interrupted restore is unavailable',
       found: `unreachable, or missing its certificates: ${list(p.addresses)}`,
       expected: 'the same masters as when the restore began, because the restored etcd members depend on each other',
-      remedies: ['Bring the master back, and resume', 'Or start a new restore with the available masters'],
+      remedies: ['Bring the master back online, and resume the restore', 'Or start a new restore with the available masters'],
     }),
     zh: (p) => ({
       what: '缺少开始恢复时参与的 master',
@@ -229,7 +229,7 @@ export const restoreProblems = {
     en: () => ({
       what: 'There is no master to restore the data to',
       found: 'every master is unreachable, or has none of the cluster’s files',
-      expected: 'one master with its certificates and its kubelet, with or without etcd data',
+      expected: 'at least one master that still has its certificates and kubelet; etcd data is not required',
       remedies: [
         'Start one of the masters again',
         'If a disk is not mounted, mount it',
@@ -252,7 +252,7 @@ export const restoreProblems = {
     en: (p) => ({
       what: 'The master lacks etcdutl, which is needed to restore etcd',
       found: `${p.path} does not exist: the cluster was created by an earlier version of Barque`,
-      expected: 'etcdutl of the running etcd version; nothing was started',
+      expected: 'an etcdutl binary that matches the running etcd version',
       remedies: ['Copy etcdutl to that path, from etcd’s release archive or the etcd image'],
     }),
     zh: (p) => ({
@@ -266,7 +266,7 @@ export const restoreProblems = {
     retry: false,
     en: (p) => ({
       what: 'The backup cannot be decrypted',
-      found: `the vault has no key that decrypts ${p.name}, or the file was changed`,
+      found: `the vault has no key that decrypts ${p.name}, or the backup file was modified`,
       expected: 'the vault from the time of the backup, and an unmodified backup file',
       remedies: ['Restore `vault.json` from a copy of the workspace', 'Choose another backup'],
     }),
@@ -292,10 +292,10 @@ export const restoreProblems = {
         ui: 'All Kubernetes objects revert to their state in the backup',
       },
       found:
-        'Objects created or changed since then are lost, pods started since then are stopped, and deleted objects come back. Data in volumes is not changed' +
+        'Objects created or changed since the backup are lost, pods started since then are stopped, and deleted objects are restored. Data in volumes is not changed' +
         (joinedNodes.length === 0 ? '' : `; nodes that joined after the backup and will re-register: ${list(joinedNodes)}`) +
         (removedNodes.length === 0 ? '' : `; nodes that were removed after the backup and stay removed: ${list(removedNodes)}`),
-      expected: 'The API is unavailable until all etcd members are restored; containers on the nodes keep running',
+      expected: 'API downtime until all etcd members are restored; containers on the nodes keep running',
       remedies: [`The current etcd data is kept on each master until you delete it: ${list(previousDataPaths)}`],
     }),
     zh: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
@@ -314,11 +314,11 @@ export const restoreProblems = {
     isNotice: true,
     en: () => ({
       what: 'This master is excluded from the restore',
-      found: 'the host is unreachable, or has no cluster files',
-      expected: 'the other masters start without it; its old etcd member cannot rejoin',
+      found: 'The host is unreachable, or has no cluster files',
+      expected: 'The other masters start without this master, and its old etcd member cannot rejoin',
       remedies: [
-        'If possible, bring it back first, and start the restore again',
-        'Otherwise keep it off the network until it is replaced or removed: it could form a quorum with other excluded masters and keep the old cluster running',
+        'If possible, bring the master back online first, and start the restore again',
+        'Otherwise keep the master off the network until it is replaced or removed: it could form a quorum with other excluded masters and keep the old cluster running',
         'After the restore, replace the excluded masters',
       ],
     }),
@@ -337,9 +337,13 @@ export const restoreProblems = {
     retry: true,
     en: () => ({
       what: 'A master excluded from the restore may still be running',
-      found: 'it is Ready, or its etcd member responds or could not be queried',
-      expected: 'every master restored or powered off: otherwise a second cluster runs with different data (split brain)',
-      remedies: ['Restore SSH access to it, and start a new restore', 'Or power it off, wait a minute, and try again'],
+      found: 'the node is Ready, or its etcd member is responding, or the member’s state could not be queried',
+      expected:
+        'every master either included in the restore or powered off: otherwise a second cluster runs with different data (split brain)',
+      remedies: [
+        'Restore SSH access to the master, and start a new restore',
+        'Or power off the master, wait a minute, and try again',
+      ],
     }),
     zh: () => ({
       what: '有一台无法参与恢复的 master 可能仍在运行',
@@ -352,11 +356,11 @@ export const restoreProblems = {
     retry: false,
     en: (p) => ({
       what: 'The Secrets in this backup are encrypted with a different key than the masters use',
-      found: `the fingerprint ${p.found} on the masters`,
-      expected: `the fingerprint ${p.needed}`,
+      found: `the key fingerprint ${p.found} on the masters`,
+      expected: `the key fingerprint ${p.needed}`,
       remedies: [
         'Choose a later backup',
-        'Or reset the hosts, deploy with strict hardening from a workspace with the vault as it was at the time of the backup, then restore',
+        'Or use a workspace that has the vault from the time of the backup: reset the hosts, deploy with strict hardening, then restore',
       ],
     }),
     zh: (p) => ({

@@ -9,10 +9,10 @@ export const shutdownProblems = {
       found: 'no SSH connection',
       expected: 'a host that is reachable or already off',
       remedies: [
-        'If it is already off, no action is needed',
+        'If the host is already off, no action is needed',
         {
-          cli: 'If it is running, make it reachable and run barque shutdown again, or stop it manually: see shutdown.en.md in the workspace',
-          ui: 'If it is running, make it reachable and shut down again, or stop it manually: see shutdown.en.md among the exported files',
+          cli: 'If the host is running, restore SSH access and run barque shutdown again. Or shut it down manually: see shutdown.en.md in the workspace',
+          ui: 'If the host is running, restore SSH access and repeat the shutdown. Or shut it down manually: see shutdown.en.md among the exported files',
         },
       ],
     }),

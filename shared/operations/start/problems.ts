@@ -9,7 +9,7 @@ export const startProblems = {
       found: 'no SSH connection',
       expected: 'a running host',
       remedies: [
-        'Power it on: its services start automatically',
+        'Power on the host: its services start automatically',
         {
           cli: 'Then run barque start again to verify the whole cluster',
           ui: 'Then start the cluster again to verify all nodes',

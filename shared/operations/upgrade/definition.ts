@@ -13,7 +13,7 @@ const fields: NonNullable<Dialog<UpgradeRequest>['fields']> = [
     name: 'batch',
     kind: 'count',
     label: { en: 'Workers at a time', zh: '每批 worker 数' },
-    hint: { en: 'After one canary node; default 10%', zh: '先升级一台；默认 10%' },
+    hint: { en: 'One canary node is upgraded first. Default: 10%', zh: '先升级一台；默认 10%' },
   },
   servicesField,
   skipDrainField,
@@ -119,7 +119,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
   successMessage: ({ bundle }, { workspace }) => {
     const command = localCommandLine(['barque', 'upgrade', '-w', workspace, '-b', bundle]);
     return {
-      en: `Staged. In the maintenance window, run with the same options: ${command}`,
+      en: `Staged. In the maintenance window, run this command with the same options: ${command}`,
       zh: `预分发完成。请在维护窗口内加上相同的选项执行：${command}`,
     };
   },
@@ -140,7 +140,7 @@ export const unstageUpgradeOperation = clusterOperation(unstageRequest, {
       buttonLabel: 'Remove staged files…',
       title: () => 'Remove the staged upgrade',
       description: () =>
-        'Deletes the staged binaries and unpins the staged images, which the kubelet deletes when it needs the space.',
+        'Deletes the staged binaries and unpins the staged images, so that the kubelet can garbage-collect them when disk space is low.',
     },
     zh: {
       buttonLabel: '移除预分发的文件…',

@@ -22,7 +22,7 @@ export const upgradeImpact: DescribeImpact<UpgradeRequest> = (request, plan) => 
     kept: sentences(
       everythingKept,
       plan.takesBackup && {
-        en: 'etcd is backed up before each successive version upgrade.',
+        en: 'etcd is backed up before the upgrade to each version.',
         zh: '每个版本升级前都会备份 etcd。',
       },
     ),
@@ -30,7 +30,7 @@ export const upgradeImpact: DescribeImpact<UpgradeRequest> = (request, plan) => 
       targetsOf(plan, upgradeControlPlane, upgradeEtcd).length > 0 && rollingApiRestart(plan),
       drained.length > 0
         ? {
-            en: `Pods are evicted from ${nameNodes(drained).en} in turn, which lengthens the upgrade.`,
+            en: `Pods are evicted from ${nameNodes(drained).en} in turn. Eviction time adds to the estimated duration.`,
             zh: `${nameNodes(drained).zh}依次排空，驱逐 Pod 的时间另计。`,
           }
         : podsKeepRunning,

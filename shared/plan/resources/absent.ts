@@ -12,7 +12,7 @@ export const absent: ResourceKind<AbsentResource> = {
   label: { en: 'removal of', zh: '删除' },
   action: { en: 'removes files and directories', zh: '删除文件和目录' },
   undoHint: {
-    en: 'Removed files are backed up in /var/lib/barque/before with their modes, except files with private keys and files in /var/lib/barque, /opt/barque and /etc/barque.',
+    en: 'Removed files are backed up in /var/lib/barque/before with their permissions. Files that contain private keys are not backed up, nor are files in /var/lib/barque, /opt/barque and /etc/barque.',
     zh: '/var/lib/barque、/opt/barque 和 /etc/barque 以外被删除的文件连同权限保存在 /var/lib/barque/before 下；这些目录中的内容和含私钥的文件不保留。',
   },
   shell: ({ path }) => `rm -rf ${quoted(path)}`,

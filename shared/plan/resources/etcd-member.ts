@@ -28,7 +28,7 @@ export const etcdMember: ResourceKind<EtcdMemberResource> = {
   format: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
   action: { en: 'changes etcd membership', zh: '更改 etcd 成员' },
   undoHint: {
-    en: 'For an added member, run etcdctl member remove on another master; a removed member must rejoin.',
+    en: 'To undo adding a member, run etcdctl member remove on another master. To undo a removal, join the member again.',
     zh: '对新加入的成员，在另一台 master 上执行 etcdctl member remove；已移除的成员需重新加入。',
   },
   chineseTerms: {

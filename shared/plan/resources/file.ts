@@ -18,7 +18,7 @@ export const file: ResourceKind<FileResource> = {
   format: ({ path, mode }) => `file ${path} ${mode.toString(8)}`,
   action: { en: 'writes files', zh: '写入文件' },
   undoHint: {
-    en: 'Remove the new files; the originals of replaced files are saved in /var/lib/barque/before, with their modes.',
+    en: 'Remove the new files; the originals of replaced files are saved in /var/lib/barque/before, with their permissions.',
     zh: '删除新建的文件；被替换的文件连同权限保存在 /var/lib/barque/before 下。',
   },
   chineseTerms: { 'another secret': '其他机密', 'the secret': '该机密' },

@@ -21,7 +21,7 @@ export const manifest: ResourceKind<ManifestResource> = {
   label: { en: 'manifest', zh: '资源清单' },
   action: { en: 'applies Kubernetes objects', zh: '应用 Kubernetes 对象' },
   undoHint: {
-    en: 'Run kubectl delete -f on the applied file. This also deletes any namespace or CRD in it with all its objects, even those created by others.',
+    en: 'Run kubectl delete -f on the applied file. This also deletes any namespace or CRD that the file defines, along with all its objects, even those that Barque did not create.',
     zh: '用所应用的文件执行 kubectl delete -f。其中的命名空间和 CRD 会连同其全部对象一起删除，包括他人创建的对象。',
   },
   chineseTerms: { objects: '对象' },

@@ -13,6 +13,6 @@ export const movedPath: ResourceKind<MovedPathResource> = {
   label: { en: 'move to', zh: '移动到' },
   format: ({ from, to }) => `moved ${from} -> ${to}`,
   action: { en: 'moves files and directories', zh: '移动文件和目录' },
-  undoHint: { en: 'Move them back.', zh: '移回原处。' },
+  undoHint: { en: 'Move the files and directories back.', zh: '移回原处。' },
   shell: ({ from, to }) => `if [ -e ${quoted(from)} ] && [ ! -e ${quoted(to)} ]; then ${commandLine(['mv', from, to])}; fi`,
 };

@@ -19,7 +19,10 @@ export const noContainers: ResourceKind<NoContainersResource> = {
   label: { en: 'stop containers', zh: '停止容器' },
   format: (resource) => `no running containers${exceptions(resource)}`,
   action: { en: 'stops containers', zh: '停止容器' },
-  undoHint: { en: 'Run systemctl start kubelet to start them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
+  undoHint: {
+    en: 'Run systemctl start kubelet to start the containers again.',
+    zh: '执行 systemctl start kubelet 会重新启动它们。',
+  },
   chineseTerms: { containers: '容器', 'not known': '未知', none: '无' },
   shell: (resource) => comment(`stop all containers${exceptions(resource)}`),
 };

@@ -22,7 +22,7 @@ export const packages: ResourceKind<PackagesResource> = {
     zh: '从文件安装尚未安装的操作系统软件包，不使用软件仓库',
   },
   undoHint: {
-    en: 'Remove them with dpkg --purge or rpm -e; pre-existing packages are listed in /var/lib/barque/before/packages.',
+    en: 'Remove the installed packages with dpkg --purge or rpm -e; pre-existing packages are listed in /var/lib/barque/before/packages.',
     zh: '用 dpkg --purge 或 rpm -e 删除；安装前已有的软件包列在 /var/lib/barque/before/packages。',
   },
   chineseTerms: { 'not installed': '未安装', installed: '已安装' },

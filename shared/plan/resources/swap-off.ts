@@ -10,7 +10,7 @@ export const swapOff: ResourceKind<SwapResource> = {
   format: () => 'swap off',
   action: { en: 'turns swap off', zh: '关闭 swap' },
   undoHint: {
-    en: 'Restore the lines in /etc/fstab, unmask the swap units in /etc/systemd/system, and run swapon -a.',
+    en: 'Restore the swap entries in /etc/fstab, unmask the swap units in /etc/systemd/system, and run swapon -a.',
     zh: '恢复 /etc/fstab 中的行，取消屏蔽 /etc/systemd/system 中的 swap 单元，并执行 swapon -a。',
   },
   chineseTerms: {

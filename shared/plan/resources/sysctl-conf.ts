@@ -27,7 +27,7 @@ export const sysctlConf: ResourceKind<SysctlConfResource> = {
   format: ({ path }) => `no conflicting settings in ${path}`,
   action: { en: 'comments out conflicting kernel settings', zh: '注释掉冲突的内核参数' },
   undoHint: {
-    en: `Remove "${disabledLinePrefix}" from the beginning of the lines.`,
+    en: `Remove "${disabledLinePrefix}" from the beginning of the commented-out lines.`,
     zh: `删除行首的“${disabledLinePrefix}”。`,
   },
   chineseTerms: { 'conflicting lines': '冲突的行', none: '无' },

@@ -62,7 +62,7 @@ export const scheduledBackup: StepKind = {
   label: { en: 'scheduled etcd backups', zh: 'etcd 定时备份' },
   typicalMs: 500,
   skipWarning: {
-    en: 'This master will not take scheduled backups. The cluster does not need them; barque backup takes one at any time.',
+    en: 'This master will not take scheduled backups. The cluster runs without scheduled backups, and barque backup can take a backup at any time.',
     zh: '此 master 不会自动备份。集群本身不需要；可随时用 barque backup 备份。',
   },
 };

@@ -24,7 +24,7 @@ export const trust: StepKind = {
   label: { en: 'SSH between nodes', zh: '节点间 SSH 互信' },
   typicalMs: 300,
   skipWarning: {
-    en: 'Root SSH between this node and the others will not be set up with Barque’s keys. The cluster does not need it.',
+    en: 'Root SSH between this node and the others will not be set up with Barque’s keys. The cluster does not need SSH between nodes.',
     zh: '此节点与其他节点的 root 之间无法用 Barque 的密钥通过 SSH 互相登录。集群本身不需要。',
   },
 };

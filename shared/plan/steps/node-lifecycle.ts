@@ -35,7 +35,7 @@ export const awaitSharedWorkloads: StepKind = {
   ...awaitWorkloads,
   title: 'await-shared-workloads',
   label: {
-    en: 'wait for evicted workloads that also have replicas on the nodes to be drained next',
+    en: 'wait for evicted workloads to recover before draining nodes that run their other replicas',
     zh: '等待后续节点上也有副本的工作负载恢复可用',
   },
 };
@@ -80,7 +80,7 @@ export const removeNode: StepKind = {
 
 export const updateNodeLists: StepKind = {
   title: 'follow',
-  label: { en: 'update the node lists', zh: '更新本机的节点列表' },
+  label: { en: 'update the host’s lists of cluster nodes', zh: '更新本机的节点列表' },
   typicalMs: 300,
 };
 

@@ -7,7 +7,7 @@ export const clusterChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'This number of masters gives etcd poor fault tolerance',
-      found: `${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} can fail`,
+      found: `etcd members: ${p.members}, of which ${p.survives === 0 ? 'none' : p.survives} can fail`,
       expected: '3 (tolerates 1 failure) or 5 (tolerates 2 failures)',
       remedies: ['Use three masters'],
     }),
@@ -40,7 +40,7 @@ export const clusterChangeProblems = {
       what: 'The new masters must be added to your load balancer',
       found: `to be added to the backend pool of ${p.balancer}: ${list(p.masters)}`,
       expected: 'every master in the backend pool; until then, the new masters receive no requests from the load balancer',
-      remedies: ['Add them after they have joined'],
+      remedies: ['Add the new masters to the backend pool after they have joined the cluster'],
     }),
     zh: (p) => ({
       what: '需要将新的 master 加入您的负载均衡器',
@@ -54,8 +54,8 @@ export const clusterChangeProblems = {
     en: () => ({
       what: 'The Kubernetes API is unavailable while its only master is reconfigured',
       found: 'one master; its API server restarts, which takes about half a minute',
-      expected: 'a maintenance window. Pods keep running',
-      remedies: ['With three masters the API stays available'],
+      expected: 'a maintenance window for the API outage; pods keep running',
+      remedies: ['Use three masters to keep the API available during such changes'],
     }),
     zh: () => ({
       what: '唯一的 master 应用新设置期间，Kubernetes API 没有应答',
@@ -101,11 +101,11 @@ export const clusterChangeProblems = {
     en: (p) => ({
       what: 'The new validity applies only to newly issued certificates',
       found: `${p.days} days; existing certificates are unchanged`,
-      expected: 'a certificate renewal, to apply it to the existing certificates',
+      expected: 'a certificate renewal, which applies the new validity to the existing certificates',
       remedies: [
         {
-          cli: '`barque certs renew` replaces them, one master at a time',
-          ui: 'Renew the certificates on the “Certificates” page, which replaces them one master at a time',
+          cli: 'Run `barque certs renew` to replace the certificates, one master at a time',
+          ui: 'Renew the certificates on the “Certificates” page; Barque replaces them one master at a time',
         },
       ],
     }),
@@ -123,9 +123,9 @@ export const clusterChangeProblems = {
       what: 'Kernel settings on this node were changed after the deployment',
       found: list(p.settings),
       expected:
-        'IP forwarding and bridge netfilter enabled, which pod traffic needs; swap disabled, or the kubelet cannot restart',
+        'IP forwarding and bridge netfilter enabled (required for pod traffic), and swap disabled (required for the kubelet to restart)',
       remedies: [
-        'Find the cause, such as configuration management or a hardening script, and exempt this host',
+        'Find what changed the settings, such as configuration management or a hardening script, and exclude this host from it',
         'In /etc/sysctl.conf, remove lines that disable these settings: tuned and `sysctl -p` apply that file last',
         'Then restore the settings: `modprobe br_netfilter; sysctl -p /etc/sysctl.d/99-zz-barque.conf; swapoff -a`',
       ],

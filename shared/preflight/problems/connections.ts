@@ -10,7 +10,7 @@ export const notTriedReasons: Readonly<Record<NotTriedReason, LocalizedText>> = 
   },
   listens: { en: 'the process listening on that port does not respond to probes', zh: '对方已有程序监听，不会应答测试包' },
   program: {
-    en: 'the source host cannot run a required tool: bash, ping, or Perl or Python (for VRRP and IPIP)',
+    en: 'the source host cannot run a required tool (bash or ping; Perl or Python for VRRP and IPIP)',
     zh: '源主机无法运行 bash、ping，或测试 VRRP、IPIP 所需的 Perl 或 Python',
   },
   ping: { en: 'even a small ping gets no reply', zh: '小包 ping 也没有应答' },
@@ -28,8 +28,8 @@ export const connectionProblems = {
       expected: 'a response, even if no process listens on the port yet',
       remedies: [
         {
-          cli: 'Ask the network administrator to allow it: `barque ports` lists all connections that the cluster needs',
-          ui: 'Ask the network administrator to allow it: the “Cluster settings” page lists all connections that the cluster needs',
+          cli: 'Ask the network administrator to allow this traffic: `barque ports` lists all connections that the cluster needs',
+          ui: 'Ask the network administrator to allow this traffic: the “Cluster settings” page lists all connections that the cluster needs',
         },
       ],
     }),
@@ -68,9 +68,9 @@ export const connectionProblems = {
     en: (p) => ({
       what: 'On some nodes, another node’s host name resolves to the wrong address',
       found: list(p.between),
-      expected: 'that node’s address, or no entry: Barque appends the node names to /etc/hosts',
+      expected: 'the name to resolve to that node’s address, or not at all: Barque appends the node names to /etc/hosts',
       remedies: [
-        'On the source node (left of the arrow), correct the entry in /etc/hosts, or the DNS record if /etc/nsswitch.conf lists DNS first',
+        'On the source node (left of the arrow), correct the entry in /etc/hosts. If /etc/nsswitch.conf lists DNS first, correct the DNS record',
       ],
     }),
     zh: (p) => ({

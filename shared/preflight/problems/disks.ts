@@ -23,7 +23,7 @@ export const diskProblems = {
     en: (p) => ({
       what: 'The disk would be full before etcd reaches its quota',
       found: `${formatSize(p.free)} free for ${p.path}`,
-      expected: `more than the quota of ${formatBinarySize(p.quota)}; defragmentation can require the same amount in addition`,
+      expected: `more than the quota of ${formatBinarySize(p.quota)}; defragmentation can require up to twice the quota`,
       remedies: ["Store etcd's data on a larger file system (`storage.etcd`)", 'Or set a smaller `etcd: { quota: … }`'],
     }),
     zh: (p) => ({
@@ -72,7 +72,7 @@ export const diskProblems = {
       remedies: [
         `Remount ${p.mount} without ${p.option}, and remove the option from /etc/fstab`,
         `Or mount another file system at ${p.path}`,
-        ...(p.option === 'ro' ? ['If it was not mounted read-only on purpose, check `dmesg` for disk errors'] : []),
+        ...(p.option === 'ro' ? ['If the file system was not mounted read-only on purpose, check `dmesg` for disk errors'] : []),
       ],
     }),
     zh: (p) => ({
@@ -95,7 +95,7 @@ export const diskProblems = {
       expected: 'an XFS with ftype=1, or ext4: containers need an overlay file system, which requires d_type support',
       remedies: [
         'Store the data on another file system (`storage.root`)',
-        `Or recreate it, after backing up its data: \`mkfs.xfs -n ftype=1\` erases all its files`,
+        `Or back up the data and recreate the file system: \`mkfs.xfs -n ftype=1\` erases all files`,
       ],
     }),
     zh: (p) => ({

@@ -41,7 +41,7 @@ export const identityProblems = {
     en: (p) => ({
       what: 'The host name is already in use',
       found: `${p.hostname} is taken by: ${p.by}`,
-      expected: 'an unused name; otherwise all nodes would send traffic for that name to this host',
+      expected: 'an unused name; otherwise all nodes would send this host the traffic meant for the name’s current owner',
       remedies: [
         'Set another host name for the node (`hostname`); Barque will change it on the host',
         'If you did not set this host name, find out who did before you continue',
@@ -62,7 +62,7 @@ export const identityProblems = {
       expected: `${p.expected}, its Kubernetes node name`,
       remedies: [
         `Restore it: hostnamectl set-hostname ${p.expected}`,
-        'Kubernetes treats a renamed host as a different node: it would have to be removed and rejoined',
+        'Kubernetes treats a renamed host as a different node: to keep the new name, you must remove the node and join it again',
       ],
     }),
     zh: (p) => ({

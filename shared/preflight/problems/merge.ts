@@ -10,7 +10,7 @@ const alreadyDeployedNote = {
   en: ({ applied }: InvalidOverride) =>
     applied
       ? [
-          'The cluster was already deployed with this value, so this is only a warning. Keep the value if the setting is immutable',
+          'The cluster was already deployed with this value, so this is only a warning. If the setting cannot be changed after deployment, keep the value',
         ]
       : [],
   zh: ({ applied }: InvalidOverride) =>
@@ -162,10 +162,10 @@ export const mergeSettingProblems = {
     en: (p) => ({
       what: `Unknown ${optionKindLabels.en[p.kind]} ${p.name} in Kubernetes ${p.version}`,
       found: `${p.name} in ${p.path}`,
-      expected: 'a name that this component version supports: otherwise it fails to start',
+      expected: 'a name that this version of the component supports: otherwise the component fails to start',
       remedies: [
         ...(p.instead ? [`Did you mean \`${p.instead}\`?`] : []),
-        'Look it up in the component’s reference. If this version has it, no action is needed',
+        'Look up the name in the component’s reference. If this version supports it, no action is needed',
       ],
     }),
     zh: (p) => ({
@@ -187,7 +187,7 @@ export const mergeSettingProblems = {
       remedies: [
         p.instead
           ? `Did you mean \`${p.instead}\`?`
-          : 'Check its spelling and indentation in the configuration’s reference for this version',
+          : 'Check the field’s spelling and indentation against the configuration reference for this version',
       ],
     }),
     zh: (p) => ({
@@ -222,7 +222,7 @@ export const mergeSettingProblems = {
       remedies: [
         p.instead
           ? `Move it to \`${p.instead}\``
-          : 'Remove it, or look up its version 3 equivalent. Barque sets the sandbox image itself',
+          : 'Remove the key, or look up its equivalent in configuration version 3. Barque sets the sandbox image itself',
       ],
     }),
     zh: (p) => ({
@@ -256,12 +256,12 @@ export const mergeSettingProblems = {
   'check.merge-serving-certificates': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The kubelets’ serving certificates need approval, or `kubectl logs` and `exec` fail',
+      what: '`kubectl logs` and `exec` will fail until the kubelets’ serving certificates are approved',
       found: p.path,
       expected: 'approval of each node’s CertificateSigningRequest, now and before each expiry (usually yearly)',
       remedies: [
         `Remove \`${p.path}\`: Barque issues these certificates`,
-        'Or run an approver, or use `kubectl certificate approve`',
+        'Or approve the CSRs with an approver controller or with `kubectl certificate approve`',
       ],
     }),
     zh: (p) => ({
@@ -278,7 +278,7 @@ export const mergeSettingProblems = {
       found: `${p.path} is ${p.pods}, and a node’s /${p.prefix} has addresses for ${p.addresses} pods`,
       expected: 'an IP address for every pod: excess pods are scheduled but never start',
       remedies: [
-        `Lower it to ${p.addresses} or less`,
+        `Lower maxPods to ${p.addresses} or less`,
         'Or, before the deployment, give nodes larger pod CIDRs: `node-cidr-mask-size` in `merge.kubeadm.cluster.controllerManager.extraArgs`',
       ],
     }),
@@ -298,7 +298,7 @@ export const mergeSettingProblems = {
       what: 'A flag refers to a file that is not mounted in the component’s pod',
       found: p.path,
       expected: 'a volume that contains the file; otherwise the component cannot read it, or loses any data written to it',
-      remedies: [`Mount its directory in \`${p.volumes}\`, and put the file on every master`],
+      remedies: [`Mount the file’s directory in \`${p.volumes}\`, and put the file on every master`],
     }),
     zh: (p) => ({
       what: '参数指定的文件未挂载到组件的 Pod 中',

@@ -44,7 +44,7 @@ export const networkProblems = {
     retry: false,
     en: ({ which: subnetKey, network, card: nic, address }) => ({
       what: `The CIDR for ${subnetLabel(subnetKey)} overlaps a host network`,
-      found: `${network} and ${nic} ${address}`,
+      found: `${network} overlaps ${address} on ${nic}`,
       expected: 'networks that do not overlap',
       remedies: [`Choose another CIDR (\`network.${subnetKey}\`); it cannot be changed after the deployment`],
     }),
@@ -61,7 +61,7 @@ export const networkProblems = {
       what: 'Processes on this host will be unable to reach the cluster’s Services',
       found: `no route to ${p.network}, and no default route`,
       expected:
-        'any matching route: kube-proxy’s rules apply only to routable packets. Pods without hostNetwork are not affected',
+        'any route that covers the Service CIDR: kube-proxy’s rules apply only to routable packets. Pods without hostNetwork are not affected',
       remedies: [
         'Add a default route via any address in the host’s subnet: the gateway does not have to exist',
         `Or add a route for the Service CIDR only: \`ip route add ${p.network} dev NIC\`, and make it persistent in the host’s network configuration`,
@@ -137,10 +137,10 @@ export const networkProblems = {
     retry: false,
     en: ({ address, card: nic, network: subnet }) => ({
       what: 'The VIP is not in the subnet of the host’s NIC',
-      found: `${address}, and ${nic} is in ${subnet}`,
-      expected: 'an address in that subnet: Keepalived can only move the VIP within one subnet',
+      found: `the VIP is ${address}, but ${nic} is in ${subnet}`,
+      expected: 'an address in the NIC’s subnet: Keepalived can only move the VIP within one subnet',
       remedies: [
-        'Choose an address in that subnet for the endpoint (`endpoint.address`)',
+        'Choose an address in the NIC’s subnet for the endpoint (`endpoint.address`)',
         'Or use node addresses in the VIP’s subnet (`nodeAddress`) on the hosts that hold the VIP',
       ],
     }),
@@ -201,7 +201,7 @@ export const networkProblems = {
     en: (p) => ({
       what: 'Pods would be unable to reach Services: the firewall drops kube-proxy’s traffic in IPVS mode',
       found: `${list(p.services)}, and \`merge.kubeadm.kubeProxy.mode\` is \`ipvs\``,
-      expected: 'kube-proxy’s default mode, which works with any firewall, or IPVS mode with firewalld',
+      expected: 'kube-proxy’s default mode, which works with any firewall; IPVS mode works only with firewalld',
       remedies: ['Remove `merge.kubeadm.kubeProxy.mode`', 'Or accept this finding if the firewall lets pods reach Service IPs'],
     }),
     zh: (p) => ({
@@ -217,7 +217,7 @@ export const networkProblems = {
       what: 'Packets are dropped by rules in the inactive iptables backend, which `iptables` does not show',
       found: `iptables uses ${activeBackend}; DROP rules or policies in ${inactiveBackend}: ${dropRuleCount}`,
       expected: 'rules in one backend: the kernel applies both, so a DROP in either takes effect',
-      remedies: [`Read them with \`iptables-${inactiveBackend}-save\`, then move or remove them`],
+      remedies: [`List the rules with \`iptables-${inactiveBackend}-save\`, then move or remove them`],
     }),
     zh: ({ used: activeBackend, other: inactiveBackend, drops: dropRuleCount }) => ({
       what: '存在 iptables 不显示的丢包规则',
@@ -280,7 +280,7 @@ export const networkProblems = {
       expected: 'direct connections from the kubelet, containerd and etcd to the cluster',
       remedies: [
         'Remove the proxy from DefaultEnvironment= in /etc/systemd/system.conf and system.conf.d, and unset it with `systemctl unset-environment`',
-        `Or make sure that NO_PROXY there covers all nodes and ${p.noProxy}`,
+        `Or make sure that NO_PROXY in systemd’s environment covers all nodes and ${p.noProxy}`,
       ],
     }),
     zh: (p) => ({

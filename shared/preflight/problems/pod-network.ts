@@ -23,7 +23,7 @@ export const podNetworkProblems = {
       what: 'The host has network interfaces left over from a previous CNI',
       found: list(staleInterfaces),
       expected: 'no leftover interfaces: their old addresses break networking for new pods',
-      remedies: ['If nothing on the host uses them any more, delete them, then check again'],
+      remedies: ['If nothing on the host uses these interfaces any more, delete them, then check again'],
     }),
     zh: (p) => ({
       what: '主机上有以前的 Pod 网络留下的网卡',
@@ -84,7 +84,7 @@ export const podNetworkProblems = {
       what: 'firewalld will reject traffic from other hosts to local pods',
       found: 'firewalld is running, and the pod network uses routes instead of VXLAN',
       expected:
-        'a VXLAN pod network: without it, API servers cannot reach webhooks and metrics on other hosts, although pod-to-pod traffic works',
+        'a VXLAN pod network: without it, pod-to-pod traffic works, but API servers cannot reach webhook and metrics pods on other hosts',
       remedies: [
         'Use VXLAN between all nodes',
         'Or let Barque add the firewall rules: set `firewall` to `manage`',
@@ -105,7 +105,7 @@ export const podNetworkProblems = {
   'check.vxlan-nsx': kind<{ network: string }>({
     retry: false,
     en: (p) => ({
-      what: 'If this VMware site uses NSX, pods on different nodes may not reach each other',
+      what: 'If this VMware site uses NSX, pods on different nodes may be unable to reach each other',
       found: 'VMware virtual machines, and VXLAN on UDP 8472, which NSX may drop',
       expected: 'a different VXLAN port, unless the site does not use NSX',
       remedies: [
@@ -132,7 +132,7 @@ export const podNetworkProblems = {
   'check.vxlan-offload': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'Checksum offload cannot be turned off for VXLAN, so pods on this host may not reach other nodes',
+      what: 'Checksum offload cannot be turned off for VXLAN, so pods on this host may be unable to reach other nodes',
       found: 'a vmxnet3 NIC, systemd older than 245, and no ethtool',
       expected: 'ethtool, or systemd 245 or newer',
       remedies: ['Install ethtool before the deployment, manually or by listing it in `packages`'],
@@ -150,7 +150,7 @@ export const podNetworkProblems = {
       what: 'nm-cloud-setup may make pod traffic bypass the pod network',
       found: `enabled: ${list(p.units)}`,
       expected: 'nm-cloud-setup disabled: its routing rules take precedence over pod routes',
-      remedies: ['Disable it and restart the host, unless the host gets additional addresses from it'],
+      remedies: ['Disable nm-cloud-setup and restart the host, unless the host needs it for additional IP addresses'],
     }),
     zh: (p) => ({
       what: 'nm-cloud-setup 可能使 Pod 流量绕过 Pod 网络',

@@ -8,8 +8,8 @@ const registryOutcomes = {
     project: 'the project does not exist',
     denied: 'this account is not allowed to push to the project',
     corrupt: 'the pulled image differs from the pushed one',
-    'not-asked': 'the host does not allow SSH port forwarding, so it was not tested',
-    'no-secret': 'the registry password is missing, so it was not tested',
+    'not-asked': 'not tested, because the host does not allow SSH port forwarding',
+    'no-secret': 'not tested, because the registry password is missing',
   },
   zh: {
     unreachable: '无法连接',
@@ -24,8 +24,10 @@ const registryOutcomes = {
 } as const;
 const registryRemedies = {
   en: {
-    unreachable: ['Check its address and port (`registry.address`), and that no firewall blocks the connection'],
-    untrusted: ['Provide its CA certificate (`registry.ca`), or choose plain HTTP if it has no TLS (`registry.plainHttp`)'],
+    unreachable: ['Check the registry’s address and port (`registry.address`), and that no firewall blocks the connection'],
+    untrusted: [
+      'Provide the registry’s CA certificate (`registry.ca`), or choose plain HTTP if the registry has no TLS (`registry.plainHttp`)',
+    ],
     login: [
       'Check the account (`registry.login`) and its password (`registry.login.secret`)',
       'If the registry’s token service runs on another host, specify that host (`registry.tokenHost`)',
@@ -33,7 +35,9 @@ const registryRemedies = {
     project: ['Create the project in the registry, or choose another one (`registry.project`)'],
     denied: ['Allow the account to push, or accept this finding if the images are already in the registry'],
     corrupt: ['Check the registry’s storage and logs'],
-    'not-asked': ['Set `AllowTcpForwarding local` in sshd_config so that it can be tested, or test it yourself'],
+    'not-asked': [
+      'Set `AllowTcpForwarding local` in sshd_config so that Barque can test the registry, or test the registry yourself',
+    ],
     'no-secret': ['Provide the registry password (`registry.login.secret`)'],
   },
   zh: {

@@ -73,9 +73,11 @@ export const securityProblems = {
     retry: true,
     en: ({ user, days: daysLeft, leastDays: minDays }) => ({
       what: `The password or account of ${user} has expired or expires soon`,
-      found: daysLeft === 0 ? 'it has expired' : `days left: ${daysLeft}`,
+      found: daysLeft === 0 ? 'the password or account has expired' : `days left: ${daysLeft}`,
       expected: `${minDays} days or more: after expiry, logins may be refused even with a key`,
-      remedies: ['Change the password or have the account extended; if Barque uses the password, enter the new one'],
+      remedies: [
+        'Change the password or extend the account’s expiry date. If Barque uses this password, enter the new one in Barque',
+      ],
     }),
     zh: ({ user, days: daysLeft, leastDays: minDays }) => ({
       what: `${user} 的密码或账号即将或已经过期`,

@@ -52,7 +52,7 @@ export const systemProblems = {
       what: 'The built-in registry on the masters supports only one architecture',
       found: `hosts with ${list(p.arches)}`,
       expected: 'a single architecture, or a different registry',
-      remedies: ['Use your own registry, or none (`registry`): without one, Barque imports the images on each node'],
+      remedies: ['Use your own registry or no registry (`registry`). Without a registry, Barque imports the images on each node'],
     }),
     zh: (p) => ({
       what: 'master 上的镜像仓库只支持一种架构',
@@ -98,7 +98,7 @@ export const systemProblems = {
       found: p.mode,
       expected: 'permissive mode, or a policy that allows containerd and the kubelet to run from /opt/barque',
       remedies: [
-        'If the site allows it, set it to permissive (`selinux`)',
+        'If site policy allows, set SELinux to permissive (`selinux`)',
         "Or continue: files are labelled according to the host's policy, but this setup is untested",
       ],
     }),
@@ -183,7 +183,7 @@ export const systemProblems = {
       remedies: [
         'Install a newer kernel on the host',
         ...(hasOtherMinor(p) ? [`Or use the newest Kubernetes version that all hosts support: ${p.newest}`] : []),
-        ...(kubeadmOnlyWarns(p) ? ['Or continue: kubeadm only warns'] : []),
+        ...(kubeadmOnlyWarns(p) ? ['Or continue: kubeadm only prints a warning about this kernel'] : []),
       ],
     }),
     zh: (p) => ({
@@ -223,7 +223,7 @@ export const systemProblems = {
       expected: 'these modules, built in or as files under /lib/modules',
       remedies: [
         `Install the extra modules package for this kernel: ${p.packages.join(' or ')}`,
-        ...(p.choice === undefined ? [] : [`Or add ${p.choice} to \`packages\`, and rebuild the bundle with it`]),
+        ...(p.choice === undefined ? [] : [`Or add ${p.choice} to \`packages\`, and rebuild the bundle with that package`]),
         'If only vxlan is missing and all nodes are in one subnet, use direct routing instead of VXLAN for the pod network',
       ],
     }),
@@ -243,7 +243,7 @@ export const systemProblems = {
     en: (p) => ({
       what: 'Some images do not run with this kernel’s memory page size',
       found: `a page size of ${p.kib} KiB`,
-      expected: '4 KiB: binaries with jemalloc built for 4 KiB pages exit with "Unsupported system page size"',
+      expected: '4 KiB: binaries whose jemalloc was built for 4 KiB pages exit with "Unsupported system page size"',
       remedies: ['Test your applications’ images on this host', 'Or boot a kernel with 4 KiB pages'],
     }),
     zh: (p) => ({
@@ -261,7 +261,7 @@ export const systemProblems = {
       expected: `${p.program} installed; without it, pods that use the add-on cannot start on this host`,
       remedies: [
         `Install it from the distribution; the package is called ${list(p.packages)}`,
-        'Or let Barque install it: list the package in `packages`, and use a bundle that has it',
+        'Or let Barque install the package: list it in `packages`, and use a bundle that includes it',
       ],
     }),
     zh: (p) => ({
@@ -282,7 +282,7 @@ export const systemProblems = {
       expected: `${p.program} installed; kubeadm ${p.kubernetes} fails its preflight checks without it`,
       remedies: [
         `Install it from the distribution; the package is called ${list(p.packages)}`,
-        'Or let Barque install it: list the package in `packages`, and use a bundle that has it',
+        'Or let Barque install the package: list it in `packages`, and use a bundle that includes it',
       ],
     }),
     zh: (p) => ({

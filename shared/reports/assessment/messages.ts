@@ -4,24 +4,27 @@ import type { Language } from '../../model/language.ts';
 /** What each finding means, and what to do about it. */
 export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language, readonly [what: string, remedy: string]>>>> = {
   'certificates-expired': {
-    en: ['Certificates have expired', 'Renew them. Barque can do that while the API is down.'],
+    en: ['Certificates have expired', 'Renew the certificates. Barque can renew them even while the API server is down.'],
     zh: ['证书已过期', '请续期证书。API 不可用时 Barque 也能续期。'],
   },
   'api-down': {
     en: [
       'An API server does not respond to requests that use admin.conf',
-      'Renew expired certificates first. Otherwise read the logs of the API server and of etcd.',
+      'Renew any expired certificates first. If none have expired, read the logs of the API server and of etcd.',
     ],
     zh: ['API server 未应答管理员的请求', '如证书已过期，请先续期；否则请查看 API server 和 etcd 的日志。'],
   },
   'endpoint-down': {
-    en: ['The control plane endpoint is not responding', 'Check the VIP or the load balancer, and the server in admin.conf.'],
+    en: [
+      'The control plane endpoint is not responding',
+      'Check the VIP or the load balancer, and the server address in admin.conf.',
+    ],
     zh: ['控制平面端点无应答', '请检查 VIP 或负载均衡器，以及 admin.conf 中的 server。'],
   },
   'etcd-down': {
     en: [
       'An etcd member is not responding, or has no leader',
-      'Renew expired certificates first. If the data of most members is lost, restore a backup.',
+      'Renew any expired certificates first. If a majority of members have lost their data, restore a backup.',
     ],
     zh: ['etcd 成员无应答或没有 leader', '如证书已过期，请先续期。如多数成员的数据已丢失，请从备份恢复。'],
   },
@@ -44,15 +47,15 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['有组件未运行', '请查看这些主机上 kubelet 的日志。'],
   },
   'nodes-not-ready': {
-    en: ['Nodes are not Ready', 'Read their conditions with kubectl describe node.'],
+    en: ['Nodes are not Ready', 'Read the node conditions with kubectl describe node.'],
     zh: ['有节点未就绪', '请用 kubectl describe node 查看节点状况。'],
   },
   'pods-not-ready': {
-    en: ['Pods in kube-system are not Ready', 'Read their events and logs.'],
+    en: ['Pods in kube-system are not Ready', 'Check the events and logs of these pods.'],
     zh: ['kube-system 中有 Pod 未就绪', '请查看其事件和日志。'],
   },
   'host-unreachable': {
-    en: ['Hosts could not be inspected', 'Check that they are up, and that they accept the same SSH login.'],
+    en: ['Hosts could not be inspected', 'Check that the hosts are up and accept the same SSH login.'],
     zh: ['有主机无法检查', '请确认主机已开机，且接受相同的 SSH 登录方式。'],
   },
   'nodes-unknown': {
@@ -65,7 +68,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   'etcd-unknown': {
     en: [
       'etcd could not be inspected',
-      'Barque finds members that run as a static pod, or as a systemd unit with flags or environment variables.',
+      'Barque detects etcd members that run as static pods, and those that run as systemd units configured by flags or environment variables.',
     ],
     zh: ['无法检查 etcd', 'Barque 仅能识别以静态 Pod 运行的成员，或通过参数、环境变量配置的 systemd 单元。'],
   },
@@ -81,20 +84,20 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['etcd 再失去一个成员就无法保持 quorum', '请保持三个或五个健康的成员。'],
   },
   'etcd-single-server': {
-    en: ['Single point of failure: API servers use one etcd member on another host', 'List all members in --etcd-servers.'],
+    en: ['Single point of failure: API servers depend on a single remote etcd member', 'List all members in --etcd-servers.'],
     zh: ['单点故障：API server 只使用另一台主机上的一个 etcd 成员', '请在 --etcd-servers 中列出所有成员。'],
   },
   'endpoint-single': {
     en: [
       'Single point of failure: kubelets reach the API through one master',
-      'Point them to a VIP or a load balancer in front of all masters.',
+      'Point the kubelets at a VIP or a load balancer in front of all masters.',
     ],
     zh: ['单点故障：kubelet 只通过一台 master 访问 API', '请改为指向所有 master 之前的 VIP 或负载均衡器。'],
   },
   'endpoint-unverified': {
     en: [
       'Kubelets use a load balancer that was not inspected',
-      'Check that it is redundant, and that it has every master as a backend.',
+      'Check that the load balancer is redundant and has every master as a backend.',
     ],
     zh: ['kubelet 使用的负载均衡器未经检查', '请确认它有冗余，且后端包含所有 master。'],
   },
@@ -106,7 +109,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['单点故障：就绪的 DNS Pod 都在同一节点上', '请重启 CoreDNS 的 Deployment，使 Pod 分散到不同节点。'],
   },
   'unit-disabled': {
-    en: ['systemd units are not enabled at boot', 'Enable them with systemctl enable.'],
+    en: ['systemd units are not enabled at boot', 'Enable the units with systemctl enable.'],
     zh: ['有 systemd 单元未设置开机启动', '请用 systemctl enable 启用。'],
   },
   'swap-at-boot': {
@@ -114,24 +117,27 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['开机时会启用 swap，kubelet 将无法启动', '请注释掉 /etc/fstab 中的 swap 行。'],
   },
   'certificates-expiring': {
-    en: ['Certificates need renewal', 'Renew them before components stop working.'],
+    en: ['Certificates need renewal', 'Renew the certificates before components stop working.'],
     zh: ['有证书需要续期', '请在组件停止工作之前续期。'],
   },
   'authority-expiring': {
-    en: ['A CA expires within a year, or has expired', 'No certificate outlives its CA. Extend the CAs.'],
+    en: [
+      'A CA expires within a year, or has expired',
+      'Certificates stop working when their CA expires. Extend the validity of the CAs.',
+    ],
     zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请延长 CA 的有效期。'],
   },
   'certificates-not-loaded': {
     en: [
       'Components have not been restarted since their kubeconfig changed',
-      'They may still use the old certificate. A renewal with Barque restarts them.',
+      'The components may still use the old certificate. Renewing certificates with Barque restarts them.',
     ],
     zh: ['kubeconfig 更改后组件尚未重启', '它们可能仍在使用旧证书。用 Barque 续期时会重启这些组件。'],
   },
   'no-backup': {
     en: [
       'No etcd backup was found',
-      'No timer or cron job on the hosts takes a snapshot, and this workspace has none from the last 7 days. Back up now.',
+      'No timer or cron job on the hosts takes etcd snapshots, and this workspace has no backup from the last 7 days. Back up now.',
     ],
     zh: ['未发现 etcd 备份', '主机上没有保存快照的定时器或 cron 任务，工作区中也没有 7 天内的备份。请立即备份。'],
   },
@@ -148,7 +154,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['磁盘即将写满', '请在 kubelet 驱逐 Pod 之前释放空间。'],
   },
   'clock-skew': {
-    en: ['Clocks differ from this computer’s', 'Synchronise the clock that is wrong.'],
+    en: ['Host clocks differ from this computer’s clock', 'Find out which clock is wrong, and synchronise it.'],
     zh: ['主机时钟与本机不一致', '请校准有误的时钟。'],
   },
   'etcd-corrupting': {
@@ -223,7 +229,7 @@ const en = {
   jobsHead: ['Host', 'Job', 'Purpose'],
   purposes: { renewal: 'renews certificates', backup: 'backs up etcd' },
   scanHead: ['Item', 'Setting', 'Found', 'Recommended', 'Hosts'],
-  scanResult: (recommended: number, all: number) => `${recommended} of ${all} settings as recommended`,
+  scanResult: (recommended: number, all: number) => `${recommended} of ${all} settings follow the recommendation`,
   none: 'None.',
   separator: ', ',
 };

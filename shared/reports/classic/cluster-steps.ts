@@ -31,7 +31,7 @@ export function buildClusterSteps({ spec, nodes, masters, firstMaster, workers, 
     {
       title: { en: 'kubeadm init', zh: 'kubeadm init' },
       text: {
-        en: 'Run this on all masters; they share one CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 afterwards.',
+        en: 'Run kubeadm init on all masters; they share one CA. The output ends with the join command for workers, with its token. `kubeadm reset` reverts a failed init and also deletes the certificates: repeat steps 1 and 9 afterwards.',
         zh: '在所有 master 上执行，它们使用同一个 CA。输出末尾是 worker 加入集群的命令（含令牌）。失败时可用 `kubeadm reset` 撤销；它也会删除证书，之后需重做第 1 步和第 9 步。',
       },
       work: [
@@ -96,7 +96,7 @@ export function buildClusterSteps({ spec, nodes, masters, firstMaster, workers, 
     {
       title: { en: 'Workers', zh: 'worker 加入集群' },
       text: {
-        en: 'Each worker joins with the command that the first master prints. A token is valid for 24 hours; `kubeadm token list` shows them.',
+        en: 'Each worker joins with the command that the first master prints. A token is valid for 24 hours; `kubeadm token list` lists the tokens.',
         zh: '每台 worker 执行第一台 master 输出的命令加入集群。令牌有效期为 24 小时，可用 `kubeadm token list` 查看。',
       },
       work: [
@@ -143,7 +143,7 @@ export function buildClusterSteps({ spec, nodes, masters, firstMaster, workers, 
     {
       title: { en: 'Virtual IP (Keepalived)', zh: '虚拟地址（Keepalived）' },
       text: {
-        en: `A master with a healthy API server holds ${vip.address}. kube-proxy and the workers’ kubelets then use this address.`,
+        en: `A master with a healthy API server holds ${vip.address}. kube-proxy and the workers’ kubelets are then pointed at this address.`,
         zh: `${vip.address} 由一台 API server 应答正常的 master 持有。随后让 kube-proxy 和各 worker 的 kubelet 改用该地址。`,
       },
       work: [
@@ -173,12 +173,12 @@ export function buildClusterSteps({ spec, nodes, masters, firstMaster, workers, 
     {
       title: { en: 'Load balancing', zh: '负载均衡' },
       text: {
-        en: `If one API server cannot handle the load: HAProxy on each master balances port ${balancedPort} across all masters. For each client that should use it, repeat step 16 with this port. LVS and NGINX can do the same.`,
+        en: `Use this step if one API server cannot handle the load. HAProxy on each master balances port ${balancedPort} across all masters. For each client that should use HAProxy, repeat step 16 with this port. LVS and NGINX can do the same.`,
         zh: `单台 master 不足以承载时：各 master 上的 HAProxy 将 ${balancedPort} 端口的连接分发到所有 master。需要使用它的组件，请按第 16 步改用该端口。也可使用 LVS 或 NGINX。`,
       },
       work: [{ on: masters, lines: ['systemctl enable haproxy', 'systemctl restart haproxy'] }],
       check: { on: masters, lines: [`curl -fsk https://${vip.address}:${balancedPort}/healthz`] },
-      expected: { en: 'ok', zh: 'ok' },
+      expected: { en: 'The output is “ok”.', zh: 'ok' },
     },
   ];
 }

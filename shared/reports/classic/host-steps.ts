@@ -36,7 +36,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
     {
       title: { en: 'Hosts file', zh: 'hosts 文件' },
       text: {
-        en: 'Copy all files to their hosts, where they replace files of the same name, and add the names of all nodes to /etc/hosts. etcd needs the names.',
+        en: 'Copy each host’s files to that host, overwriting files of the same name. Then add all node names to /etc/hosts, because etcd must resolve them.',
         zh: '将全部文件复制到各主机（会覆盖同名文件），并把所有节点的名称加入 /etc/hosts。etcd 需要这些名称。',
       },
       work: [
@@ -79,7 +79,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
     {
       title: { en: 'Kernel settings and swap', zh: '内核参数与 swap' },
       text: {
-        en: 'iptables must see bridged traffic, and the kubelet does not start with swap.',
+        en: 'iptables must see bridged traffic, and the kubelet does not start with swap enabled.',
         zh: '让 iptables 处理网桥流量；启用 swap 时 kubelet 无法启动。',
       },
       work: [
@@ -94,7 +94,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
         },
       ],
       check: { on: nodes, lines: ['sysctl net.bridge.bridge-nf-call-iptables net.bridge.bridge-nf-call-ip6tables'] },
-      expected: { en: 'Both values are 1.', zh: '两项均为 1。' },
+      expected: { en: 'Both sysctl values are 1.', zh: '两项均为 1。' },
     },
     {
       title: { en: 'Firewall', zh: '防火墙' },
@@ -149,14 +149,14 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
         lines: ['docker --version', 'kubelet --version', 'kubeadm version -o short', 'kubectl version --client --short'],
       },
       expected: {
-        en: `Docker ${docker}, and v${kubernetes} for each of the other three.`,
+        en: `Docker ${docker}, and v${kubernetes} for kubeadm, kubelet and kubectl.`,
         zh: `Docker ${docker}，其余三项均为 v${kubernetes}。`,
       },
     },
     {
       title: { en: 'cgroup driver', zh: 'cgroup 驱动' },
       text: {
-        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set it to systemd. CentOS’s `docker` package also sets the driver, and Docker fails to start if /etc/docker/daemon.json sets it too. If you use that package, delete the file.',
+        en: 'Docker and the kubelet must use the same cgroup driver. The files from step 1 set it to systemd. CentOS’s `docker` package also sets the driver, and Docker fails to start if /etc/docker/daemon.json sets it too. If you use that package, delete daemon.json.',
         zh: 'Docker 与 kubelet 必须一致，第 1 步的文件已设为 systemd。CentOS 自带的 `docker` 软件包也会设置该项，与 /etc/docker/daemon.json 重复时无法启动：使用该软件包时请删除此文件。',
       },
       work: [],
@@ -164,12 +164,15 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
         on: nodes,
         lines: ["docker info 2>/dev/null | grep 'Cgroup Driver'", 'systemctl cat kubelet | grep cgroup-driver'],
       },
-      expected: { en: 'systemd; for the kubelet, the last line takes precedence.', zh: 'systemd；kubelet 以最后一行为准。' },
+      expected: {
+        en: 'The cgroup driver is systemd for Docker and the kubelet. If the kubelet has several lines, the last one applies.',
+        zh: 'systemd；kubelet 以最后一行为准。',
+      },
     },
     {
       title: { en: 'Certificates', zh: '证书' },
       text: {
-        en: `Barque generated the certificates (replacing cfssl), and step 1 copied them. They are valid for ${certificates.validity.leaves} days; certificates that kubeadm issues are valid for one year.`,
+        en: `Barque generated the certificates (cfssl is not needed), and step 1 copied them to the hosts. They are valid for ${certificates.validity.leaves} days; certificates that kubeadm issues are valid for one year.`,
         zh: `已由 Barque 生成（代替 cfssl），并在第 1 步复制到主机。有效期为 ${certificates.validity.leaves} 天；kubeadm 生成的证书有效期为一年。`,
       },
       work: [{ on: masters, lines: [`chmod 700 ${directory}`] }],
@@ -177,7 +180,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
         on: masters,
         lines: [`openssl verify -CAfile ${ca} ${[server, peer, client].map(({ certificate }) => certificate).join(' ')}`],
       },
-      expected: { en: 'OK for all three.', zh: '三项均为 OK。' },
+      expected: { en: 'OK for all three certificates.', zh: '三项均为 OK。' },
     },
     {
       title: { en: 'SSH between the nodes', zh: '节点间 SSH 互信' },
@@ -204,7 +207,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
     {
       title: { en: 'etcd', zh: 'etcd' },
       text: {
-        en: `Run etcd ${etcd} on all masters. It responds once a quorum of members is running.`,
+        en: `Run etcd ${etcd} on all masters. etcd responds once a quorum of members is running.`,
         zh: `在所有 master 上运行 etcd ${etcd}。多数成员启动后才会应答。`,
       },
       work: [

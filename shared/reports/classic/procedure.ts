@@ -9,8 +9,8 @@ const messages = {
     about: [
       '`hosts/` contains each host’s files, at their target paths. They include private keys: restrict access to this folder, and delete it once the cluster is deployed.',
       '`./procedure.sh 9` runs step 9 of this guide, with its check. “This machine” is the machine that contains this folder.',
-      'Commands on hosts run as root. The login is root, or a user with passwordless sudo. A bastion is set in `~/.ssh/config` (ProxyJump).',
-      'The commands are for CentOS 7 and need no internet access. Nodes, logins, networks and names come from the spec; its other settings are for current versions and are not used.',
+      'Commands on hosts run as root. The SSH user must be root or have passwordless sudo. To use a bastion, configure it in `~/.ssh/config` (ProxyJump).',
+      'The commands are for CentOS 7 and need no internet access. Nodes, logins, networks and names come from the spec; the spec’s other settings apply only to current Kubernetes versions and are ignored.',
     ],
     here: 'On this machine',
     on: (hosts: string) => `On ${hosts}`,

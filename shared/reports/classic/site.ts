@@ -7,7 +7,7 @@ import type { NamedNode } from '../../spec/resolve.ts';
 
 /** The warning at the top of every document of the manual Kubernetes 1.10 ("classic") procedure. */
 export const notice: LocalizedText = {
-  en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with Kubernetes 1.23 and Docker 20.10.',
+  en: 'This procedure is only for Kubernetes 1.10, which has had no security fixes for years. Barque generates the procedure but does not run it. It was tested only with Kubernetes 1.23 and Docker 20.10.',
   zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用 Kubernetes 1.23 和 Docker 20.10 测试过。',
 };
 

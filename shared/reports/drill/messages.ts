@@ -4,9 +4,9 @@ const en = {
   title: 'Failover drill',
   outcome: { success: 'passed', failed: 'FAILED', other: 'not completed' },
   summary: (when: string, outcome: string, passed: number, all: number) =>
-    `Drill on ${when}: ${outcome}. ${passed} of ${all} measured faults passed.`,
+    `Drill on ${when}: ${outcome}. ${passed} of ${all} fault tests passed.`,
   method:
-    'Faults were injected into the running cluster one at a time. An unaffected node sent write requests every 100 ms and all other requests every 250 ms, with a timeout of 2 s. An outage is a period in which no request succeeded; outages under 0.2 s are not counted. A fault passes if every outage is within its downtime budget, API requests stop failing within that budget, at most one master holds the VIP, and the health checks pass again.',
+    'Faults were injected into the running cluster one at a time. An unaffected node sent write requests every 100 ms and all other requests every 250 ms, with a timeout of 2 s. An outage is a period in which no request succeeded; outages under 0.2 s are not counted. A fault test passes if every outage is within its downtime budget, API requests stop failing within that budget, at most one master holds the VIP, and the health checks pass again.',
   columns: {
     fault: 'Fault',
     host: 'Host',

@@ -12,7 +12,7 @@ const files = new Map(reportFiles({ ...report, runs: [...report.runs, run] }));
 
 test("the cluster's report has the latest failover drill with its verdict, its cause and a timeline of each fault", () => {
   const text = files.get('report.en.md') ?? '';
-  expect(text).toContain('Drill on 2026-01-02 16:00 UTC+08:00: FAILED. 1 of 2 measured faults');
+  expect(text).toContain('Drill on 2026-01-02 16:00 UTC+08:00: FAILED. 1 of 2 fault tests passed');
   expect(text).toContain('| Master isolated | m1 | 0.8 s (budget 10) | 0.0 s (budget 5) | 18.0 s | passed |');
   expect(text).toContain('w1: An outage exceeded its downtime budget: Cluster DNS. Worker isolated: 15 s');
   expect(files.get('report.zh.html')).toMatch(

@@ -33,7 +33,7 @@ export const runbookMessages: Readonly<Record<Language, RunbookMessages>> = {
     noServices: 'None.',
     undo: 'Rollback',
     irreversibleSteps:
-      'Steps that cannot be undone individually: {steps}. Removing the cluster from this host deletes all cluster data on it.',
+      'Steps that cannot be undone individually: {steps}. Removing the cluster from this host deletes all cluster data on the host.',
     details: 'Full diff',
     step: 'Step',
     risk: { 'read-only': 'changes nothing', reversible: 'can be undone', irreversible: 'cannot be undone' },

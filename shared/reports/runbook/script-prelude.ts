@@ -12,7 +12,7 @@ const messages = {
       'Run as root on each host: sh THIS-FILE NAME, where NAME is the host’s name in the plan.',
       'BLOBS is the bundle’s blobs/sha256 directory, copied to the host.',
       'VALUES is a directory (mode 700) with the secrets and generated values of this cluster: one file for each name below.',
-      'Copy these files from `values` in an export with private keys (`barque export --keys`); the join credentials are valid for one day. This script contains none of these values.',
+      'Run `barque export --keys`, and copy these files from the export’s `values` directory. The join credentials are valid for one day. This script contains none of these values.',
     ],
     login: `The export does not include ${registryAuthorization}: create this file with your registry’s USER:PASSWORD, base64-encoded.`,
     values: 'Files required in VALUES:',

@@ -56,7 +56,7 @@ export const surveyMessages: Readonly<Record<Language, SurveyMessages>> = {
     describeBlocker: ({ host, requirement: property, found, needs }) =>
       property === 'kernel'
         ? `${host} has kernel ${found}, but needs ${needs} or newer`
-        : `${host} has cgroup ${found}, but needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
+        : `${host} has cgroup ${found}; switch to ${needs}, or set merge.kubeadm.kubelet.failCgroupV1: false`,
     hostChangesLabel: 'Changes made to the hosts',
     noHostChanges: 'none',
     columns: [

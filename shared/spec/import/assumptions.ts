@@ -5,7 +5,7 @@ export const assumptions = {
   'role-from-name': { en: 'role inferred from the host name', zh: '角色根据主机名推断' },
   worker: { en: 'no role in the list: assumed to be a worker', zh: '清单中未写角色：按 worker 处理' },
   'control-node': {
-    en: 'a “control node” listed in addition to the masters: assumed to be a master; remove it if it is the deployment machine',
+    en: 'listed as a “control node” separately from the masters, and assumed to be a master; remove this host if it only runs the installer',
     zh: '与 master 并列的“控制节点”：按 master 处理；如果它是部署机，请删除',
   },
   name: { en: 'no name in the list: Barque generated one', zh: '清单中未写名称：由 Barque 命名' },

@@ -79,7 +79,7 @@ export const importProblems = {
       what: 'Unknown role in the node list',
       found: `${at(p.at)}: ${p.found}`,
       expected: 'master, worker, or both (master,worker)',
-      remedies: ['Correct it; until then the node is treated as a worker'],
+      remedies: ['Correct the role; until then the node is treated as a worker'],
     }),
     zh: (p) => ({
       what: '列表中有无法识别的角色',
@@ -133,7 +133,7 @@ export const importProblems = {
       what: 'An unknown column in the node list was ignored',
       found: `${at(p.at)}: ${p.found}`,
       expected: 'columns such as name, address, port, role, user, password, labels',
-      remedies: ['If the column is needed, rename it'],
+      remedies: ['If the column is needed, rename it to one of the expected names'],
     }),
     zh: (p) => ({
       what: '列表中有无法识别的列，已忽略',
@@ -163,7 +163,7 @@ export const importProblems = {
       what: 'A value that is encrypted or templated by Ansible was ignored',
       found: at(p.at),
       expected: 'a plain value',
-      remedies: ['Enter it manually: passwords are stored directly in the vault'],
+      remedies: ['Enter the value manually; passwords are stored directly in the vault'],
     }),
     zh: (p) => ({
       what: '有一个值由 Ansible 加密或计算得出，已忽略',

@@ -7,7 +7,7 @@ export const reasons = {
   unsupported: { en: 'Barque does not support this value, so the default is used', zh: 'Barque 不支持该取值：使用默认值' },
   inactive: { en: 'belongs to a disabled feature', zh: '所属功能未被选用' },
   'other-cni': {
-    en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal or your own manifest; it cannot be changed later',
+    en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal or your own manifest. The CNI cannot be changed after deployment',
     zh: '未内置该网络插件：除非改选 Calico、Canal 或自备清单，否则使用 Flannel；部署后无法更改',
   },
   'no-project': {
@@ -21,7 +21,7 @@ export const reasons = {
   encrypted: { en: 'encrypted by Ansible: enter it manually', zh: '已由 Ansible 加密：请手动输入' },
   computed: { en: 'set by a template or a variable: enter it manually', zh: '由模板或变量填充：请手动输入' },
   'key-file': {
-    en: 'refers to a separate file: paste its contents as the private key',
+    en: 'refers to a key file: paste that file’s contents as the private key',
     zh: '私钥在单独的文件中：请将其内容填入登录私钥',
   },
   'other-value': { en: 'conflicts with another setting, which takes precedence', zh: '已采用另一项内容不同的设置' },
@@ -34,14 +34,14 @@ export const reasons = {
     zh: '无法识别为 master 或 worker：请在表格中选择角色',
   },
   'role-empty': { en: 'has no role in the list: assumed to be a worker', zh: '清单中未写角色：按 worker 处理' },
-  etcd: { en: 'runs a separate etcd: Barque runs etcd on the masters', zh: '单独运行 etcd：Barque 在 master 上运行 etcd' },
+  etcd: { en: 'a dedicated etcd host, but Barque runs etcd on the masters', zh: '单独运行 etcd：Barque 在 master 上运行 etcd' },
   registry: { en: 'an image registry, not a node', zh: '镜像仓库，不是节点' },
   balancer: { en: 'a load balancer, not a node', zh: '负载均衡器，不是节点' },
   vip: { en: 'a virtual IP, not a node: enter it as the endpoint', zh: '虚拟 IP，不是节点：请填为 API 地址' },
   deployer: { en: 'the deployment machine, not a node', zh: '部署机，不是节点' },
   'jump-host': { en: 'the name suggests a bastion, not a node', zh: '名称表明是堡垒机，不是节点' },
   storage: { en: 'a storage server, not a node', zh: '存储服务器，不是节点' },
-  bastion: { en: 'a different bastion is already in use', zh: '已采用另一台堡垒机' },
+  bastion: { en: 'a different bastion has already been selected', zh: '已采用另一台堡垒机' },
   direct: {
     en: 'listed with a direct connection, but Barque reaches all nodes through the bastion',
     zh: '清单中不经过堡垒机；Barque 通过它连接所有节点',
@@ -51,7 +51,7 @@ export const reasons = {
   heading: { en: 'above the header row', zh: '位于列标题上方' },
   'not-listed': { en: 'named in a group, but not defined as a host', zh: '分组中提到，但不在主机列表中' },
   loopback: { en: 'a loopback address', zh: '指主机自身' },
-  ipv6: { en: 'IPv6: Barque uses IPv4', zh: 'IPv6：Barque 使用 IPv4' },
+  ipv6: { en: 'an IPv6 address; Barque supports only IPv4', zh: 'IPv6：Barque 使用 IPv4' },
   pattern: { en: 'a wildcard pattern, not a single host', zh: '代表多台主机' },
   'node-address': {
     en: 'a node’s address: the API endpoint needs a free address',

@@ -19,7 +19,7 @@ export const specProblems = {
       what: 'The spec cannot be read',
       found: `${p.path}: ${describeReason(p.reason, 'en')}`,
       expected: 'a readable file',
-      remedies: ['Check the path', { cli: 'Create one: barque spec new' }],
+      remedies: ['Check the path', { cli: 'Create a spec: barque spec new' }],
     }),
     zh: (p) => ({
       what: '无法读取配置文件',
@@ -81,7 +81,7 @@ export const specProblems = {
       expected: 'YAML only, with ASCII spaces, quotes and punctuation',
       remedies: [
         p.kind === 'fence'
-          ? 'Remove the code fence and any text outside it'
+          ? 'Remove the Markdown code fence and any text outside it'
           : 'Retype the line with the input method (IME) off, and save the file as UTF-8',
       ],
     }),
@@ -98,7 +98,7 @@ export const specProblems = {
       what: 'Unknown field in the spec',
       found: `${inPath(p.path)}: ${p.key}`,
       expected: `one of ${p.allowed.join(', ')}`,
-      remedies: [p.nearest === '' ? 'Remove it, or correct its indentation' : `Did you mean ${p.nearest}?`],
+      remedies: [p.nearest === '' ? 'Remove the field, or correct its indentation' : `Did you mean ${p.nearest}?`],
     }),
     zh: (p) => ({
       what: '配置中有不存在的键',
@@ -184,8 +184,8 @@ export const specProblems = {
     en: (p) => ({
       what: 'Two nodes in the spec share a value that must be unique',
       found: `${p.paths.join(' and ')}: ${p.value}`,
-      expected: 'a unique name, host name, SSH address and port, and node IP for every node',
-      remedies: ['Correct one of them, or remove the node that is listed twice'],
+      expected: 'each node has its own name, host name, SSH address:port and node IP',
+      remedies: ['Change the value on one of the nodes, or remove the duplicate node entry'],
     }),
     zh: (p) => ({
       what: '配置中有节点重复',
@@ -214,7 +214,7 @@ export const specProblems = {
     en: (p) => ({
       what: 'The API endpoint uses a node’s address',
       found: `endpoint.address and ${p.path}: ${p.address}`,
-      expected: 'a separate address that survives the loss of any node',
+      expected: 'a dedicated address that stays reachable if any one node fails',
       remedies: ['Use a free IP in the masters’ subnet for the endpoint'],
     }),
     zh: (p) => ({
@@ -311,8 +311,9 @@ export const specProblems = {
     en: (p) => ({
       what: 'The kubelet is not allowed to set this node label',
       found: `${p.path}: ${p.label}`,
-      expected: 'labels outside the kubernetes.io and k8s.io namespaces, or under node.kubernetes.io or kubelet.kubernetes.io',
-      remedies: ['Remove it from the spec and set it afterwards: kubectl label node NODE LABEL=VALUE'],
+      expected:
+        'a label without a kubernetes.io or k8s.io prefix; the prefixes node.kubernetes.io and kubelet.kubernetes.io are allowed',
+      remedies: ['Remove the label from the spec, and set it after the node joins: kubectl label node NODE LABEL=VALUE'],
     }),
     zh: (p) => ({
       what: '节点不能给自己设置该标签',
@@ -325,7 +326,7 @@ export const specProblems = {
     retry: false,
     en: (p) => ({
       what: 'This Kubernetes version does not support a custom pod log directory',
-      found: `logs at ${p.path} with ${p.version}`,
+      found: `pod log directory ${p.path} with Kubernetes ${p.version}`,
       expected: 'Kubernetes 1.30 or later, or logs at /var/log/pods',
       remedies: ['Set storage.logs to /var/log/pods'],
     }),
@@ -357,7 +358,7 @@ export const specProblems = {
       what: 'The masters cannot renew their certificates automatically',
       found: {
         version: 'Kubernetes is older than 1.31',
-        strict: 'strict hardening relies on kubelet certificates that the masters cannot renew',
+        strict: 'strict hardening is on, and it relies on kubelet certificates that the masters cannot renew',
         short: 'the certificates are valid for less than 30 days',
       }[p.why],
       expected: 'Kubernetes 1.31 or later, no strict hardening, and a certificate validity of at least 30 days',

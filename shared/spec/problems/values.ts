@@ -3,7 +3,7 @@ import { fileKinds, type FileKind } from '../../problems/file-kinds.ts';
 
 const unusableDirectoryReasons = {
   volatile: {
-    en: 'is temporary and is cleared on reboot at the latest',
+    en: 'is temporary storage and does not survive a reboot',
     zh: '最迟在主机下次启动时清空',
   },
   system: { en: 'belongs to the operating system', zh: '属于操作系统' },
@@ -85,7 +85,7 @@ export const specValueProblems = {
       expected: { cli: 'a Barque spec: `barque spec example` prints an example', ui: 'a Barque spec' },
       remedies: [
         fileKinds[kind].remedy === undefined
-          ? { cli: 'Generate a spec from it: barque spec new FILE', ui: 'On the “Nodes” page, click “Import”' }
+          ? { cli: 'Generate a spec from this file: barque spec new FILE', ui: 'On the “Nodes” page, click “Import”' }
           : 'Use the cluster’s spec file',
       ],
     }),
@@ -136,7 +136,8 @@ export const specValueProblems = {
     en: (p) => ({
       what: 'A configuration override conflicts with another field of the spec',
       found: `${p.path} conflicts with ${list(p.settings)}`,
-      expected: 'each value set in only one place: other components follow the spec’s own field, not the override',
+      expected:
+        'the value set only in the spec’s dedicated field, because other components read that field and ignore the override',
       remedies: [`Remove ${p.path}, and change ${list(p.settings.map((one) => `\`${one}\``))} instead`],
     }),
     zh: (p) => ({

@@ -31,7 +31,7 @@ const templateLabels = {
     signatureColumns: ['Party', 'Name', 'Date', 'Signature'],
     parties: ['Delivered by', 'Accepted by'],
     changes: 'Change request for the Kubernetes cluster {cluster}',
-    changesLead: '{steps} steps on {hostCount} hosts make changes; {forever} of them cannot be undone.',
+    changesLead: '{steps} steps make changes on {hostCount} hosts; {forever} of these steps cannot be undone.',
     step: ['Step', 'Rollback', 'What it does'],
     affectedServices: 'Services: {services}',
     undo: 'Rollback: {undo}',

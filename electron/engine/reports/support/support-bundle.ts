@@ -31,7 +31,7 @@ So were all values of charts and of merge. Comments were removed, and a file tha
 ${
   hideAddresses
     ? 'Addresses were replaced with numbers: the same address always has the same number.\n'
-    : 'It contains addresses and host names.\n'
+    : 'This support bundle contains IP addresses and host names.\n'
 }Read it before you give it away.
 
 本文件由 Barque 生成，供技术支持人员使用。密码、私钥、令牌以及 Chart values 和 merge 中的全部取值已替换为 ********${hideAddresses ? '，地址已替换为编号' : '；其中包含地址和主机名'}。发送前请先查看内容。

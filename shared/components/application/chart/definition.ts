@@ -31,7 +31,7 @@ export const chart = application({
     }),
     images: setting(z.array(z.string(), withFormat('list')).default([]), {
       about: {
-        en: 'extra images for its pods, in addition to the detected ones',
+        en: 'extra images for the chart’s pods, in addition to those that Barque detects',
         zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
       },
     }),

@@ -22,7 +22,7 @@ export const localPath = application({
       about: { en: 'the directory for volumes, on every node', zh: '每个节点上存放存储卷的目录' },
     }),
     default: setting(z.boolean().default(true), {
-      about: { en: 'whether it is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
+      about: { en: 'whether this is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
     }),
   }),
   name: { en: 'Local persistent volumes (Local Path Provisioner)', zh: '节点本地存储卷（Local Path Provisioner）' },

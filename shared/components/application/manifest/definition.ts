@@ -14,7 +14,7 @@ export const manifest = application({
     /** Has no default: a default would make the spec differ from the last applied spec of existing clusters. */
     images: setting(z.array(z.string(), withFormat('list')).optional(), {
       about: {
-        en: 'extra images for its pods, in addition to the detected ones',
+        en: 'extra images for the manifest’s pods, in addition to those that Barque detects',
         zh: '除自动识别的镜像外，其 Pod 还需要的镜像',
       },
     }),

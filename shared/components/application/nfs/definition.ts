@@ -29,7 +29,7 @@ export const nfs = application({
     kind: z.literal('nfs'),
     export: setting(nfsExport, { about: { en: 'the export on your NFS server', zh: 'NFS 服务器上的共享目录' } }),
     default: setting(z.boolean().default(false), {
-      about: { en: 'whether it is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
+      about: { en: 'whether this is the default StorageClass', zh: '未指定存储类的 PVC 是否使用它' },
     }),
   }),
   name: {

@@ -13,7 +13,7 @@ export const external = endpoint({
   }),
   name: { en: 'External load balancer', zh: '已有负载均衡' },
   summary: {
-    en: 'For sites that have a load balancer, such as F5 or a cloud one. You add the masters as its backends.',
+    en: 'For sites that have a load balancer, such as F5 or a cloud provider’s. You add the masters as its backends.',
     zh: '现场已有 F5、云负载均衡等设备时选用。需自行将后端指向各 master。',
   },
   addressHint: { en: 'The load balancer’s IP address or DNS name', zh: '负载均衡的 IP 或域名' },

@@ -40,7 +40,7 @@ const schema = z.strictObject({
   virtualRouterId: routerIdSetting,
   balancer: setting(z.enum(['none', 'haproxy', 'nginx']).default('none'), {
     about: {
-      en: '`haproxy` or `nginx`: all masters serve requests, not only the VIP holder',
+      en: '`haproxy` or `nginx`: balances API requests across all masters; otherwise only the VIP holder serves them',
       zh: '`haproxy` 或 `nginx`：由所有 master 分担请求，而不只是持有虚拟 IP 的那一台',
     },
     mutability: 'reconfigure',
@@ -92,7 +92,7 @@ export const keepalived = endpoint({
     balancer: {
       label: { en: 'Load balancer', zh: '负载均衡' },
       hint: {
-        en: 'Without a load balancer, only the master that holds the VIP serves API requests. With one, the API server sees that master’s IP instead of the client’s. Can be changed later.',
+        en: 'Without a load balancer, only the master that holds the VIP serves API requests. With a load balancer, the API server sees that master’s IP as the source IP, not the client’s. You can change this later.',
         zh: '不启用时，由持有虚拟 IP 的 master 单独应答。之后可更改。启用后 API 看到的来源地址是该 master，而不是客户端。',
       },
       choices: {

@@ -42,7 +42,7 @@ export const lvs = endpoint({
   }),
   name: { en: 'LVS', zh: 'LVS' },
   summary: {
-    en: 'If the site requires LVS. Needs a free address and two more hosts that are not nodes.',
+    en: 'For sites that require LVS. Needs a free IP and two extra hosts outside the cluster.',
     zh: '现场要求使用 LVS 时选用。需要一个空闲 IP 和两台不作为节点的主机。',
   },
   addressHint: {

@@ -75,7 +75,7 @@ export const directors: ExtraHosts = {
       'directors-serve': {
         en: [
           'Read the IPVS table of every LVS director, and look for the VIP on its NICs',
-          'Each one lists all masters as backends, and exactly one holds the VIP',
+          'Each director lists all masters as backends, and exactly one holds the VIP',
         ],
         zh: ['读取每台调度器的 IPVS 表，并在其网卡上查找虚拟 IP', '每台均列出所有 master，恰好一台持有虚拟 IP'],
       },

@@ -10,8 +10,8 @@ export const lvsProblems = {
     retry: false,
     en: (p) => ({
       what: p.kind === 'lvs' ? 'The LVS endpoint requires director hosts' : '`directors` is only valid with an LVS endpoint',
-      found: `${p.found} in ${p.path}, and the endpoint is ${p.kind}`,
-      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are not cluster nodes; usually two` : 'none',
+      found: `${p.path} lists ${p.found} host(s), and the endpoint kind is ${p.kind}`,
+      expected: p.kind === 'lvs' ? `1 to ${p.limit} hosts that are not cluster nodes; usually two` : 'no director hosts',
       remedies: [
         p.kind === 'lvs' ? 'List their addresses in `directors`' : 'Remove `directors`, or choose `lvs` as `endpoint.kind`',
       ],
@@ -27,8 +27,8 @@ export const lvsProblems = {
     (p) => [
       'An LVS director does not forward to every master',
       `Its backend pool is missing ${list(p.missing)}.`,
-      'While this director holds the VIP, these masters receive no requests.',
-      'Fix the problems reported for these masters. If there are none, apply the spec again',
+      'While this director holds the VIP, the masters missing from its pool receive no requests.',
+      'Fix the problems reported for the missing masters. If none are reported, apply the spec again',
     ],
     (p) => [
       'LVS 调度器未转发到全部 master',
@@ -42,10 +42,10 @@ export const lvsProblems = {
     en: ({ need: missingPrerequisite }) => ({
       what: 'This host cannot be an LVS director',
       found: {
-        ip_vs: 'its kernel lacks the modules ip_vs and ip_vs_rr',
-        tar: 'it lacks tar or gzip',
-        nat: 'it has neither iptables nor nft',
-        systemd: 'it does not run systemd',
+        ip_vs: 'the host’s kernel lacks the modules ip_vs and ip_vs_rr',
+        tar: 'tar or gzip is not installed',
+        nat: 'neither iptables nor nft is installed',
+        systemd: 'the host does not run systemd',
       }[missingPrerequisite],
       expected: 'systemd, IPVS in the kernel, tar, gzip, and iptables or nft',
       remedies: ['Install the missing packages from the OS media', 'Or choose another host (`directors`)'],
@@ -66,7 +66,10 @@ export const lvsProblems = {
     retry: false,
     en: ({ by: usedBy }) => ({
       what: 'An LVS director needs a dedicated host',
-      found: usedBy === 'ipvs' ? 'it already has IPVS virtual services, which would be deleted' : 'it is also a Kubernetes node',
+      found:
+        usedBy === 'ipvs'
+          ? 'the host already has IPVS virtual services, which would be deleted'
+          : 'the host is also a Kubernetes node',
       expected: 'a host without Kubernetes and without other IPVS rules',
       remedies: [
         'Choose another host (`directors`)',
@@ -123,8 +126,8 @@ export const lvsProblems = {
     retry: false,
     en: (p) => ({
       what: 'This LVS director will be removed without being cleaned up',
-      found: 'it is unreachable; if it comes back, it may claim the VIP with an outdated list of masters',
-      expected: 'a host that stays off, or no longer runs LVS',
+      found: 'the director is unreachable; if it comes back online, it may claim the VIP with an outdated list of masters',
+      expected: 'the host stays powered off, or LVS is disabled on it',
       remedies: [`When the host is back online, run this on it: systemctl disable --now ${p.unit}`],
     }),
     zh: (p) => ({

@@ -21,7 +21,7 @@ const localBalancer: StepKind = {
   label: { en: 'node-local load balancer', zh: '节点本地负载均衡' },
   typicalMs: 300,
   skipWarning: {
-    en: 'This node connects to the masters directly. If one is unreachable, new connections time out before they fail over to the next master.',
+    en: 'This node connects to the masters directly. If a master is unreachable, new connections time out before they fail over to the next master.',
     zh: '此节点直接访问各 master。某台 master 断网时，新连接需等待其超时后才改用下一台。',
   },
 };

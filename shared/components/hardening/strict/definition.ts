@@ -37,7 +37,7 @@ export const strict = hardening('strict', {
   ...standard,
   name: { en: 'Strict', zh: '严格' },
   about: {
-    en: 'Also keeps an audit log for 180 days, encrypts Secrets at rest, rejects privileged pods outside the system namespaces, and limits anonymous access to health checks. On manually joined nodes, kubectl logs and exec fail until their certificates are renewed.',
+    en: 'In addition to Standard, keeps an audit log for 180 days, encrypts Secrets at rest, rejects privileged pods outside the system namespaces, and allows anonymous access only to health endpoints. On manually joined nodes, kubectl logs and exec fail until the kubelet certificates are renewed.',
     zh: '此外：保留 180 天的审计日志，加密 etcd 中的 Secret，仅集群自身的命名空间可运行特权 Pod，匿名访问仅限健康检查。手工加入的节点在续期证书之前无法查看日志或执行 exec。',
   },
   apiServer: (cluster) => ({

@@ -57,7 +57,7 @@ export const manifest = network({
     file: {
       label: { en: 'Manifest in the bundle', zh: '离线包中的清单文件名' },
       hint: {
-        en: 'Add the file when you build the bundle. Its pod CIDR must match the one above.',
+        en: 'Add the file when you build the bundle. The manifest must use the pod CIDR set above.',
         zh: '制作离线包时加入该文件。其中的 Pod 网段必须与上面填写的一致。',
       },
     },
@@ -72,7 +72,7 @@ export const manifest = network({
     ports: {
       label: { en: 'Ports between nodes', zh: '节点之间的端口' },
       hint: {
-        en: 'Ports to open in firewalls, for example udp/8472, or tcp/179, ipip',
+        en: 'Ports to open in firewalls, for example “udp/8472” or “tcp/179, ipip”',
         zh: '用于防火墙，例如：udp/8472，或 tcp/179, ipip',
       },
       advanced: true,

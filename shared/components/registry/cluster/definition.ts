@@ -26,7 +26,7 @@ const installStep: StepKind = {
   title: 'registry',
   label: { en: 'image registry', zh: '镜像仓库' },
   skipWarning: {
-    en: 'This master will not run the image registry, and its check is skipped. Nodes pull from the other masters; the cluster’s own images come from the bundle.',
+    en: 'This master will not run the image registry, and registry verification is skipped on it. Nodes pull from the other masters; the cluster’s own images come from the bundle.',
     zh: '此 master 上没有镜像仓库，也不会验证它是否可用。节点会访问其他 master 上的仓库；集群自身的镜像来自离线包，不受影响。',
   },
 };

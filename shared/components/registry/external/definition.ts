@@ -33,7 +33,7 @@ const schema = z.strictObject({
   }),
   tokenHost: setting(addressOrName.optional(), {
     about: {
-      en: 'the host that issues the registry’s tokens and receives the credentials, if it is a different host (as with GitLab)',
+      en: 'the host that issues the registry’s tokens and receives the credentials, if different from the registry host (as with GitLab)',
       zh: '签发令牌并接收登录信息的主机，仅当不是镜像仓库本身时填写（如 GitLab）',
     },
   }),

@@ -12,7 +12,7 @@ export const moveNodesOperation = engineOperation(moveNodesRequest, {
   impact: moveNodesImpact,
   supersedesEarlierRuns: true,
   titles: {
-    en: { name: 'Move nodes', running: 'Moving the nodes', success: 'Nodes moved', failed: 'The move stopped' },
+    en: { name: 'Move nodes', running: 'Moving the nodes', success: 'Nodes moved', failed: 'The address change stopped' },
     zh: { name: '更换节点 IP', running: '正在更换节点 IP', success: '节点 IP 已更换', failed: '更换节点 IP 已停止' },
   },
   display: {

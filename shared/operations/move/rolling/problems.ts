@@ -11,13 +11,16 @@ const moveAgain = {
 const endpointObstacles = {
   port: {
     en: [
-      'a different port',
-      'Keep the port. Switching between a VIP and an external load balancer is supported only on port 6443',
+      'a port that differs from the current endpoint’s',
+      'Keep the current port. Switching between a VIP and an external load balancer is supported only on port 6443',
     ],
     zh: ['端口不同', '请保持端口不变。只有使用 6443 端口时，已有负载均衡与虚拟 IP 才能互换'],
   },
   'same-address': {
-    en: ['a different endpoint kind at the same address', 'Choose a new address: both endpoints run during the change'],
+    en: [
+      'a new endpoint kind that uses the current endpoint’s address',
+      'Choose a new address: both endpoints run during the change',
+    ],
     zh: ['API 地址类型不同，但地址相同', '请使用新地址：更换期间新旧两个 API 地址同时运行'],
   },
   'no-address': {
@@ -25,7 +28,10 @@ const endpointObstacles = {
     zh: ['指定了 API 地址类型，但没有有效的地址', '请同时提供新的虚拟 IP 或负载均衡的地址'],
   },
   'with-nodes': {
-    en: ['both a different endpoint kind and new node addresses', 'Change one first, and then the other'],
+    en: [
+      'both a different endpoint kind and new node addresses',
+      'Change the endpoint kind and the node addresses in separate runs',
+    ],
     zh: ['同时更换 API 地址类型和节点 IP', '请分两次更换'],
   },
   'no-bundle': {
@@ -34,7 +40,7 @@ const endpointObstacles = {
   },
   'unmanaged-nodes': {
     en: [
-      'nodes that joined without Barque, and would not resolve the endpoint’s name',
+      'nodes that joined without Barque and would not be able to resolve the new endpoint’s DNS name',
       'Remove those nodes first, or choose a VIP',
     ],
     zh: ['存在未通过 Barque 加入的节点，它们无法解析该 API 地址的名称', '请先移除这些节点，或改用虚拟 IP'],
@@ -65,7 +71,12 @@ export const rollingMoveProblems = {
       what: 'An earlier address change is incomplete',
       found: list(p.changes),
       expected: 'one address change at a time',
-      remedies: [{ cli: 'Finish it: run barque move without addresses', ui: 'Finish it: leave the addresses empty' }],
+      remedies: [
+        {
+          cli: 'Finish the earlier change: run barque move without addresses',
+          ui: 'Finish the earlier change: continue with the addresses left empty',
+        },
+      ],
     }),
     zh: (p) => ({
       what: '上一次 IP 更换尚未完成',
@@ -103,8 +114,8 @@ export const rollingMoveProblems = {
       found: `The host may use ${p.address} as the source address of its connections.`,
       expected:
         p.role === 'master'
-          ? 'etcd and the firewalls accept both addresses until the address change is complete. Until then, apply, upgrade and certificate renewal are refused.'
-          : 'The firewalls accept both addresses until the next apply.',
+          ? 'etcd and the firewalls accept both addresses until the address change is complete. Until then, you cannot apply the spec, upgrade or renew certificates.'
+          : 'The firewalls accept both addresses until you next apply the spec.',
       remedies: [`After this run, remove ${p.address} from the host`, ...(p.role === 'master' ? [moveAgain.en] : [])],
     }),
     zh: (p) => ({
@@ -123,7 +134,7 @@ export const rollingMoveProblems = {
     en: (p) => ({
       what: 'The old endpoint keeps running',
       found: `Clients can still use ${p.address}.`,
-      expected: 'Until it is removed, apply, upgrade and certificate renewal are refused.',
+      expected: 'Until the old endpoint is removed, you cannot apply the spec, upgrade or renew certificates.',
       remedies: ['Switch your clients to the new kubeconfig', moveAgain.en],
     }),
     zh: (p) => ({
@@ -139,7 +150,7 @@ export const rollingMoveProblems = {
     en: (p) => ({
       what: 'Nodes that joined without Barque are not switched to the new endpoint',
       found: `The kubelets on ${list(p.nodes)} may use the old endpoint.`,
-      expected: 'Without that endpoint they become NotReady, and their pods are evicted five minutes later.',
+      expected: 'When the old endpoint is removed, these nodes become NotReady, and their pods are evicted five minutes later.',
       remedies: [
         { cli: 'Keep the old endpoint for now, with --keep-old-endpoint', ui: 'Keep the old endpoint for now' },
         `On those nodes, set \`server: ${p.url}\` in /etc/kubernetes/kubelet.conf, and restart the kubelet`,

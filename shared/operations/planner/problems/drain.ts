@@ -16,8 +16,8 @@ export const drainProblems = {
       found: truncatedList(p.pods, ', '),
       expected: 'pods managed by a controller, such as a Deployment, StatefulSet or Job',
       remedies: [
-        'Save their data, and delete them',
-        { cli: 'Or accept their loss with --lose-pods', ui: 'Or accept that these pods are lost' },
+        'Back up the pods’ data, then delete the pods',
+        { cli: 'Or accept the loss of these pods with --lose-pods', ui: 'Or accept that these pods are lost' },
       ],
     }),
     zh: (p) => ({
@@ -31,7 +31,7 @@ export const drainProblems = {
   'leave.scratch': kind<Pods>({
     retry: false,
     en: (p) => ({
-      what: 'Pods have local storage (emptyDir), whose data is deleted on eviction',
+      what: 'Pods use emptyDir volumes, whose data is deleted on eviction',
       found: truncatedList(p.pods, ', '),
       expected: 'no data in emptyDir volumes that is still needed',
       remedies: ['Save any data that you need first'],
@@ -61,11 +61,11 @@ export const drainProblems = {
   'leave.local-images': kind<{ images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'No other node has these images. Evicted pods can start elsewhere only if they can pull them',
+      what: 'These images exist only on this node. Evicted pods can start on another node only if that node can pull the images',
       found: truncatedList(p.images, ', '),
       expected: 'images that are in a registry, or on every worker',
       remedies: [
-        `Without a registry, copy them to the other workers first: \`${ctr} export\` on this node, \`${ctr} import\` on the others`,
+        `Without a registry, copy the images to the other workers first: \`${ctr} export\` on this node, \`${ctr} import\` on the others`,
       ],
     }),
     zh: (p) => ({
@@ -94,7 +94,7 @@ export const drainProblems = {
   'leave.several-budgets': kind<Pods>({
     retry: true,
     en: (p) => ({
-      what: 'Several PodDisruptionBudgets select the same pod, so it is never evicted and the drain hangs',
+      what: 'Several PodDisruptionBudgets select the same pod, so the pod cannot be evicted and the drain hangs',
       found: truncatedList(p.pods, ', '),
       expected: 'at most one PodDisruptionBudget per pod',
       remedies: ['Narrow the selector of one budget, or delete it'],
@@ -113,7 +113,7 @@ export const drainProblems = {
       found: truncatedList(p.pods, ', '),
       expected: 'pods that are deleted once they have terminated',
       remedies: [
-        'Check the controllers that handle the finalizers listed after each pod. If a pod has no finalizer, check the node’s kubelet',
+        'Each pod is listed with its finalizers: check the controllers responsible for them. If a pod has no finalizer, check the node’s kubelet',
       ],
     }),
     zh: (p) => ({
@@ -129,7 +129,7 @@ export const drainProblems = {
       what: `Pods may take longer to terminate than the drain timeout of ${p.seconds} s`,
       found: truncatedList(p.pods, ', '),
       expected: `a terminationGracePeriodSeconds below ${p.seconds}`,
-      remedies: ['If the drain times out, the pods keep terminating: resume the run when they are gone'],
+      remedies: ['If the drain times out, pod termination continues. Resume the run after the pods are deleted'],
     }),
     zh: (p) => ({
       what: `有 Pod 的终止时间可能超过排空等待的 ${p.seconds} 秒`,

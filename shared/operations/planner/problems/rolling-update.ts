@@ -25,8 +25,8 @@ export const maintenanceProblems = {
       what: 'Some nodes are already cordoned, and stay cordoned after their update',
       found: list(p.nodes),
       expected:
-        'schedulable nodes: a pod with a local volume on a cordoned node stays Pending after its eviction, which stops the run',
-      remedies: ['Uncordon them first, unless their pods can run elsewhere'],
+        'schedulable nodes. If an evicted pod needs a local volume on a cordoned node, it stays Pending and the run stops',
+      remedies: ['Uncordon these nodes first, unless their pods can run elsewhere'],
     }),
     zh: (p) => ({
       what: '有节点已停止调度，处理完后仍保持该状态',
@@ -42,7 +42,7 @@ export const maintenanceProblems = {
       found: `after ${seconds} s: ${list(degradedWorkloads.map((workload) => describeUnmetCondition(workload, 'en')))}`,
       expected: 'as many Ready pods as before the drain',
       remedies: [
-        'Find out why the pods do not start (kubectl describe pod), then resume. They may need a cordoned node, free capacity, or an image that only one node has',
+        'Find out why the pods do not start (kubectl describe pod), then resume. Possible causes: a required node is cordoned, resources are insufficient, or an image exists on only one node',
         'Or skip this step, if these workloads can afford to lose more replicas',
         raiseTimeoutsRemedy.en,
       ],
@@ -67,7 +67,7 @@ export const maintenanceProblems = {
       what: 'Some pods are already not Ready, and the run will not wait for them',
       found: `${list(p.pods)}${p.count > p.pods.length ? ` … (${p.count})` : ''}`,
       expected: 'Ready pods',
-      remedies: ['Fix them first if their workloads must stay available'],
+      remedies: ['Fix these pods first if their workloads must stay available'],
     }),
     zh: (p) => ({
       what: '有 Pod 目前就未就绪，本次运行不会等待它们',
@@ -81,10 +81,10 @@ export const maintenanceProblems = {
     en: () => ({
       what: 'The rolling update requires this node to be available',
       found: 'a node that is unreachable or unhealthy',
-      expected: 'a healthy node that is reachable over SSH; nothing was changed',
+      expected: 'a healthy node that is reachable over SSH',
       remedies: [
-        { cli: 'Power on its host, or run `barque repair`', ui: 'Power on its host, or click “Repair”' },
-        'If it is permanently lost, remove it from the cluster',
+        { cli: 'Power on the node’s host, or run `barque repair`', ui: 'Power on the node’s host, or click “Repair”' },
+        'If the host is permanently lost, remove the node from the cluster',
       ],
     }),
     zh: () => ({
@@ -101,9 +101,11 @@ export const maintenanceProblems = {
     retry: true,
     en: (p) => ({
       what: 'The host did not reboot',
-      found: `it is still responding ${p.seconds} s after systemctl reboot`,
-      expected: 'the host to shut down',
-      remedies: ['Find the shutdown blocker (systemd-inhibit --list, systemctl list-jobs), or reboot it manually; then resume'],
+      found: `the host is still responding ${p.seconds} s after systemctl reboot`,
+      expected: 'a host that shuts down for the reboot',
+      remedies: [
+        'Find what blocks the shutdown (systemd-inhibit --list, systemctl list-jobs), or reboot the host manually; then resume',
+      ],
     }),
     zh: (p) => ({
       what: '主机没有重启',
@@ -131,7 +133,7 @@ export const maintenanceProblems = {
     retry: false,
     en: (p) => ({
       what: `The Service ${p.name} cannot be monitored`,
-      found: 'no such Service, or one without a cluster IP or a TCP port',
+      found: 'the Service does not exist, has no cluster IP, or has no TCP port',
       expected: 'namespace/name of a Service that accepts TCP connections',
       remedies: ['Check the name: kubectl get services --all-namespaces'],
     }),

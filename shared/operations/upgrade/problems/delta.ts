@@ -11,8 +11,8 @@ export const deltaBundleProblems = {
       expected: 'a full bundle',
       remedies: [
         {
-          cli: 'Merge it with its base bundle first: barque bundle join DELTA --base EARLIER -o WHOLE',
-          ui: 'Merge it with its base bundle first: see “Upgrade” in the handbook',
+          cli: 'Merge the delta with its base bundle first: barque bundle join DELTA --base EARLIER -o WHOLE',
+          ui: 'Merge the delta with its base bundle first: see “Upgrade” in the handbook',
         },
       ],
     }),
@@ -31,7 +31,7 @@ export const deltaBundleProblems = {
       what: 'This is a full bundle, so it needs no base',
       found: p.path,
       expected: 'a delta bundle',
-      remedies: ['Use it directly, or check the order of the two files'],
+      remedies: ['Use the full bundle directly, or check the order of the two files'],
     }),
     zh: (p) => ({
       what: '该离线包是完整的，无需合并',
@@ -46,7 +46,7 @@ export const deltaBundleProblems = {
       what: 'The delta was built against a different base bundle',
       found: `${p.path} lacks ${truncatedList(p.parts)}`,
       expected: "the delta's base bundle",
-      remedies: ['Choose that bundle, or use the full new bundle'],
+      remedies: ['Choose the delta’s base bundle, or use a full bundle of the new version'],
     }),
     zh: (p) => ({
       what: '增量包是基于另一个离线包制作的',

@@ -106,7 +106,7 @@ export const upgradePathProblems = {
     en: ({ runs: runningVersion, recorded: recordedVersion }) => ({
       what: 'The control plane version differs from the version recorded in the workspace',
       found: runningVersion,
-      expected: `${recordedVersion}; an apply would revert to that version`,
+      expected: `${recordedVersion}; applying the spec would revert the control plane to that version`,
       remedies: [`Finish the upgrade, with a bundle for ${runningVersion} or newer`],
     }),
     zh: (p) => ({

@@ -8,13 +8,13 @@ export const upgradePreflightProblems = {
   'upgrade.unmanaged-nodes': kind<{ nodes: readonly string[]; images: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Nodes that joined without Barque are not upgraded, but their kube-proxy and pod network are replaced',
+      what: 'Nodes that were joined outside Barque are not upgraded, but their kube-proxy and pod network are replaced',
       found: truncatedList(p.nodes),
       expected: `these images present on each such node: ${truncatedList(p.images)}`,
       remedies: [
         {
           cli: 'Import the images on those nodes and add --allow-unmanaged. Upgrade their kubelets yourself afterwards',
-          ui: 'Import the images on those nodes and accept this finding. Upgrade their kubelets yourself afterwards',
+          ui: 'Import the images on those nodes and acknowledge this problem. Upgrade their kubelets yourself afterwards',
         },
         'Or drain and delete these Nodes, and join them again after the upgrade',
       ],
@@ -39,7 +39,9 @@ export const upgradePreflightProblems = {
       what: `${p.name} is not upgraded: its image is custom or newer than the bundle's`,
       found: truncatedList(p.images),
       expected: p.bundled,
-      remedies: ['Check that it supports the new version of Kubernetes, or change it afterwards with kubectl set image'],
+      remedies: [
+        'Check that the image supports the new version of Kubernetes, or change the image after the upgrade with kubectl set image',
+      ],
     }),
     zh: (p) => ({
       what: `${p.name} 使用的是自定义镜像或比离线包更新的镜像，将保持不变`,
@@ -54,7 +56,7 @@ export const upgradePreflightProblems = {
       what: `Kubernetes ${p.version} cannot read objects that are stored as ${p.api}`,
       found: `existing objects in that API: ${list(p.resources)}`,
       expected: 'no objects stored in a removed alpha API',
-      remedies: ['Export and delete them before the upgrade, and recreate them in the new API version afterwards'],
+      remedies: ['Export and delete these objects before the upgrade, and recreate them in the new API version afterwards'],
     }),
     zh: (p) => ({
       what: `Kubernetes ${p.version} 无法读取以 ${p.api} 存储的对象`,
@@ -136,7 +138,7 @@ export const upgradePreflightProblems = {
       found: `${truncatedList(p.apis)}, requested since this API server started ${p.hours} h ago`,
       expected: 'APIs that the new version serves',
       remedies: [
-        'Update those clients and manifests first. In an audit log their requests have the annotation k8s.io/removed-release',
+        'First update the clients and manifests that use these APIs. In the audit log, their requests have the annotation k8s.io/removed-release',
       ],
     }),
     zh: (p) => ({
@@ -167,7 +169,7 @@ export const upgradePreflightProblems = {
       what: 'Workloads with a single replica are down while their node is drained',
       found: truncatedList(p.workloads),
       expected: 'two replicas and a disruption budget for critical workloads',
-      remedies: ['Scale them up first, or accept the downtime'],
+      remedies: ['Scale up these workloads first, or accept the downtime'],
     }),
     zh: (p) => ({
       what: '只有一个副本的工作负载在节点排空期间会中断',
@@ -182,8 +184,8 @@ export const upgradePreflightProblems = {
     en: (p) => ({
       what: 'Staging can proceed, but the upgrade itself is currently blocked',
       found: `problems that block a drain or the backup (listed below): ${p.count}`,
-      expected: 'no blockers by the maintenance window',
-      remedies: ['Resolve them before the maintenance window, and check with a dry run of the upgrade'],
+      expected: 'no blockers when the maintenance window starts',
+      remedies: ['Resolve these problems before the maintenance window, and check with a dry run of the upgrade'],
     }),
     zh: (p) => ({
       what: '可以预分发，但升级本身目前会被拒绝',

@@ -15,11 +15,11 @@ export const upgradeSettingsProblems = {
     retry: false,
     en: (p) => ({
       what: `Kubernetes ${p.version} ${settings[p.kind][0]} ${p.name}`,
-      found: `it is set in ${p.path}`,
+      found: `the setting is in ${p.path}`,
       expected: 'settings that the new version accepts',
       remedies: [
-        'Remove it from the spec, apply the spec with the current bundle, then upgrade',
-        'You cannot apply while an upgrade is incomplete: rerun the upgrade with the corrected spec',
+        'Remove the setting from the spec, apply the spec with the current bundle, then upgrade',
+        'If an upgrade is incomplete, you cannot apply the spec. Instead, rerun the upgrade with the corrected spec',
       ],
     }),
     zh: (p) => ({
@@ -36,9 +36,9 @@ export const upgradeSettingsProblems = {
     retry: false,
     en: (p) => ({
       what: `The upgrade drops the setting ${p.name}, which Kubernetes ${p.version} rejects`,
-      found: `it is set in ${p.path}`,
+      found: `the setting is in ${p.path}`,
       expected: 'settings that the new version accepts',
-      remedies: ['Delete it from your own copy of the spec too: an apply cannot restore it'],
+      remedies: ['Also delete the setting from your own copy of the spec: applying the spec cannot restore the setting'],
     }),
     zh: (p) => ({
       what: `升级将删除设置 ${p.name}，Kubernetes ${p.version} 的程序不再接受它`,
@@ -50,9 +50,9 @@ export const upgradeSettingsProblems = {
   'upgrade.changed-settings': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The spec has settings that differ from the last apply, and the upgrade applies them',
+      what: 'Settings in the spec have changed since it was last applied, and the upgrade will apply these changes',
       found: truncatedList(p.paths),
-      expected: 'only corrections that the new version needs',
+      expected: 'only changes that the new version requires',
       remedies: ['If the changes are unintended, revert them in the spec'],
     }),
     zh: (p) => ({
@@ -68,7 +68,7 @@ export const upgradeSettingsProblems = {
       what: 'The spec has pending changes that the upgrade will not apply',
       found: truncatedList(p.paths),
       expected: 'the settings that were last applied',
-      remedies: ['Apply them before or after the upgrade, or revert them in the spec'],
+      remedies: ['Apply the changes before or after the upgrade, or revert them in the spec'],
     }),
     zh: (p) => ({
       what: '配置中有已修改的设置，升级不会采用',
@@ -83,7 +83,7 @@ export const upgradeSettingsProblems = {
     en: () => ({
       what: 'This upgrade does not apply the changed settings to all nodes',
       found: 'Some masters are already upgraded',
-      expected: 'Upgraded components keep their settings until the next apply',
+      expected: 'Upgraded components keep their settings until you next apply the spec',
       remedies: ['After the upgrade, apply the spec with the new bundle'],
     }),
     zh: () => ({
@@ -96,11 +96,11 @@ export const upgradeSettingsProblems = {
   'upgrade.apply-unfinished': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'An apply is incomplete, and the upgrade would revert its settings',
+      what: 'The spec was only partially applied, and the upgrade would revert those changes',
       found: `possibly applied on some nodes: ${truncatedList(p.paths)}`,
       expected: 'the same settings on all nodes',
       remedies: [
-        'Apply the spec (with either the new or the previous settings) using the current bundle; then upgrade',
+        'Apply the spec with the current bundle, then upgrade. The spec can have either the new or the previous settings',
         'If any master is already upgraded, finish the upgrade first, then apply',
       ],
     }),
@@ -118,9 +118,9 @@ export const upgradeSettingsProblems = {
     retry: true,
     en: (p) => ({
       what: `Kubelet ${p.version} ${settings[p.kind][0]} ${p.name}, and would fail to start`,
-      found: `it is in KUBELET_EXTRA_ARGS of ${p.path}`,
+      found: `the setting is in KUBELET_EXTRA_ARGS in ${p.path}`,
       expected: 'flags that the new version accepts',
-      remedies: [`Remove it from ${p.path} on this host, then upgrade`],
+      remedies: [`Remove the setting from ${p.path} on this host, then upgrade`],
     }),
     zh: (p) => ({
       what: `${p.version} 的 kubelet ${settings[p.kind][1]} ${p.name}，将无法启动`,

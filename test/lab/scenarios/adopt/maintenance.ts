@@ -57,7 +57,7 @@ export const checkDrill = ({ stage, nodes, barque, onEach, onFirst }: AdoptedSit
     const output = barque(['drill'], [0, 1]);
     const measured = linesOfType(output, 'care-measurement').map((line) => careMeasurement.loose().parse(line));
     for (const { summary } of measured) stage.say(`        ${summary.en}`);
-    const codes = [...new Set(output.match(/(?<="code":")[\w.-]+/g))];
+    const codes = [...new Set(output.match(/(?<="code":")(adopt|drill)\.[\w-]+/g))];
     stage.say(`        findings: ${codes.join(', ') || 'none'}`);
     assert.deepEqual(
       measured.filter(({ result }) => result.recoveredAt !== undefined).map(({ result }) => result.fault),

@@ -46,7 +46,7 @@ export async function checkMasterScreen(page: Page, name: string): Promise<void>
 export async function beginReplacement(page: Page, node: string, address: string): Promise<void> {
   await page.getByRole('button', { name: 'Replace…' }).click();
   await page.getByRole('textbox', { name: 'SSH address' }).fill(address);
-  await page.getByPlaceholder("Node's name").fill(node, { timeout });
+  await page.getByPlaceholder('Node name').fill(node, { timeout });
 }
 
 /** Follows both runs of a replacement, with the new host's key accepted between them. */

@@ -75,7 +75,7 @@ export async function readPlan(page: Page, hosts: readonly string[]): Promise<vo
 /** Types the cluster's name, which is required to start. */
 export async function confirmAndStart(page: Page, name: string): Promise<void> {
   assert.equal(await nextButton(page).isEnabled(), false, 'it begins without the name');
-  await page.getByRole('textbox', { name: "Cluster's name" }).fill(name);
+  await page.getByRole('textbox', { name: 'Cluster name' }).fill(name);
   await nextButton(page).click();
   await page.locator('.matrix').waitFor();
 }
