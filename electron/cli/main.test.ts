@@ -142,7 +142,7 @@ describe('barque', () => {
     [['spec', 'example', '--preset', 'seven'], 'seven'],
     [['kubeconfig', '-w', 'x'], '--user NAME is missing'],
     [['kubeconfig', '-w', 'x', '--user', 'lin', '--days', 'many'], '--days many: expected a number of days'],
-    [['join-command', '-w', 'x', '--ttl', 'ever'], '--ttl ever: expected 90m'],
+    [['join-command', '-w', 'x', '--ttl', 'ever'], '--ttl ever: expected a duration such as 90m'],
     [['tokens', 'delete'], 'ID is missing'],
     [['tokens', 'delete', 'abcdef.0123456789abcdef', '-w', 'x'], 'ID: expected a token ID'],
     [['certs'], 'certs'],

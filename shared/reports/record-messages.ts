@@ -17,7 +17,7 @@ const en = {
   unknownDate: 'not known to this version of Barque',
   backupSchedule: 'Scheduled etcd backups',
   schedule: (hours: number, retention: number) =>
-    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each master keeps its last ${retention} backup(s)`,
+    `every ${hours === 1 ? 'hour' : `${hours} hours`}; each master keeps its last ${retention === 1 ? 'backup' : `${retention} backups`}`,
   noSchedule: 'none',
   renewals: 'Renewal dates',
   // `what`: the kind of certificate; `then`: the consequence of its expiry

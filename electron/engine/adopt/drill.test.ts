@@ -3,7 +3,7 @@ import { observedCluster, observedHost } from '../../../shared/adopt/observed.fi
 import { problem } from '../../../shared/problems/problem.ts';
 import { blameEtcdClients, findDrillBlockers } from './drill.ts';
 
-const blockersOf = (...changed: Parameters<typeof observedCluster>) =>
+const blockersOf = (...changed: ReturnType<typeof observedHost>[]) =>
   findDrillBlockers(observedCluster(...changed)).map(({ code }) => code);
 
 test('a drill needs three working masters and etcd members', () => {

@@ -45,7 +45,7 @@ export function CareDialog({
     for await (const item of askDuring(engine['adopt.care']({ dir, request: confirmed, dryRun: false }, signal))) {
       if (item.type === 'measured') setMeasured((before) => [...before, item.summary]);
       else if (item.type === 'step') setProgress((before) => before && { ...before, started: before.started + 1 });
-      else {
+      else if (item.type === 'planned') {
         setProgress({ plan: item, started: 0 });
         setMeasured([]);
       }

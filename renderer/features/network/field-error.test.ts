@@ -27,7 +27,7 @@ const validate = (edited: Draft) => {
 };
 
 test.each<[string, Draft, string, string]>([
-  ['endpoint.address', endpoint({ address: '10.0.0.5：6443' }), 'Leave out “:6443”', '请去掉“:6443”'],
+  ['endpoint.address', endpoint({ address: '10.0.0.5：6443' }), 'Remove “:6443”', '请去掉“:6443”'],
   ['endpoint.address', endpoint({ address: 'fd00::5' }), 'IPv6 is not supported', '不支持 IPv6'],
   ['endpoint.address', endpoint({ address: '10.0.0.300' }), 'four numbers from 0 to 255', '四个 0 到 255 的数字'],
   ['endpoint.address', endpoint({ address: '10.0.0. 6' }), 'An IPv4 address, such as', 'IPv4 地址，例如'],

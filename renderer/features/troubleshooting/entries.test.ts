@@ -4,7 +4,7 @@ import { findEntries, listEntries } from './entries.ts';
 const entry = (id: string) => listEntries('en').find((one) => one.id === id);
 
 test("a problem's troubleshooting entry includes the example that its remedies refer to", () => {
-  expect(entry('bundle.untrusted')?.remedies.join()).toContain('the one above');
+  expect(entry('bundle.untrusted')?.remedies.join()).toContain('shown above');
   expect(entry('bundle.untrusted')?.example?.found).toContain('ed25519:');
 });
 

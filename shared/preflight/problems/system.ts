@@ -116,7 +116,7 @@ export const systemProblems = {
       found: 'cgroup v1, the default of Kylin V10, openEuler, RHEL 8 and Ubuntu 20.04',
       expected: 'cgroup v2, or a spec that allows cgroup v1',
       remedies: [
-        'Allow cgroup v1, which is deprecated but works: set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or choose "Fix what can be fixed" in the UI. The host needs no change',
+        'Allow cgroup v1, which is deprecated but works: set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or choose "Apply available fixes" in the UI. The host needs no change',
         'Or, with kernel 5.8 or later, add systemd.unified_cgroup_hierarchy=1 to the kernel command line and reboot',
         'Or use Kubernetes 1.34 or earlier',
       ],

@@ -152,7 +152,7 @@ test('the acceptance document has a date, a topology diagram, page numbers, hard
 test('the acceptance document has the end of support, the backup schedule, and the name of each node in Kubernetes', () => {
   const nodes = [{ name: 'worker-2', hostname: 'spare-1', address: '10.0.0.22', roles: ['worker'] }];
   const text = extractText(deliveryDocument({ ...report, nodes, backup: { interval: '6h', retention: 14 } }, 'en'));
-  expect(text).toMatch(/End of upstream support\n2026-10-\d\d\n[^]*Scheduled etcd backups\nevery 6 hours; .* 14\n/);
+  expect(text).toMatch(/End of upstream support\n2026-10-\d\d\n[^]*Scheduled etcd backups\nevery 6 hours; .* 14 backup/);
   expect(text).toContain('worker-2 (spare-1)');
   expect(extractText(deliveryDocument(report, 'zh'))).toContain('etcd 定时备份\n未启用');
 });
