@@ -108,11 +108,10 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
     record = { ...record, authority, kubeSystem, hosts: tried.flatMap((entry) => entries.get(keyOf(entry)) ?? []) };
     return { hosts: current, unreachable: remaining, objects };
   };
-  const reconnector = new Reconnector(
-    connector.reconnect,
-    (name) => [...nodes.values()].some(({ host }) => host === name),
-    { ...bootWaitPolicy, firstPause: 1000 },
-  );
+  const reconnector = new Reconnector(connector.reconnect, (name) => [...nodes.values()].some(({ host }) => host === name), {
+    ...bootWaitPolicy,
+    firstPause: 1000,
+  });
   return {
     ...{ observe, nodeOf, record: () => record, close: connector.close },
     withReconnect: (work, signal) => reconnector.runWithRetry(work, () => undefined, signal),

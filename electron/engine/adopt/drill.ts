@@ -123,7 +123,9 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
     const { result } = event;
     onMeasured({ result, summary: { en: formatFaultResult(result, 'en'), zh: formatFaultResult(result, 'zh') } });
   };
-  const checkHealth = async () => void (await Promise.all(controlPlane.map((host) => awaitReady(nodeOf(host), signal))));
+  const checkHealth = async () => {
+    await Promise.all(controlPlane.map((host) => awaitReady(nodeOf(host), signal)));
+  };
   const onNamespace = (abort: AbortSignal, verb: string, ...args: string[]) =>
     mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, kubectl(master.layout, verb, 'namespace', ...args), abort);
   const deleteNamespaces = (abort: AbortSignal) => onNamespace(abort, 'delete', '-l', drillLabel, '--wait=false');

@@ -95,7 +95,11 @@ interface RenewalOptions {
 
 /** Plans the renewal of the leaf certificates that expire within a year. Their keys, names, extensions and lifetimes stay. */
 export function planRenewal(context: CareContext, options: RenewalOptions = {}): CarePlan {
-  const { only = () => true, alsoRestart, planOthers = (later, filter) => planRenewal(later, { only: filter }) } = options;
+  const {
+    only = () => true,
+    alsoRestart,
+    planOthers = (later: CareContext, filter: HostFilter) => planRenewal(later, { only: filter }),
+  } = options;
   const { cluster, nodeOf, signal } = context;
   const now = Date.now();
   const examined = cluster.hosts.filter(only).map((host) => {
