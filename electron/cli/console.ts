@@ -18,7 +18,8 @@ export interface Console {
   readonly print: (text: string) => void;
   /** Prints a line to stderr that is not part of the result: stdout may be redirected into a file or read by a program. */
   readonly note: (line: string) => void;
-  readonly problems: (problems: readonly Problem[]) => void;
+  /** @param label `warning` for the follow-up notices of a successful run */
+  readonly problems: (problems: readonly Problem[], label?: 'problem' | 'warning') => void;
   readonly warnings: (findings: readonly Finding[]) => void;
   /** Asks a yes/no question; anything but yes counts as no. */
   readonly confirm: (question: string, signal: AbortSignal) => Promise<boolean>;
@@ -78,9 +79,9 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
     interactive: stdin.isTTY && stderr.isTTY,
     print: (text) => void stdout.write(printable(text)),
     note: (line) => void stderr.write(`${printable(line)}\n`),
-    problems: (problems) => {
+    problems: (problems, label = 'problem') => {
       if (json && problems.length > 0) stdout.write(jsonLine({ type: 'problems', problems }));
-      for (const problem of problems) printProblem('problem', problem);
+      for (const problem of problems) printProblem(label, problem);
     },
     warnings: (findings) => {
       if (json && findings.length > 0) stdout.write(jsonLine({ type: 'warnings', findings }));

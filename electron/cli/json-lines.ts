@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { assessment } from '../../shared/adopt/assessment.ts';
-import { careMeasurement } from '../../shared/contract/adopt.ts';
-import { carePreview, careStep } from '../../shared/adopt/care.ts';
+import { careMeasurement, careSummary } from '../../shared/contract/adopt.ts';
+import { adoptedBackup } from '../../shared/adopt/stored.ts';
+import { careStep } from '../../shared/adopt/care.ts';
 import { buildSummary } from '../../shared/bundle/build-summary.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
 import { failures, podSummary, unboundClaim } from '../../shared/cluster/diagnostics/failures.ts';
@@ -103,6 +104,11 @@ export const jsonLines = {
         workspace: path,
         practice: z.boolean().describe('whether its hosts are simulated'),
         deployed: z.boolean(),
+        adopted: assessment
+          .pick({ at: true, verdict: true })
+          .partial()
+          .optional()
+          .describe('present if another tool installed it: its latest assessment'),
         condition: z.string().optional().describe('what an operation left behind, such as `shut-down`'),
         health: lastKnownHealth.optional().describe('absent if it was never checked from this workspace'),
       }),
@@ -225,7 +231,11 @@ export const jsonLines = {
   }),
   // for adopted clusters, which another tool deployed: the assessment, and the plan and steps of a maintenance ("care") action
   assessment: assessment.extend({ type: z.literal('assessment') }),
-  'care-plan': carePreview.extend({ type: z.literal('care-plan') }),
+  'adopted-backups': z.strictObject({
+    type: z.literal('adopted-backups'),
+    backups: z.array(adoptedBackup).describe('the newest first'),
+  }),
+  'care-plan': careSummary.extend({ type: z.literal('care-plan') }),
   'care-step': careStep.extend({ type: z.literal('care-step') }),
   'care-measurement': careMeasurement.extend({ type: z.literal('care-measurement') }),
   written: z.strictObject({ type: z.literal('written'), files: z.array(path).describe('the bundle, or its parts') }),

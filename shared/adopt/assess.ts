@@ -115,6 +115,7 @@ function checkHost(host: ObservedHost): Observation[] {
     ...when(Math.abs(host.skew) > maxSkewMs, 'clock-skew', name, `${Math.round(host.skew / 60_000)} min`),
     ...when(isNode && runtime.name === 'docker' && minorOf(probe.kubeletVersion) < 24, 'dockershim', name),
     ...probe.jobs.flatMap((job) => when(job.purpose === 'renewal', 'renewal-job', name, job.name)),
+    ...probe.brokenJobs.map((job): Observation => ['renewal-job-broken', name, job]),
   ];
 }
 

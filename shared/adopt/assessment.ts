@@ -31,6 +31,7 @@ export const findingKinds = {
   'certificates-expiring': ['upkeep', 'warning'],
   'authority-expiring': ['upkeep', 'warning'],
   'certificates-not-loaded': ['upkeep', 'warning'],
+  'renewal-job-broken': ['upkeep', 'warning'],
   'no-backup': ['upkeep', 'warning'],
   'backup-overdue': ['upkeep', 'warning'],
   'etcd-nearly-full': ['upkeep', 'warning'],

@@ -81,8 +81,8 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
     zh: '定时快照保存在 etcd 所在主机上，未加密，仅 root 可读。请定期取回，以便在别处保留副本。',
   },
   'snapshots-deleted': {
-    en: 'The scheduled snapshots on the hosts are deleted. To keep the newest one, fetch it first.',
-    zh: '主机上的定时快照将被删除。如需保留最新的一份，请先取回。',
+    en: 'The scheduled snapshots on the hosts. To keep the newest one, fetch it first.',
+    zh: '主机上的定时快照。如需保留最新的一份，请先取回。',
   },
   'not-drained': {
     en: 'Nodes are not drained: their pods stop until the host is back.',
@@ -92,10 +92,8 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
     en: 'Each fault may interrupt the API, and pods on a master are unreachable while that master is isolated. A timer on the host reverts each fault after a few seconds. Only the API is measured, not DNS or pod traffic.',
     zh: '每个故障都可能使 API 中断，被隔离的 master 上的 Pod 在此期间无法访问。主机上的定时器会在数秒后恢复故障。只测量 API，不测量 DNS 和 Pod 通信。',
   },
-  'data-lost': {
-    en: 'Every change since the backup is lost, and the API is down until the restore has finished. Volumes are not restored.',
-    zh: '备份之后的所有更改都会丢失，恢复完成前 API 不可用。存储卷不会恢复。',
-  },
+  'data-lost': { en: 'Every change to Kubernetes objects since the backup.', zh: '备份之后对 Kubernetes 对象的所有更改。' },
+  'api-down': { en: 'The API is down until the restore has finished.', zh: '恢复完成前 API 不可用。' },
   'revision-not-bumped': {
     en: 'This etcd version cannot bump the revision during a restore, so controllers may keep stale caches. Afterwards restart the pods that watch the API: CoreDNS, kube-proxy, the CNI, ingress controllers and operators.',
     zh: '此版本的 etcd 不支持提升 revision，控制器的缓存可能过期。恢复后请重启 watch API 的 Pod：CoreDNS、kube-proxy、CNI、Ingress 控制器和各 Operator。',

@@ -81,6 +81,7 @@ const stepName = z.enum([
 export type StepName = z.infer<typeof stepName>;
 
 const notice = z.enum([
+  'api-down',
   'api-interrupted',
   'copied-kubeconfigs',
   'ca-copies',

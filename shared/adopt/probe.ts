@@ -50,6 +50,8 @@ export interface HostProbe {
   readonly units: ReadonlyMap<string, HostUnit>;
   /** Timers and cron jobs that renew certificates or back up etcd. */
   readonly jobs: readonly { readonly purpose: 'renewal' | 'backup'; readonly name: string }[];
+  /** The renewal timers whose program is missing, each as `UNIT: PATH`. */
+  readonly brokenJobs: readonly string[];
   /** The interval of Barque's backup timer; undefined if that is not installed. */
   readonly backupIntervalHours: number | undefined;
   /** The newest file names in the directory of that timer's snapshots. */
@@ -152,6 +154,7 @@ export function parseProbe(output: string): HostProbe | undefined {
       .slice(0, 20)
       .map(splitWord)
       .flatMap(([purpose, name]) => (purpose === 'renewal' || purpose === 'backup' ? [{ purpose, name }] : [])),
+    brokenJobs: all('broken').slice(0, 20),
     backupIntervalHours: all('schedule').map((calendar) => Number(/ 00\/([1-9]\d?):/.exec(calendar)?.[1] ?? 24))[0],
     snapshots: all('snapshot').slice(0, 20),
   };

@@ -63,7 +63,10 @@ classify() {
   for file in $(say "$text" | grep -oE '/[A-Za-z0-9_./-]+' | sort -u | head -n 40); do
     [ ! -f "$file" ] || ! head -c 2 "$file" | grep -q '#!' || text="$text $(head -c 100000 "$file" | grep -av '^ *#')"
   done
-  case $text in *'certs renew'* | *update-kube*cert*) say job renewal "$1" ;; esac
+  case $text in *certs[\ -]renew* | *' renew all'* | *update-kube*cert*)
+    program=$(say "$text" | sed -n 's,^ExecStart=-*\(/[^ ]*\).*,\1,p' | head -n 1)
+    if [ -z "$program" ] || [ -x "$program" ]; then say job renewal "$1"; else say broken "$1: $program"; fi ;;
+  esac
   case $text in *'snapshot save'*) say job backup "$1" ;; esac
 }
 for unit in $(systemctl list-timers --no-legend --full | grep -oE '[^ ]+\.service'); do systemctl cat "$unit" 2>/dev/null | classify "$unit"; done

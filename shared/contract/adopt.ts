@@ -3,6 +3,7 @@ import { assessment } from '../adopt/assessment.ts';
 import { carePreview, careRequest, careStep } from '../adopt/care.ts';
 import { adoptedHost } from '../adopt/stored.ts';
 import { user } from '../model/scalars.ts';
+import { impact } from '../operations/impact.ts';
 import { faultResult } from '../operations/run/event-schema.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
@@ -18,6 +19,9 @@ export const careMeasurement = z.strictObject({
   summary: z.strictObject({ en: z.string(), zh: z.string() }),
   result: faultResult,
 });
+/** An operation's steps, and what it loses, keeps and interrupts. */
+export const careSummary = carePreview.extend({ impact });
+export type CareSummary = z.infer<typeof careSummary>;
 const secret = z.string().max(65_536);
 
 /** Calls for kubeadm clusters that another tool installed. */
@@ -60,7 +64,7 @@ export const adopt = {
     z.strictObject({ dir: path, request: careRequest, dryRun: z.boolean() }),
     z.discriminatedUnion('type', [
       asked,
-      carePreview.extend({ type: z.literal('planned'), warnings: z.array(problem) }),
+      careSummary.extend({ type: z.literal('planned'), warnings: z.array(problem) }),
       careStep.extend({ type: z.literal('step') }),
       careMeasurement.extend({ type: z.literal('measured') }),
     ]),

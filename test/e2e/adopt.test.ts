@@ -69,7 +69,8 @@ test.skipIf(browser === undefined)(
       await button('Back up…').click();
       await finishDialog('Back up');
       await button('Restore…').click();
-      await page.getByLabel('Type the cluster’s name').fill('practice-adopted');
+      await page.getByPlaceholder('Cluster name').fill('practice-adopted');
+      await captureScreen(page, 'adopt-restore', '[role=dialog] .impact');
       await finishDialog('Restore');
 
       await page.getByText('the drill requires three masters').waitFor();

@@ -3,12 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
+import { findWorkspacesByName, listKnownClusters } from '../../engine/use-cases/known-clusters.ts';
 import { createWorkspace, openWorkspace } from '../../engine/workspace/workspace.ts';
 import { UsageError } from '../arguments.ts';
 import { listCommandOptions } from '../command-line/definition.ts';
 import { definitions } from '../command-line/definitions.ts';
 import { parseCommandLine } from '../command-line/program.ts';
 import type { Console } from '../console.ts';
+import { formatClusters } from './list.ts';
 
 const unexpected = () => Promise.reject(new Error('nothing may be asked'));
 const ignore = () => undefined;
@@ -39,7 +41,7 @@ async function refusalOf(argv: readonly string[]): Promise<string> {
 }
 
 const supported =
-  /^(adopt|status|scan|certs (list|renew|extend-ca)|backup|restore|etcd defrag|node (cordon|drain|uncordon)|reboot|drill|known-hosts .*|vault (status|protect|passphrase))$/;
+  /^(adopt|status|scan|certs (list|renew|extend-ca)|backup( list)?|restore|etcd defrag|node (cordon|drain|uncordon)|reboot|drill|known-hosts .*|vault (status|protect|passphrase))$/;
 const others = definitions.filter(
   (definition) =>
     listCommandOptions(definition).some(({ name }) => name === 'workspace') && !supported.test(definition.commandName),
@@ -56,6 +58,14 @@ test.each(others.map(({ commandName, examples: [example] }) => [commandName, exa
 test('an option that has no effect on an adopted cluster is refused', async () => {
   expect(await refusalOf(['certs', 'renew', '-w', dir, '--node', 'm1'])).toBe('--node is not available for an adopted cluster');
   expect(await refusalOf(['status', '-w', dir])).toBe('adopt.not-adopted');
+});
+
+test('an adopted cluster is listed and found by its name, and its backups are listed without a host', async () => {
+  const places = { config: join(folder, 'config'), directory: folder };
+  const { adopted } = await listKnownClusters(places);
+  expect(formatClusters([], 0, 'en', adopted)).toMatch(/^shop \(adopted\) +unknown .*shop\.barque$/m);
+  expect(await findWorkspacesByName('shop', places)).toEqual([dir]);
+  expect(await refusalOf(['backup', 'list', '-w', dir])).toBe('exit status 0');
 });
 
 test('adopt checks its arguments before it creates a workspace', async () => {

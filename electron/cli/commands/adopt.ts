@@ -3,10 +3,12 @@ import { z } from 'zod';
 import type { CareRequest, CareStep } from '../../../shared/adopt/care.ts';
 import { noticeTexts, stepLabels } from '../../../shared/adopt/care-messages.ts';
 import { defaultAdoptedName, loginFor, parseHostAddresses } from '../../../shared/adopt/stored.ts';
-import { backupName } from '../../../shared/cluster/backups/backup.ts';
+import { backupName, parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 import { careMeasurement } from '../../../shared/contract/adopt.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { user as userName } from '../../../shared/model/scalars.ts';
+import { formatSize } from '../../../shared/model/text/size.ts';
+import { impactLines } from '../../../shared/operations/impact.ts';
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { warning } from '../../../shared/preflight/check.ts';
@@ -18,6 +20,7 @@ import { type Arguments, invalidValueError, missingArgumentError, UsageError } f
 import { formatTable } from '../columns.ts';
 import { exit, type Exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
+import { formatTime } from '../local-time.ts';
 import { buildSessionOptions } from '../session.ts';
 import type { Command, Invocation } from './command.ts';
 import { promptClusterName } from './run.ts';
@@ -32,6 +35,7 @@ const messages = {
     nothing: 'There is nothing to do.',
     declined: 'Nothing was started.',
     done: 'Done.',
+    backupColumns: ['NAME', 'CREATED', 'KUBERNETES', 'SIZE'],
     rerun: 'Fix the cause, then run the same command again.',
   },
   zh: {
@@ -43,6 +47,7 @@ const messages = {
     nothing: '没有需要执行的操作。',
     declined: '没有开始任何操作。',
     done: '已完成。',
+    backupColumns: ['名称', '时间', 'KUBERNETES', '大小'],
     rerun: '排除故障后，请再次执行同一命令。',
   },
 };
@@ -163,6 +168,7 @@ async function runCare(invocation: Invocation, workspace: Workspace, request: Ca
         planned.steps = preview.steps.length;
         console.warnings(warnings.map((cause) => ({ check: 'adopt', ...warning(cause) })));
         if (args.json) console.print(jsonLine({ type: 'care-plan', ...preview }));
+        if (preview.steps.length > 0) for (const line of impactLines(preview.impact, language)) console.note(line);
         for (const [index, step] of preview.steps.entries()) {
           console.note(`${index + 1}. ${formatStep(step, language)}`);
           for (const detail of step.details) console.note(`     ${detail}`);
@@ -249,6 +255,23 @@ const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
     return { action: 'drill', faults };
   }),
   backup: operation(['fetch'], ({ fetch }) => ({ action: fetch ? 'fetch-backup' : 'backup' })),
+  'backup list': {
+    run: async ({ arguments: args, console }, workspace) => {
+      const backups = await adoption.listAdoptedBackups(workspace);
+      const rows = backups.map(({ name, kubernetes, snapshot }) => [
+        name,
+        formatTime(parseBackupTime(name)),
+        kubernetes,
+        formatSize(snapshot.size),
+      ]);
+      console.print(
+        args.json
+          ? jsonLine({ type: 'adopted-backups', backups })
+          : formatTable([messages[console.language].backupColumns, ...rows]),
+      );
+      return exit.success;
+    },
+  },
   restore: {
     options: ['confirm', 'dry-run'],
     run: async (invocation, workspace) => {

@@ -3,7 +3,12 @@ import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
 import { healthLabels } from '../../../shared/health/problems/labels.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { resolveFolders } from '../../engine/use-cases/folders.ts';
-import { findWorkspacesByName, listKnownClusters, type SearchPlaces } from '../../engine/use-cases/known-clusters.ts';
+import {
+  type AdoptedSummary,
+  findWorkspacesByName,
+  listKnownClusters,
+  type SearchPlaces,
+} from '../../engine/use-cases/known-clusters.ts';
 import { UsageError } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
 import type { Console } from '../console.ts';
@@ -19,6 +24,7 @@ const messages = {
     notDeployed: 'not deployed',
     unknown: 'unknown',
     practice: (name: string) => `${name} (practice)`,
+    adopted: (name: string) => `${name} (adopted)`,
     ago: (age: string) => `${age} ago`,
     beforeRun: ', before the latest run',
     daysLeft: (days: number) => (days < 0 ? 'EXPIRED' : `${days}d left`),
@@ -30,6 +36,7 @@ const messages = {
     notDeployed: '尚未部署',
     unknown: '未知',
     practice: (name: string) => `${name}（演练）`,
+    adopted: (name: string) => `${name}（纳管）`,
     ago: (age: string) => `${age} 前`,
     beforeRun: '，早于最近一次运行',
     daysLeft: (days: number) => (days < 0 ? '已过期' : `剩余 ${days} 天`),
@@ -40,8 +47,15 @@ const messages = {
 const searchPlaces = (): SearchPlaces => ({ config: resolveFolders(process.env).config, directory: process.cwd() });
 
 /** Formats the clusters as a table. A dash is a value that is not known. */
-export function formatClusters(clusters: readonly ClusterSummary[], now: number, language: Language): string {
+export function formatClusters(
+  clusters: readonly ClusterSummary[],
+  now: number,
+  language: Language,
+  adopted: readonly AdoptedSummary[] = [],
+): string {
   const msg = messages[language];
+  const daysLeft = (expires: string | undefined): string =>
+    expires === undefined ? '-' : msg.daysLeft(Math.floor((Date.parse(expires) - now) / 86_400_000));
   const rows = clusters.map(({ name, practice, dir, stands: isDeployed, condition, health }) => {
     const { version = '-', supportEnds = '-', nodes, backedUp: lastBackupAt, expires: certificateExpiry } = health ?? {};
     const verdict = health ? healthLabels[language].verdicts[health.verdict] : isDeployed ? msg.unknown : msg.notDeployed;
@@ -51,25 +65,42 @@ export function formatClusters(clusters: readonly ClusterSummary[], now: number,
       health ? `${msg.ago(formatAge(now - health.at))}${health.isBeforeRun ? msg.beforeRun : ''}` : '-',
       ...[version, supportEnds, nodes ? `${nodes.ready}/${nodes.all}` : '-'],
       lastBackupAt === undefined ? '-' : msg.ago(formatAge(now - lastBackupAt)),
-      certificateExpiry === undefined ? '-' : msg.daysLeft(Math.floor((Date.parse(certificateExpiry) - now) / 86_400_000)),
+      daysLeft(certificateExpiry),
       dir,
     ];
   });
-  return formatTable([msg.columns, ...rows]);
+  const adoptedRows = adopted.map(({ name, dir, latest }) => {
+    const expires = latest?.certificates.find(({ use }) => use !== 'other')?.notAfter;
+    const nodes = latest?.hosts.filter(({ kubelet }) => kubelet !== '') ?? [];
+    return [
+      msg.adopted(name),
+      latest ? healthLabels[language].verdicts[latest.verdict] : msg.unknown,
+      latest ? msg.ago(formatAge(now - Date.parse(latest.at))) : '-',
+      ...[latest?.kubernetes.join(', ') || '-', '-'],
+      ...[nodes.length === 0 ? '-' : `${nodes.filter(({ state }) => state === 'ready').length}/${nodes.length}`, '-'],
+      daysLeft(expires),
+      dir,
+    ];
+  });
+  return formatTable([msg.columns, ...rows, ...adoptedRows]);
 }
 
 /** `barque list`: the known clusters with their last known health. Contacts no host. */
 export const list: Command = async ({ arguments: args, console }) => {
-  const { clusters, unusable } = await listKnownClusters(searchPlaces());
+  const { clusters, adopted, unusable } = await listKnownClusters(searchPlaces());
   if (args.json) {
     const lines = clusters.map(({ name, dir, practice, stands: deployed, condition, health }) => ({
       ...{ name, workspace: dir, practice, deployed },
       ...(condition && { condition: condition.kind }),
       ...(health && { health }),
     }));
-    console.print(jsonLine({ type: 'clusters', clusters: lines }));
-  } else if (clusters.length === 0) console.note(messages[console.language].none);
-  else console.print(formatClusters(clusters, Date.now(), console.language));
+    const adoptedLines = adopted.map(({ name, dir, practice, latest }) => ({
+      ...{ name, workspace: dir, practice, deployed: true },
+      adopted: latest ? { at: latest.at, verdict: latest.verdict } : {},
+    }));
+    console.print(jsonLine({ type: 'clusters', clusters: [...lines, ...adoptedLines] }));
+  } else if (clusters.length + adopted.length === 0) console.note(messages[console.language].none);
+  else console.print(formatClusters(clusters, Date.now(), console.language, adopted));
   console.problems(unusable.flatMap(({ problems }) => problems));
   return exit.success;
 };

@@ -118,7 +118,7 @@ export async function runInTerminal(
     }
     progress.end();
     for (const line of availabilityLines(availability, language)) progress.note(line);
-    console.problems(end.problems);
+    console.problems(end.problems, end.outcome === 'success' ? 'warning' : 'problem');
     console.problems(await notificationProblems);
     if (hasReport) {
       const path = await (

@@ -115,7 +115,7 @@ export async function planRestore(context: CareContext, name: string): Promise<C
       ...stepOn('await-ready', controlPlane, [], (host) => awaitReady(nodeOf(host), signal)),
       ...stepOn('restart-kubelets', workers, [], (host) => systemctl(nodeOf(host), ['restart', kubeletUnit], signal)),
     ],
-    notices: canBump ? ['data-lost'] : ['data-lost', 'revision-not-bumped'],
+    notices: ['data-lost', 'api-down', ...(canBump ? [] : (['revision-not-bumped'] as const))],
     warnings: unreachableProblems(cluster),
   };
 }

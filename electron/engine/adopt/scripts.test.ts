@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parseCertificateFiles } from '../../../shared/adopt/probe.ts';
+import { parseCertificateFiles, parseProbe } from '../../../shared/adopt/probe.ts';
 import * as scripts from '../../../shared/adopt/scripts.ts';
 import { createAuthority } from '../secrets/pki/authority.ts';
 import { DAY, validFor } from '../secrets/pki/certificate.ts';
@@ -65,6 +65,21 @@ describe.skipIf(process.platform !== 'linux')('the scripts for adopted hosts, in
     for (const name of ['member', 'member.bak', 'barque-restore', 'barque-before-restore-1']) mkdirSync(join(dir, name));
     run(scripts.removeRestoreDataScript(dir));
     expect(readdirSync(dir)).toEqual(['member', 'member.bak']);
+  });
+
+  test('a renewal timer is recognised by its script, and reported as broken if the script is missing', () => {
+    const script = join(dir, 'k8s-certs.sh');
+    write(
+      'systemctl',
+      `#!/bin/sh
+case $1 in list-timers) echo k8s-certs-renew.service ;; cat) printf 'Description=%s\\nExecStart=${script}\\n' "$TITLE" ;; *) echo LoadState=not-found ;; esac`,
+      0o700,
+    );
+    const probe = (title: string) =>
+      parseProbe(run(['env', `PATH=${dir}:${process.env['PATH'] ?? ''}`, `TITLE=${title}`, ...scripts.probeScript()]).stdout);
+    expect(probe('k8s-certs-renew')).toMatchObject({ jobs: [], brokenJobs: [`k8s-certs-renew.service: ${script}`] });
+    write('k8s-certs.sh', '#!/bin/sh\n${kubeadmCerts} renew all\n', 0o700);
+    expect(probe('weekly')).toMatchObject({ jobs: [{ purpose: 'renewal', name: 'k8s-certs-renew.service' }], brokenJobs: [] });
   });
 
   test('a work directory is refused if its disk is too small', () => {

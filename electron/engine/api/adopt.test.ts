@@ -52,6 +52,8 @@ async function startSite(ageDays: number | undefined) {
         api['adopt.start']({ name: 'shop', hosts: entered, user, login, sudo: '', passphrase: '', ...change }, signal),
       );
     },
+    impactOf: async (request: CareRequest) =>
+      (await collect(api['adopt.care']({ dir, request, dryRun: true }, signal))).find((item) => item.type === 'planned')?.impact,
     assess: () => assessed(api['adopt.assess']({ dir }, signal)),
     /** Returns each step that ran, with its hosts. */
     care: async (request: CareRequest, dryRun = false) =>
@@ -278,6 +280,22 @@ test('a rolling reboot takes the workers first and etcd’s leader last, and lea
 
   site.hosts.injectFault('master-3', 'wrong-password');
   await expect(site.care({ action: 'reboot', nodes: ['master-2'] })).rejects.toThrow('adopt.quorum');
+});
+
+test('a confirmation says what is lost, and asks for the name only if data or several nodes are at stake', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  const backup = await site.impactOf({ action: 'backup' });
+  expect([backup?.lost, backup?.risk, backup?.kept.en]).toEqual([
+    undefined,
+    undefined,
+    expect.stringContaining('All Kubernetes objects'),
+  ]);
+  const drain = await site.impactOf({ action: 'drain', nodes: ['worker-1'], losePods: true });
+  expect([drain?.lost?.en, drain?.risk]).toEqual([expect.stringContaining('Pods without a controller'), undefined]);
+  expect((await site.impactOf({ action: 'reboot', nodes: [] }))?.risk).toBe('outage');
+  await site.care({ action: 'schedule-backup', schedule: { interval: '6h', retention: 3 } });
+  expect((await site.impactOf({ action: 'release' }))?.risk).toBe('data-loss');
 });
 
 test('a drill is refused if the kubelets depend on one master', async () => {

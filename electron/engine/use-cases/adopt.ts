@@ -2,10 +2,11 @@ import { rm, rmdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { assess } from '../../../shared/adopt/assess.ts';
 import type { Assessment } from '../../../shared/adopt/assessment.ts';
-import { type CarePreview, carePreview, type CareRequest, type CareStep } from '../../../shared/adopt/care.ts';
+import { carePreview, type CareRequest, type CareStep } from '../../../shared/adopt/care.ts';
 import { isMaster, type ObservedCluster } from '../../../shared/adopt/observed.ts';
 import { type AdoptedHost, type AdoptedRecord, loginFor } from '../../../shared/adopt/stored.ts';
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import type { CareSummary } from '../../../shared/contract/adopt.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Access } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpecHosts } from '../../../shared/spec/hosts.ts';
@@ -15,6 +16,7 @@ import { planDefrag } from '../adopt/defrag.ts';
 import { type AdoptedConnection, connectAdopted } from '../adopt/discover.ts';
 import { planDrill } from '../adopt/drill.ts';
 import { planExtension } from '../adopt/extend-ca.ts';
+import { withImpact } from '../adopt/impact.ts';
 import { planMaintenance } from '../adopt/node-maintenance.ts';
 import { planReboot } from '../adopt/reboot.ts';
 import { planRelease } from '../adopt/release.ts';
@@ -31,6 +33,8 @@ import { newRunId } from '../workspace/run-id.ts';
 import { createWorkspace, isAdopted, openAnyWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { prepareConnectionInputs, type SessionOptions } from './session.ts';
 import { readSpecText } from './workspaces.ts';
+
+export { listAdoptedBackups };
 
 /** The workspace of an adopted cluster, and the means to connect to its hosts. */
 export interface AdoptedAccess extends ConnectionContext {
@@ -178,7 +182,7 @@ async function saveObservation(
 
 export interface CareListener {
   /** Called when the operation is planned and nothing is changed yet; returns whether to start. */
-  readonly confirm: (preview: CarePreview, warnings: readonly Problem[]) => Promise<boolean>;
+  readonly confirm: (preview: CareSummary, warnings: readonly Problem[]) => Promise<boolean>;
   /** Called when a step starts. */
   readonly step: (step: CareStep) => void;
   readonly measured: CareContext['onMeasured'];
@@ -255,7 +259,7 @@ export async function care(
       });
       const masked = (problems: readonly Problem[]) => problems.map((one) => maskProblem(one, maskSecrets));
       const isPartial = plan.warnings.length > 0;
-      if (!(await listener.confirm(preview, masked([...plan.warnings, ...(plan.risks ?? [])]))))
+      if (!(await listener.confirm(withImpact(request, preview), masked([...plan.warnings, ...(plan.risks ?? [])]))))
         return { outcome: 'declined', isPartial };
       const held: Node[] = [];
       const releaseLeases = () =>

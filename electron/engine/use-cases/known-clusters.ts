@@ -1,8 +1,10 @@
 import { access, readdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
+import type { Assessment } from '../../../shared/adopt/assessment.ts';
 import type { ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
+import { readAssessment } from '../adopt/store.ts';
+import { isAdopted, openAnyWorkspace } from '../workspace/workspace.ts';
 import { ApplicationFile } from './application-file.ts';
 import { clusterSummary } from './run-history.ts';
 
@@ -11,6 +13,11 @@ export interface SearchPlaces {
   /** The application's directory for settings. */
   readonly config: string;
   readonly directory: string;
+}
+
+/** A cluster that another tool installed, with its latest assessment. */
+export interface AdoptedSummary extends Pick<ClusterSummary, 'dir' | 'name' | 'practice'> {
+  readonly latest: Assessment | undefined;
 }
 
 const exists = (path: string): Promise<boolean> =>
@@ -31,22 +38,24 @@ async function listWorkspaces({ config, directory }: SearchPlaces): Promise<stri
 /** Summarises the known clusters, as the start page does. Contacts no host. */
 export async function listKnownClusters(
   places: SearchPlaces,
-): Promise<{ clusters: ClusterSummary[]; unusable: UnusableCluster[] }> {
-  const [clusters, unusable]: [ClusterSummary[], UnusableCluster[]] = [[], []];
+): Promise<{ clusters: ClusterSummary[]; adopted: AdoptedSummary[]; unusable: UnusableCluster[] }> {
+  const [clusters, adopted, unusable]: [ClusterSummary[], AdoptedSummary[], UnusableCluster[]] = [[], [], []];
   for (const dir of await listWorkspaces(places))
     try {
-      clusters.push(await clusterSummary(await openWorkspace(dir), { find: () => undefined }));
+      const workspace = await openAnyWorkspace(dir);
+      const { name, practice = false } = workspace.cluster;
+      if (!isAdopted(workspace)) clusters.push(await clusterSummary(workspace, { find: () => undefined }));
+      else adopted.push({ dir, name, practice, latest: await readAssessment(workspace) });
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
-      // an adopted cluster has no such summary, but its workspace is not broken
-      if (error.problems[0].code !== 'adopt.unsupported') unusable.push({ dir, problems: [...error.problems] });
+      unusable.push({ dir, problems: [...error.problems] });
     }
-  return { clusters: clusters.sort((a, b) => a.name.localeCompare(b.name)), unusable };
+  return { clusters: clusters.sort((a, b) => a.name.localeCompare(b.name)), adopted, unusable };
 }
 
 /** The workspaces of the known clusters with this name; none if it is a path, or if a file or folder has that name. */
 export async function findWorkspacesByName(name: string, places: SearchPlaces): Promise<string[]> {
   if (basename(name) !== name || (await exists(join(places.directory, name)))) return [];
-  const { clusters } = await listKnownClusters(places);
-  return clusters.filter((cluster) => cluster.name === name).map(({ dir }) => dir);
+  const { clusters, adopted } = await listKnownClusters(places);
+  return [...clusters, ...adopted].filter((cluster) => cluster.name === name).map(({ dir }) => dir);
 }

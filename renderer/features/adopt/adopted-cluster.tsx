@@ -126,6 +126,7 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
       {typeof dialog === 'object' && (
         <CareDialog
           dir={dir}
+          cluster={cluster?.name ?? ''}
           request={dialog}
           askDuring={askDuring}
           close={(outcome) => {

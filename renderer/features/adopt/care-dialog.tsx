@@ -1,11 +1,14 @@
-import { Button, Modal, TextInput } from '@mantine/core';
+import { Button, Modal } from '@mantine/core';
 import { useState } from 'react';
-import type { CarePreview, CareRequest, CareStep } from '../../../shared/adopt/care.ts';
+import type { CareRequest, CareStep } from '../../../shared/adopt/care.ts';
 import { noticeTexts, stepLabels } from '../../../shared/adopt/care-messages.ts';
+import type { CareSummary } from '../../../shared/contract/adopt.ts';
 import type { LocalizedText } from '../../../shared/model/language.ts';
+import { nameGuard } from '../../../shared/operations/impact.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
+import { ImpactSummary, isConfirmed, NameConfirmationInput } from '../../components/impact.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { QueryResult } from '../../components/states.tsx';
 import { formatNameList } from '../../locales/format.ts';
@@ -14,16 +17,18 @@ import { commonMessages } from '../../locales/shared.ts';
 import type { AskDuring } from './host-keys.tsx';
 import { adoptMessages } from './messages.ts';
 
-type Planned = CarePreview & { readonly warnings: readonly Problem[] };
+type Planned = CareSummary & { readonly warnings: readonly Problem[] };
 
 /** Shows what an operation will do, runs it, and shows its progress. */
 export function CareDialog({
   dir,
+  cluster,
   request,
   askDuring,
   close,
 }: {
   readonly dir: string;
+  readonly cluster: string;
   readonly request: CareRequest;
   readonly askDuring: AskDuring;
   readonly close: (outcome: 'cancelled' | 'failed' | 'done') => void;
@@ -35,9 +40,10 @@ export function CareDialog({
   const [progress, setProgress] = useState<{ readonly plan: Planned; readonly started: number; readonly isDone?: true }>();
   const [measured, setMeasured] = useState<readonly LocalizedText[]>([]);
   const [preview, replan] = useCall('preview', async (engine, signal) => {
-    let plan: Planned = { steps: [], notices: [], warnings: [] };
+    let plan: Planned | undefined;
     for await (const item of askDuring(engine['adopt.care']({ dir, request, dryRun: true }, signal)))
       if (item.type === 'planned') plan = item;
+    if (plan === undefined) throw new Error('the stream ended without a plan');
     return plan;
   });
   const action = useAction(async (engine, signal) => {
@@ -58,6 +64,7 @@ export function CareDialog({
   };
   const label = messages.actions[request.action];
   const hasSteps = preview.state === 'answered' && preview.answer.steps.length > 0;
+  const guard = hasSteps && !isDone ? nameGuard(preview.answer.impact, cluster, language) : undefined;
   const markOf = (index: number): string => {
     const started = progress?.started ?? 0;
     return isDone || index < started - 1 ? '✓ ' : index === started - 1 ? (action.busy ? '▸ ' : '✗ ') : '';
@@ -69,10 +76,10 @@ export function CareDialog({
       <div className="stack">
         <QueryResult query={preview} onRetry={replan} loading={messages.planning}>
           {(answer) => {
-            const { steps, notices, warnings } = progress?.plan ?? answer;
+            const { steps, notices, warnings, impact } = progress?.plan ?? answer;
             return (
               <>
-                {steps.length === 0 && <p>{messages.nothing}</p>}
+                {steps.length === 0 ? <p>{messages.nothing}</p> : <ImpactSummary impact={impact} />}
                 {notices.map((notice) => (
                   <p key={notice}>{noticeTexts[notice][language]}</p>
                 ))}
@@ -90,26 +97,20 @@ export function CareDialog({
             );
           }}
         </QueryResult>
-        {request.action === 'restore' && hasSteps && !isDone && (
-          <TextInput
-            label={messages.typeName(request.cluster)}
-            value={typed}
-            onChange={(event) => setTyped(event.currentTarget.value)}
-          />
-        )}
         {measured.map((line) => (
           <p key={line.en}>{line[language]}</p>
         ))}
         <ProblemList problems={action.problems} />
         {isDone && <strong role="status">{messages.done}</strong>}
         <div className="dialog-actions">
+          {guard && <NameConfirmationInput guard={guard} value={typed} onChange={setTyped} />}
           <Button variant="default" onClick={leave} disabled={action.busy}>
             {progress ? common.close : common.cancel}
           </Button>
           {!isDone && (
             <Button
-              {...(request.action === 'restore' && { color: 'red' })}
-              disabled={!hasSteps || (request.action === 'restore' && typed.trim() !== request.cluster)}
+              {...(guard && { color: 'red' })}
+              disabled={!hasSteps || !isConfirmed(guard, typed)}
               loading={action.busy}
               onClick={() => action.run()}
             >

@@ -77,7 +77,6 @@ export const adoptMessages = dictionary({
       'Upgrade, repair, reset, adding or removing nodes, and changing addresses. These would overwrite what another tool installed, so use that tool instead.',
     planning: 'Inspecting the hosts…',
     nothing: 'There is nothing to do.',
-    typeName: (name: string) => `Type the cluster’s name to confirm: ${name}`,
     done: 'Done.',
   },
   zh: {
@@ -132,7 +131,6 @@ export const adoptMessages = dictionary({
     unavailableLead: '升级、增删节点、修复、重置和更换 IP 会改写其他工具安装的内容，请使用原工具。',
     planning: '正在检查主机…',
     nothing: '没有需要执行的操作。',
-    typeName: (name) => `请输入集群名称以确认：${name}`,
     done: '已完成。',
   },
 });

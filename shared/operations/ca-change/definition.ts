@@ -138,7 +138,7 @@ export const rotateCaOperation = clusterOperation(rotateCaRequest, {
       confirm: ({ phase }) => phaseTexts[phase].en.action,
       title: ({ phase }) => phaseTexts[phase].en.action,
       description: () =>
-        'A rotation replaces the CA keys and the service account signing key in three phases: trust, switch, drop.',
+        'A rotation replaces the CA keys and the service account signing key in three phases: trust the new keys, switch to them, and drop the old ones.',
     },
     zh: {
       buttonLabel: '轮换 CA…',

@@ -134,6 +134,13 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     ],
     zh: ['kubeconfig 更改后组件尚未重启', '它们可能仍在使用旧证书。用 Barque 续期时会重启这些组件。'],
   },
+  'renewal-job-broken': {
+    en: [
+      'A timer for certificate renewal cannot run',
+      'Its program is missing or not executable. Fix the unit, or renew the certificates with Barque before they expire.',
+    ],
+    zh: ['用于续期证书的定时器无法运行', '其程序不存在或不可执行。请修复该单元，或在证书到期前用 Barque 续期。'],
+  },
   'no-backup': {
     en: [
       'No etcd backup was found',
