@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { chmod, copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { load } from 'js-yaml';
 import PizZip from 'pizzip';
+import { z } from 'zod';
 import { packExecutable } from '../../../../build/executable.ts';
 import { legalFiles } from '../../../../build/third-party.ts';
+import { openWorkspace } from '../../../../electron/engine/workspace/workspace.ts';
 import { provideBrowser } from '../../../e2e/prerequisites.ts';
 import type { WebProcess } from '../../../e2e/web-process.ts';
 import { checkReapplyIsNoOp, expectSuccess, prepareLab } from '../deploy.ts';
@@ -62,20 +65,31 @@ async function operateFromWindows(stage: Stage, cluster: Cluster, shell: Windows
   );
   const kubectl = await verifyClusterExternally(stage, { ...cluster, operator });
   await kubectl(['create', 'configmap', 'before']);
-  await step('barque.exe backup', () => shell.run(`barque backup -w "${workspace}" --yes`));
+  await step('barque.exe backup', () => shell.run(`barque backup -w "${workspace}" --secrets secrets.json --yes`));
   const backup = await newestBackup(operator);
   await checkRestore(stage, kubectl, 'barque.exe restore', () =>
-    shell.run(`barque restore ${backup} -w "${workspace}" --confirm lab --yes`),
+    shell.run(`barque restore ${backup} -w "${workspace}" --confirm lab --secrets secrets.json --yes`),
   );
   await check('a printed command works when it is pasted into cmd.exe', async () => {
     const output = await shell.run('barque workspace recover -f cluster.yaml -w "恢复 副本" --secrets secrets.json --yes');
     const printed = /Next: (barque .*)/.exec(output)?.[1];
     assert.equal(printed, `barque status -w "${windowsPath(join(site, '恢复 副本'))}"`, output);
     // one master is "at risk", so the exit status is 1
-    const status = await shell.start(printed);
+    const status = await shell.start(`${printed} --secrets secrets.json`);
     await status.status;
-    assert.match(await status.output(), /Is the cluster working\?\s+yes/);
+    assert.match(await status.output(), /Is the cluster working\?\s+yes/i);
   });
+  await step('on Linux, the vault is refused until it has mode 0600, which Windows cannot set', async () => {
+    const { problems } = await operator.run('plan');
+    assert.deepEqual(
+      problems.map(({ code }) => code),
+      ['secrets.file-mode'],
+    );
+    await chmod(join(operator.workspace, 'vault.json'), 0o600);
+  });
+  // the UI takes its logins from the vault
+  const secrets = z.record(z.string(), z.string()).parse(load(await readFile(operator.secrets, 'utf8')));
+  await (await openWorkspace(operator.workspace)).vault.setAll(secrets);
   await check('barque.exe web shows the nodes in a browser', async () => {
     const browser = await provideBrowser();
     assert.ok(browser !== undefined);
@@ -89,15 +103,6 @@ async function operateFromWindows(stage: Stage, cluster: Cluster, shell: Windows
     } finally {
       await close();
     }
-  });
-
-  await step('on Linux, the vault is refused until it has mode 0600, which Windows cannot set', async () => {
-    const { problems } = await operator.run('plan');
-    assert.deepEqual(
-      problems.map(({ code }) => code),
-      ['secrets.file-mode'],
-    );
-    await chmod(join(operator.workspace, 'vault.json'), 0o600);
   });
   await checkReapplyIsNoOp(stage, operator);
   await checkRestore(stage, kubectl, 'on Linux, restore the backup that barque.exe took', () =>
