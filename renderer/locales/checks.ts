@@ -56,7 +56,7 @@ export const checksMessages = dictionary({
     results: { passed: '通过', 'not-applicable': '不适用', accepted: '已接受', warning: '警告', blocker: '阻断' },
     notTestedYet: '尚未测试',
     testConnectivity: '测试节点互通',
-    saveForSite: '导出配置',
+    saveForSite: '导出现场执行的命令',
     fix: (n) => (n === 0 ? '查看修复项…' : `修正所有可修正项（${n}）…`),
     fixTitle: '可以修正的内容，以及由谁修正',
     fixDraft: '将更改的设置',

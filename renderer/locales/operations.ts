@@ -36,7 +36,7 @@ export const operationDialogMessages = dictionary({
       `Steps that currently need no changes are not listed (${count}). The run checks them again.`,
     details: 'Details and paths',
     windowEnd: 'Maintenance window ends at',
-    windowEndHint: 'The run does not start work on another node after this time',
+    windowEndHint: 'After this time, no further node is updated',
     windowEndInvalid: 'Enter a time such as 05:30.',
     nothing: 'There is nothing to do.',
     replace: 'Replace…',

@@ -11,7 +11,7 @@ const minute = 60_000;
 type InvalidInput = readonly [field: string, typed: string, english: string, chinese: string];
 
 const formatErrors: readonly InvalidInput[] = [
-  ['endpoint.address', '１０．９０．０．１１：６４４３', 'Leave out “:6443”', '请去掉“:6443”'],
+  ['endpoint.address', '１０．９０．０．１１：６４４３', 'Remove “:6443”', '请去掉“:6443”'],
   ['endpoint.name', 'API.corp', 'Use lowercase letters', '不能使用大写字母'],
   ['endpoint.port', '0', 'from 1 to 65535', '1 到 65535'],
   ['network.podSubnet', '10.244.1.5/16', 'the network is 10.244.0.0/16', '该地址所在的网段是 10.244.0.0/16'],

@@ -96,8 +96,8 @@ export const adoptMessages = dictionary({
     passphrase: '凭据库口令（可选）',
     passphraseHint: '不设置口令时，登录凭据和备份的密钥将以明文保存在本机。',
     assess: '连接并评估',
-    practise: '在模拟集群上练习',
-    practice: '练习',
+    practise: '在模拟集群上演练',
+    practice: '演练',
     trustOthers: '同时接受该集群其他节点的主机密钥',
     adopted: '纳管的集群',
     assessing: '正在读取主机的运行状态…',
@@ -110,7 +110,7 @@ export const adoptMessages = dictionary({
     actions: {
       ...{ renew: '续期证书', 'extend-ca': '延长 CA 有效期', backup: '备份', restore: '恢复', release: '解除纳管' },
       ...{ 'schedule-backup': '启用定时备份', 'unschedule-backup': '停用', 'fetch-backup': '取回最新快照' },
-      ...{ defrag: '整理碎片', cordon: '禁止调度', drain: '排空', uncordon: '恢复调度', reboot: '重启', drill: '开始测试' },
+      ...{ defrag: '整理碎片', cordon: '停止调度', drain: '排空', uncordon: '恢复调度', reboot: '重启', drill: '开始测试' },
     },
     operations: {
       title: '运维操作',

@@ -3,7 +3,7 @@ import { dictionary } from '../../locales/dictionary.ts';
 const count = (n: number, one: string): string => `${n} ${one}${n === 1 ? '' : 's'}`;
 
 const en = {
-  lead: 'Failures across all namespaces. This page does not change the cluster.',
+  lead: 'Failures across all namespaces. This page is read-only.',
   checkedAt: (time: string) => `Checked at ${time}`,
   refresh: 'Refresh',
   noApi: 'No API server is responding, so pods, PVCs and events cannot be listed',
