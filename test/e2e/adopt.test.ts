@@ -77,7 +77,7 @@ test.skipIf(browser === undefined)(
       expect(await button('Start the drill…').isDisabled()).toBe(true);
       await button('Schedule backups…').click();
       await finishDialog('Schedule backups');
-      await button('Fetch the newest…').scrollIntoViewIfNeeded();
+      await button('Fetch latest backup…').scrollIntoViewIfNeeded();
       await captureScreen(page, 'adopt-operations', '.adopted-operations');
       await page.getByLabel('Node', { exact: true }).selectOption('worker-2');
       await button('Reboot…').first().click();

@@ -45,7 +45,7 @@ describe.skipIf(browser === undefined)(
       await waitForVerdict('.warn', 'at risk');
       await expect
         .poll(() => page.locator('.seen-state').innerText())
-        .toMatch(/master-1 is required: .*scheduler[^]*Would not recover after a reboot: .*worker-2/);
+        .toMatch(/master-1 is a single point of failure: .*scheduler[^]*Would not recover after a reboot: .*worker-2/);
       await expect.poll(() => finding('keepalived.yaml').getByRole('link').allInnerTexts()).toEqual(['master-2', 'master-3']);
       await checkScreen('health-at-risk', '.health-findings');
 

@@ -70,7 +70,7 @@ describe.skipIf(browser === undefined)('importing nodes (needs chromium)', () =>
         await dialog.getByText('a file encrypted with ansible-vault').waitFor();
         expect(await dialog.locator('.dialog-actions button').last().isDisabled()).toBe(true);
         await text.fill(inventory);
-        await dialog.getByText('This is a kubeasz hosts file.').waitFor();
+        await dialog.getByText('Recognised as a kubeasz hosts file.').waitFor();
         await dialog.locator('.not-taken').getByText('192.0.2.41').waitFor();
         await captureScreen(page, 'import', '.not-taken');
         expect(await findSeriousA11yViolations(page)).toEqual([]);

@@ -19,7 +19,7 @@ describe.skipIf(browser === undefined)('an external registry with simulated host
         const field = (name: string) => panel.getByRole('textbox', { name, exact: true });
         await panel.locator('label', { hasText: 'Existing registry' }).click();
         await field('Address').fill('https://registry.practice');
-        await panel.getByText('Leave out “https://”').waitFor();
+        await panel.getByText('Remove “https://”').waitFor();
         await field('Address').fill(practiceRegistry.address);
         await field('Project').fill('other');
         await panel.getByRole('combobox', { name: 'Connection' }).click();
