@@ -160,6 +160,7 @@ export async function visitAllScreens(window: OpenWindow, practice: Practice, on
   expect(report.name).toMatch(/-report\.md$/);
   expect(report.content.toString('utf8')).toContain('master-1');
   await page.getByRole('link', { name: 'Go to the overview' }).click();
+  await page.getByText(/pods (are|not) ready/).waitFor();
   await onScreen('status', '.gauges');
   for (const [link, screen, readySelector] of [
     ['Backups', 'backups', '.blank strong'],

@@ -83,7 +83,7 @@ export function CareDialog({
                 {notices.map((notice) => (
                   <p key={notice}>{noticeTexts[notice][language]}</p>
                 ))}
-                <ol aria-live="polite">
+                <ol className="care-steps" aria-live="polite">
                   {steps.map((step, index) => (
                     <li key={index}>
                       {markOf(index)}

@@ -61,7 +61,7 @@ export const adoptMessages = dictionary({
       title: 'Operations',
       schedule: 'Save etcd snapshots on the hosts at this interval',
       interval: 'Backup interval',
-      extend: 'Extend the validity of the CAs by ten years, keeping their keys',
+      extend: 'Make the CAs valid for ten years from now, keeping their keys',
       defragment: 'Reclaim space in etcd, and disarm the NOSPACE alarm',
       maintain: 'Node maintenance',
       node: 'Node',
