@@ -22,7 +22,8 @@ beforeEach(async () => {
   await writeFile(join(dir, 'keys.asc'), generated.publicKey);
   fetched = 0;
 });
-afterEach(() => rm(dir, { recursive: true }));
+// after an early refusal, the cache may still be creating its directories
+afterEach(() => rm(dir, { recursive: true, maxRetries: 5 }));
 
 const { signal } = new AbortController();
 const sha256 = (content: Buffer | string) => createHash('sha256').update(content).digest('hex');
