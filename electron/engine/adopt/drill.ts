@@ -126,14 +126,15 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
   const checkHealth = async () => {
     await Promise.all(controlPlane.map((host) => awaitReady(nodeOf(host), signal)));
   };
-  const onNamespace = (abort: AbortSignal, verb: string, ...args: string[]) =>
-    mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, kubectl(master.layout, verb, 'namespace', ...args), abort);
-  const deleteNamespaces = (abort: AbortSignal) => onNamespace(abort, 'delete', '-l', drillLabel, '--wait=false');
+  const onNamespace = (verb: string, ...args: string[]) =>
+    mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, kubectl(master.layout, verb, 'namespace', ...args), signal);
+  const deleteNamespaces = (abort: AbortSignal) =>
+    mustRun(nodeOf(master), 'kubectl delete namespace', 60, kubectl(master.layout, ...deleteTestNamespaces), abort);
   return {
     steps: [
       ...stepOn('create-namespace', [master], [setup.namespace], async () => {
-        await onNamespace(signal, 'create', setup.namespace);
-        await onNamespace(signal, 'label', setup.namespace, `${drillLabel}=true`);
+        await onNamespace('create', setup.namespace);
+        await onNamespace('label', setup.namespace, `${drillLabel}=true`);
       }),
       ...faults.map((fault) => ({
         ...{ step: 'inject-fault' as const, hosts: [], details: [fault] },
@@ -200,5 +201,5 @@ function faultTargets(
   };
 }
 
-/** The arguments of kubectl that delete the namespaces of drills that were killed. */
+/** The arguments of kubectl that delete the namespaces of all drills, also of killed ones. */
 export const deleteTestNamespaces = ['delete', 'namespace', '-l', drillLabel, '--wait=false'];
