@@ -5,8 +5,8 @@ export const adoptDefinition = define(
   {
     commandName: 'adopt',
     about: {
-      en: 'assess a kubeadm cluster installed by another tool, and create a workspace for it; changes no host',
-      zh: '纳管并评估由其他工具安装的 kubeadm 集群；不更改任何主机',
+      en: 'assess a kubeadm cluster installed by another tool, and create a workspace for it; the assessment changes no host',
+      zh: '纳管并评估由其他工具安装的 kubeadm 集群；评估不更改任何主机',
     },
     operand: { name: { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' } },
     operandOptional: true,
