@@ -47,7 +47,8 @@ const parseNodes = (rows: readonly (readonly string[])[]): KubeNode[] =>
             name: sanitize(name),
             uid: sanitize(uid),
             ready: ready === 'True',
-            address: sanitize(address),
+            // a dual-stack node lists its IPv4 address first
+            address: sanitize(address?.split(' ')[0]),
             version: sanitize(version),
             ...(unschedulable === 'true' && { cordoned: true as const }),
           },

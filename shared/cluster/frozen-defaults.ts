@@ -1,6 +1,7 @@
 import { defaultHardening } from '../components/chosen.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { quotaFromOverrides, defaultEtcdQuota } from '../spec/etcd-quota.ts';
+import { withFrozenDualStack } from './dual-stack.ts';
 import { type ClusterRecord, mayHaveData } from './record.ts';
 
 /**
@@ -12,7 +13,7 @@ export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | un
   const hardening = spec.hardening ?? (recorded ? recorded.hardening : defaultHardening);
   const quota = spec.etcd.quota ?? (recorded ? recorded.etcd.quota : defaultEtcdQuota);
   return {
-    ...spec,
+    ...withFrozenDualStack(spec, recorded),
     ...(hardening !== undefined && { hardening }),
     ...(quota !== undefined && quotaFromOverrides(spec) === undefined && { etcd: { ...spec.etcd, quota } }),
   };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { ipv6Networks } from '../spec/dual-stack.ts';
 import { resolveStorage } from '../spec/resolve.ts';
 import { findChangePolicy, mutableSettings, isMutableSetting } from './mutability.ts';
 import { changedSettings, type Scope } from './changes.ts';
@@ -78,6 +79,7 @@ export type PermanentSetting = z.infer<typeof permanentSetting>;
 export function permanentSettings(spec: ClusterSpec): PermanentSetting[] {
   const { endpoint, network, etcd, certificates } = spec;
   const storage = resolveStorage(spec);
+  const ipv6 = ipv6Networks(spec);
   return Object.entries({
     'endpoint.kind': endpoint.kind,
     'endpoint.address': endpoint.address,
@@ -85,6 +87,7 @@ export function permanentSettings(spec: ClusterSpec): PermanentSetting[] {
     'network.plugin.kind': network.plugin.kind,
     'network.podSubnet': network.podSubnet,
     'network.serviceSubnet': network.serviceSubnet,
+    ...(ipv6 && { 'network.podSubnetV6': ipv6.podSubnet, 'network.serviceSubnetV6': ipv6.serviceSubnet }),
     'network.dnsDomain': network.dnsDomain,
     'etcd.topology': etcd.topology,
     'storage.etcd': storage.etcd,

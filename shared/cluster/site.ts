@@ -1,4 +1,5 @@
 import type { Scope } from './changes.ts';
+import { detectIpv6Address, withDetectedIpv6 } from './dual-stack.ts';
 import type { BaselineViolations } from './pod-security.ts';
 import { type ClusterRecord, identityOf, inRecordedOrder, listRecordedSpecs, isDeployed, mayHaveData } from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
@@ -100,8 +101,10 @@ export function buildSiteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFact
   const isNodeAddress = ({ address }: { address: string }) => address === namedNode.nodeAddress;
   const { cards: nics } = facts;
   const nic = nics.find((c) => c.addresses.some(isNodeAddress));
+  const nodeAddressV6 = spec.network.dualStack === true ? (node.nodeAddressV6 ?? detectIpv6Address(node, facts)) : undefined;
   return {
     ...namedNode,
+    ...(nodeAddressV6 !== undefined && { nodeAddressV6 }),
     facts,
     nic,
     prefix: nic?.addresses.find(isNodeAddress)?.prefix ?? 32,
@@ -142,7 +145,7 @@ export function assembleSite(
 ): Site {
   const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && recordedIdentity(record, name) !== undefined;
   const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
-  const surveyed = { ...assembleSurveyedSite(reached, cluster, facts, record), spec };
+  const surveyed = { ...assembleSurveyedSite(reached, cluster, facts, record), spec: withDetectedIpv6(spec, facts) };
   const primaryMaster = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
   if (!primaryMaster) throw new Error('cannot assemble the site: no master has facts');
   const unreachable = spec.nodes

@@ -61,6 +61,8 @@ export interface Port {
   readonly port: number;
   /** The program that listens there. */
   readonly component: string;
+  /** Whether nodes of a dual-stack cluster also connect to it over IPv6. */
+  readonly dualStack?: true;
   /** Absent where only its own host connects to it. */
   readonly clients?: Clients;
 }
@@ -108,6 +110,8 @@ export interface ComponentContext<Node extends ComponentNode = ComponentNode> {
   readonly arch: Arch;
   readonly endpoint: { readonly address: string; readonly port: number };
   readonly podSubnet: string;
+  /** The IPv6 pod CIDR of a dual-stack cluster. */
+  readonly podSubnetV6?: string | undefined;
   /** The path of the self-signed cluster CA on the masters. With a parent CA, `ca.crt` is not self-signed. */
   readonly trustAnchor: string;
   /** The spec's overrides for generated configuration files, merged in last. */

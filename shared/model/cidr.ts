@@ -1,4 +1,5 @@
 import ipaddr from 'ipaddr.js';
+import { ipv6Bounds, ipv6FromNumber, ipv6ToNumber, isIpv6Family } from './ipv6.ts';
 
 // ipaddr.js also accepts octal, hexadecimal and short forms such as 010.0.0.1 and 10.1. This module rejects them.
 
@@ -35,6 +36,7 @@ export const toAddress = (n: number): string => [24, 16, 8, 0].map((bits) => Mat
 
 /** Clears the host bits of a CIDR: `10.0.0.11/24` becomes `10.0.0.0/24`. */
 export function networkCidr(cidr: string): string {
+  if (isIpv6Family(cidr)) return `${ipv6FromNumber(ipv6Bounds(cidr)?.[0] ?? 0n)}/${cidr.split('/')[1] ?? '128'}`;
   const [first] = range(cidr);
   return `${toAddress(first)}/${cidr.split('/')[1] ?? '32'}`;
 }
@@ -42,8 +44,12 @@ export function networkCidr(cidr: string): string {
 /** The broadcast address of a network. */
 export const broadcastAddress = (cidr: string): string => toAddress(range(cidr)[1]);
 
-/** Whether two IPv4 networks in CIDR form, or ranges, share an address; host bits are allowed. */
+/** Whether two networks in CIDR form, or ranges, share an address; host bits are allowed. Two families share none. */
 export function overlaps(a: string, b: string): boolean {
+  if (isIpv6Family(a)) {
+    const [one, other] = [ipv6Bounds(a), ipv6Bounds(b)];
+    return one !== undefined && other !== undefined && one[0] <= other[1] && other[0] <= one[1];
+  }
   const [aFirst, aLast] = range(a);
   const [bFirst, bLast] = range(b);
   return aFirst <= bLast && bFirst <= aLast;
@@ -51,6 +57,7 @@ export function overlaps(a: string, b: string): boolean {
 
 /** Whether a CIDR contains an address. */
 export function contains(cidr: string, address: string): boolean {
+  if (isIpv6Family(address)) return overlaps(`${address}/128`, cidr);
   const [first, last] = range(cidr);
   const n = toNumber(address);
   return first <= n && n <= last;
@@ -58,14 +65,24 @@ export function contains(cidr: string, address: string): boolean {
 
 /** The fewest CIDRs that cover exactly these addresses: `10.0.0.12/31` for 10.0.0.12 and 10.0.0.13. */
 export function aggregateCidrs(addresses: readonly string[]): string[] {
-  const all = [...new Set(addresses.map(toNumber))].sort((a, b) => a - b);
-  const networks: string[] = [];
+  const ipv4 = addresses.filter((one) => !isIpv6Family(one)).map((one) => BigInt(toNumber(one)));
+  return [
+    ...aggregate(ipv4).map(({ first, hostBits }) => `${toAddress(Number(first))}/${32 - hostBits}`),
+    ...aggregate(addresses.filter(isIpv6Family).map(ipv6ToNumber)).map(
+      ({ first, hostBits }) => `${ipv6FromNumber(first)}/${128 - hostBits}`,
+    ),
+  ];
+}
+
+function aggregate(numbers: readonly bigint[]): { first: bigint; hostBits: number }[] {
+  const all = [...new Set(numbers)].sort((a, b) => (a < b ? -1 : 1));
+  const blocks: { first: bigint; hostBits: number }[] = [];
   for (let index = 0; index < all.length;) {
-    const first = all[index] ?? 0;
+    const first = all[index] ?? 0n;
     let size = 1;
-    while (first % (2 * size) === 0 && all[index + 2 * size - 1] === first + 2 * size - 1) size *= 2;
-    networks.push(`${toAddress(first)}/${32 - Math.log2(size)}`);
+    while (first % BigInt(2 * size) === 0n && all[index + 2 * size - 1] === first + BigInt(2 * size - 1)) size *= 2;
+    blocks.push({ first, hostBits: Math.log2(size) });
     index += size;
   }
-  return networks;
+  return blocks;
 }

@@ -16,6 +16,22 @@ export const nic = z.strictObject({
 });
 export type Nic = z.infer<typeof nic>;
 
+/** A host's IPv6 configuration. */
+export const ipv6Facts = z.strictObject({
+  /** The NICs with `disable_ipv6`; `default` stands for NICs that are created later. Only `all` if the kernel has no IPv6. */
+  disabled: z.array(text).max(64),
+  /**
+   * The addresses that a node could use: not link-local, temporary, deprecated or duplicate. `dynamic`: from a router
+   * advertisement or DHCPv6.
+   */
+  addresses: z
+    .array(z.strictObject({ nic: text, address: z.ipv6(), prefix: z.int().min(0).max(128), dynamic: z.boolean() }))
+    .max(256),
+  /** The routes that the kernel learned from router advertisements, and will remove once forwarding is on. */
+  advertisedRoutes: z.array(z.strictObject({ nic: text, to: text })).max(64),
+});
+export type Ipv6Facts = z.infer<typeof ipv6Facts>;
+
 export const listener = z.strictObject({ protocol: z.enum(['tcp', 'udp']), address: text, port: z.int().min(0).max(65535) });
 
 /** The host's resolv.conf, with and without systemd-resolved. */
@@ -87,6 +103,8 @@ export const hostFacts = z.strictObject({
   routes: z.array(text).max(500).optional(),
   /** The NIC and the gateway of the default route. */
   defaultRoute: z.strictObject({ card: text, gateway: text }).optional(),
+  /** Absent if it was not probed, as by earlier releases. */
+  ipv6: ipv6Facts.optional(),
   listeners: z.array(listener),
   /**
    * The host's clock in ms since the epoch, read in the middle of the probe; `skewMs` is its difference from the local

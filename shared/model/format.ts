@@ -3,6 +3,8 @@ export type Format =
   | 'address'
   | 'addressOrName'
   | 'cidr'
+  | 'addressV6'
+  | 'cidrV6'
   | 'addressRange'
   | 'nfsExport'
   | 'port'

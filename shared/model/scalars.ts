@@ -2,6 +2,7 @@ import ipaddr from 'ipaddr.js';
 import { z } from 'zod';
 import { toNumber } from './cidr.ts';
 import { withFormat } from './format.ts';
+import { canonicalIpv6, ipv6Bounds, isIpv6Address, isIpv6Family, isIpv6Network, isRoutableIpv6 } from './ipv6.ts';
 
 /** An IPv4 address in dotted form, such as 10.0.0.11. */
 export const address = z.ipv4(withFormat('address'));
@@ -9,9 +10,23 @@ export const address = z.ipv4(withFormat('address'));
 export const cidr = z
   .cidrv4({ ...withFormat('cidr'), abort: true })
   .refine((c) => ipaddr.IPv4.networkAddressFromCIDR(c).toString() === c.split('/')[0], withFormat('cidr'));
-/** An IPv4 range such as 10.0.0.200-10.0.0.220, or a CIDR. */
+/** A global or unique local IPv6 address, such as fd00::11. It is rewritten in canonical form. */
+export const addressV6 = z
+  .string(withFormat('addressV6'))
+  .refine((text) => isIpv6Address(text) && isRoutableIpv6(text), { ...withFormat('addressV6'), abort: true })
+  .overwrite(canonicalIpv6);
+/** A global or unique local IPv6 network whose host bits are zero, such as fd00:10:244::/56. It is rewritten in canonical form. */
+export const cidrV6 = z
+  .string(withFormat('cidrV6'))
+  .refine((text) => isIpv6Network(text) && isRoutableIpv6(text), { ...withFormat('cidrV6'), abort: true })
+  .overwrite(canonicalIpv6);
+/** A range such as 10.0.0.200-10.0.0.220, or a CIDR, of either IP family. */
 export const addressRange = z.string(withFormat('addressRange')).refine((text) => {
   const [from = '', to, ...more] = text.split('-');
+  if (isIpv6Family(text)) {
+    const [first = 1n, last = 0n] = ipv6Bounds(text) ?? [];
+    return first <= last && isRoutableIpv6(from) && (to === undefined ? isIpv6Network(text) : isRoutableIpv6(to));
+  }
   if (to === undefined) return cidr.safeParse(text).success;
   return more.length === 0 && [from, to].every((one) => address.safeParse(one).success) && toNumber(from) <= toNumber(to);
 }, withFormat('addressRange'));

@@ -33,6 +33,17 @@ export function flowsToRole(role: Role, spec: ClusterSpec, sshPort: number): rea
   ];
 }
 
+/**
+ * The ports that nodes of a dual-stack cluster also reach over IPv6, on every node. Besides these, nodes need ICMPv6 for neighbour
+ * discovery and Packet Too Big. Empty without dual stack.
+ */
+export const ipv6Flows = (spec: ClusterSpec): readonly Extract<Flow, { port: number }>[] =>
+  spec.network.dualStack === true
+    ? listeningPorts('worker', spec).flatMap(({ protocol, port, clients, dualStack }) =>
+        dualStack && clients ? [{ protocol, port, clients }] : [],
+      )
+    : [];
+
 const vrrpReason = { en: 'VRRP: elects the master that holds the VIP', zh: 'VRRP：决定虚拟 IP 在哪台 master 上' };
 const ipipReason = { en: 'traffic between pods (IPIP)', zh: 'Pod 之间的通信（IPIP）' };
 const ntpReason = { en: 'NTP: time synchronisation with the first master', zh: 'NTP：向第一台 master 对时' };

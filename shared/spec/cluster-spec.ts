@@ -12,9 +12,11 @@ import { withFormat } from '../model/format.ts';
 import {
   address,
   addressOrName,
+  addressV6,
   arch,
   certificatePem,
   cidr,
+  cidrV6,
   clusterName,
   dnsName,
   hostname,
@@ -187,6 +189,12 @@ export const nodeSpec = z.strictObject({
   nodeAddress: setting(address.optional(), {
     about: { en: 'the node IP, if it differs from the SSH address', zh: '集群内部使用的地址，仅当与上面不同时填写' },
   }),
+  nodeAddressV6: setting(addressV6.optional(), {
+    about: {
+      en: 'with dual stack, the node’s IPv6 address, on the same NIC as the node IP; detected by default',
+      zh: '双栈集群中节点的 IPv6 地址，须与节点 IP 在同一块网卡上；默认自动识别',
+    },
+  }),
   interface: setting(interfaceName.optional(), {
     about: { en: 'the NIC that has the node IP; detected by default', zh: '该地址所在的网卡，默认自动识别' },
   }),
@@ -251,6 +259,10 @@ const nodePorts = z
 export const defaultNetworks = { podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/12' } as const;
 
 const networkHint = { en: 'An IPv4 CIDR that is not in use at your site', zh: '现场未占用的 IPv4 网段' };
+const networkV6Hint = {
+  en: 'Leave empty for a generated unique local (ULA) CIDR',
+  zh: '留空则自动生成唯一本地地址（ULA）网段',
+};
 
 export const network = z.strictObject({
   podSubnet: setting(cidr.default(defaultNetworks.podSubnet), {
@@ -267,6 +279,37 @@ export const network = z.strictObject({
       panel: 'networks',
       draftField: 'network.serviceSubnet',
     },
+  }),
+  dualStack: setting(z.boolean().optional(), {
+    about: {
+      en: 'whether pods and Services also get IPv6 addresses: [Dual stack](handbook/networking.md#dual-stack)',
+      zh: 'Pod 和 Service 是否同时获得 IPv6 地址，见 [双栈](handbook/networking.zh-CN.md#双栈)',
+    },
+    mutability: 'never',
+    form: {
+      label: { en: 'IPv4/IPv6 dual stack', zh: 'IPv4/IPv6 双栈' },
+      hint: {
+        en: 'Pods and Services also get IPv6 addresses. Every node needs one too. The API, etcd and SSH stay on IPv4',
+        zh: 'Pod 和 Service 同时获得 IPv6 地址，每个节点也须有 IPv6 地址。API、etcd 和 SSH 仍使用 IPv4',
+      },
+      panel: 'networks',
+    },
+  }),
+  podSubnetV6: setting(cidrV6.optional(), {
+    about: {
+      en: 'with dual stack, the IPv6 pod CIDR, from /48 to /64; by default a generated unique local (ULA) one',
+      zh: '双栈集群的 IPv6 Pod 网段，/48 到 /64；默认自动生成唯一本地地址（ULA）网段',
+    },
+    mutability: 'never',
+    form: { label: { en: 'IPv6 pod CIDR', zh: 'IPv6 Pod 网段' }, hint: networkV6Hint, panel: 'networks' },
+  }),
+  serviceSubnetV6: setting(cidrV6.optional(), {
+    about: {
+      en: 'with dual stack, the IPv6 Service CIDR, from /108 to /124; by default a generated unique local (ULA) one',
+      zh: '双栈集群的 IPv6 Service 网段，/108 到 /124；默认自动生成唯一本地地址（ULA）网段',
+    },
+    mutability: 'never',
+    form: { label: { en: 'IPv6 Service CIDR', zh: 'IPv6 Service 网段' }, hint: networkV6Hint, panel: 'networks' },
   }),
   nodePorts: setting(nodePorts.default('30000-32767'), {
     about: { en: 'the port range for NodePort Services', zh: 'NodePort 类型的 Service 使用的端口' },

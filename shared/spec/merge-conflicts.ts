@@ -2,6 +2,7 @@ import { isObject } from '../model/merge.ts';
 import { parseBinarySize, type Json } from '../model/scalars.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
+import { clusterSubnets } from './dual-stack.ts';
 import { quotaFromOverrides } from './etcd-quota.ts';
 
 /** A value in kubeadm's documents that follows from a setting of the spec. */
@@ -10,11 +11,11 @@ type DerivedValue = readonly [configPath: string, setting: string, value: (spec:
 const derivedValues: readonly DerivedValue[] = [
   ['cluster.kubernetesVersion', 'kubernetes.version', ({ kubernetes }) => `v${kubernetes.version}`],
   ['cluster.controlPlaneEndpoint', 'endpoint', ({ endpoint }) => `${endpoint.address}:${endpoint.port}`],
-  ['cluster.networking.podSubnet', 'network.podSubnet', ({ network }) => network.podSubnet],
-  ['cluster.networking.serviceSubnet', 'network.serviceSubnet', ({ network }) => network.serviceSubnet],
+  ['cluster.networking.podSubnet', 'network.podSubnet', (spec) => clusterSubnets(spec, 'podSubnet').join()],
+  ['cluster.networking.serviceSubnet', 'network.serviceSubnet', (spec) => clusterSubnets(spec, 'serviceSubnet').join()],
   ['cluster.networking.dnsDomain', 'network.dnsDomain', ({ network }) => network.dnsDomain],
   ['kubelet.clusterDomain', 'network.dnsDomain', ({ network }) => network.dnsDomain],
-  ['kubeProxy.clusterCIDR', 'network.podSubnet', ({ network }) => network.podSubnet],
+  ['kubeProxy.clusterCIDR', 'network.podSubnet', (spec) => clusterSubnets(spec, 'podSubnet').join()],
 ];
 
 /**

@@ -4,6 +4,8 @@ import { listeningPorts } from './ports.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import { contains, overlaps } from '../model/cidr.ts';
 import { limits } from '../model/limits.ts';
+import { clusterSubnets } from './dual-stack.ts';
+import { checkDualStack } from './dual-stack-rules.ts';
 import { checkDataDirectories } from './directories.ts';
 import { apiPort, defaultStorage, resolveStorage } from './resolve.ts';
 import { formatSpecPath } from './shape.ts';
@@ -32,6 +34,7 @@ export const validateBaseRules = (spec: ClusterSpec): Problem[] =>
     checkReservedAddresses,
     checkNetworkOverlap,
     checkNetworkSizes,
+    checkDualStack,
     checkAddressPools,
     checkApiPort,
     checkPortConflicts,
@@ -80,6 +83,9 @@ function checkDuplicates(spec: ClusterSpec): Problem[] {
     ),
     ...findDuplicates(hostsByPath(spec).map(([path, { address, port }]) => [`${path}.address`, `${address}:${port}`])),
     ...findDuplicates(nodeAddresses(spec)),
+    ...findDuplicates(
+      nodes.flatMap((node, i) => (node.nodeAddressV6 === undefined ? [] : [[nodePath(i, 'nodeAddressV6'), node.nodeAddressV6]])),
+    ),
   ];
   // The SSH address and the node address are often the same; a duplicate of both is reported once.
   const byPaths = new Map(groups.reverse().map((group) => [group.paths.join(), group]));
@@ -169,7 +175,6 @@ function checkNetworkSizes({ network, nodes }: ClusterSpec): Problem[] {
 
 /** The address pools of applications must not overlap any other address. */
 function checkAddressPools(spec: ClusterSpec): Problem[] {
-  const { podSubnet, serviceSubnet } = spec.network;
   const ranges = spec.applications.flatMap((one, i) =>
     (resolveApplication(one).addresses ?? []).map((range, index): PathValue => [`applications[${i}].addresses[${index}]`, range]),
   );
@@ -178,11 +183,15 @@ function checkAddressPools(spec: ClusterSpec): Problem[] {
   const addresses: readonly PathValue[] = [['endpoint.address', spec.endpoint.address], ...sshAddresses, ...nodeAddresses(spec)];
   const inUse: readonly PathValue[] = [
     ...addresses.filter(([, address]) => isAddress(address)),
-    ['network.podSubnet', podSubnet],
-    ['network.serviceSubnet', serviceSubnet],
+    ...spec.nodes.flatMap(({ nodeAddressV6: ip }, i): PathValue[] =>
+      ip === undefined ? [] : [[nodePath(i, 'nodeAddressV6'), ip]],
+    ),
+    ...(['podSubnet', 'serviceSubnet'] as const).flatMap((key) =>
+      clusterSubnets(spec, key).map((cidr, index): PathValue => [`network.${key}${index === 0 ? '' : 'V6'}`, cidr]),
+    ),
   ];
   return ranges.flatMap(([path, range], index) => {
-    const conflicts = ([, value]: PathValue) => (isAddress(value) ? contains(range, value) : overlaps(range, value));
+    const conflicts = ([, value]: PathValue) => (/[/-]/.test(value) ? overlaps(range, value) : contains(range, value));
     const [other, value] = [...inUse, ...ranges.slice(0, index)].find(conflicts) ?? [];
     return other === undefined || value === undefined ? [] : [problem('spec.pool-taken', { path, range, other, value })];
   });

@@ -1,6 +1,7 @@
 import { firewalls } from '../../components/firewall/resources.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import { parseAddressProbes, parseNics, parseDefaultRoute, parseListeners, routedNetworks } from './network.ts';
+import { parseIpv6Facts } from './ipv6.ts';
 import { parseNewHostFacts } from './new-host.ts';
 import type { FactsQuery } from './query.ts';
 import { sectionLines, oneLine, wholeNumber, type Sections } from './sections.ts';
@@ -59,6 +60,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     cards: parseNics(sections), // the NICs
     ...(defaultRoute ? { defaultRoute } : {}),
     ...(sections.has('route') && { routes: routedNetworks(sections) }),
+    ...(sections.has('ipv6-settings') && { ipv6: parseIpv6Facts(sections) }),
     ...(sections.has('resolver') && { resolver: parseResolver(sectionLines(sections, 'resolver')) }),
     ...(kubeletArguments !== '' && { kubeletArguments }),
     ...(sections.has('cni') && { cniConfigurations: sectionLines(sections, 'cni').map(oneLine) }),

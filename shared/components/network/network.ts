@@ -55,6 +55,8 @@ export const network = <const Id extends string, Schema extends z.ZodObject>(
     readonly nicPrefixes: readonly string[];
     /** The VXLAN devices that it creates on a host, with any settings. */
     readonly vxlanDevices?: readonly string[];
+    /** Whether Barque can configure it for dual stack. */
+    readonly dualStack?: true;
     readonly requires: Requirements;
     /** Upstream's manifest. */
     readonly published?: PublishedFile;
@@ -84,7 +86,7 @@ export const flannelPort = 8472;
 
 /** The port for traffic between pods of different nodes, in VXLAN's packets. */
 export const vxlanPort = (port: number, component: string): Port => ({
-  ...{ protocol: 'udp', port, component },
+  ...{ protocol: 'udp', port, component, dualStack: true },
   clients: { who: ['nodes'], why: { en: 'traffic between pods (VXLAN)', zh: 'Pod 之间的通信（VXLAN）' } },
 });
 

@@ -6,6 +6,7 @@ import { describeReason } from '../../problems/failure-reasons.ts';
 import { formatsEn, formatsZh } from '../../problems/formats.ts';
 
 const inPath = (path: string) => (path === '' ? 'the spec' : path);
+const nodeCidrSize = (cidr: string) => (cidr.includes(':') ? '/64' : '/24');
 const inPathZh = (path: string) => (path === '' ? '配置' : path);
 
 /**
@@ -230,13 +231,21 @@ export const specProblems = {
       what: 'The pod CIDR and the Service CIDR overlap',
       found: `${p.pods} and ${p.services}`,
       expected: 'two CIDRs that overlap neither each other nor your site’s networks',
-      remedies: ['Change network.podSubnet or network.serviceSubnet; 10.244.0.0/16 and 10.96.0.0/12 are the defaults'],
+      remedies: [
+        p.pods.includes(':')
+          ? 'Change network.podSubnetV6 or network.serviceSubnetV6, or remove both to have them generated'
+          : 'Change network.podSubnet or network.serviceSubnet; 10.244.0.0/16 and 10.96.0.0/12 are the defaults',
+      ],
     }),
     zh: (p) => ({
       what: 'Pod 网段与 Service 网段重叠',
       found: `${p.pods} 与 ${p.services}`,
       expected: '两个互不重叠、也不与现场网络重叠的网段',
-      remedies: ['更改 network.podSubnet 或 network.serviceSubnet；默认值为 10.244.0.0/16 和 10.96.0.0/12'],
+      remedies: [
+        p.pods.includes(':')
+          ? '更改 network.podSubnetV6 或 network.serviceSubnetV6，或将两者都删除以自动生成'
+          : '更改 network.podSubnet 或 network.serviceSubnet；默认值为 10.244.0.0/16 和 10.96.0.0/12',
+      ],
     }),
   }),
   'spec.address-in-network': kind<{ path: string; address: string; network: string; cidr: string }>({
@@ -277,7 +286,7 @@ export const specProblems = {
       found: `${path}: ${cidr}`,
       expected:
         sizedFor === 'nodes'
-          ? `/${minPrefixLength} to /${maxPrefixLength}: each node is allocated a /24 from this CIDR`
+          ? `/${minPrefixLength} to /${maxPrefixLength}: each node is allocated a ${nodeCidrSize(cidr)} from this CIDR`
           : `/${minPrefixLength} to /${maxPrefixLength}: the API server accepts no larger range, and the DNS Service uses the tenth address`,
       remedies: [`Correct the prefix length of ${path}`],
     }),
@@ -286,9 +295,39 @@ export const specProblems = {
       found: `${path}：${cidr}`,
       expected:
         sizedFor === 'nodes'
-          ? `/${minPrefixLength} 到 /${maxPrefixLength}：每个节点占用一个 /24`
+          ? `/${minPrefixLength} 到 /${maxPrefixLength}：每个节点占用一个 ${nodeCidrSize(cidr)}`
           : `/${minPrefixLength} 到 /${maxPrefixLength}：API server 不接受更大的网段，DNS 服务使用第十个地址`,
       remedies: [`更正 ${path} 的前缀长度`],
+    }),
+  }),
+  'spec.dual-stack-off': kind<{ path: string; value: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An IPv6 setting needs dual stack',
+      found: `${p.path}: ${p.value}`,
+      expected: '`network.dualStack: true`',
+      remedies: ['For a new cluster, turn on `network.dualStack`', 'Or remove the IPv6 setting'],
+    }),
+    zh: (p) => ({
+      what: 'IPv6 设置需要开启双栈',
+      found: `${p.path}：${p.value}`,
+      expected: '`network.dualStack: true`',
+      remedies: ['新建集群可开启 `network.dualStack`', '或删除该 IPv6 设置'],
+    }),
+  }),
+  'spec.dual-stack-cni': kind<{ path: string; cni: string; supported: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Barque does not support dual stack with this CNI',
+      found: `network.plugin.kind: ${p.cni}`,
+      expected: p.supported.join(' or '),
+      remedies: ['Choose one of these CNIs', 'Or turn off `network.dualStack`'],
+    }),
+    zh: (p) => ({
+      what: 'Barque 不支持在此 CNI 上使用双栈',
+      found: `network.plugin.kind：${p.cni}`,
+      expected: p.supported.join(' 或 '),
+      remedies: ['改用上述 CNI 之一', '或关闭 `network.dualStack`'],
     }),
   }),
   'spec.api-port-in-node-ports': kind<{ port: number; range: string }>({

@@ -25,6 +25,9 @@ verb_facts() {
   section cgroup-controllers /sys/fs/cgroup/cgroup.controllers
   section route /proc/net/route
   section fib /proc/net/fib_trie
+  section ipv6-addresses /proc/net/if_inet6
+  section ipv6-routes /proc/net/ipv6_route
+  heading ipv6-settings && list_ipv6_settings
   section tcp /proc/net/tcp
   section tcp6 /proc/net/tcp6
   section udp /proc/net/udp
@@ -181,6 +184,21 @@ list_nics() {
       case $entry in DRIVER=*) driver=${entry#*=} ;; esac
     done <"$nic/device/uevent"
     printf '%s %s %s %s %s %s\n' "${nic##*/}" "$flags" "$mtu" "${mac:--}" "${state:--}" "${driver:--}"
+  done 2>/dev/null
+  set -f
+}
+
+# NAME DISABLE_IPV6 ACCEPT_RA FORWARDING of each NIC but the pods', and of `default`. Nothing if the kernel has no IPv6.
+list_ipv6_settings() {
+  set +f
+  for nic in /proc/sys/net/ipv6/conf/*; do
+    case ${nic##*/} in veth* | cali*) continue ;; esac
+    # one digit each, so a shell that reads byte by byte gets all of it
+    disabled= accepts= forwards=
+    read -r disabled <"$nic/disable_ipv6"
+    read -r accepts <"$nic/accept_ra"
+    read -r forwards <"$nic/forwarding"
+    [ -z "$disabled" ] || printf '%s %s %s %s\n' "${nic##*/}" "$disabled" "$accepts" "$forwards"
   done 2>/dev/null
   set -f
 }

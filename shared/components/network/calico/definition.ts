@@ -70,6 +70,7 @@ export const calico = network({
   steps: [podNetwork],
   nicPrefixes: ['cali', 'vxlan.calico', 'vxlan-v6.calico', 'tunl'],
   vxlanDevices: ['vxlan.calico'],
+  dualStack: true,
   requires: calicoRequirements,
   published: {
     url: `https://raw.githubusercontent.com/projectcalico/calico/${tags.calico}/manifests/calico-vxlan.yaml`,

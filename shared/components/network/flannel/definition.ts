@@ -64,6 +64,7 @@ export const flannel = network({
   steps: [podNetwork],
   nicPrefixes: ['flannel', 'cni'],
   vxlanDevices: ['flannel.1'],
+  dualStack: true,
   requires: {},
   resolve: ({ backend, port = flannelPort }) => ({
     programs: ['cni-bridge', 'cni-host-local', 'cni-loopback', 'cni-portmap'],
