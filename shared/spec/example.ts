@@ -45,6 +45,8 @@ ${nodes[preset]}
 network:
   podSubnet: 10.244.0.0/16
   serviceSubnet: 10.96.0.0/12
+  # IPv6 addresses for pods and Services too, if every node has one; only for a new cluster:
+  # dualStack: true
 
 # All of the cluster's data on a disk of its own:
 # storage: { root: /data }

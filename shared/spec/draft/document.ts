@@ -30,7 +30,8 @@ export interface DraftDocument {
 }
 
 /** Converts a draft into a document with only the settings that differ from the spec's defaults. */
-export function draftToDocument(draft: Draft): DraftDocument {
+export function draftToDocument(entered: Draft): DraftDocument {
+  const draft = withoutHiddenIpv6(entered);
   const bastion = draft.bastion && buildBastion(draft.bastion);
   const rows = draft.nodes.map(convertRowCached);
   const extraYaml = parseExtraYaml(draft.more, '');
@@ -42,7 +43,7 @@ export function draftToDocument(draft: Draft): DraftDocument {
     ...nested('kubernetes', text('version', draft.kubernetes)),
     endpoint: buildEndpoint(draft.endpoint),
     ...buildEndpointHosts(draft.endpoint),
-    ...nested('network', buildCni(draft)),
+    ...nested('network', { ...(draft.networkDualStack === false && { dualStack: false }), ...buildCni(draft) }),
     access: { ...buildAccess(draft.access, secretScopes.common), ...(bastion && { bastion }) },
     nodes: rows.map((row) => buildNode(row, bastion)),
     ...buildTime(draft.time),
@@ -68,6 +69,18 @@ export function draftToDocument(draft: Draft): DraftDocument {
     ],
   };
 }
+
+/** The IPv6 fields are hidden while dual stack is off, so their input must not cause errors. */
+const withoutHiddenIpv6 = (draft: Draft): Draft =>
+  draft.networkDualStack === true
+    ? draft
+    : {
+        ...draft,
+        networkPodSubnetV6: '',
+        networkServiceSubnetV6: '',
+        // other rows keep their identity, by which they are cached
+        nodes: draft.nodes.map((node) => (node.nodeAddressV6 === undefined ? node : { ...node, nodeAddressV6: '' })),
+      };
 
 const specKeys = Object.keys(clusterSpec.shape);
 const inSchemaOrder = (document: JsonObject): JsonObject =>
@@ -112,6 +125,7 @@ function convertRow(node: NodeDraft): Row {
     ...text('address', node.address),
     ...number('port', node.port),
     ...text('nodeAddress', node.nodeAddress),
+    ...text('nodeAddressV6', node.nodeAddressV6 ?? ''),
     ...text('interface', node.interface),
     ...text('hostname', node.hostname),
     roles: node.roles === 'both' ? ['master', 'worker'] : [node.roles],

@@ -15,6 +15,8 @@ const typed = fc.oneof(
     'a=b',
     'a=b:NoSchedule',
     '10.96.0.0/13',
+    'fd00::11',
+    'fd00::/56',
     '30000-31000',
     '1.34.4',
     '1.29.0',
@@ -53,6 +55,7 @@ const node: fc.Arbitrary<NodeDraft> = fc.record(
     port: typed,
     roles: fc.constantFrom('master', 'worker', 'both'),
     nodeAddress: typed,
+    nodeAddressV6: typed,
     interface: typed,
     hostname: typed,
     labels: typed,
@@ -115,6 +118,9 @@ export const anyDraft: fc.Arbitrary<Draft> = fc.record(
     }),
     time: fc.record({ source: fc.constantFrom('host', 'servers', 'first-master'), servers: typed }),
     extraSans: mostly('', typed),
+    networkDualStack: fc.boolean(),
+    networkPodSubnetV6: typed,
+    networkServiceSubnetV6: typed,
     etcdSans: typed,
     mutualTrust: fc.boolean(),
     firewall: fc.constantFrom('manage', 'leave'),
@@ -245,6 +251,7 @@ export const anySpec: fc.Arbitrary<ClusterSpec> = fc
       network: fc.record(
         {
           podSubnet: fc.constant('10.200.0.0/16'),
+          dualStack: fc.boolean(),
           plugin: fc.oneof(
             fc.record({ kind: fc.constant('flannel'), backend: fc.constantFrom('vxlan', 'host-gw') }),
             fc.record({ kind: fc.constant('calico'), vxlan: fc.constantFrom('always', 'between-networks') }),

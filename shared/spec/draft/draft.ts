@@ -59,6 +59,8 @@ export const nodeDraft = z.strictObject({
   port: rawText,
   roles: z.enum(['master', 'worker', 'both']),
   nodeAddress: rawText,
+  /** Overrides the detected address. It is ignored without dual stack. */
+  nodeAddressV6: rawText.optional(),
   interface: rawText,
   /** A host name to set; if empty, the host keeps its own. */
   hostname: rawText,
@@ -135,6 +137,11 @@ const explicitFields = {
   network: z
     .strictObject({ podSubnet: rawText, serviceSubnet: rawText, nodePorts: rawText, dnsDomain: rawText })
     .catchall(rawText),
+  /** The dual-stack switch. It is false only if a spec says so explicitly. */
+  networkDualStack: z.boolean().optional(),
+  /** The IPv6 CIDRs are kept, but ignored, while the switch is off. */
+  networkPodSubnetV6: rawText.optional(),
+  networkServiceSubnetV6: rawText.optional(),
   /** The CNI, if it is not the default; its settings are in `network`. */
   podNetwork: z.enum(networkIds).optional(),
   storage: z.strictObject({ root: rawText, etcd: rawText, containerd: rawText, kubelet: rawText, logs: rawText }),

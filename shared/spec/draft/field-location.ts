@@ -51,7 +51,7 @@ const fields: PrefixTable = [
 /** Maps paths within a node to columns of the node table. */
 const columns: PrefixTable = [
   ...mapToSelf('name', 'address', 'port', 'nodeAddress', 'interface', 'hostname', 'roles', 'labels', 'taints'),
-  ...mapToSelf('access.user', 'access.become'),
+  ...mapToSelf('nodeAddressV6', 'access.user', 'access.become'),
   ['access.bastion', 'bastion.auth'],
   ['access', 'access.auth'],
   ['storage.root', 'storageRoot'],

@@ -40,7 +40,9 @@ test.each(formFields.filter(({ type }) => type === 'boolean' || type === 'choice
 test.each(formFields.filter(({ type }) => type !== 'boolean' && type !== 'choice'))(
   'form input for $path is written to the spec, and its errors map to its field',
   (field) => {
-    const { document, extraYaml } = draftToDocument(draft.parse(withValue(minimalDraft, field, ' ７ ')));
+    const { document, extraYaml } = draftToDocument(
+      draft.parse(withValue({ ...minimalDraft, networkDualStack: true }, field, ' ７ ')),
+    );
     expect(valueAt(document, field.path.split('.'))).toEqual(field.type === 'list' ? ['7'] : field.type === 'number' ? 7 : '7');
     expect(locateField(field.path, extraYaml)).toEqual({ field: field.draftField });
   },

@@ -48,6 +48,7 @@ export function withValue(draft: Draft, { draftField, type, defaultValue }: Form
 /** The input normaliser of each format. */
 const normalizers: Readonly<Record<string, (typed: string) => string>> = {
   cidr: normalizeCidr,
+  cidrV6: normalizeCidr,
   path: normalizePathInput,
   portRange: normalizeRange,
 };

@@ -98,6 +98,8 @@ function customEditorFields(spec: ClusterSpec): Draft {
     },
     network: { ...empty.network, ...settingsToForm(findChoice(networkChoices, network.plugin.kind), network.plugin) },
     ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),
+    // in the extra YAML, an explicit `false` would override the switch
+    ...(network.dualStack === false && { networkDualStack: false }),
     time: { source: time.source, servers: time.source === 'servers' ? time.servers.join(', ') : '' },
     ...parentCaDraft(spec.certificates.parent),
     ...(spec.backup && { backup: { interval: spec.backup.interval, retention: blankIfDefault(14, spec.backup.retention) } }),
@@ -145,6 +147,7 @@ function nodeDraft(node: NodeSpec, key: string): NodeDraft {
     port: blankIfDefault(22, node.port),
     roles: both ? 'both' : (node.roles[0] ?? 'worker'),
     nodeAddress: node.nodeAddress ?? '',
+    ...(node.nodeAddressV6 !== undefined && { nodeAddressV6: node.nodeAddressV6 }),
     interface: node.interface ?? '',
     hostname: node.hostname ?? '',
     labels: Object.entries(node.labels)

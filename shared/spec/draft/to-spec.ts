@@ -3,6 +3,7 @@ import { clusterSpec, type ClusterSpec } from '../cluster-spec.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { explainIssues } from '../issues.ts';
 import { validateSpec } from '../rules.ts';
+import { isIpv6Family } from '../../model/ipv6.ts';
 import type { JsonObject } from '../../model/merge.ts';
 import { draftToDocument } from './document.ts';
 import type { Draft } from './draft.ts';
@@ -56,7 +57,9 @@ function problemPaths({ code, params }: Problem): readonly string[] {
     case 'spec.no-master':
       return ['nodes'];
     case 'spec.networks-overlap':
-      return ['network.podSubnet', 'network.serviceSubnet'];
+      return isIpv6Family(String(params['pods']))
+        ? ['network.podSubnetV6', 'network.serviceSubnetV6']
+        : ['network.podSubnet', 'network.serviceSubnet'];
     case 'spec.api-port-in-node-ports':
       return ['endpoint.port', 'network.nodePorts'];
     case 'spec.logs-version':
