@@ -3,6 +3,8 @@
 // that is up to date.
 import { load } from 'js-yaml';
 import { z } from 'zod';
+import { isIpv6Family } from '../model/ipv6.ts';
+import { nodeIps } from '../spec/dual-stack.ts';
 import { tryParseJson } from '../model/text/json.ts';
 import { yaml } from '../model/text/yaml.ts';
 import type { SystemAddressesResource } from '../plan/resources/system-addresses.ts';
@@ -209,29 +211,37 @@ const columns = (...fields: readonly string[]): string[] => [
 const parseColumns = (output: string): string[][] =>
   output.split('\n').flatMap((line) => (line === '' ? [] : [line.split('\t')]));
 
-/** calico-node exits while another Node has its address in this annotation. It sets its own again when it starts. */
-const calicoAddress = 'projectcalico.org/IPv4Address';
+/** calico-node exits while another Node has its address in one of these annotations. It sets its own again when it starts. */
+const calicoAddresses = ['projectcalico.org/IPv4Address', 'projectcalico.org/IPv6Address'];
 
 export const nodesQuery: KubectlArgs = [
   ...['get', 'nodes'],
-  ...columns('.metadata.name', '.status.addresses', `.metadata.annotations.${calicoAddress.replaceAll('.', '\\.')}`),
+  ...columns(
+    '.metadata.name',
+    '.status.addresses',
+    ...calicoAddresses.map((key) => `.metadata.annotations.${key.replaceAll('.', '\\.')}`),
+  ),
 ];
 
 const nodeAddresses = z.array(z.object({ type: z.string(), address: z.string() }));
 
 /**
- * Patches each Node's InternalIP, and removes stale Calico annotations. A kubelet takes the IP of host network pods from its Node
+ * Patches each Node's InternalIPs, and removes stale Calico annotations. A kubelet takes the IP of host network pods from its Node
  * object, and may do so before it has updated that object itself.
  */
 export function updateNodes(output: string, { nodes }: SystemAddressesResource): KubectlArgs[] {
-  const addresses = new Map(nodes.map(({ hostname, nodeAddress }) => [hostname, nodeAddress]));
-  const nodeIps = new Set(addresses.values());
-  return parseColumns(output).flatMap(([name = '', reported = '', annotation = '']) => {
-    const address = addresses.get(name);
-    const annotatedIp = annotation.replace(/\/\d+$/, '');
-    const isOldAnnotation = address === undefined ? nodeIps.has(annotatedIp) : annotatedIp !== '' && annotatedIp !== address;
+  const addresses = new Map(nodes.map((node) => [node.hostname, nodeIps(node)]));
+  const allIps = new Set([...addresses.values()].flat());
+  return parseColumns(output).flatMap(([name = '', reported = '', ...annotations]) => {
+    const ownIn = (other: string) => addresses.get(name)?.find((ip) => isIpv6Family(ip) === isIpv6Family(other));
+    const oldAnnotations = calicoAddresses.filter((_, index) => {
+      const ip = annotations[index]?.replace(/\/\d+$/, '') ?? '';
+      return addresses.has(name) ? ip !== '' && ip !== (ownIn(ip) ?? ip) : allIps.has(ip);
+    });
     const current = nodeAddresses.safeParse(tryParseJson(reported)).data ?? [];
-    const value = current.map((one) => (one.type === 'InternalIP' && address !== undefined ? { ...one, address } : one));
+    const value = current.map((one) =>
+      one.type === 'InternalIP' ? { ...one, address: ownIn(one.address) ?? one.address } : one,
+    );
     const isOldStatus = JSON.stringify(value) !== JSON.stringify(current);
     return [
       ...patch(
@@ -243,7 +253,7 @@ export function updateNodes(output: string, { nodes }: SystemAddressesResource):
       ...patch(
         'node',
         { name },
-        isOldAnnotation ? [{ op: 'remove', path: `/metadata/annotations/${calicoAddress.replace('/', '~1')}` }] : [],
+        oldAnnotations.map((key) => ({ op: 'remove', path: `/metadata/annotations/${key.replace('/', '~1')}` })),
       ),
     ];
   });

@@ -9,7 +9,7 @@ import { yaml } from '../model/text/yaml.ts';
 import type { ComponentContext } from './component.ts';
 
 /** A manifest that comes with the bundle: upstream's, or the user's own. */
-export interface BundledManifest<Context = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'nodes'>> {
+export interface BundledManifest<Context = Pick<ComponentContext, 'endpoint' | 'podSubnet' | 'podSubnetV6' | 'nodes'>> {
   /** Its name in the bundle. */
   readonly file: string;
   /** Whether nodes pull its images from a registry. The image references are then left unchanged. */
@@ -77,6 +77,13 @@ const configMap = z.looseObject({ data: z.record(z.string(), z.string()) });
 /** Sets values of a ConfigMap. */
 export const withData = (name: string, values: Readonly<Record<string, string>>): ManifestChange =>
   patchObject('ConfigMap', name, configMap, ({ data }) => ({ data: { ...data, ...values } }));
+
+/** Replaces a text in a value of a ConfigMap. */
+export const withReplacedText = (name: string, key: string, text: string, replacement: string): ManifestChange =>
+  patchObject('ConfigMap', name, configMap, ({ data }) => {
+    if (!data[key]?.includes(text)) throw new PatchTargetMissingError(`ConfigMap ${name}, ${key}: ${text}`);
+    return { data: { ...data, [key]: data[key].replace(text, () => replacement) } };
+  });
 
 /** Sets the image of the one container of a pod whose YAML is a value of a ConfigMap. */
 export const withPodImage = (name: string, key: string, image: string): ManifestChange =>

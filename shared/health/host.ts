@@ -6,7 +6,8 @@ import { barqueFiles } from '../model/layout.ts';
 import { assignmentPattern } from '../plan/resources/sysctl-conf.ts';
 import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
-import { laterSysctlFiles, sysctls } from '../templates/sysctl.ts';
+import { listIpv6Addresses } from '../cluster/dual-stack.ts';
+import { laterSysctlFiles, requiredSysctls } from '../templates/sysctl.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import { dataDirectories, type ExaminedNode, fstab, hostnameFile, stateMarkerFiles, mountUnitPath } from './inspection.ts';
 
@@ -55,11 +56,24 @@ function checkAddress(examined: ExaminedNode): Diagnosis[] {
   const { nodeAddress } = node;
   return [
     ...missingAddressFindings(examined),
+    ...checkIpv6Address(node),
     ...when(inspection.isAddressDynamic, () => advice('reboot', problem('health.address-dynamic', { address: nodeAddress }))),
     // the API endpoint is only a DNS name, and /etc/hosts has no entry for it
     ...when(!inspection.canResolveEndpoint, () =>
       warning('reboot', problem('health.hosts-entry', { name: spec.endpoint.address }), { fix: { kind: 'hosts-entry' } }),
     ),
+  ];
+}
+
+function checkIpv6Address(node: ExaminedNode['node']): Diagnosis[] {
+  const { nodeAddressV6: expected, nic, facts } = node;
+  if (expected === undefined || nic === undefined || facts.ipv6 === undefined) return [];
+  const addresses = listIpv6Addresses(node, facts);
+  const own = addresses.find(({ address }) => address === expected);
+  if (own) return when(own.dynamic, () => advice('reboot', problem('health.address-dynamic', { address: expected })));
+  const found = addresses.slice(0, 10).map(({ address }) => address);
+  return [
+    critical('works', problem('health.ipv6-address-gone', { expected, nic: sanitize(nic.name), found }), { blocksRestart: true }),
   ];
 }
 
@@ -147,7 +161,8 @@ function checkSwap(examined: ExaminedNode): Diagnosis[] {
   );
 }
 
-function checkKernel({ node: { facts }, inspection }: ExaminedNode): Diagnosis[] {
+function checkKernel({ spec, node: { facts }, inspection }: ExaminedNode): Diagnosis[] {
+  const sysctls = requiredSysctls(spec);
   const unavailable = (facts.missingModules ?? []).filter((one) => inspection.unloadedModules.includes(one));
   const loadable = inspection.unloadedModules.filter((one) => !unavailable.includes(one));
   const disabledSysctls = sysctls.filter(

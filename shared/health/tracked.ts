@@ -17,6 +17,7 @@ import { noProxyDropIn } from '../templates/no-proxy.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
 import { startupProbePatches } from '../templates/startup-probes.ts';
 import { sysctlFile } from '../templates/sysctl.ts';
+import { serviceRouteUnit } from '../templates/ipv6-service-route.ts';
 import { unmanagedNics } from '../templates/unmanaged-nics.ts';
 
 /** A file that Barque or kubeadm wrote on a node, and that the health check tracks for drift. */
@@ -102,7 +103,16 @@ function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkippedSteps: bool
       ? [...masterFiles(spec), ...endpointFiles, ...unlessSkipped(skippableFiles(spec))]
       : unlessSkipped(endpointFiles)),
   ];
-  const units = [runtime, firewallUnit, layout.etcdUnit, kubelet, layout.registryUnit, scheduledBackups.timer, autoRenewal.timer];
+  const units = [
+    runtime,
+    firewallUnit,
+    serviceRouteUnit,
+    layout.etcdUnit,
+    kubelet,
+    layout.registryUnit,
+    scheduledBackups.timer,
+    autoRenewal.timer,
+  ];
   return {
     files,
     units: units.filter((unit) => files.some(({ path }) => path === unitPath(unit))),
@@ -130,6 +140,7 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
     ...(facts.firewalls.length === 0 || spec.firewall === 'leave'
       ? []
       : optional(config(firewallUnit, firewallPaths.rules, firewallPaths.script, unitPath(firewallUnit)))),
+    ...(spec.network.dualStack === true ? config(serviceRouteUnit, unitPath(serviceRouteUnit)) : []),
     ...(facts.cniConfigurations === undefined || network.daemonSet === undefined
       ? []
       : filesOfKind('cni')('CNI', `/etc/cni/net.d/${network.configuration}`)),

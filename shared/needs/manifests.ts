@@ -3,6 +3,7 @@ import { checkManifest, listManifestPods } from '../components/bundled-manifest.
 import type { BundleManifest } from '../model/bundle.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { ipv6Networks } from '../spec/dual-stack.ts';
 
 /** Checks the manifests and charts that a spec needs from the bundle. */
 export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] => [
@@ -10,10 +11,12 @@ export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): rea
   ...spec.applications.flatMap((one) => resolveApplication(one).findProblems(bundle)),
 ];
 
-function checkCniManifest(bundle: BundleManifest, { endpoint, network }: ClusterSpec): readonly Problem[] {
+function checkCniManifest(bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] {
+  const { endpoint, network } = spec;
   const { manifest, namespaces } = resolveNetwork(network.plugin);
   if (manifest === undefined) return [];
-  const problems = checkManifest({ bundle, endpoint, podSubnet: network.podSubnet, nodes: [] }, manifest);
+  const subnets = { podSubnet: network.podSubnet, podSubnetV6: ipv6Networks(spec)?.podSubnet };
+  const problems = checkManifest({ bundle, endpoint, ...subnets, nodes: [] }, manifest);
   if (problems.length > 0) return problems;
   const { file } = manifest;
   const undeclaredNamespaces = listManifestPods(bundle, manifest).namespaces.filter(

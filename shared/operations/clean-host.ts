@@ -1,5 +1,7 @@
 import { hostsTemplates } from '../templates/hosts.ts';
 import { resolveNetwork, registryChoices, resolveRuntime } from '../components/chosen.ts';
+import { clusterSubnets } from '../spec/dual-stack.ts';
+import { serviceRouteUnit } from '../templates/ipv6-service-route.ts';
 import { firewallPaths, firewallUnit } from '../components/firewall/resources.ts';
 import { layout, disabledLinePrefix } from '../model/layout.ts';
 import type { NoLeftoversResource } from '../plan/resources/no-leftovers.ts';
@@ -76,13 +78,16 @@ export function cleanHostSteps(cluster: CleanupTarget, node: SiteNode, needs: re
 }
 
 /** Stops services and pods, and releases their mounts, NICs, routes and firewall rules. */
-function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resource[] {
+function stopAndRelease(spec: ClusterSpec, { storage }: SiteNode): Resource[] {
+  const { network, runtime } = spec;
+  const { hostCleanup, ipv6Devices = [] } = resolveNetwork(network.plugin);
   return [
     // the kubelet first, because it would restart the stopped pods
     noService(layout.kubeletUnit),
     cleanUp('pods', layout.containerdSocket),
     removeIptablesRules('KUBE-|CNI-'),
-    ...resolveNetwork(network.plugin).hostCleanup,
+    ...hostCleanup,
+    ...(network.dualStack === true ? [removeNetworkInterfaces(...ipv6Devices), noService(serviceRouteUnit)] : []),
     removeNetworkInterfaces('kube-ipvs0'),
     noService(layout.etcdUnit),
     ...registryChoices.flatMap(({ cleanupResources: cleanup }) => cleanup.filter(({ kind }) => kind === 'no-service')),
@@ -94,7 +99,7 @@ function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode
     ),
     ...(storage.kubelet === defaultStorage.kubelet ? [cleanUp('mounts', `${storage.kubelet}/plugins`)] : []),
     cleanUp('mounts', `${layout.run}/containerd`),
-    cleanUp('routes', network.podSubnet),
+    ...clusterSubnets(spec, 'podSubnet').map((subnet) => cleanUp('routes', subnet)),
     cleanUp('firewall', firewallPaths.script),
     noService(firewallUnit),
   ];

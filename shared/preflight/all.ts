@@ -29,6 +29,7 @@ import { passwords } from './passwords.ts';
 import { podNetwork } from './pod-network.ts';
 import { podRoutes } from './pod-routes.ts';
 import { podSecurity } from './pod-security.ts';
+import { ipv6 } from './ipv6.ts';
 import { podSubnet } from './pod-subnet.ts';
 import { ports } from './ports.ts';
 import { practice } from './practice.ts';
@@ -60,6 +61,7 @@ export const hostChecks: readonly HostCheck[] = [
   nics,
   mtu,
   networks,
+  ipv6,
   endpoint,
   ports,
   firewall,

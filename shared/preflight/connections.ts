@@ -17,10 +17,17 @@ function formatPairs(gaps: readonly Gap[]): string[] {
 
 /** @param flow what was tested: a protocol and port, `MTU` and a packet size, or `name` for name resolution */
 function failureFinding(flow: string, between: readonly string[]) {
-  const [kind, size] = flow.split(' ');
+  const [kind, size, family] = flow.split(' ');
   // a node's host name resolves to a wrong address
   if (kind === 'name') return warning(problem('check.name-elsewhere', { between }));
-  if (kind === 'MTU') return warning(problem('check.large-packets', { bytes: Number(size), between }));
+  if (kind === 'MTU')
+    return warning(
+      problem('check.large-packets', {
+        bytes: Number(size),
+        between: family ? between.map((pair) => `${pair} ${family}`) : between,
+      }),
+    );
+  if (kind === 'IPv6' || kind === 'NDP') return blocker(problem('check.ipv6-unreachable', { between }));
   // the other protocols are answered by ICMP, which some networks drop
   return (kind === 'TCP' ? blocker : warning)(problem('check.connections', { flow, between }));
 }

@@ -33,6 +33,7 @@ export const networkOverlaps = (
 
 /** Network interfaces that the cluster itself creates: those of the pod network, kube-proxy and pods. */
 const clusterNicPrefixes = ['kube-ipvs', 'veth', ...networkChoices.flatMap(({ nicPrefixes }) => nicPrefixes)];
+export const isClusterNic = (name: string): boolean => clusterNicPrefixes.some((prefix) => name.startsWith(prefix));
 
 /** The pod and service networks must not overlap a network that a node is on: either pods or nodes would be unreachable. */
 export const networks: HostCheck = {
@@ -44,9 +45,7 @@ export const networks: HostCheck = {
         spec.network,
         name,
         // interfaces that the cluster created on its own nodes are no conflict
-        facts.cards.filter(
-          (nic) => facts.cluster !== cluster || !clusterNicPrefixes.some((prefix) => nic.name.startsWith(prefix)),
-        ),
+        facts.cards.filter((nic) => facts.cluster !== cluster || !isClusterNic(nic.name)),
       ).map(blocker),
     ),
   fix: (problems, { network }, facts) => {

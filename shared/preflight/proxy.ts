@@ -1,4 +1,5 @@
 import { layout } from '../model/layout.ts';
+import { clusterSubnets } from '../spec/dual-stack.ts';
 import { problem } from '../problems/problem.ts';
 import { noProxyDropIn } from '../templates/no-proxy.ts';
 import { type HostCheck, warning } from './check.ts';
@@ -14,7 +15,7 @@ export const proxy: HostCheck = {
   id: 'proxy',
   name: { en: 'HTTP proxy', zh: 'HTTP 代理' },
   needs: { paths: [kubeletConf, dropIn] },
-  run: ({ spec: { endpoint, network }, cluster, nodes }) =>
+  run: ({ spec, cluster, nodes }) =>
     nodes.flatMap(({ name: host, nodeAddress, prefix, facts }) => {
       const variablesFrom = (source: 'systemd' | 'login') =>
         (facts.proxies ?? [])
@@ -24,10 +25,10 @@ export const proxy: HostCheck = {
       const direct = [
         'localhost',
         '127.0.0.1',
-        endpoint.address,
+        spec.endpoint.address,
         `${nodeAddress}/${prefix}`,
-        network.podSubnet,
-        network.serviceSubnet,
+        ...clusterSubnets(spec, 'podSubnet'),
+        ...clusterSubnets(spec, 'serviceSubnet'),
       ];
       const noProxy = [...new Set(direct)].join(',');
       if (!isJoined(facts, cluster))

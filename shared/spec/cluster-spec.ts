@@ -282,8 +282,8 @@ export const network = z.strictObject({
   }),
   dualStack: setting(z.boolean().optional(), {
     about: {
-      en: 'whether pods and Services also get IPv6 addresses: [Dual stack](handbook/networking.md#dual-stack)',
-      zh: 'Pod 和 Service 是否同时获得 IPv6 地址，见 [双栈](handbook/networking.zh-CN.md#双栈)',
+      en: 'whether pods and Services also get IPv6 addresses: [Dual stack](handbook/installing.md#dual-stack)',
+      zh: 'Pod 和 Service 是否同时获得 IPv6 地址，见 [双栈](handbook/installing.zh-CN.md#双栈)',
     },
     mutability: 'never',
     form: {

@@ -2,6 +2,7 @@ import { hashRevision } from '../model/text/revision.ts';
 import { yaml } from '../model/text/yaml.ts';
 import type { JsonObject } from '../model/merge.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { clusterSubnets } from '../spec/dual-stack.ts';
 import type { Cluster } from '../spec/resolve.ts';
 import { clusterDocument, kubeletDocument, kubeProxyDocument } from './kubeadm.ts';
 
@@ -31,7 +32,7 @@ export const kubeletConfigMap = (spec: ClusterSpec): string =>
 export function kubeProxySettings(spec: ClusterSpec): string {
   const config = kubeProxyDocument(spec, {
     bindAddress: '0.0.0.0',
-    clusterCIDR: spec.network.podSubnet,
+    clusterCIDR: clusterSubnets(spec, 'podSubnet').join(),
     clientConnection: { kubeconfig: '/var/lib/kube-proxy/kubeconfig.conf' },
   });
   return yaml(configMap('kube-proxy', 'config.conf', config), {

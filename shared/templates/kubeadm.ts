@@ -4,6 +4,7 @@ import type { HardeningInput } from '../components/hardening/hardening.ts';
 import ipaddr from 'ipaddr.js';
 import { layout } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import { clusterSubnets, nodeIps } from '../spec/dual-stack.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import { apiPort, defaultStorage, resolveStorage, type Cluster, type NamedNode, type NodeStorage } from '../spec/resolve.ts';
@@ -164,7 +165,7 @@ export function nodeRegistration(spec: ClusterSpec, node: NamedNode): JsonObject
     imagePullPolicy: 'IfNotPresent',
     ...taints(spec, node),
     kubeletExtraArgs: {
-      'node-ip': node.nodeAddress,
+      'node-ip': nodeIps(node).join(),
       ...(labels.length > 0 ? { 'node-labels': labels.map(([key, value]) => `${key}=${value}`).join(',') } : {}),
       ...(node.storage.kubelet === defaultStorage.kubelet ? {} : { 'root-dir': node.storage.kubelet }),
     },
@@ -219,7 +220,11 @@ function clusterConfiguration({ spec, masters }: Cluster): JsonObject {
     clusterName: spec.name,
     kubernetesVersion: `v${spec.kubernetes.version}`,
     controlPlaneEndpoint: `${endpoint.address}:${endpoint.port}`,
-    networking: { podSubnet: network.podSubnet, serviceSubnet: network.serviceSubnet, dnsDomain: network.dnsDomain },
+    networking: {
+      podSubnet: clusterSubnets(spec, 'podSubnet').join(),
+      serviceSubnet: clusterSubnets(spec, 'serviceSubnet').join(),
+      dnsDomain: network.dnsDomain,
+    },
     apiServer: {
       certSANs: [...new Set(sans)],
       extraArgs: {

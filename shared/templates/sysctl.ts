@@ -1,4 +1,5 @@
 import type { HostFacts } from '../model/facts.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /**
  * Kernel settings that Kubernetes' network needs: forwarding between pods and hosts, and bridged traffic seen by iptables, without
@@ -9,6 +10,15 @@ export const sysctls = [
   { key: 'net.bridge.bridge-nf-call-iptables', value: '1' },
   { key: 'net.bridge.bridge-nf-call-ip6tables', value: '1' },
 ] as const;
+
+/** What dual stack needs besides `sysctls`. NICs that are created later follow this setting. */
+export const dualStackSysctls = ({ network }: Pick<ClusterSpec, 'network'>): readonly { key: string; value: string }[] =>
+  network.dualStack === true ? [{ key: 'net.ipv6.conf.all.forwarding', value: '1' }] : [];
+
+export const requiredSysctls = (spec: Pick<ClusterSpec, 'network'>): readonly { key: string; value: string }[] => [
+  ...sysctls,
+  ...dualStackSysctls(spec),
+];
 
 /**
  * The minimum limits for containerd, the kubelet and pods. containerd's CRI plugin does not load without inotify instances (128

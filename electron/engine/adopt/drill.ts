@@ -11,6 +11,7 @@ import {
 import { hostOfUrl } from '../../../shared/adopt/probe.ts';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
+import { isIpv6Network } from '../../../shared/model/ipv6.ts';
 import { cidr } from '../../../shared/model/scalars.ts';
 import { drillLabel } from '../../../shared/operations/drill/probes.ts';
 import {
@@ -78,8 +79,12 @@ const findVipHolder = ({ hosts }: ObservedCluster): ObservedHost | undefined =>
     ),
   );
 
-const podSubnetOf = ({ pods }: ObservedHost): string | undefined =>
-  cidr.safeParse(pods['kube-controller-manager']?.flags.get('cluster-cidr')?.split(',')[0]).data;
+/** The pod CIDRs of all IP families; undefined if one cannot be read, or none is IPv4. */
+function podSubnetsOf({ pods }: ObservedHost): string[] | undefined {
+  const listed = pods['kube-controller-manager']?.flags.get('cluster-cidr')?.split(',') ?? [];
+  const isIpv4 = (one: string) => cidr.safeParse(one).success;
+  return listed.some(isIpv4) && listed.every((one) => isIpv4(one) || isIpv6Network(one)) ? listed : undefined;
+}
 
 /**
  * Plans a failover drill that measures the API. A master is not isolated if there is a VIP: it would still answer ARP for it, and
@@ -91,12 +96,12 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
   throwAll(findDrillBlockers(cluster));
   const master = requireApi(cluster);
   const controlPlane = cluster.hosts.filter((host) => isMaster(host) || host.etcd !== undefined);
-  const [podSubnet, vipHolder] = [podSubnetOf(master), findVipHolder(cluster)];
+  const [podSubnets, vipHolder] = [podSubnetsOf(master), findVipHolder(cluster)];
   const possible: TimedFault[] = [
     'api-server',
     'etcd-member',
     'etcd-leader',
-    ...(podSubnet && !vipHolder ? (['master-network'] as const) : []),
+    ...(podSubnets && !vipHolder ? (['master-network'] as const) : []),
   ];
   const impossible = request.faults.filter((fault) => !possible.includes(fault));
   if (impossible.length > 0) throw new ProblemError(problem('drill.no-such-fault', { faults: impossible, possible }));
@@ -117,7 +122,7 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
     ...{ vip: undefined, endpointHosts: [], namespace: `barque-drill-${formatBackupName(new Date())}`, probes: [] },
   };
   const nodes = new Map(cluster.hosts.map((host) => [host.entry.name, nodeOf(host)]));
-  const drill = new Drill(setup, nodes, faultTargets(context, setup, podSubnet ?? '', vipHolder));
+  const drill = new Drill(setup, nodes, faultTargets(context, setup, podSubnets ?? [], vipHolder));
   const emit = (event: ResourceEvent): void => {
     if (event.type !== 'fault-measured') return;
     const { result } = event;
@@ -169,7 +174,7 @@ export function blameEtcdClients(finding: Problem, { etcdServers }: Pick<Observe
 function faultTargets(
   { cluster, nodeOf }: CareContext,
   { seconds }: MeasurementSetup,
-  podSubnet: string,
+  podSubnets: readonly string[],
   vipHolder?: ObservedHost,
 ): FaultTargets {
   const members = cluster.hosts.filter(({ etcd }) => etcd);
@@ -191,7 +196,7 @@ function faultTargets(
     },
     commands: async (fault, victim, node, signal) => {
       const sshPorts = [...new Set([22, ...cluster.hosts.map(({ entry }) => entry.port)])].slice(0, 20);
-      if (fault === 'master-network') return [isolateHost(sshPorts, podSubnet, seconds)];
+      if (fault === 'master-network') return [isolateHost(sshPorts, podSubnets, seconds)];
       const processes = processesOf(await inspectSetup(node, signal), fault === 'api-server' ? 'kube-apiserver' : 'etcd');
       // 0 and 1 would signal a process group and systemd
       const pids = processes.map(({ pid }) => Number(pid)).filter((pid) => pid > 1);

@@ -27,7 +27,13 @@ import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
 import { readTrustedKeys } from '../operations/move/host-keys.ts';
 import { nameAddresses } from '../operations/move/locate.ts';
 import { readMovableRecord } from '../operations/move/prepare.ts';
-import { findUnfinishedRollingMove, hasQuorum, type RollingOptions, rollingRequest } from '../operations/move/rolling-request.ts';
+import {
+  findUnfinishedRollingMove,
+  hasOtherIpv6,
+  hasQuorum,
+  type RollingOptions,
+  rollingRequest,
+} from '../operations/move/rolling-request.ts';
 import { readUpToLimit } from '../util/read-up-to-limit.ts';
 import { listPastRuns } from '../workspace/journal/run-request.ts';
 import { hasChangedHosts } from '../workspace/record.ts';
@@ -79,9 +85,20 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
     const namesEndpoint = input.endpointKind !== undefined || entries.some((entry) => 'name' in entry && entry.name === vipName);
     return rollingRequest(workspace, record, { hosts: targets.hosts, endpoint, namesEndpoint }, input, unfinishedRolling);
   }
-  if (strategy === undefined) throw new ProblemError(problem('move.nothing', {}));
+  if (
+    strategy === undefined &&
+    !(await withVault(workspace, access, () => hasOtherIpv6(spec, access.spec, connectOptions, signal)))
+  )
+    throw new ProblemError(problem('move.nothing', {}));
   const requestedAt = unfinished?.ordered ?? formatBackupName(new Date());
-  return { operation: 'move', ordered: requestedAt, strategy, ...targets, skipUnreachable, discardEdits };
+  return {
+    operation: 'move',
+    ordered: requestedAt,
+    strategy: strategy ?? 'all-at-once',
+    ...targets,
+    skipUnreachable,
+    discardEdits,
+  };
 }
 
 type Endpoint = ClusterSpec['endpoint'];

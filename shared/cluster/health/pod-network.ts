@@ -20,6 +20,8 @@ export function testNamespaces(output: string): { readonly earlier: readonly str
 
 /** The largest number of nodes in the test: busybox's nslookup uses UDP, and its 512 bytes have no space for more addresses. */
 export const maxTestedNodes = 25;
+/** The same with dual stack, whose IPv6 addresses take more space. */
+export const maxTestedDualStackNodes = 14;
 
 /**
  * Headless services with the same pods. With the Corefile of kubeadm before 1.32, an answer from before all pods had their addresses is
@@ -44,10 +46,12 @@ while :; do
   n=0
   for ip in $peers; do
     n=$((n + 1))
+    case $ip in *:*) ip="[$ip]" ;; esac
     [ "$(timeout $((2 * factor)) wget -q -O - "http://$ip:8080/" 2>/dev/null)" = "$page" ] || failed="$failed $ip"
   done
   [ "$n" = "$WANTED" ] || failed="$failed dns:$n/$WANTED"
   [ "$(timeout $((2 * factor)) wget -q -O - "http://$SERVICE:8080/" 2>/dev/null)" = "$page" ] || failed="$failed service"
+  [ -z "\${SERVICE_V6:-}" ] || [ "$(timeout $((2 * factor)) wget -q -O - "http://$SERVICE_V6:8080/" 2>/dev/null)" = "$page" ] || failed="$failed service-ipv6"
   if [ -z "$failed" ]; then touch /tmp/www/proven; echo proven; sleep 3600; fi
   echo "failed:$failed"
   round=$((round + 1))
@@ -80,6 +84,7 @@ export function testPodManifest(
   dnsDomain: string,
   factor = 1,
   namespace = testNamespace,
+  isDualStack = false,
 ): string {
   const labels = { app: 'barque-proof' };
   const metadata = (name: string) => ({ name, namespace });
@@ -92,8 +97,11 @@ export function testPodManifest(
   const domain = `${namespace}.svc.${dnsDomain}`;
   const objects = [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
-    ...peerServices.map((name) => service(name, { clusterIP: 'None' })),
+    ...peerServices.map((name) =>
+      service(name, { clusterIP: 'None', ...(isDualStack && { ipFamilyPolicy: 'RequireDualStack' }) }),
+    ),
     service('page', {}),
+    ...(isDualStack ? [service('page-v6', { ipFamilies: ['IPv6'] })] : []),
     {
       apiVersion: 'apps/v1',
       kind: 'DaemonSet',
@@ -124,7 +132,8 @@ export function testPodManifest(
                 env: [
                   { name: 'PEERS', value: peerServices.map((name) => `${name}.${domain}`).join(' ') },
                   { name: 'SERVICE', value: `page.${domain}` },
-                  { name: 'WANTED', value: String(nodes.length) },
+                  ...(isDualStack ? [{ name: 'SERVICE_V6', value: `page-v6.${domain}` }] : []),
+                  { name: 'WANTED', value: String(nodes.length * (isDualStack ? 2 : 1)) },
                   { name: 'TIMEOUT_FACTOR', value: String(factor) },
                 ],
                 // a probe that runs a command would start runc on every node each second

@@ -15,7 +15,7 @@ export interface ApplicationPart {
   /** The reasons why it cannot be installed from this bundle. */
   readonly findProblems: (bundle: BundleManifest) => readonly Problem[];
   /** The resources on a master that apply it and wait until it runs. */
-  readonly resources: (context: Pick<ComponentContext, 'bundle'>) => readonly Resource[];
+  readonly resources: (context: Pick<ComponentContext, 'bundle' | 'podSubnetV6'>) => readonly Resource[];
   /** The ports that it uses on every node. */
   readonly ports?: readonly Port[];
   /** Binaries that every host must have for it, each with the OS packages that contain it. */

@@ -44,6 +44,8 @@ export interface NetworkPart {
    * The plugin's residual interfaces, rules and files, besides those of every CNI. Deleted from hosts that are removed.
    */
   readonly hostCleanup: readonly NoLeftoversResource[];
+  /** The interfaces that it also creates with dual stack. */
+  readonly ipv6Devices?: readonly string[];
   /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */
   readonly podCidrState?: readonly NoLeftoversResource[];
 }
@@ -80,6 +82,9 @@ export const portField = (defaultPort: number): FieldLabels => ({
   },
   advanced: true,
 });
+
+/** The smallest MTU of the nodes' NICs. */
+export const smallestMtu = (nodes: readonly ComponentNode[]): number => Math.min(...nodes.map(({ nic }) => nic?.mtu ?? 1500));
 
 /** Linux's default VXLAN port, which Flannel keeps. */
 export const flannelPort = 8472;

@@ -107,6 +107,22 @@ export const hostHealthProblems = {
       discardEditsRemedy.zh,
     ],
   ),
+  'health.ipv6-address-gone': finding<{ expected: string; nic: string; found: readonly string[] }>(
+    (p) => [
+      'The host no longer has its IPv6 node address',
+      `${p.nic} does not have ${p.expected}; it has ${list(p.found) || 'no usable IPv6 address'}.`,
+      'Its pods cannot be reached over IPv6, and its CNI does not start again.',
+      `Configure ${p.expected} on ${p.nic} again`,
+      'If the address has changed on purpose, shut the cluster down and change its IP addresses (`barque shutdown`, then `barque move`)',
+    ],
+    (p) => [
+      '主机已没有其节点 IPv6 地址',
+      `${p.nic} 上没有 ${p.expected}；现有地址：${list(p.found, '、') || '没有可用的 IPv6 地址'}。`,
+      '其 Pod 无法通过 IPv6 访问，CNI 也无法再次启动。',
+      `在 ${p.nic} 上重新配置 ${p.expected}`,
+      '如果是有意更换地址，请先停机，再更换集群 IP（`barque shutdown`，然后 `barque move`）',
+    ],
+  ),
   'health.address-gone': finding<{ expected: string; found: readonly string[] }>(
     (p) => [
       'The host no longer has its node address',

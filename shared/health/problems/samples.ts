@@ -34,6 +34,7 @@ export const healthSamples = {
   'health.host-emptied': [{}], // the host's disk was wiped
   'health.not-joined': [{}],
   'health.host-renamed': (['now', 'boot'] as const).map((where) => ({ found: 'app-07', expected: 'w1', where })),
+  'health.ipv6-address-gone': [[], ['fd00:20::11']].map((found) => ({ expected: 'fd00:10::11', nic: 'eth0', found })),
   'health.address-gone': [{ expected: '10.0.0.21', found: ['10.0.0.77'] }],
   'health.host-moved': [{ node: 'm2', recorded: '10.0.0.12', address: '10.0.0.11' }],
   'health.move-unfinished': [{}],

@@ -180,6 +180,7 @@ function buildSetup(
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
     podSubnet: spec.network.podSubnet,
+    ...(spec.network.podSubnetV6 !== undefined && { podSubnetV6: spec.network.podSubnetV6 }),
     namespace: `barque-drill-${requestedAt}`,
     probes,
   };

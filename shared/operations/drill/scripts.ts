@@ -1,4 +1,5 @@
 import { quoted } from '../../model/text/shell-quoting.ts';
+import { isIpv6Family } from '../../model/ipv6.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
 // The shell scripts with which a drill (a failover test) injects faults into a host. See: ip-xfrm(8), systemd-run(1).
@@ -37,19 +38,24 @@ export const removeAddress = (address: string): FaultCommands => ({
 });
 
 /**
- * Drops all IPv4 traffic of a host except SSH, loopback and pod traffic (failing liveness probes would restart the pods). IPsec
+ * Drops all traffic of a host, in the IP families of the pod CIDRs, except SSH, loopback and pod traffic (failing liveness probes would restart the pods). IPsec
  * policies need only iproute2, coexist with any firewall, and are deleted by the kernel when they expire.
  */
-export function isolateHost(sshPorts: readonly number[], podSubnet: string, seconds: number): FaultCommands {
+export function isolateHost(sshPorts: readonly number[], podSubnets: readonly string[], seconds: number): FaultCommands {
+  const everything = (family: string) => (isIpv6Family(family) ? '::/0' : '0.0.0.0/0');
   const any = 'src 0.0.0.0/0 dst 0.0.0.0/0';
   const allowed = [
     ...sshPorts.flatMap((port) =>
       ['in', 'out'].flatMap((dir) => ['sport', 'dport'].map((end) => `${any} proto tcp ${end} ${port} dir ${dir}`)),
     ),
-    `src ${podSubnet} dst 0.0.0.0/0 dir in`,
-    `src 0.0.0.0/0 dst ${podSubnet} dir out`,
+    ...podSubnets.flatMap((pods) => [
+      `src ${pods} dst ${everything(pods)} dir in`,
+      `src ${everything(pods)} dst ${pods} dir out`,
+    ]),
   ];
-  const blocked = ['in', 'out', 'fwd'].map((dir) => `${any} dir ${dir}`);
+  const blocked = podSubnets
+    .map(everything)
+    .flatMap((all) => ['in', 'out', 'fwd'].map((dir) => `src ${all} dst ${all} dir ${dir}`));
   // a single `ip -batch` process, so that all directions are blocked at the same time
   const batch = (lines: readonly string[], options = '') =>
     `printf 'xfrm policy %s\\n' ${lines.map(quoted).join(' ')} | ip ${options}-batch -`;

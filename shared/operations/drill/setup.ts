@@ -32,6 +32,8 @@ export interface DrillSetup {
   /** An isolated host still lets through these TCP ports, so that cancelling can end the partition at once. */
   readonly sshPorts: readonly number[];
   readonly podSubnet: string;
+  /** With dual stack, an isolated host loses IPv6 too. */
+  readonly podSubnetV6?: string;
   /** The namespace of the test pods, and of the objects that the probes write. */
   readonly namespace: string;
   /** The probes for DNS and for the user's Services. */
@@ -39,4 +41,4 @@ export interface DrillSetup {
 }
 
 /** The settings for measuring a fault, without those for injecting it. */
-export type MeasurementSetup = Omit<DrillSetup, 'etcd' | 'sshPorts' | 'podSubnet'>;
+export type MeasurementSetup = Omit<DrillSetup, 'etcd' | 'sshPorts' | 'podSubnet' | 'podSubnetV6'>;

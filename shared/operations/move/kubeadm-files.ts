@@ -1,6 +1,6 @@
 // Replaces the addresses in the files that kubeadm wrote, and keeps the rest, which an operator may have edited. Each function
 // finds the old address by its place in the file, so applying it twice changes nothing, even if two hosts have swapped addresses.
-import type { Peer } from '../../spec/resolve.ts';
+import type { NamedNode, Peer } from '../../spec/resolve.ts';
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
 
 /** Replaces every occurrence of the address that `pattern` captures; undefined if the text has none. */
@@ -16,8 +16,14 @@ export const readdressApiServer = (manifest: string, { nodeAddress }: Peer): str
   replaceOwnAddress(manifest, /^[^#\n]*--advertise-address=([\d.]+)/m, nodeAddress) ?? manifest;
 
 /** kubeadm-flags.env. */
-export const readdressKubeletFlags = (flags: string, { nodeAddress }: Peer): string | undefined =>
-  replaceOwnAddress(flags, /--node-ip=([\d.]+)/, nodeAddress);
+export const readdressKubeletFlags = (
+  flags: string,
+  { nodeAddress, nodeAddressV6 }: Peer & Pick<NamedNode, 'nodeAddressV6'>,
+): string | undefined =>
+  replaceOwnAddress(flags, /--node-ip=([\d.]+)/, nodeAddress)?.replace(
+    /(?<=--node-ip=[\d.]+,)[\da-f:]+/i,
+    (old) => nodeAddressV6 ?? old,
+  );
 
 /** A stacked member's manifest, or the environment file of an external member. */
 export const readdressEtcd = (settings: string, { nodeAddress }: Peer, masters: readonly Peer[]): string | undefined =>

@@ -39,8 +39,10 @@ import { changesNodeAddress, listUnmovedNodes } from './targets.ts';
 const markers = { files: `${barqueFiles.move}/files`, kubelet: `${barqueFiles.move}/kubelet` };
 
 /** Identifies a move and its targets. A move that is continued with other targets writes all files again. */
-const moveId = ({ ordered, hosts, endpoint }: MoveRequest): string =>
-  `${ordered} ${hashRevision([endpoint.to, ...hosts.map(({ to }) => to.nodeAddress)].join())}`;
+function moveId({ ordered, hosts, endpoint }: MoveRequest, { nodes }: Site['spec']): string {
+  const ipv6 = nodes.flatMap(({ nodeAddressV6 }) => nodeAddressV6 ?? []);
+  return `${ordered} ${hashRevision([endpoint.to, ...hosts.map(({ to }) => to.nodeAddress), ...ipv6].join())}`;
+}
 
 const markerQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['cat', markers.files] });
 
@@ -203,7 +205,7 @@ function afterOwn(earlier: readonly StepDraft[], drafts: readonly StepDraft[]): 
 function planSteps(context: StepContext): StepDraft[] {
   const { site, record, request, nodes, etcd, editedFiles, answerTo } = context;
   const { spec, first } = site;
-  const id = moveId(request);
+  const id = moveId(request, spec);
   const marker = (path: string): FileResource => ({ kind: 'file', path, mode: 0o600, content: `${id}\n` });
   const masters = nodes.filter(({ master }) => master);
   const isStacked = spec.etcd.topology === 'stacked';

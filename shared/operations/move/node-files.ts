@@ -30,7 +30,7 @@ import { nodeFirewallResources } from '../planner/firewall.ts';
 import { finalCleanupSteps } from '../planner/handover.ts';
 import { kubeletFiles, kubeletHealthProbe, kubeletHost } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
-import { prepare } from '../planner/prepare.ts';
+import { prepare, serviceRouteResources } from '../planner/prepare.ts';
 import { etcdConfigPath } from '../planner/reconfigure/etcd.ts';
 import { controlPlaneConfigPath } from '../planner/reconfigure/kubeadm-manifests.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -202,6 +202,7 @@ export function planOwnFiles(
         : []),
       { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
       ...kubeletFiles(spec, node),
+      ...serviceRouteResources(site, node),
       ...(podResolvConf(node).content === undefined ? [{ kind: 'absent', path: ownResolvConf } as const] : []),
       ...settings(node),
       ...nodeLists(node),

@@ -7,6 +7,7 @@ import { endpoint } from '../../preflight/endpoint.ts';
 import { identity } from '../../preflight/identity.ts';
 import { mtu } from '../../preflight/mtu.ts';
 import { networkOverlaps, networks } from '../../preflight/networks.ts';
+import { ipv6 } from '../../preflight/ipv6.ts';
 import { nics } from '../../preflight/nics.ts';
 import { podRoutes } from '../../preflight/pod-routes.ts';
 import { serviceRoute } from '../../preflight/service-route.ts';
@@ -32,7 +33,9 @@ export function checkNewNetwork(site: Site, { isRunning = false } = {}): Record<
   const { spec, nodes } = site;
   // some checks skip existing nodes
   const asNew = { ...site, nodes: nodes.map((node) => ({ ...node, identity: undefined })) };
-  const findings = [nics, endpoint, ...(isRunning ? [] : [podRoutes, serviceRoute, mtu])].flatMap((check) => check.run(asNew));
+  const findings = [nics, ipv6, endpoint, ...(isRunning ? [] : [podRoutes, serviceRoute, mtu])].flatMap((check) =>
+    check.run(asNew),
+  );
   // other NICs may overlap as they did before the move
   const overlaps = nodes.flatMap(({ name, nic }) => networkOverlaps(spec.network, name, nic ? [nic] : []));
   const lagging = nodes

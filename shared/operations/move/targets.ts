@@ -2,6 +2,7 @@
 import type { ClusterRecord } from '../../cluster/record.ts';
 import { resolveEndpoint } from '../../components/chosen.ts';
 import { contains, toAddress, toNumber } from '../../model/cidr.ts';
+import { withIpv6Of } from '../../cluster/dual-stack.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { moveNode } from '../../plan/steps/node-lifecycle.ts';
 import { duplicatesBy } from '../../preflight/duplicates.ts';
@@ -123,6 +124,22 @@ export function recordWithTargets(record: ClusterRecord, targets: Targets): Clus
     // a removed master that returns would hold the old VIP, and its address may be another host's now
     ...(record.gone && targets.endpoint.from !== targets.endpoint.to && { gone: [] }),
   };
+}
+
+/** Returns the record with the IPv6 addresses of a spec. */
+export const recordWithIpv6 = (record: ClusterRecord, spec: ClusterSpec): ClusterRecord => ({
+  ...record,
+  spec: withIpv6Of(record.spec, spec),
+  ...(record.attempted && { attempted: record.attempted.map((one) => withIpv6Of(one, spec)) }),
+});
+
+/** The IPv6 addresses that differ between two specs, as `NODE: OLD → NEW`. */
+export function listIpv6Changes(before: ClusterSpec, after: ClusterSpec): string[] {
+  const old = new Map(before.nodes.map(({ name, nodeAddressV6 }) => [name, nodeAddressV6]));
+  return after.nodes.flatMap(({ name, nodeAddressV6: to }) => {
+    const from = old.get(name);
+    return from === undefined || to === undefined || from === to ? [] : [`${name}: ${from} → ${to}`];
+  });
 }
 
 /** Whether the record has the new addresses: the move has begun. */

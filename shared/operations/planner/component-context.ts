@@ -2,6 +2,7 @@ import { layout } from '../../model/layout.ts';
 import { resolveHardening } from '../../components/chosen.ts';
 import type { ComponentContext } from '../../components/component.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
+import { ipv6Networks } from '../../spec/dual-stack.ts';
 import { archOf } from '../../bundle/resources.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
@@ -35,6 +36,7 @@ export const componentContext = ({
   arch: archOf(first),
   endpoint: spec.endpoint,
   podSubnet: spec.network.podSubnet,
+  podSubnetV6: ipv6Networks(spec)?.podSubnet,
   trustAnchor: trustAnchorPath(spec),
   merge: spec.merge,
 });

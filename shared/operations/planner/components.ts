@@ -144,10 +144,10 @@ const applicationsStep = ({ first: firstMaster }: Site): Omit<StepDraft, 'resour
 
 /** Installs all applications in one step, because each may depend on the previous ones. */
 function applications(site: Site): StepDraft[] {
-  const { spec, bundle } = site;
+  const { spec } = site;
   const resources = [
     ...runtimeClasses(spec),
-    ...spec.applications.flatMap((application) => resolveApplication(application).resources({ bundle })),
+    ...spec.applications.flatMap((application) => resolveApplication(application).resources(componentContext(site))),
   ];
   return hasApplications(spec) ? [{ ...applicationsStep(site), resources }] : [];
 }

@@ -1,8 +1,9 @@
 import { resolveNetwork } from '../../components/chosen.ts';
-import type { Rule } from '../../components/firewall/firewall.ts';
+import { icmpv6Types, type Rule } from '../../components/firewall/firewall.ts';
 import { firewallResources } from '../../components/firewall/resources.ts';
 import { aggregateCidrs } from '../../model/cidr.ts';
-import { flowsToRole } from '../../needs/flows.ts';
+import { ipv6Networks } from '../../spec/dual-stack.ts';
+import { flowsToRole, ipv6Flows } from '../../needs/flows.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 
@@ -42,5 +43,22 @@ export function nodeFirewallRules(
   );
   const { podInterface } = resolveNetwork(spec.network.plugin);
   const routed: Rule[] = podInterface !== undefined && node.nic ? [`routed ${node.nic.name} ${podInterface}`] : [];
-  return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`, ...routed])];
+  const ipv6 = ipv6Rules(
+    spec,
+    [...nodes, ...unreachable].filter(({ name }) => name !== node.name),
+  );
+  return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`, ...routed, ...ipv6])];
+}
+
+/** The rules that dual stack adds: ICMPv6, the overlay from the other nodes, and pod traffic. */
+function ipv6Rules(spec: Site['spec'], others: readonly Pick<SiteNode, 'nodeAddressV6'>[]): Rule[] {
+  const podSubnet = ipv6Networks(spec)?.podSubnet;
+  if (podSubnet === undefined) return [];
+  const sources = aggregateCidrs(others.flatMap(({ nodeAddressV6 }) => nodeAddressV6 ?? []));
+  return [
+    ...icmpv6Types.map((type): Rule => `icmpv6 ${type} ::/0`),
+    ...ipv6Flows(spec).flatMap(({ protocol, port }) => sources.map((from): Rule => `${protocol} ${port} ${from}`)),
+    `from - ${podSubnet}`,
+    `to - ${podSubnet}`,
+  ];
 }

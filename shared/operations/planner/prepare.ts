@@ -1,7 +1,13 @@
-import { findChoice, endpointChoices, networkChoices, resolveRuntime } from '../../components/chosen.ts';
+import {
+  findChoice,
+  endpointChoices,
+  networkChoices,
+  resolveHardening,
+  resolveNetwork,
+  resolveRuntime,
+} from '../../components/chosen.ts';
 import { disableChecksumOffload, usesVmxnet3 } from '../../components/network/vmware.ts';
 import * as core from '../../plan/steps/core.ts';
-import { resolveHardening } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import { undoTimeSettings } from '../../components/preparation/time/definition.ts';
 import * as preparations from '../../components/preparations.ts';
@@ -12,7 +18,17 @@ import { hostLines, hostsTemplates } from '../../templates/hosts.ts';
 import { modules, modulesFile } from '../../templates/modules.ts';
 import { noProxyDropIn } from '../../templates/no-proxy.ts';
 import { unmanagedNics } from '../../templates/unmanaged-nics.ts';
-import { changedSysctls, laterSysctlFiles, oldKernelSysctls, raisedLimits, sysctlFile, sysctls } from '../../templates/sysctl.ts';
+import { serviceRoute } from '../../templates/ipv6-service-route.ts';
+import { ipv6Networks } from '../../spec/dual-stack.ts';
+import {
+  changedSysctls,
+  dualStackSysctls,
+  laterSysctlFiles,
+  oldKernelSysctls,
+  raisedLimits,
+  sysctlFile,
+  sysctls,
+} from '../../templates/sysctl.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { nodeFirewallResources } from './firewall.ts';
 import { disableOtherCnis } from './other-cni.ts';
@@ -106,7 +122,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
   // saves the original values of the sysctls
-  { kind: 'saved-sysctls', settings: changedSysctls },
+  { kind: 'saved-sysctls', settings: [...changedSysctls, ...dualStackSysctls(site.spec).map(({ key }) => key)] },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
     ? []
@@ -119,8 +135,15 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'file', ...unmanagedNics(findChoice(networkChoices, site.spec.network.plugin.kind).nicPrefixes), mode: 0o644 },
   ...vxlanPreparation(site, node),
   ...noProxyDropIns(site, node),
+  ...serviceRouteResources(site, node),
   ...(waitsForModules(site, node) ? [] : kernelResources(site, node)),
 ];
+
+/** Lets the host reach IPv6 Services. Empty without dual stack. */
+export function serviceRouteResources({ spec }: Pick<Site, 'spec'>, { nodeAddressV6 }: SiteNode): Resource[] {
+  const networks = ipv6Networks(spec);
+  return networks && nodeAddressV6 !== undefined ? serviceRoute(networks.serviceSubnet, nodeAddressV6) : [];
+}
 
 /** Disables proxies for the units even if none is set now: a proxy added later would cut the node off at its next boot. */
 const noProxyDropIns = ({ spec }: Site, { master }: SiteNode): Resource[] =>
@@ -142,10 +165,10 @@ const kernelResources = (site: Site, node: SiteNode): Resource[] => [
 
 /** The sysctls of a node, applied now and persisted across reboots. */
 export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
-  const hardened = resolveHardening(site.spec.hardening)?.sysctls ?? [];
-  const settings = [...sysctls, ...oldKernelSysctls(facts), ...hardened];
+  const extra = [...dualStackSysctls(site.spec), ...(resolveHardening(site.spec.hardening)?.sysctls ?? [])];
+  const settings = [...sysctls, ...oldKernelSysctls(facts), ...extra];
   return [
-    { kind: 'file', ...sysctlFile(facts, hardened), mode: 0o644 },
+    { kind: 'file', ...sysctlFile(facts, extra), mode: 0o644 },
     ...laterSysctlFiles(facts).map((path) => ({ kind: 'sysctl-conf', path, settings }) as const),
     ...settings.map(({ key, value }) => ({ kind: 'sysctl', key, value }) as const),
     ...raisedLimits(facts).map(({ key, value }) => ({ kind: 'sysctl', key, value, atLeast: true }) as const),
@@ -159,5 +182,7 @@ const formatIdentity = ({ name, hostname, nodeAddress, master, storage }: SiteNo
 /** Prepares a host before the CNI creates its VXLAN device. It also applies to a routed backend, which can be changed later. */
 function vxlanPreparation({ spec }: Site, node: SiteNode): Resource[] {
   const { vxlanDevices } = findChoice(networkChoices, spec.network.plugin.kind);
-  return vxlanDevices !== undefined && usesVmxnet3(node) ? disableChecksumOffload(vxlanDevices) : [];
+  if (vxlanDevices === undefined || !usesVmxnet3(node)) return [];
+  const ipv6Devices = spec.network.dualStack === true ? resolveNetwork(spec.network.plugin).ipv6Devices : undefined;
+  return disableChecksumOffload([...vxlanDevices, ...(ipv6Devices ?? [])]);
 }

@@ -26,7 +26,11 @@ export function systemAddresses(
     server: apiServerUrl(site, firstMaster),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     certSans: withSans.safeParse(document).data?.apiServer.certSANs ?? [],
-    nodes: nodes.map(({ hostname, nodeAddress }) => ({ hostname, nodeAddress })),
+    nodes: nodes.map(({ hostname, nodeAddress, nodeAddressV6 }) => ({
+      hostname,
+      nodeAddress,
+      ...(nodeAddressV6 !== undefined && { nodeAddressV6 }),
+    })),
     namespaces: ['kube-system', ...namespaces],
     ...(daemonSet !== undefined && { cni: { namespace: namespaces[0] ?? 'kube-system', name: daemonSet } }),
   });

@@ -122,6 +122,7 @@ export function verify(site: Site): StepDraft[] {
             image: requireImage(site.bundle, archOf(site.first), repositories.busybox).name,
             dnsDomain: spec.network.dnsDomain,
             ...(vxlanPort !== undefined && nodes.length > 1 && { vxlanPort }),
+            ...(spec.network.dualStack === true && { dualStack: true }),
           },
           120,
         ),

@@ -132,6 +132,8 @@ export type HealthCheck =
       readonly dnsDomain: string;
       /** The UDP port, if pods of different nodes reach each other by VXLAN. */
       readonly vxlanPort?: number;
+      /** Whether pods and a Service must also answer over IPv6. */
+      readonly dualStack?: true;
     };
 
 /**

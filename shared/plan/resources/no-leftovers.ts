@@ -30,7 +30,7 @@ const manualCommands: Readonly<Record<CleanupKind, (targets: readonly string[]) 
       : `(cd ${quoted(path)} && rm -rf --one-file-system -- ${names.join(' ')})`,
   // network interfaces
   cards: (names) => names.map((name) => `ip link delete ${quoted(name)} 2>/dev/null || :`).join('\n'),
-  routes: ([subnet = '']) => `ip -4 route flush root ${quoted(subnet)}`,
+  routes: ([subnet = '']) => `ip ${subnet.includes(':') ? '-6' : '-4'} route flush root ${quoted(subnet)}`,
   // iptables rules
   rules: ([prefixes = '']) => `iptables-save | grep -vE ${quoted(prefixes)} | iptables-restore`,
   firewall: ([script = '']) => `: >${quoted(script.replace(/[^/]*$/, 'rules'))}\nsh ${quoted(script)}`,

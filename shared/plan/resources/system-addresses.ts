@@ -17,7 +17,7 @@ export interface SystemAddressesResource {
   readonly endpoint: { readonly address: string; readonly port: number };
   readonly certSans: readonly string[];
   /** The nodes whose pods are recreated. */
-  readonly nodes: readonly { readonly hostname: string; readonly nodeAddress: string }[];
+  readonly nodes: readonly { readonly hostname: string; readonly nodeAddress: string; readonly nodeAddressV6?: string }[];
   /**
    * The `k8s-app` labels of the workloads in kube-system that `update` restarts by a rollout. The pod network stays up meanwhile, so
    * no webhook is changed, and there is no stage `finish`.

@@ -32,7 +32,9 @@ export function findGaps({ spec, nodes }: SpecAndNodes): Gap[] {
     const groups = new Map<string, Gap>();
     // `neighbours` is the node's connectivity result
     for (const miss of facts.neighbours?.missed ?? []) {
-      const isFiltered = miss.outcome === 'failed' && firewalled.has(miss.to) && !/^(MTU|name)/.test(miss.flow);
+      // the sender's firewall may drop neighbour advertisements, and with them all of IPv6
+      const isBehindFirewall = firewalled.has(miss.to) || (firewalled.has(from) && miss.flow.endsWith('(IPv6)'));
+      const isFiltered = miss.outcome === 'failed' && isBehindFirewall && !/^(MTU|name|IPv6)/.test(miss.flow);
       const outcome = isFiltered ? 'firewall' : miss.outcome;
       const key = [miss.flow, outcome, miss.found].join();
       const group: Gap = groups.get(key) ?? { ...miss, outcome, from, to: [] };

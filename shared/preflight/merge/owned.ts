@@ -7,6 +7,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { apiPort, masters, resolveStorage } from '../../spec/resolve.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
+import { clusterSubnets } from '../../spec/dual-stack.ts';
 import { clusterDns, patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
 import { type MergeFinding, mergePath, type MergeInput } from './fault.ts';
@@ -125,9 +126,13 @@ function controlPlane({ spec }: MergeInput): ManagedKey[] {
     kubeadm('cluster.apiServer.extraArgs.bind-address', 'nodes[].nodeAddress', anyAddress, { mayWork: addresses.length > 0 }),
     kubeadm('cluster.apiServer.extraArgs.secure-port', 'endpoint.port', [apiPort(spec)]),
     kubeadm('cluster.apiServer.extraArgs.service-node-port-range', 'network.nodePorts', [network.nodePorts], mayWork),
-    kubeadm('cluster.apiServer.extraArgs.service-cluster-ip-range', 'network.serviceSubnet', [network.serviceSubnet]),
-    kubeadm('cluster.controllerManager.extraArgs.service-cluster-ip-range', 'network.serviceSubnet', [network.serviceSubnet]),
-    kubeadm('cluster.controllerManager.extraArgs.cluster-cidr', 'network.podSubnet', [network.podSubnet]),
+    kubeadm('cluster.apiServer.extraArgs.service-cluster-ip-range', 'network.serviceSubnet', [
+      clusterSubnets(spec, 'serviceSubnet').join(),
+    ]),
+    kubeadm('cluster.controllerManager.extraArgs.service-cluster-ip-range', 'network.serviceSubnet', [
+      clusterSubnets(spec, 'serviceSubnet').join(),
+    ]),
+    kubeadm('cluster.controllerManager.extraArgs.cluster-cidr', 'network.podSubnet', [clusterSubnets(spec, 'podSubnet').join()]),
   ];
 }
 
@@ -155,7 +160,7 @@ function registration({ spec, firstMaster }: MergeInput, command: 'init' | 'join
     kubeadm(`${node}.name`, 'nodes[].hostname', names),
     kubeadm(`${node}.criSocket`, 'runtime', sockets, required),
     kubeadm(`${flags}.hostname-override`, 'nodes[].hostname', names),
-    kubeadm(`${flags}.node-ip`, 'nodes[].nodeAddress', addresses),
+    kubeadm(`${flags}.node-ip`, 'nodes[].nodeAddress', spec.network.dualStack === true ? [] : addresses),
     kubeadm(
       `${flags}.root-dir`,
       'storage.kubelet',

@@ -2,6 +2,7 @@ import { clusterChangeProblems } from './cluster.ts';
 import { connectionProblems } from './connections.ts';
 import { diskProblems } from './disks.ts';
 import { identityProblems } from './identity.ts';
+import { ipv6Problems } from './ipv6.ts';
 import { mergeSettingProblems } from './merge.ts';
 import { networkProblems } from './network.ts';
 import { podNetworkProblems } from './pod-network.ts';
@@ -15,6 +16,7 @@ export const checkProblems = {
   ...connectionProblems,
   ...diskProblems,
   ...identityProblems,
+  ...ipv6Problems,
   ...mergeSettingProblems,
   ...networkProblems,
   ...podNetworkProblems,

@@ -1,8 +1,8 @@
 import { layout, unitPath } from '../../model/layout.ts';
 import { kind, list } from '../../problems/define.ts';
 
-const subnetLabel = (subnetKey: string) => (subnetKey === 'podSubnet' ? 'pods' : 'services');
-const subnetLabelZh = (subnetKey: string) => (subnetKey === 'podSubnet' ? 'Pod' : 'Service');
+const subnetLabel = (subnetKey: string) => (subnetKey.startsWith('pod') ? 'pods' : 'services');
+const subnetLabelZh = (subnetKey: string) => (subnetKey.startsWith('pod') ? 'Pod' : 'Service');
 
 const dropIn = `${unitPath(layout.containerdUnit)}.d/proxy.conf`;
 

@@ -9,7 +9,7 @@ import { findMount } from '../../../../shared/cluster/facts/find-mount.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { clusterDns } from '../../../../shared/templates/kubeadm.ts';
 import { modules as wantedModules } from '../../../../shared/templates/modules.ts';
-import { laterSysctlFiles, sysctls as wantedSysctls } from '../../../../shared/templates/sysctl.ts';
+import { laterSysctlFiles, requiredSysctls } from '../../../../shared/templates/sysctl.ts';
 import type { Node } from '../../node/node.ts';
 import { queryModules, read, run, readSysctls, queryUnits } from '../../node/verbs.ts';
 import { parseSwapUnits, swapUnitsQuery } from '../../resources/swap-off.ts';
@@ -70,6 +70,7 @@ async function readNodeState(
   signal: AbortSignal,
 ): Promise<Omit<inspection.Inspection, 'resolves'>> {
   const { facts, nodeAddress, hostname } = node;
+  const wantedSysctls = requiredSysctls(spec);
   const mountUnits = inspection
     .dataDirectories(node)
     .map((path) => inspection.mountUnitPath(findMount(path, facts.mounts)?.path ?? '/'));

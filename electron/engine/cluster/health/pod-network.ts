@@ -4,6 +4,7 @@ import {
   namespacesQuery,
   testPodManifest,
   testNamespaces,
+  maxTestedDualStackNodes,
   maxTestedNodes,
 } from '../../../../shared/cluster/health/pod-network.ts';
 import { podsNotReady, podsQuery, formatReadyCount } from '../../../../shared/cluster/health/pods-ready.ts';
@@ -25,10 +26,10 @@ const podsNotCreated = (count: number) => unmet('pods-to-come', count);
 /** Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. */
 export function podNetwork(
   node: Node,
-  { nodes, image, dnsDomain }: Extract<HealthCheck, { name: 'pod-network' }>,
+  { nodes, image, dnsDomain, dualStack }: Extract<HealthCheck, { name: 'pod-network' }>,
   hosts: Nodes = new Map(),
 ): { probe: HealthProbe; diagnose: Diagnose; cleanUp: (signal: AbortSignal) => Promise<void> } {
-  const targetNodes = nodes.slice(0, maxTestedNodes);
+  const targetNodes = nodes.slice(0, dualStack ? maxTestedDualStackNodes : maxTestedNodes);
   const path = `${barqueFiles.manifests}/${testManifestFile}`;
   let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
@@ -43,7 +44,7 @@ export function podNetwork(
       const namespace = namespaces.next;
       if (!applied) {
         const factor = Math.max(node.speed.factor, ...[...hosts.values()].map(({ speed }) => speed.factor));
-        const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
+        const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace, dualStack));
         const [, answer] = await node.request(
           // Barque owns this file, so no backup copy is kept
           [put(path, 0o600, manifest, 'own'), run(20, quickKubectl(node.layout, 'apply', '-f', path))],

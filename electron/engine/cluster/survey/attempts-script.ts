@@ -32,7 +32,7 @@ for _ in range(6):
 sys.exit(9)`;
 
 /**
- * The bash script of the connectivity check. It tests its arguments (`tcp:2379:10.0.0.12`, `vrrp::…`, `mtu:1500:…`, `name:m2:…`)
+ * The bash script of the connectivity check. It tests its arguments (`tcp:2379:10.0.0.12`, `vrrp::…`, `mtu:1500:…`, `route::…`, `name:m2:…`)
  * without needing a listener: a host that refuses a connection is reachable. It prints `ARGUMENT OUTCOME [ADDRESS]` for each
  * failure (`failed`; or untested: `time` is a timeout, `program` a missing binary, `ping` no reply to a plain ping),
  * `done COUNT` as progress, and `listens PROTOCOL` for each protocol whose packets this host would consume without replying.
@@ -48,7 +48,8 @@ protocol() {
   done
   case $status in 0) ;; 9) echo failed ;; 124) echo time ;; *) echo program ;; esac
 }
-ping_once() { ping -n -c 1 -W 2 "$@" "$to" >/dev/null; }
+# an old ping knows only IPv4
+ping_once() { $([[ $to == *:* ]] && command -v ping6 || echo ping) -n -c 1 -W 2 "$@" "$to" >/dev/null; }
 attempt() {
   case $kind in
     tcp) reply=$(timeout 4 bash --norc -c ': 3<>"/dev/tcp/$0/$1"' "$to" "$subject" 2>&1) || [[ $reply == *refused* ]] || echo failed ;;
@@ -58,10 +59,16 @@ attempt() {
       [[ $reply == *refused* ]] || echo failed ;;
     vrrp) protocol 112 "$to" ;;
     ipip) protocol 4 "$to" ;;
+    route) (: 3>"/dev/udp/$to/9") || echo failed ;;
+    ndp)
+      # the kernel gives up on a neighbour after 3 s; a firewall would drop, refuse or prohibit
+      [[ $(timeout 5 bash --norc -c ': 3<>"/dev/tcp/$0/9"' "$to" 2>&1) != *'No route to host'* ]] || echo failed ;;
     mtu)
+      headers=28
+      [[ $to != *:* ]] || headers=48
       ping_once
       case $? in
-        0) ping_once -M do -s $((subject - 28)) || ping_once -M do -s $((subject - 28)) || echo failed ;;
+        0) ping_once -M do -s $((subject - headers)) || ping_once -M do -s $((subject - headers)) || echo failed ;;
         127) echo program ;;
         *) echo ping ;;
       esac ;;
@@ -83,8 +90,8 @@ dns_first=$(grep -s '^hosts:[^#]*[[:space:]]dns[[:space:]][^#]*files' /etc/nsswi
 ! grep -qs ':0070 ' /proc/net/raw || echo listens vrrp
 ! grep -qs 'tunl0:' /proc/net/dev || echo listens ipip
 for argument; do
-  kind=\${argument%%:*} to=\${argument##*:} subject=\${argument#*:}
-  subject=\${subject%:*}
+  kind=\${argument%%:*} subject=\${argument#*:}
+  to=\${subject#*:} subject=\${subject%%:*}
   { outcome=$(attempt); [[ ! $outcome ]] || echo "$argument $outcome"; } &
   ((++n % 96)) || { wait; echo "done $n"; }
 done

@@ -22,7 +22,7 @@ const timeoutExitStatus = 124;
 const untested = { timedOut: 'time', binaryMissing: 'program', consumedByListener: 'listens' } as const;
 
 /** Formats one connection test as an argument of `connectivityCheckScript`. `subject` is the port, MTU or host name to test. */
-const formatArgument = ({ kind, what: subject, to: target }: Attempt) => `${kind}:${subject}:${target.nodeAddress}`;
+const formatArgument = ({ kind, what: subject, to: target, ipv6 }: Attempt) => `${kind}:${subject}:${ipv6 ?? target.nodeAddress}`;
 
 /** Runs `connectivityCheckScript` on a host with these arguments. */
 export type AttemptRunner = (host: string, attempts: readonly string[]) => Promise<Pick<CommandResult, 'status' | 'output'>>;

@@ -161,8 +161,9 @@ clear_cards() {
 }
 
 # SUBNET: routes to other nodes' pods.
-left_routes() { ip -4 route show root "$1"; }
-clear_routes() { ip -4 route flush root "$1"; }
+left_routes() { ip_route show "$1"; }
+clear_routes() { ip_route flush "$1"; }
+ip_route() { case $2 in *:*) ip -6 route "$1" root "$2" ;; *) ip -4 route "$1" root "$2" ;; esac; }
 
 # PREFIX|PREFIX... SOCKET: iptables chains with these prefixes, and rules that jump to them or have such a comment. Other rules are not
 # touched.
@@ -291,7 +292,7 @@ left_settings() {
     current=$(cat "/proc/sys/$key" 2>/dev/null) || continue
     case $key:$value in
       net/bridge/*:) value=0 ;;
-      net/ipv4/ip_forward:0) ! has_other_bridges || continue ;;
+      net/ipv4/ip_forward:0 | net/ipv6/conf/all/forwarding:0) ! has_other_bridges || continue ;;
       *:) continue ;;
     esac
     [ "$current" = "$value" ] || printf '%s\n' "$key"

@@ -114,7 +114,10 @@ export async function buildFaultCommands(
     case 'master-network':
     case 'backend-network':
     case 'worker-network':
-      return [...(await dropVip()), isolateHost(setup.sshPorts, setup.podSubnet, setup.seconds)];
+      return [
+        ...(await dropVip()),
+        isolateHost(setup.sshPorts, [setup.podSubnet, setup.podSubnetV6 ?? []].flat(), setup.seconds),
+      ];
     case 'reboot':
       return [rebootHost];
     case 'unplug': // the operator unplugs the host by hand

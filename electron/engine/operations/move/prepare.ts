@@ -1,5 +1,6 @@
 import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
 import { type ClusterRecord, identityOf, isDeployed } from '../../../../shared/cluster/record.ts';
+import { withCurrentIpv6 } from '../../../../shared/cluster/dual-stack.ts';
 import { assembleSite, type Site } from '../../../../shared/cluster/site.ts';
 import { deriveClusterState } from '../../../../shared/cluster/state.ts';
 import { isWorking } from '../../../../shared/cluster/status.ts';
@@ -8,11 +9,18 @@ import { listTrackedResources } from '../../../../shared/health/tracked.ts';
 import type { Observed } from '../../../../shared/model/observed.ts';
 import { moveOperation } from '../../../../shared/operations/move/definition.ts';
 import { withCaExtension, withCaFiles } from '../../../../shared/operations/move/extend-cas.ts';
-import { listMovedLeaves, move } from '../../../../shared/operations/move/move.ts';
+import { listMovedLeaves, listMovingNodes, move } from '../../../../shared/operations/move/move.ts';
 import { listEditedInPlace } from '../../../../shared/operations/move/node-files.ts';
 import { findOldAddresses, listOldSettings } from '../../../../shared/operations/move/old-addresses.ts';
 import type { MoveRequest } from '../../../../shared/operations/move/request.ts';
-import { checkTargets, hasTargets, recordWithTargets, withTargets } from '../../../../shared/operations/move/targets.ts';
+import {
+  checkTargets,
+  hasTargets,
+  listIpv6Changes,
+  recordWithIpv6,
+  recordWithTargets,
+  withTargets,
+} from '../../../../shared/operations/move/targets.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { changeSummary } from '../../../../shared/operations/summary.ts';
 import { warning } from '../../../../shared/preflight/check.ts';
@@ -64,31 +72,40 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   const { uid } = workspace.cluster;
   const stored = await readMovableRecord(workspace);
   throwAll(checkTargets(stored.spec, request));
-  const hasBegun = hasTargets(stored, request);
-  const record = recordWithTargets(stored, request);
-  const spec = withTargets(await loadSpecWithAccess(workspace, context.spec), request);
+  const ipv4Record = recordWithTargets(stored, request);
+  const ipv4Spec = withTargets(await loadSpecWithAccess(workspace, context.spec), request);
   const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
 
-  const fleet = await context.connect(spec, { hostKeys: expectMovedKeys(connectOptions.hostKeys, request.hosts) });
-  throwAll(checkConnections(record, fleet.unreachable, request));
+  const fleet = await context.connect(ipv4Spec, { hostKeys: expectMovedKeys(connectOptions.hostKeys, request.hosts) });
+  throwAll(checkConnections(ipv4Record, fleet.unreachable, request));
   stage('survey'); // probes the hosts
   const renewedAt = parseBackupTime(request.ordered);
-  const leaves = listMovedLeaves({ spec, nodes: listNamedNodes(spec, record) }, record, request);
-  const caExtension = await prepareCaExtension(storedPki, spec, request, context);
+  const leaves = listMovedLeaves({ spec: ipv4Spec, nodes: listNamedNodes(ipv4Spec, ipv4Record) }, ipv4Record, request);
+  const caExtension = await prepareCaExtension(storedPki, ipv4Spec, request, context);
   const isIssued =
-    !caExtension?.extended && hasBegun && stored.renewedAt === renewedAt && hasValidCertificates(storedPki, leaves, new Date());
+    !caExtension?.extended &&
+    hasTargets(stored, request) &&
+    stored.renewedAt === renewedAt &&
+    hasValidCertificates(storedPki, leaves, new Date());
   // keys take seconds to generate, and so does waiting for an etcd that is down
   const [{ facts, observed }, pki] = await Promise.all([
-    observeForPreflight(spec, fleet, signal),
-    isIssued ? storedPki : reissueLeafCertificates(caExtension?.extended ?? storedPki, spec, leaves, new Date(), signal),
+    observeForPreflight(ipv4Spec, fleet, signal),
+    isIssued ? storedPki : reissueLeafCertificates(caExtension?.extended ?? storedPki, ipv4Spec, leaves, new Date(), signal),
   ]);
+  // no certificate names an IPv6 address, so these are read from the hosts
+  const moving = listMovingNodes(ipv4Record, request);
+  const spec = withCurrentIpv6(ipv4Spec, new Map([...facts].filter(([name]) => moving.has(name))), context.spec);
+  const record = recordWithIpv6(ipv4Record, spec);
+  const ipv6Changes = listIpv6Changes(stored.spec, spec);
+  const hasBegun = hasTargets(stored, request) && ipv6Changes.length === 0;
+  const hasStarted = hasBegun || stored.renewedAt === renewedAt;
 
   stage('check');
   await refuseStaleRecord(workspace, stored, fleet, observed, signal);
   refuseWrongClock([...facts.values()]);
   const state = deriveClusterState(uid, record, observed);
-  const checkState = (latest: Observed) => throwAll(checkClusterState(uid, stored, record, latest, request));
+  const checkState = (latest: Observed) => throwAll(checkClusterState(uid, hasStarted, record, latest, request));
   const sshKeys = await ensureNodeSshKeys(workspace, spec);
   const first = request.strategy === 'catch-up' ? pickMasterToQuery(observed, record) : undefined;
   const site = {
@@ -165,7 +182,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     accepted: [],
     warnings: warnings.map((cause) => ({ check: request.operation, ...warning(cause) })),
   };
-  const notes = planned.notes?.(Date.now()) ?? [];
+  const notes = [...ipv6Changes.slice(0, 20).map((line) => ({ en: line, zh: line })), ...(planned.notes?.(Date.now()) ?? [])];
   return {
     deployment,
     start: 'if-confirmed',
@@ -204,15 +221,13 @@ function checkConnections(
 /** Skipped workers need a running cluster. Any other move needs one that is down, unless that move has started it. */
 function checkClusterState(
   uid: string,
-  stored: ClusterRecord,
+  hasStarted: boolean,
   record: ClusterRecord,
   observed: Observed,
   request: MoveRequest,
 ): Problem[] {
-  if (request.strategy === 'all-at-once') {
-    const hasStarted = stored.renewedAt === parseBackupTime(request.ordered) || hasTargets(stored, request);
+  if (request.strategy === 'all-at-once')
     return !hasStarted && observed.hosts.some(({ etcd }) => etcd?.hasLeader) ? [problem('move.still-running', {})] : [];
-  }
   const state = deriveClusterState(uid, record, observed);
   const { en, zh } = moveOperation.titles;
   return isWorking(state)

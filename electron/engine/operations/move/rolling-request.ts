@@ -9,8 +9,14 @@ import {
   type ChangeEndpointRequest,
   type RollingRequest,
 } from '../../../../shared/operations/move/rolling/request.ts';
-import { changesNodeAddress, listUnmovedNodes, type Targets } from '../../../../shared/operations/move/targets.ts';
+import {
+  changesNodeAddress,
+  listIpv6Changes,
+  listUnmovedNodes,
+  type Targets,
+} from '../../../../shared/operations/move/targets.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { withCurrentIpv6 } from '../../../../shared/cluster/dual-stack.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { observeCluster } from '../../cluster/observe.ts';
 import { type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
@@ -30,6 +36,18 @@ export function hasQuorum(spec: ClusterSpec, { hosts }: Targets, options: Connec
     const { observed } = await observeCluster(masters, fleet, signal);
     return observed.hosts.some(({ etcd }) => etcd?.hasLeader);
   });
+}
+
+/** Whether a host of a dual-stack cluster has another IPv6 address than the recorded one. */
+export async function hasOtherIpv6(
+  spec: ClusterSpec,
+  preferred: ClusterSpec,
+  options: ConnectOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (spec.network.dualStack !== true) return false;
+  const { facts } = await withFleet(spec, options, signal, (fleet) => observeCluster(spec, fleet, signal));
+  return listIpv6Changes(spec, withCurrentIpv6(spec, facts, preferred)).length > 0;
 }
 
 /**

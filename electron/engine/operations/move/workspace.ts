@@ -23,7 +23,14 @@ import { writeHandoverFiles } from '../handover.ts';
 
 const specDocument = z.looseObject({
   endpoint: z.looseObject({}),
-  nodes: z.array(z.looseObject({ name: z.string(), port: z.unknown().optional(), nodeAddress: z.unknown().optional() })),
+  nodes: z.array(
+    z.looseObject({
+      name: z.string(),
+      port: z.unknown().optional(),
+      nodeAddress: z.unknown().optional(),
+      nodeAddressV6: z.unknown().optional(),
+    }),
+  ),
 });
 
 /**
@@ -42,7 +49,11 @@ export async function saveMovedSpec(
   const [storedAccess, currentAccess] = [stored, current].map(
     ({ nodes }) => new Map(nodes.map(({ name, access }) => [name, access])),
   );
-  const nodes = document.nodes.map((row) => {
+  const ipv6 = new Map(current.nodes.map(({ name, nodeAddressV6 }) => [name, nodeAddressV6]));
+  const nodes = document.nodes.map((written) => {
+    // a detected address stays out of the spec
+    const nodeAddressV6 = written.nodeAddressV6 === undefined ? undefined : ipv6.get(written.name);
+    const row: typeof written = nodeAddressV6 === undefined ? written : { ...written, nodeAddressV6 };
     const [location, access] = [locations.get(row.name), currentAccess?.get(row.name)];
     if (location === undefined) return row;
     const { access: _, ...withoutAccess } = row;

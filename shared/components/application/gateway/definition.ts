@@ -59,7 +59,7 @@ export const gateway = application({
   resolve: () => ({
     images: () => [repository],
     findProblems: (bundle) => crds.flatMap(({ findProblems }) => findProblems(bundle)),
-    resources: ({ bundle }) => [
+    resources: ({ bundle, podSubnetV6 }) => [
       ...crds.flatMap(({ resources }) => resources({ bundle })),
       ...deployController(bundle, {
         ...{ name, repository, replicas: 2 },
@@ -88,6 +88,8 @@ export const gateway = application({
           // without MetalLB this Service is reachable only through its NodePorts
           controllerService(name, {
             type: 'LoadBalancer',
+            // not RequireDualStack: MetalLB's pool may have only IPv4 addresses
+            ...(podSubnetV6 !== undefined && { ipFamilyPolicy: 'PreferDualStack' }),
             ports: [
               { name: 'http', port: 80, targetPort: ports.http },
               { name: 'https', port: 443, targetPort: ports.https },

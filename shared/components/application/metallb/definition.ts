@@ -23,8 +23,8 @@ export const metallb = application({
     kind: z.literal('metallb'),
     addresses: setting(z.array(addressRange, withFormat('filledList')).min(1, withFormat('filledList')), {
       about: {
-        en: 'free IPs in the nodes’ subnet for LoadBalancer Services, as ranges or CIDRs',
-        zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段',
+        en: 'free IPs in the nodes’ subnet for LoadBalancer Services, as ranges or CIDRs; with dual stack, also IPv6 ones',
+        zh: '节点所在网段中供 LoadBalancer 服务使用的空闲地址，写成范围或网段；双栈集群也可填写 IPv6 地址',
       },
     }),
   }),

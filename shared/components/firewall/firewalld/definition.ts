@@ -35,7 +35,8 @@ firewalld_rules() {
       set --
       while read -r protocol port net; do
         [ -n "$net" ] || continue
-        rule="rule family=\\"ipv4\\" source address=\\"$net\\""
+        case $net in *:*) family=ipv6 ;; *) family=ipv4 ;; esac
+        rule="rule family=\\"$family\\" source address=\\"$net\\""
         case $zone,$protocol in
           trusted,from) option=source= rule=$net ;;
           trusted,* | *,from | *,to) continue ;;
@@ -49,6 +50,7 @@ firewalld_rules() {
             fi
             ;;
           *,vrrp) option=rich-rule= rule="$rule protocol value=\\"vrrp\\" accept" ;;
+          *,icmpv6) option=rich-rule= rule="rule family=\\"ipv6\\" icmp-type name=\\"$port\\" accept" ;;
           *,ipip) option=rich-rule= rule="$rule protocol value=\\"4\\" accept" ;;
           *) option=rich-rule= rule="$rule port port=\\"$port\\" protocol=\\"$protocol\\" accept" ;;
         esac

@@ -6,7 +6,7 @@ import type { Firewall } from '../firewall.ts';
  * are those of iptables, which cannot read a table with rules that it did not create.
  *
  * In the script, `nft_chains` lists the filter chains, `nft_there` Barque's existing rules, and `nft_lacking` the missing ones.
- * `at` is the hook that a rule belongs to.
+ * `at` is the hook that a rule belongs to, and `other` the family of tables that it does not.
  */
 export const nftables: Firewall = {
   id: 'nftables',
@@ -15,10 +15,10 @@ export const nftables: Firewall = {
 nft_chains() {
   nft list chains | while read -r word one two rest; do
     case $word,$one,$two in
-      table,ip,kube-proxy | table,ip,flannel* | table,ip,calico*) table= ;;
-      table,ip,* | table,inet,*) table="$one $two" ;;
+      table,ip*,kube-proxy | table,ip*,flannel* | table,ip*,calico*) table= ;;
+      table,ip,* | table,ip6,* | table,inet,*) table="$one $two" ;;
       table,*) table= ;;
-      chain,INPUT,* | chain,FORWARD,*) case $table in ip' '*) chain= ;; *) chain=$one ;; esac ;;
+      chain,INPUT,* | chain,FORWARD,*) case $table in ip*) chain= ;; *) chain=$one ;; esac ;;
       chain,*) chain=$one ;;
       type,filter,hook) [ -z "$table" ] || [ -z "$chain" ] || printf '%s\\n' "\${rest%% *} $table $chain" ;;
     esac
@@ -36,7 +36,8 @@ nft_lacking() {
   there=$(nft_there | sed 's/ [0-9]*$//')
   while read -r rule; do
     case $rule in routed*) continue ;; from* | to*) at=forward ;; *) at=input ;; esac
-    while read -r hook chain; do [ "$hook" != "$at" ] || printf '%s\\n' "$chain $rule"; done <<X
+    case $rule in *:*) other=ip ;; *) other=ip6 ;; esac
+    while read -r hook chain; do [ "$hook" != "$at" ] || [ "\${chain%% *}" = "$other" ] || printf '%s\\n' "$chain $rule"; done <<X
 $chains
 X
   done | grep -vxF "$there"
@@ -44,12 +45,16 @@ X
 missing_nftables() { nft_lacking | cut -d ' ' -f 4-; }
 add_nftables() {
   nft_lacking | while read -r family table chain protocol port net; do
-    case $protocol in
-      from) match="ip saddr $net" ;;
-      to) match="ip daddr $net" ;;
-      vrrp) match="ip saddr $net ip protocol 112" ;;
-      ipip) match="ip saddr $net ip protocol 4" ;;
-      *) match="ip saddr $net $protocol dport $port" ;;
+    case $net in *:*) ip=ip6 ;; *) ip=ip ;; esac
+    case $protocol,$port in
+      icmpv6,*solicitation) match='icmpv6 type nd-neighbor-solicit' ;;
+      icmpv6,*advertisement) match='icmpv6 type nd-neighbor-advert' ;;
+      icmpv6,*) match="icmpv6 type $port" ;;
+      from,*) match="$ip saddr $net" ;;
+      to,*) match="$ip daddr $net" ;;
+      vrrp,*) match="ip saddr $net ip protocol 112" ;;
+      ipip,*) match="ip saddr $net ip protocol 4" ;;
+      *) match="$ip saddr $net $protocol dport $port" ;;
     esac
     printf '%s\\n' "insert rule $family $table $chain $match accept comment \\"barque $protocol $port $net\\""
   done | nft -f -

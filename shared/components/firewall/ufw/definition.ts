@@ -11,10 +11,11 @@ export const ufw: Firewall = {
   functions: `${iptables.functions}
 # A rule as \`ufw show added\` prints it: ufw $route$words
 ufw_words() {
-  route='' from="allow from \${3%/32}"
+  case $3 in *:*) net=\${3%/128} ;; *) net=\${3%/32} ;; esac
+  route='' from="allow from $net"
   case $1,$3 in
-    from,* | to,*) route='route ' words="allow $1 \${3%/32}" ;;
-    vrrp,* | ipip,*) words="$from proto $1" ;;
+    from,* | to,*) route='route ' words="allow $1 $net" ;;
+    vrrp,* | ipip,* | icmpv6,*) words="$from proto $1" ;;
     *,0.0.0.0/0) words="allow $2/$1" ;;
     *) words="$from to any port $2 proto $1" ;;
   esac
@@ -29,7 +30,7 @@ missing_ufw() {
 add_ufw() {
   while read -r rule; do
     ufw_words $rule
-    # it does not know IPIP, and VRRP only from 0.36.2
+    # it does not know IPIP and ICMPv6, VRRP only from 0.36.2, and no IPv6 with IPV6=no
     ufw $route$words comment barque || printf '%s\\n' "$rule" | add_iptables || return
   done
 }

@@ -5,7 +5,7 @@ import { setting } from '../../../model/setting.ts';
 import type { NoLeftoversResource } from '../../../plan/resources/no-leftovers.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentContext } from '../../component.ts';
-import { prependObject, type ManifestChange, withContainer } from '../../bundled-manifest.ts';
+import { prependObject, type ManifestChange, withContainer, withReplacedText } from '../../bundled-manifest.ts';
 import type { Requirements } from '../../requirements.ts';
 import { fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
 
@@ -18,6 +18,7 @@ const podNetwork: StepKind = {
 };
 const cniConfigFile = '10-calico.conflist';
 const defaultPort = 4789;
+const vxlanModes = { always: 'Always', 'between-networks': 'CrossSubnet' } as const;
 
 const removeInterface = (name: string): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: [name] });
 /** Removes the named entries of a directory; without names, the whole directory. */
@@ -86,6 +87,7 @@ export const calico = network({
     namespaces: [],
     daemonSet: 'calico-node',
     apiWatchers: ['calico-node', 'calico-kube-controllers'],
+    ipv6Devices: ['vxlan-v6.calico'],
     // cleaned up when a host leaves the cluster
     hostCleanup: [
       removeInterface('vxlan.calico'),
@@ -100,17 +102,39 @@ export const calico = network({
         withContainer('calico-node', 'calico-node', {
           variables: {
             CALICO_IPV4POOL_CIDR: context.podSubnet,
-            CALICO_IPV4POOL_VXLAN: vxlan === 'always' ? 'Always' : 'CrossSubnet',
+            CALICO_IPV4POOL_VXLAN: vxlanModes[vxlan],
             // the node's InternalIP, also on masters with the VIP and on hosts with several NICs
             IP_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
-            ...mtuPatternVariable(context),
+            ...felixVariables(context),
             ...(port !== defaultPort && { FELIX_VXLANPORT: String(port) }),
           },
         }),
+        ...(context.podSubnetV6 === undefined ? [] : withIpv6(context.podSubnetV6, vxlanModes[vxlan])),
       ],
     }),
   }),
 });
+
+/** Adds an IPv6 pool, from which every pod gets an address too. */
+const withIpv6 = (cidr: string, vxlan: string): ManifestChange[] => [
+  withReplacedText(
+    'calico-config',
+    'cni_network_config',
+    '"type": "calico-ipam"',
+    '"type": "calico-ipam", "assign_ipv4": "true", "assign_ipv6": "true"',
+  ),
+  withContainer('calico-node', 'calico-node', {
+    variables: {
+      FELIX_IPV6SUPPORT: 'true',
+      IP6: 'autodetect',
+      IP6_AUTODETECTION_METHOD: 'kubernetes-internal-ip',
+      CALICO_IPV6POOL_CIDR: cidr,
+      CALICO_IPV6POOL_VXLAN: vxlan,
+      // off by default, unlike for IPv4; the site has no route back to a pod
+      CALICO_IPV6POOL_NAT_OUTGOING: 'true',
+    },
+  }),
+];
 
 /** At each start, Calico's installer would replace these plugins of the bundle by its own builds. */
 export const keepCniPlugins = (daemonSet: string): ManifestChange =>
@@ -143,9 +167,14 @@ export const addApiEndpointConfig = ({ endpoint }: Pick<ComponentContext, 'endpo
 /** The NICs from which Calico detects the MTU by default, and others that servers often have. */
 const commonNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';
 
-/** The pattern of the NICs from which Felix detects the MTU, also on nodes that join later. Its default would overlook bond0. */
-export function mtuPatternVariable({ nodes }: Pick<ComponentContext, 'nodes'>): { readonly FELIX_MTUIFACEPATTERN: string } {
+/** Felix's settings in Calico and Canal. */
+export function felixVariables({ nodes }: Pick<ComponentContext, 'nodes'>): Record<string, string> {
   const names = new Set(nodes.flatMap(({ nic }) => nic?.name ?? []));
   const others = [...names].filter((name) => !new RegExp(`^(${commonNics})$`).test(name)).sort();
-  return { FELIX_MTUIFACEPATTERN: `^(${[commonNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$` };
+  return {
+    // the NICs from which it detects the MTU, also on nodes that join later; its default would overlook bond0
+    FELIX_MTUIFACEPATTERN: `^(${[commonNics, ...others.map((name) => name.replace(/[^\w-]/g, '\\$&'))].join('|')})$`,
+    // by default it reports the cluster's size to its makers
+    FELIX_USAGEREPORTINGENABLED: 'false',
+  };
 }

@@ -7,10 +7,10 @@ import {
   calicoRequirements,
   calicoCleanupResources,
   keepCniPlugins,
-  mtuPatternVariable,
+  felixVariables,
   addApiEndpointConfig,
 } from '../calico/definition.ts';
-import { flannelPort, fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
+import { flannelPort, fromBundle, network, portField, portSetting, smallestMtu, vxlanPort } from '../network.ts';
 
 // Sources: Calico's manifests/canal.yaml, and the Flannel sources that flannel/manifest.ts lists.
 
@@ -59,11 +59,11 @@ export const canal = network({
         keepCniPlugins('canal'),
         withData('canal-config', {
           // Calico does not account for Flannel's VXLAN header
-          veth_mtu: String(Math.min(...context.nodes.map(({ nic }) => nic?.mtu ?? 1500)) - 50),
+          veth_mtu: String(smallestMtu(context.nodes) - 50),
           'net-conf.json': JSON.stringify({ Network: context.podSubnet, Backend: { Type: 'vxlan', Port: port } }),
         }),
         withContainer('canal', 'calico-node', {
-          variables: { CALICO_IPV4POOL_CIDR: context.podSubnet, ...mtuPatternVariable(context) },
+          variables: { CALICO_IPV4POOL_CIDR: context.podSubnet, ...felixVariables(context) },
         }),
         withContainer('canal', 'kube-flannel', {
           variables: {

@@ -84,6 +84,7 @@ export const flannel = network({
       removeFiles(layout.cniBin, 'flannel'),
       removeFiles('/run/flannel'),
     ],
+    ipv6Devices: ['flannel-v6.1'],
     // removed before a restore gives the host another pod CIDR
     podCidrState: [removeInterfaces('cni0'), removeFiles('/run/flannel')],
     steps: (context) =>

@@ -2,7 +2,7 @@ import { layout } from '../../../model/layout.ts';
 import type { ComponentContext } from '../../component.ts';
 import { hashRevision } from '../../../model/text/revision.ts';
 import { yaml } from '../../../model/text/yaml.ts';
-import { flannelPort } from '../network.ts';
+import { flannelPort, smallestMtu } from '../network.ts';
 
 // Sources: Flannel's Documentation/kubernetes.md, configuration.md, backends.md and running.md, and its own kube-flannel.yml
 // (RBAC, mounts, capabilities); client-go's rest.InClusterConfig, which reads the API's address from two variables;
@@ -23,17 +23,26 @@ export interface FlannelImages {
  * (`status.hostIP`, the kubelet's `node-ip`).
  */
 export function flannelManifest(
-  { podSubnet, endpoint }: Pick<ComponentContext, 'podSubnet' | 'endpoint'>,
+  {
+    podSubnet,
+    podSubnetV6,
+    endpoint,
+    nodes = [],
+  }: Pick<ComponentContext, 'podSubnet' | 'podSubnetV6' | 'endpoint'> & Partial<Pick<ComponentContext, 'nodes'>>,
   backend: string,
   images: FlannelImages,
   port: number = flannelPort,
 ): string {
   const account = { name: 'flannel', namespace };
+  const isDualStack = podSubnetV6 !== undefined;
+  // Flannel leaves 50 bytes for its headers in both families, and VXLAN over IPv6 takes 70
+  const mtu = isDualStack && { MTU: smallestMtu(nodes) - 20 };
   // the port is set even if it is the default: otherwise flanneld would keep a VXLAN device with the previous port
   const settings = json({
     Network: podSubnet,
+    ...(isDualStack && { EnableIPv6: true, IPv6Network: podSubnetV6 }),
     EnableNFTables: false,
-    Backend: { Type: backend, ...(backend === 'vxlan' && { Port: port }) },
+    Backend: { Type: backend, ...(backend === 'vxlan' && { Port: port, ...mtu }) },
   });
   const subject = { kind: 'ServiceAccount', ...account };
   return yaml(
@@ -87,7 +96,7 @@ export function flannelManifest(
         template: {
           // flanneld reads its settings only when it starts
           metadata: { labels: app, annotations: { 'barque/settings': hashRevision(settings) } },
-          spec: podSpec(endpoint, images),
+          spec: podSpec(endpoint, images, isDualStack),
         },
       },
     },
@@ -99,7 +108,10 @@ const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 /** Installs the CNI configuration after flanneld has written subnet.env, which the CNI plugin reads. */
 const installConfiguration = `until [ -s /run/flannel/subnet.env ]; do sleep 0.2; done; cp -f /etc/kube-flannel/cni-conf.json ${cniConfigDirectory}/10-flannel.conflist`;
 
-function podSpec(endpoint: ComponentContext['endpoint'], images: FlannelImages): object {
+/** Gives flanneld the kubelet's IPv6 address. By itself it would take any of the NIC's, even a link-local one. */
+const startWithIpv6 = 'exec /opt/bin/flanneld "$@" --public-ipv6="${NODE_IPS#*,}"';
+
+function podSpec(endpoint: ComponentContext['endpoint'], images: FlannelImages, isDualStack: boolean): object {
   const copy = (name: string, image: string, from: string, to: string, mounts: object[]) => {
     return { name, image, command: ['cp', '-f', from, to], volumeMounts: mounts };
   };
@@ -126,10 +138,11 @@ function podSpec(endpoint: ComponentContext['endpoint'], images: FlannelImages):
       {
         name: 'kube-flannel',
         image: images.flannel,
-        command: ['/opt/bin/flanneld'],
+        command: isDualStack ? ['sh', '-c', startWithIpv6, 'flanneld'] : ['/opt/bin/flanneld'],
         args: ['--ip-masq', '--kube-subnet-mgr', '--iface=$(NODE_IP)'],
         env: [
           field('NODE_IP', 'status.hostIP'),
+          ...(isDualStack ? [field('NODE_IPS', 'status.hostIPs')] : []),
           field('POD_NAME', 'metadata.name'),
           field('POD_NAMESPACE', 'metadata.namespace'),
           { name: 'EVENT_QUEUE_DEPTH', value: '5000' },

@@ -25,7 +25,8 @@ import type { HostQuery } from '../../queries.ts';
 import { listStepsMissedByUnreachableNodes } from '../../remaining-nodes.ts';
 import { kubeletService, nodeFileQueries, planOwnFiles, readdressFiles } from '../node-files.ts';
 import { checkIdentities, checkNewNetwork } from '../preflight.ts';
-import { changesNodeAddress, recordWithTargets, withTargets } from '../targets.ts';
+import { withCurrentIpv6 } from '../../../cluster/dual-stack.ts';
+import { changesNodeAddress, recordWithIpv6, recordWithTargets, withTargets } from '../targets.ts';
 import { describeChanges, listChangedLeaves, refusedPlan, type RollingPlan, siteWith, withPendingMove } from './plan.ts';
 import type { MoveNodesRequest } from './request.ts';
 import { nodeSteps } from './steps.ts';
@@ -66,9 +67,12 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
       hosts: request.hosts,
       endpoint: { from: cluster.spec.endpoint.address, to: cluster.spec.endpoint.address },
     };
-    const record = recordWithTargets(cluster.record, targets);
+    // a host that has moved may have another IPv6 address too
+    const movingFacts = new Map(cluster.nodes.filter((node) => isMoving(request, node)).map(({ name, facts }) => [name, facts]));
+    const spec = withCurrentIpv6(withTargets(cluster.spec, targets), movingFacts);
+    const record = recordWithIpv6(recordWithTargets(cluster.record, targets), spec);
     const first = answeringMasters(cluster.observed).find((name) => !isMoving(request, { name })) ?? cluster.first.name;
-    const site = siteWith(cluster, withTargets(cluster.spec, targets), record, first);
+    const site = siteWith(cluster, spec, record, first);
     // the master comes first: the others keep its old address as a VRRP peer until it has stopped
     const nodes = [...site.masters, ...site.workers].filter((node) => isMoving(request, node));
     const movesMaster = nodes.some(({ master }) => master);
