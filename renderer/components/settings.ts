@@ -59,6 +59,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     nodesField('bastion.auth', nodes.bastion),
     ...['address', 'port', 'user', 'auth'].map((key) => nodesField(`bastion.via.${key}`, nodes.viaAddress)),
     ...Object.entries(nodes.columns).map(([column, label]) => nodesField(column, label)),
+    nodesField('nodeAddressV6', nodes.nodeAddressV6),
     networkField('endpoint.kind', endpoint),
     networkField('endpoint.address', endpoint, network.address),
     networkField('endpoint.name', endpoint, network.name),
@@ -96,7 +97,7 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
 /** Whether a name quoted in a message is a path in the spec or in one of its `nodes` entries. */
 export const isSetting = (name: string): boolean => {
   const [rootKey = ''] = name.split('.');
-  return /^[A-Za-z.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, rootKey) || Object.hasOwn(nodeSpec.shape, rootKey));
+  return /^[A-Za-z\d.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, rootKey) || Object.hasOwn(nodeSpec.shape, rootKey));
 };
 
 /** Makes `locateField` find a setting's own form field. */

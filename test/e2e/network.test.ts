@@ -15,7 +15,7 @@ const formatErrors: readonly InvalidInput[] = [
   ['endpoint.name', 'API.corp', 'Use lowercase letters', '不能使用大写字母'],
   ['endpoint.port', '0', 'from 1 to 65535', '1 到 65535'],
   ['network.podSubnet', '10.244.1.5/16', 'the network is 10.244.0.0/16', '该地址所在的网段是 10.244.0.0/16'],
-  ['network.serviceSubnet', 'fd00::/108', 'IPv6 is not supported', '不支持 IPv6'],
+  ['network.serviceSubnet', 'fd00::/108', 'This CIDR must be IPv4', '该网段必须是 IPv4'],
   ['storage.root', 'data', 'an absolute path', '以 / 开头'],
   ['time.servers', 'ntp.corp，10.0.0.300', '“10.0.0.300”: An IPv4 address has four', '“10.0.0.300”：IPv4 地址由四个'],
   ['extraSans', '*.corp', '“*.corp”: A name may contain', '“*.corp”：名称'],
@@ -120,6 +120,40 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
       }
     },
     4 * minute,
+  );
+
+  test(
+    'the dual-stack switch shows the IPv6 fields; while it is off, their input is kept and causes no error',
+    async () => {
+      const { page, pageErrors, close } = await openUi(browser ?? '');
+      try {
+        await startPracticeCluster(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
+        await page.getByRole('link', { name: /Cluster settings/ }).click();
+        const [dualStack, pods] = [page.getByLabel('IPv4/IPv6 dual stack'), field(page, 'networkPodSubnetV6')];
+        await dualStack.check();
+        expect(await pods.getAttribute('placeholder')).toMatch(/^fd[\da-f:]+\/56$/);
+        await pods.fill('FD00：10：244：：1/56');
+        await page.getByText('the network is fd00:10:244::/56').waitFor();
+        await captureScreen(page, 'network-dual-stack', '.screen h1');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
+
+        await dualStack.uncheck();
+        await pods.waitFor({ state: 'detached' });
+        await page.getByText('1 field needs attention').waitFor({ state: 'detached' });
+        await dualStack.check();
+        expect(await pods.inputValue()).toBe('FD00：10：244：：1/56');
+
+        await page.locator('.rail a[href$="/nodes"]').click();
+        await field(page, 'nodeAddressV6').fill('fe80::1');
+        await page.getByText('Link-local addresses').waitFor();
+        await page.getByRole('gridcell', { name: 'invalid IPv6 address' }).waitFor();
+        await captureScreen(page, 'nodes-dual-stack', '.screen h1');
+        expect(pageErrors).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    2 * minute,
   );
 
   test(

@@ -74,6 +74,7 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
   const messages = useMessages(consoleMessages).nodes;
   const { refresh, isLoading } = useLiveStatus();
   const { name, hostname, address, nodeAddress = address, roles = [], version, usage } = row;
+  const ipv6Address = useCluster(({ record }) => record?.spec.nodes.find((node) => node.name === name)?.nodeAddressV6);
   const failingPods = useFailures(status).failures?.pods.filter(({ node }) => node === (hostname ?? name)) ?? [];
   const healthyMaster = status.apiServers.find(({ state }) => state === 'answers')?.host;
   return (
@@ -82,7 +83,7 @@ function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status:
         facts={[
           [messages.state, <NodeStateLabel key="state" row={row} />],
           [messages.roles, roles.join(', ')],
-          [messages.address, nodeAddress],
+          [messages.address, ipv6Address === undefined ? nodeAddress : `${nodeAddress}, ${ipv6Address}`],
           ...(hostname !== undefined && hostname !== name ? [[messages.hostname, hostname] as const] : []),
           [messages.version, version ?? '–'],
           [messages.cpu, <CpuLoad key="cpu" usage={usage} />],

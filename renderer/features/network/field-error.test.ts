@@ -21,6 +21,15 @@ const certificates = (change: Partial<NonNullable<Draft['certificates']>>) => ({
   certificates: { algorithm: '', authorities: '', leaves: '', ...change },
 });
 const servers = (value: string): Draft => ({ ...draft, time: { source: 'servers', servers: value } });
+const dualStack = (change: Partial<Draft>): Draft => ({ ...draft, networkDualStack: true, ...change });
+const ipv6Nodes = (...addresses: readonly string[]): Draft['nodes'] =>
+  addresses.map((nodeAddressV6, i) => ({
+    ...emptyNode(`n${i}`),
+    name: `m${i}`,
+    address: `10.0.0.1${i}`,
+    roles: 'master',
+    nodeAddressV6,
+  }));
 const validate = (edited: Draft) => {
   const result = draftToSpec(edited);
   return groupProblemsByField('problems' in result ? result.problems : []);
@@ -28,7 +37,28 @@ const validate = (edited: Draft) => {
 
 test.each<[string, Draft, string, string]>([
   ['endpoint.address', endpoint({ address: '10.0.0.5：6443' }), 'Remove “:6443”', '请去掉“:6443”'],
-  ['endpoint.address', endpoint({ address: 'fd00::5' }), 'IPv6 is not supported', '不支持 IPv6'],
+  ['endpoint.address', endpoint({ address: 'fd00::5' }), 'must be IPv4, even with dual stack', '必须是 IPv4'],
+  ['network.podSubnet', network({ podSubnet: 'fd00::/56' }), '“IPv4/IPv6 dual stack” adds', '开启“IPv4/IPv6 双栈”'],
+  ['networkDualStack', dualStack({ podNetwork: 'canal' }), 'CNI plugins: Flannel, Calico', 'Flannel、Calico'],
+  ['networkPodSubnetV6', dualStack({ networkPodSubnetV6: '10.244.0.0/16' }), 'takes IPv6', '应填写 IPv6'],
+  ['networkPodSubnetV6', dualStack({ networkPodSubnetV6: 'FD00：：1/56' }), 'is fd00::/56', '是 fd00::/56'],
+  ['networkPodSubnetV6', dualStack({ networkPodSubnetV6: 'fd00::/80' }), '/48 to /64', '/48 到 /64'],
+  ['networkServiceSubnetV6', dualStack({ networkServiceSubnetV6: 'fd00::/64' }), '/108 to /124', '/108 到 /124'],
+  [
+    'networkServiceSubnetV6',
+    dualStack({ networkPodSubnetV6: 'fd00::/56', networkServiceSubnetV6: 'fd00::/112' }),
+    'overlap',
+    '重叠',
+  ],
+  [
+    'networkPodSubnetV6',
+    dualStack({ networkPodSubnetV6: 'fd00::/56', nodes: ipv6Nodes('fd00::11') }),
+    'fd00::11 is in this CIDR',
+    'fd00::11 位于该网段内',
+  ],
+  ['n0/nodeAddressV6', dualStack({ nodes: ipv6Nodes('fe80::1') }), 'Link-local', '链路本地'],
+  ['n1/nodeAddressV6', dualStack({ nodes: ipv6Nodes('fd00::11', 'fd00::11') }), 'Another node', '另一个节点'],
+  ['addressPool', { ...draft, addressPool: 'fd00::10-fd00::20' }, 'need “IPv4/IPv6 dual stack”', '需要“IPv4/IPv6 双栈”'],
   ['endpoint.address', endpoint({ address: '10.0.0.300' }), 'four numbers from 0 to 255', '四个 0 到 255 的数字'],
   ['endpoint.address', endpoint({ address: '10.0.0. 6' }), 'An IPv4 address, such as', 'IPv4 地址，例如'],
   ['endpoint.address', endpoint({ address: '10.0.0.11' }), 'A node uses this address', '该地址属于某个节点'],

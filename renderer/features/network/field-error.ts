@@ -1,8 +1,10 @@
+import { networkChoices } from '../../../shared/components/chosen.ts';
 import { formatsEn } from '../../../shared/problems/formats.ts';
 import type { Format } from '../../../shared/model/format.ts';
 import { explainForUi, type Problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { tryParseJson } from '../../../shared/model/text/json.ts';
+import { pathOfField } from '../../../shared/spec/draft/field-location.ts';
 import { formatExpected } from '../../components/format-expected.ts';
 import { fieldMessages } from '../../locales/fields.ts';
 import type { FieldProblems } from '../nodes/field-problems.ts';
@@ -38,12 +40,22 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
     case 'spec.choice':
     case 'spec.network-size':
       return formatExpected(problem, language);
+    case 'spec.duplicate':
+      return fieldPath.endsWith('/nodeAddressV6') ? messages.addressOfOtherNode : describeInGeneral(problem, language);
     case 'spec.endpoint-is-node':
       return messages.addressUsedByNode;
     case 'spec.networks-overlap':
       return messages.overlap(param('pods'), param('services'));
     case 'spec.address-in-network':
-      return fieldPath === param('network') ? messages.containsAddress(param('address')) : messages.insideCidr(param('cidr'));
+      return pathOfField(fieldPath) === param('network')
+        ? messages.containsAddress(param('address'))
+        : messages.insideCidr(param('cidr'));
+    case 'spec.dual-stack-cni':
+      return messages.dualStackCni(
+        networkChoices.flatMap(({ dualStack, name }) => (dualStack ? name[language] : [])).join(language === 'zh' ? '、' : ', '),
+      );
+    case 'spec.dual-stack-off':
+      return messages.invalidListEntry(param('value'), messages.needsDualStack);
     case 'spec.address-reserved':
       return messages.reservedAddress;
     case 'spec.api-port-in-node-ports':
@@ -64,11 +76,14 @@ function describeProblem(problem: Problem, fieldPath: string, language: Language
       return messages.needsKubernetesVersion('1.30');
     case 'spec.algorithm-version':
       return messages.needsKubernetesVersion(param('since'));
-    default: {
-      const { what, found } = explainForUi(problem, language);
-      return `${what}${language === 'zh' ? '：' : ': '}${found}`.replaceAll('`', '');
-    }
+    default:
+      return describeInGeneral(problem, language);
   }
+}
+
+function describeInGeneral(problem: Problem, language: Language): string {
+  const { what, found } = explainForUi(problem, language);
+  return `${what}${language === 'zh' ? '：' : ': '}${found}`.replaceAll('`', '');
 }
 
 /** Describes what is wrong with a value, or else its expected format. For a list, it names the invalid entry. */
@@ -102,6 +117,17 @@ function describeMistake(mistake: InputMistake, isPath: boolean, messages: Messa
       return messages.rootDirectory;
     case 'characters':
       return isPath ? messages.pathCharacters : messages.characters;
+    case 'ipv6-cidr':
+      return messages.ipv6Cidr;
+    case 'link-local':
+      return messages.linkLocal;
+    case 'not-routable':
+      return messages.notRoutable;
+    case 'no-prefix-v6':
+      return messages.noPrefixV6;
+    case 'ipv4':
+    case 'brackets':
+    case 'groups':
     case 'ipv6':
     case 'numbers':
     case 'capitals':

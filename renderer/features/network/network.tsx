@@ -30,8 +30,9 @@ import { useDraftSpec } from '../nodes/field-problems.ts';
 import { Advanced } from './advanced.tsx';
 import { Applications } from './applications.tsx';
 import { DraftText } from './draft-text.tsx';
+import { DualStack } from './dual-stack.tsx';
 import { FreeSpace } from './free-space.tsx';
-import { isNetworkScreenField } from './screen-fields.ts';
+import { isDualStackField, isNetworkScreenField } from './screen-fields.ts';
 import { Registry } from './registry.tsx';
 import { ScheduledBackup } from './scheduled-backup.tsx';
 import { SiteWorkbookButtons } from './site-workbooks.tsx';
@@ -47,14 +48,16 @@ import { isClusterDeployed } from '../../store/cluster.ts';
 /** 'host' keeps each host's own time settings; 'servers' means NTP servers. */
 const timeSources = ['host', 'servers', 'first-master'] as const;
 
+const ipv4Fields = fieldsIn('networks').filter(({ draftField }) => !isDualStackField(draftField));
+
 /** The screen for the endpoint, the networks, the directories and the time, with a diagram and checks while typing. */
 export function Network() {
   const messages = useMessages(networkMessages);
   const common = useMessages(commonMessages);
   const { steps } = useMessages(shellMessages);
-  useFocusLinkedField();
   const { dir } = useClusterStore().getState().summary;
   const draft = useDraft((draft) => draft);
+  useFocusLinkedField((field) => (isDualStackField(field) && draft.networkDualStack !== true ? 'networkDualStack' : field));
   const edit = useEdit();
   const hosts = useCluster((state) => state.hosts);
   const { draftSpec, errors } = useDraftSpec();
@@ -116,8 +119,9 @@ export function Network() {
       </Panel>
       <Panel title={messages.networks}>
         <div className="fields pairs">
-          <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} errors={errors} />
+          <SettingFields fields={ipv4Fields} draft={draft} edit={edit} errors={errors} />
           <CniPlugin draft={draft} edit={edit} errors={errors} />
+          <DualStack draft={draft} edit={edit} errors={errors} />
         </div>
         <ProblemList problems={overlapping.filter(isFirstForItsNetwork)} />
         {overlapping.length > 1 && (

@@ -11,6 +11,10 @@ const customFieldPattern =
 export const isNetworkScreenField = ({ field, node }: FieldLocation): boolean =>
   node === undefined && (customFieldPattern.test(field) || formFields.some(({ draftField }) => draftField === field));
 
+/** Whether a field is the dual-stack switch, or is shown only while that is on. */
+export const isDualStackField = (field: string): boolean =>
+  ['networkDualStack', 'networkPodSubnetV6', 'networkServiceSubnetV6'].includes(field);
+
 /** Whether a field is in the Advanced section. */
 export const isAdvanced = (field: string): boolean => advancedFields.has(field);
 

@@ -8,6 +8,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { nodesMessages } from '../../locales/nodes.ts';
 import type { HostState } from '../../store/hosts.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
+import { useDefaultIpv6 } from './use-default-ipv6.ts';
 
 const tones = { connecting: 'run', prompting: 'warn', connected: 'run', probed: 'ok', failed: 'bad' } as const;
 
@@ -16,11 +17,16 @@ const findNic = ({ cards: nics, defaultRoute }: HostFacts, address: string) =>
   nics.find((nic) => nic.addresses.some((a) => a.address === address)) ?? nics.find(({ name }) => name === defaultRoute?.card);
 
 /** The state of a host's connection in a word, and its main properties once they are known. */
-export function HostChip({ node: { name, address, nodeAddress } }: { readonly node: NodeDraft }) {
+export function HostChip({ node, isIpv6Invalid }: { readonly node: NodeDraft; readonly isIpv6Invalid: boolean }) {
+  const { name, address, nodeAddress, nodeAddressV6 = '' } = node;
   const messages = useMessages(nodesMessages);
   const language = useLanguage();
   const host = useCluster((state) => state.hosts.get(name));
+  const ipv6 = useDefaultIpv6(node);
+  // the IPv6 address has no column that could show its error
+  if (isIpv6Invalid) return <span className="chip bad">{messages.invalidIpv6}</span>;
   if (host === undefined) return null;
+  const ipv6Address = ipv6 && (nodeAddressV6.trim() || ipv6.address);
   // 'ssh.credential-refused': the login was not tried, because another host has refused the same credentials
   const loginSkipped = host.state === 'failed' ? host.problems.find((one) => one.code === 'ssh.credential-refused') : undefined;
   if (loginSkipped !== undefined)
@@ -36,14 +42,18 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
       {host.state === 'failed' && (
         <TruncatedText text={host.problems.map((problem) => explainForUi(problem, language).what)[0] ?? ''} />
       )}
+      {ipv6?.source === 'none' && ipv6Address === undefined && <span className="chip warn">{messages.noIpv6}</span>}
       {host.state === 'probed' && (
         <TruncatedText
-          text={messages.facts(
-            shortName(host.facts.os.name),
-            host.facts.cpus,
-            formatByteSize(host.facts.memoryBytes, language),
-            findNic(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
-          )}
+          text={
+            (ipv6Address === undefined ? '' : `${ipv6Address} · `) +
+            messages.facts(
+              shortName(host.facts.os.name),
+              host.facts.cpus,
+              formatByteSize(host.facts.memoryBytes, language),
+              findNic(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
+            )
+          }
         />
       )}
     </>

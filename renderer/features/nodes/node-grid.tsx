@@ -171,7 +171,7 @@ export function NodeGrid({ edits, errors, cursor, move, columns, onPasteTable, o
                       />
                       {i === basicColumnCount - 1 && (
                         <span role="gridcell" className="c-state">
-                          {node && <HostChip node={node} />}
+                          {node && <HostChip node={node} isIpv6Invalid={errors.has(`${node.key}/nodeAddressV6`)} />}
                         </span>
                       )}
                     </Fragment>

@@ -1,15 +1,18 @@
-import { Checkbox } from '@mantine/core';
+import { Checkbox, TextInput } from '@mantine/core';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { withNodeAddressV6 } from '../../../shared/spec/draft/dual-stack.ts';
 import { formatExpected } from '../../components/format-expected.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { nodesMessages } from '../../locales/nodes.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
+import { fieldError } from '../network/field-error.ts';
 import { AccessFields, type StoredSecrets } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { gridColumns } from './grid-model.ts';
 import { HostDetails } from './host-state.tsx';
 import { useRequiredSecrets } from './secret-input.tsx';
+import { useDefaultIpv6 } from './use-default-ipv6.ts';
 import type { NodeEdits } from './use-node-edits.ts';
 
 /** The errors in a row by column. Missing values are not listed, and errors of the login are shown at its fields. */
@@ -34,6 +37,37 @@ function RowProblems({ rowKey, errors }: { readonly rowKey: string; readonly err
         <li key={text}>{text}</li>
       ))}
     </ul>
+  );
+}
+
+/** With dual stack, the node's IPv6 address. The placeholder shows the detected one. */
+function Ipv6Field({
+  node,
+  errors,
+  edits,
+}: {
+  readonly node: NodeDraft;
+  readonly errors: FieldProblems;
+  readonly edits: NodeEdits;
+}) {
+  const messages = useMessages(nodesMessages);
+  const language = useLanguage();
+  const ipv6 = useDefaultIpv6(node);
+  if (ipv6 === undefined) return null;
+  return (
+    <TextInput
+      className="node-ipv6"
+      label={messages.nodeAddressV6}
+      data-field="nodeAddressV6"
+      description={messages.ipv6Hints[ipv6.source]}
+      inputWrapperOrder={['label', 'input', 'description', 'error']}
+      value={node.nodeAddressV6 ?? ''}
+      placeholder={ipv6.address}
+      error={fieldError(errors, `${node.key}/nodeAddressV6`, language)}
+      onChange={({ currentTarget: { value } }) =>
+        edits.change((previous) => previous.map((row) => (row.key === node.key ? withNodeAddressV6(row, value) : row)))
+      }
+    />
   );
 }
 
@@ -93,6 +127,7 @@ export function SelectedNodePanel({
           pathPrefix={`${node.key}/access`}
         />
       )}
+      <Ipv6Field node={node} errors={errors} edits={edits} />
       <HostDetails host={host} retry={() => probeHosts([node.name])} />
     </Panel>
   );

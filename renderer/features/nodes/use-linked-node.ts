@@ -2,12 +2,14 @@ import { useEffect } from 'react';
 import type { NodeDraft } from '../../../shared/spec/draft/draft.ts';
 import { useFocusLinkedField } from '../../router/use-field.ts';
 import { useRoute } from '../../router/use-route.tsx';
+import { useDraft } from '../../store/use-cluster.tsx';
 import type { Cursor } from './grid-keys.ts';
 import { gridColumns } from './grid-model.ts';
 
-/** Selects the node named in the URL, and focuses its field: a cell of the table, or the login that the node uses. */
+/** Selects the node named in the URL, and focuses its field: a cell of the table, its IPv6 address, or its login. */
 export function useSelectLinkedNode(nodes: readonly NodeDraft[], setCursor: (cursor: Cursor) => void): void {
   const route = useRoute();
+  const isDualStack = useDraft((draft) => draft.networkDualStack === true);
   const { field, node } = route.page === 'cluster' ? route : {};
   const columnIndex = (name: string | undefined) => gridColumns.findIndex((column) => column === name);
   const findNode = (name: string | undefined) => nodes.find((one) => one.name === name);
@@ -19,6 +21,7 @@ export function useSelectLinkedNode(nodes: readonly NodeDraft[], setCursor: (cur
   }, [field, node]);
   useFocusLinkedField((name, nodeName) => {
     if (columnIndex(name) >= 0) return 'nodes';
+    if (name === 'nodeAddressV6') return isDualStack && nodes.length > 0 ? name : 'nodes';
     return findNode(nodeName)?.access === undefined ? name : `${findNode(nodeName)?.key ?? ''}/${name}`;
   });
 }
