@@ -151,7 +151,8 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
         if (field === undefined) continue;
         await open({ page: 'cluster', dir, step, field });
         // a column leads to the table, and a field that another choice hides to that choice
-        const prefix = gridColumns.some((column) => column === field) ? 'nodes' : (field.split('.')[0] ?? '');
+        const isOfTable = field === 'nodeAddressV6' || gridColumns.some((column) => column === field);
+        const prefix = isOfTable ? 'nodes' : field.endsWith('V6') ? 'networkDualStack' : (field.split('.')[0] ?? '');
         const [exact, fallback] = [`[data-field="${field}"]`, `[data-field^="${prefix}"]`];
         const focused = await page
           .locator(`body:has(${exact}:focus-within), body:not(:has(${exact})):has(${fallback}:focus-within)`)
@@ -328,6 +329,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
     await expect.poll(() => networks.locator('label[data-tag=immutable]').count()).toBe(3);
     const address = page.locator('[data-field="endpoint.address"]');
+    expect(await address.getAttribute('aria-description')).toContain('Change addresses…');
     await address.fill('10.0.0.5');
     await page.getByText('For networks that do not support a floating VIP').waitFor();
     await page.getByRole('radio', { name: 'A load balancer on every node' }).check();
