@@ -37,6 +37,16 @@ test.each<[string, Partial<Draft>]>([
   expect(stepState('network', stateWith(change))).toBe('attention');
 });
 
+test('the nodes step is flagged for an invalid field, although all hosts are connected', () => {
+  const hosts: WizardState['hosts'] = new Map([['m1', { state: 'connected' }]]);
+  const stateFor = (nodeAddressV6: string) => {
+    const node = { ...emptyNode('a'), name: 'm1', address: '10.0.0.11', roles: 'master', nodeAddressV6 } as const;
+    return stepState('nodes', stateWith({ networkDualStack: true, nodes: [node] }, { hosts }));
+  };
+  expect(stateFor('fd00::11')).toBe('done');
+  expect(stateFor('fe80::1')).toBe('attention');
+});
+
 describe('a missing secret on the network screen', () => {
   const registry = {
     ...noRegistry,

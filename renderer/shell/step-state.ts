@@ -1,6 +1,7 @@
 import { unacceptedBlockers } from '../../shared/preflight/accept.ts';
 import { signatureFinding } from '../../shared/preflight/signature.ts';
 import { endpointAddress } from '../../shared/spec/draft/document.ts';
+import type { FieldLocation } from '../../shared/spec/draft/field-location.ts';
 import { findMissingNetworkSecrets } from '../../shared/spec/draft/secret-names.ts';
 import { isNetworkScreenField } from '../features/network/screen-fields.ts';
 import { bundleStep, type StepName } from '../router/route.ts';
@@ -91,14 +92,18 @@ function nodesState({ draft, hosts, surveying: isProbingHosts, summary }: Wizard
   if (isProbingHosts) return 'busy';
   const states = [...hosts.values()].map(({ state }) => state);
   if (states.includes('failed')) return 'attention';
-  return states.length >= draft.nodes.length ? 'done' : 'todo';
+  if (states.length < draft.nodes.length) return 'todo';
+  return errorLocations(draft).some(({ node }) => node !== undefined) ? 'attention' : 'done';
+}
+
+function errorLocations(draft: WizardState['draft']): FieldLocation[] {
+  const draftSpec = cachedSpec(draft);
+  return 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.locations) : [];
 }
 
 function networkState({ draft, storedSecrets, summary }: WizardState): StepState {
   if (endpointAddress(draft) === '') return 'todo';
-  const draftSpec = cachedSpec(draft);
-  const errorLocations = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.locations) : [];
-  return errorLocations.some(isNetworkScreenField) ||
+  return errorLocations(draft).some(isNetworkScreenField) ||
     findMissingNetworkSecrets(draft, storedSecrets, isClusterDeployed(summary)).length > 0
     ? 'attention'
     : 'done';
