@@ -71,6 +71,22 @@ export const jsonLines = {
         why: z.string(),
       }),
     ),
+    ipv6Connections: z
+      .array(
+        z.strictObject({
+          from: z.array(z.string()),
+          to: z.array(z.string()),
+          protocol: z.enum(['tcp', 'udp', 'icmpv6']),
+          port: z.string().describe('a port or a range; empty for ICMPv6 (IP protocol 58)'),
+          why: z.string(),
+        }),
+      )
+      .optional()
+      .describe('with dual stack, the connections over IPv6'),
+    ipv6Undetected: z
+      .array(z.string())
+      .optional()
+      .describe('with dual stack, the nodes whose IPv6 addresses are missing above, because they are detected at deployment'),
   }),
   plan: z.strictObject({
     type: z.literal('plan'),

@@ -45,3 +45,35 @@ test("includes SSH, API and declared peer traffic for the endpoint's own hosts",
     'LVS directors | LVS directors | VRRP (IP protocol 112) | ',
   ]);
 });
+
+/** The test cluster with dual stack; its first nodes have these IPv6 addresses. */
+const dualStack = (...addresses: readonly string[]) =>
+  clusterSpec.parse({
+    ...spec,
+    network: { ...spec.network, dualStack: true },
+    nodes: spec.nodes.map((node, i) => ({ ...node, nodeAddressV6: addresses[i] })),
+  });
+
+test('with dual stack, adds VXLAN, ICMPv6 and NodePorts over IPv6 to the unchanged IPv4 rows', () => {
+  const ipv4Rows = connectionSheet(spec, 'en').rows;
+  const { rows } = sheet.parse(connectionSheet(dualStack('fd00::e', 'fd00::f', 'fd00::10', 'fd00::11'), 'en'));
+  expect(rows.slice(0, ipv4Rows.length)).toEqual(ipv4Rows);
+  const nodes = 'all nodes (IPv6) | fd00::e-fd00::11';
+  expect(rows.slice(ipv4Rows.length).map((row) => row.slice(0, 6).join(' | '))).toEqual(
+    expect.arrayContaining([
+      `${nodes} | ${nodes} | UDP | 8472`,
+      `${nodes} | ${nodes} | ICMPv6 (IP protocol 58) | `,
+      `users of the cluster |  | ${nodes} | TCP | 30000-32767`,
+    ]),
+  );
+  expect(rows.slice(ipv4Rows.length).join()).not.toMatch(/6443|2379|SSH|VRRP/);
+});
+
+test.each([
+  // the addresses are hexadecimal, so ::20 does not follow ::19
+  [['fd00::18', 'fd00::19', 'fd00::20', 'fd00::21'], 'fd00::18, fd00::19, fd00::20, fd00::21'],
+  [['fd00::1', 'fd00::2', 'fd00::3'], 'fd00::1, fd00::2, fd00::3, 1 address to be detected at deployment'],
+  [[], '4 addresses to be detected at deployment'],
+])('lists the IPv6 addresses %j as %s', (addresses, cell) => {
+  expect(connectionSheet(dualStack(...addresses), 'en').rows.at(-1)?.[3]).toBe(cell);
+});

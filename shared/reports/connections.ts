@@ -1,7 +1,8 @@
 import { findEndpointHostType, resolveEndpoint } from '../components/chosen.ts';
 import type { Sheet } from '../contract/documents.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
-import { flowsToRole } from '../needs/flows.ts';
+import { ipv6ToNumber, isIpv6Address } from '../model/ipv6.ts';
+import { flowsToRole, ipv6Flows } from '../needs/flows.ts';
 import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
 import { endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-hosts.ts';
@@ -10,6 +11,8 @@ import { endpointHostAddresses, endpointHostsAsNodes } from '../spec/endpoint-ho
 interface Peer {
   readonly label: LocalizedText;
   readonly addresses: readonly string[];
+  /** How many of its members' addresses are not known yet. */
+  readonly undetected?: number;
 }
 
 /** Traffic that the network between hosts must let through. */
@@ -23,14 +26,23 @@ export interface Connection {
   readonly why: LocalizedText;
 }
 
+/** Traffic over IPv6, in a dual-stack cluster. */
+export type Ipv6Connection = Omit<Connection, 'protocol'> & { readonly protocol: 'tcp' | 'udp' | 'icmpv6' };
+
+const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
+const icmpv6Purpose = {
+  en: 'Neighbor Discovery (types 133-136) and path MTU discovery (type 2, Packet Too Big)',
+  zh: '邻居发现（类型 133-136）与路径 MTU 发现（类型 2，Packet Too Big）',
+};
+
 const barqueMachine: Peer = { label: { en: 'the computer running Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
 const users: Peer = { label: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
 
 const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => ({ label: { en, zh }, addresses });
 
 /**
- * Lists every connection between a cluster's hosts and from outside. Pod traffic to other hosts counts as coming from the pod's
- * node.
+ * Lists every IPv4 connection between a cluster's hosts and from outside. Pod traffic to other hosts counts as coming from the
+ * pod's node.
  */
 export function listConnections(spec: ClusterSpec): Connection[] {
   const hosts = spec.nodes.map((node) => resolveNode(spec, node));
@@ -61,7 +73,6 @@ export function listConnections(spec: ClusterSpec): Connection[] {
       return { from, to: isApi ? [to, ...vips] : [to], protocol, port: port === undefined ? '' : String(port), why: purpose };
     },
   );
-  const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
   return [
     ...listSshConnections(spec, hosts),
     ...listSshConnections(
@@ -94,6 +105,22 @@ export function listConnections(spec: ClusterSpec): Connection[] {
           },
         ]
       : []),
+  ];
+}
+
+/** Lists the connections that a dual-stack cluster needs in addition; none for other clusters. */
+export function listIpv6Connections(spec: ClusterSpec): Ipv6Connection[] {
+  if (spec.network.dualStack !== true) return [];
+  const known = spec.nodes.flatMap(({ nodeAddressV6 }) => nodeAddressV6 ?? []);
+  const nodes = [{ ...peer('all nodes (IPv6)', '全部节点（IPv6）', ...known), undetected: spec.nodes.length - known.length }];
+  return [
+    ...ipv6Flows(spec).map(({ protocol, port, clients: { why: purpose } }) => ({
+      ...{ from: nodes, to: nodes, protocol, port: String(port), why: purpose },
+    })),
+    { from: nodes, to: nodes, protocol: 'icmpv6', port: '', why: icmpv6Purpose },
+    ...(['tcp', 'udp'] as const).map((protocol) => ({
+      ...{ from: [users], to: nodes, protocol, port: spec.network.nodePorts, why: applications },
+    })),
   ];
 }
 
@@ -144,21 +171,20 @@ function collapseRanges(addresses: readonly string[]): string[] {
     (one: string) => Number(one.slice(one.lastIndexOf('.') + 1)),
     (one: string) => one.slice(0, one.lastIndexOf('.')),
   ];
+  const follows = (one: string, previous: string): boolean =>
+    isIpv6Address(one) && isIpv6Address(previous)
+      ? ipv6ToNumber(one) === ipv6ToNumber(previous) + 1n
+      : networkPrefix(one) === networkPrefix(previous) && lastOctet(one) === lastOctet(previous) + 1;
+  const rangeEnd = (last: string): string | number => (isIpv6Address(last) ? last : lastOctet(last));
   const ranges: string[][] = [];
   for (const one of addresses) {
     const range = ranges.at(-1);
     const previous = range?.at(-1);
-    if (
-      range &&
-      previous !== undefined &&
-      networkPrefix(one) === networkPrefix(previous) &&
-      lastOctet(one) === lastOctet(previous) + 1
-    )
-      range.push(one);
+    if (range && previous !== undefined && follows(one, previous)) range.push(one);
     else ranges.push([one]);
   }
   return ranges.flatMap((range) =>
-    range.length < minRangeLength ? range : [`${range[0] ?? ''}-${lastOctet(range.at(-1) ?? '')}`],
+    range.length < minRangeLength ? range : [`${range[0] ?? ''}-${rangeEnd(range.at(-1) ?? '')}`],
   );
 }
 
@@ -166,28 +192,45 @@ const messages = {
   en: {
     title: 'Connections',
     head: ['Source', 'Source addresses', 'Destination', 'Destination addresses', 'Protocol', 'Port', 'Purpose'],
-    protocols: { tcp: 'TCP', udp: 'UDP', vrrp: 'VRRP (IP protocol 112)', ipip: 'IPIP (IP protocol 4)' },
+    protocols: {
+      tcp: 'TCP',
+      udp: 'UDP',
+      vrrp: 'VRRP (IP protocol 112)',
+      ipip: 'IPIP (IP protocol 4)',
+      icmpv6: 'ICMPv6 (IP protocol 58)',
+    },
+    undetected: (count: number) => `${count} ${count === 1 ? 'address' : 'addresses'} to be detected at deployment`,
     and: ', ',
   },
   zh: {
     title: '网络访问需求',
     head: ['源', '源地址', '目的', '目的地址', '协议', '端口', '用途'],
-    protocols: { tcp: 'TCP', udp: 'UDP', vrrp: 'VRRP（IP 协议号 112）', ipip: 'IPIP（IP 协议号 4）' },
+    protocols: {
+      tcp: 'TCP',
+      udp: 'UDP',
+      vrrp: 'VRRP（IP 协议号 112）',
+      ipip: 'IPIP（IP 协议号 4）',
+      icmpv6: 'ICMPv6（IP 协议号 58）',
+    },
+    undetected: (count: number) => `${count} 个地址待部署时识别`,
     and: '、',
   },
 } as const;
 
 /** The connections as a table, to be sent to the site's firewall administrators. */
 export function connectionSheet(spec: ClusterSpec, language: Language): Sheet {
-  const { title, head, protocols, and } = messages[language];
+  const { title, head, protocols, undetected, and } = messages[language];
   const cells = (ends: readonly Peer[]) => [
     ends.map(({ label }) => label[language]).join(and),
-    collapseRanges(ends.flatMap(({ addresses }) => addresses)).join(', '),
+    [
+      ...collapseRanges(ends.flatMap(({ addresses }) => addresses)),
+      ...ends.flatMap(({ undetected: count = 0 }) => (count === 0 ? [] : undetected(count))),
+    ].join(', '),
   ];
   return {
     title,
     head: [...head],
-    rows: listConnections(spec).map(({ from, to, protocol, port, why: purpose }) => [
+    rows: [...listConnections(spec), ...listIpv6Connections(spec)].map(({ from, to, protocol, port, why: purpose }) => [
       ...cells(from),
       ...cells(to),
       protocols[protocol],

@@ -42,7 +42,13 @@ export const drawReportTopology = ({ cluster, networks, nodes, endpointHosts = [
   drawTopology(
     {
       endpoint: cluster.endpoint.replace(/^https:\/\//, ''),
-      nodes: nodes.map(({ name, address, roles }) => ({ name, address, master: roles.includes('master'), state: 'planned' })),
+      nodes: nodes.map(({ name, address, addressV6, roles }) => ({
+        name,
+        address,
+        addressV6,
+        master: roles.includes('master'),
+        state: 'planned',
+      })),
       endpointHosts: endpointHosts.map(({ name, address }) =>
         drawnEndpointHost(endpointHostTypeOfHost(name), address, 'planned'),
       ),

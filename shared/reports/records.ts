@@ -22,6 +22,8 @@ export interface ReportedNode {
   /** Its name in Kubernetes, if it has joined. */
   readonly hostname?: string | undefined;
   readonly address: string;
+  /** In a dual-stack cluster. */
+  readonly addressV6?: string | undefined;
   readonly roles: readonly string[];
   readonly hardware?: Pick<HostFacts, 'os' | 'cpus' | 'memoryBytes'> | undefined;
 }
@@ -53,9 +55,9 @@ interface Hosts {
 }
 
 export const hostRows = ({ nodes, endpointHosts = [] }: Hosts) =>
-  [...nodes, ...endpointHosts].map(({ name, hostname = name, address, roles, hardware }) => ({
+  [...nodes, ...endpointHosts].map(({ name, hostname = name, address, addressV6, roles, hardware }) => ({
     name: hostname === name ? name : `${name} (${hostname})`,
-    address,
+    address: addressV6 === undefined ? address : `${address}, ${addressV6}`,
     roles: roles.join(', '),
     system: hardware?.os.name ?? '',
     cpus: String(hardware?.cpus ?? ''),

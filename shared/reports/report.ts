@@ -54,6 +54,7 @@ export interface Report {
   /** Whether the cluster is simulated (practice mode). */
   readonly practice?: boolean;
   readonly networks: {
+    /** The pod and Service CIDRs; with dual stack, each lists IPv4 and then IPv6. */
     readonly pods: string;
     readonly services: string;
     readonly dnsDomain: string;

@@ -1,4 +1,10 @@
-import { listConnections, connectionSheet } from '../../../shared/reports/connections.ts';
+import {
+  type Connection,
+  type Ipv6Connection,
+  listConnections,
+  listIpv6Connections,
+  connectionSheet,
+} from '../../../shared/reports/connections.ts';
 import { exportSheet } from '../../engine/use-cases/export.ts';
 import { formatTable } from '../columns.ts';
 import { exit } from '../exit.ts';
@@ -13,12 +19,18 @@ export const ports: Command = async ({ arguments: args, console }) => {
   const { title, head, rows } = connectionSheet(spec, language);
   if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
   if (args.json) {
-    const addresses = (endpoints: readonly { readonly addresses: readonly string[] }[]) =>
-      endpoints.flatMap((endpoint) => endpoint.addresses);
-    const connections = listConnections(spec).map(({ from, to, protocol, port, why: purpose }) => {
-      return { from: addresses(from), to: addresses(to), protocol, port, why: purpose[language] };
-    });
-    console.print(jsonLine({ type: 'ports', connections }));
+    const addresses = (endpoints: Connection['from']) => endpoints.flatMap((endpoint) => endpoint.addresses);
+    const ends = ({ from, to }: Connection | Ipv6Connection) => ({ from: addresses(from), to: addresses(to) });
+    const toJson = <C extends Connection | Ipv6Connection>(connection: C) => {
+      const protocol: C['protocol'] = connection.protocol;
+      return { ...ends(connection), protocol, port: connection.port, why: connection.why[language] };
+    };
+    // separate fields, so that a script that makes IPv4 rules of `connections` keeps working
+    const ipv6 = spec.network.dualStack === true && {
+      ipv6Connections: listIpv6Connections(spec).map(toJson),
+      ipv6Undetected: spec.nodes.filter(({ nodeAddressV6 }) => nodeAddressV6 === undefined).map(({ name }) => name),
+    };
+    console.print(jsonLine({ type: 'ports', connections: listConnections(spec).map(toJson), ...ipv6 }));
   } else if (args.to === undefined) console.print(formatTable([head, ...rows.map((row) => row.map(String))]));
   else console.print(`${args.to}\n`);
   return exit.success;

@@ -3,6 +3,7 @@ import { formatContent } from '../../model/content.ts';
 import { parseSpec } from '../../spec/parse.ts';
 import { classicDocuments } from './documents.ts';
 import { masterConfiguration } from './kubeadm.ts';
+import { buildClassicSite } from './site.ts';
 import { classicSpecText, parseClassicSite } from './site.fixture.ts';
 
 const site = parseClassicSite(classicSpecText);
@@ -67,6 +68,13 @@ test.each(['procedure.en.md', 'procedure.zh-CN.md', 'procedure.sh'])('%s has all
 test.each(['master01', 'worker02'])('renders the files of %s', async (name) => {
   const files = [...written].filter(([path]) => path.startsWith(`hosts/${name}/`));
   await expect(files.map(([path, text]) => `==> ${path}\n${text}`).join('\n')).toMatchFileSnapshot(`golden/${name}.golden`);
+});
+
+test('rejects a dual-stack spec instead of writing only its IPv4 half', () => {
+  const withDualStack = (dualStack: boolean) => () =>
+    buildClassicSite({ ...site.spec, network: { ...site.spec.network, dualStack } });
+  expect(withDualStack(true)).toThrow('spec.choice');
+  expect(withDualStack(false)).not.toThrow();
 });
 
 test('rejects a spec without a VIP', () => {

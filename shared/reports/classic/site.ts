@@ -11,6 +11,12 @@ export const notice: LocalizedText = {
   zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用 Kubernetes 1.23 和 Docker 20.10 测试过。',
 };
 
+/** Why a dual-stack spec is refused. */
+export const dualStackNotice: LocalizedText = {
+  en: 'The classic procedure does not cover dual stack, which Kubernetes 1.10 does not have. For a dual-stack cluster, use `barque apply`.',
+  zh: '经典部署步骤不支持双栈，Kubernetes 1.10 没有该功能。部署双栈集群请使用 `barque apply`。',
+};
+
 /** The software versions that the procedure installs. */
 export const versions = {
   kubernetes: '1.10.3',
@@ -34,10 +40,12 @@ export interface ClassicSite extends LeafCluster {
 /**
  * Takes nodes, logins, networks and names from a spec. Its etcd and hardening settings only apply to current versions and are
  * overridden.
- * @throws {ProblemError} `spec.choice` if the endpoint is not a Keepalived VIP
+ * @throws {ProblemError} `spec.choice` if the endpoint is not a Keepalived VIP, or the cluster is dual-stack
  */
 export function buildClassicSite(original: ClusterSpec): ClassicSite {
-  const { endpoint } = original;
+  const { endpoint, network } = original;
+  if (network.dualStack === true)
+    throw new ProblemError(problem('spec.choice', { path: 'network.dualStack', found: 'true', allowed: ['false'] }));
   if (endpoint.kind !== 'keepalived')
     throw new ProblemError(problem('spec.choice', { path: 'endpoint.kind', found: endpoint.kind, allowed: ['keepalived'] }));
   const spec: ClusterSpec = {

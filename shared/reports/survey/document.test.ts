@@ -58,6 +58,12 @@ describe('the document of a site survey', () => {
     expect(surveySheets(site, 'en')[1]?.rows[0]).toHaveLength(15);
   });
 
+  test('lists the IPv6 addresses of a host with their NIC', () => {
+    const addresses = [{ nic: 'eth0', address: 'fd00::1', prefix: 64, dynamic: false }];
+    const text = surveyMarkdown(buildSurveyData({ a: { ipv6: { disabled: [], addresses, advertisedRoutes: [] } } }), 'en');
+    expect(text).toMatch(/\| eth0 10\.0\.0\.1\/\d+ fd00::1\/64 \|/);
+  });
+
   test('escapes text from hosts', () => {
     const lines = surveyMarkdown(buildSurveyData({}), 'en').split('\n').length;
     fc.assert(

@@ -83,6 +83,7 @@ function buildHostCells(name: string, { probeResults, cluster }: SurveyData, lan
     return [problem === undefined ? msg.notChecked : explain(problem, language).what];
   }
   const { hostname, os, arch, kernel, cgroup, cpus, memoryBytes, skewMs } = facts;
+  const ipv6Addresses = facts.ipv6?.addresses ?? [];
   return [
     hostname,
     os.name,
@@ -95,7 +96,9 @@ function buildHostCells(name: string, { probeResults, cluster }: SurveyData, lan
       .map((disk) => msg.disk(disk.path, disk.type, gigabytes(disk.freeBytes), gigabytes(disk.sizeBytes)))
       .join('; '),
     listExternalNics(facts)
-      .map(({ name: nic, addresses }) => [nic, ...addresses.map((a) => `${a.address}/${a.prefix}`)].join(' '))
+      .map(({ name: nic, addresses }) =>
+        [nic, ...[...addresses, ...ipv6Addresses.filter((a) => a.nic === nic)].map((a) => `${a.address}/${a.prefix}`)].join(' '),
+      )
       .join('; '),
     Math.round(skewMs / 100) / 10,
     facts.selinux,

@@ -9,6 +9,8 @@ export type DrawnState = 'good' | 'busy' | 'bad' | 'unknown' | 'planned';
 export interface DrawnNode {
   readonly name: string;
   readonly address: string;
+  /** In a dual-stack cluster. */
+  readonly addressV6?: string | undefined;
   readonly master: boolean;
   readonly state: DrawnState;
   readonly extraRoles?: readonly ('etcdLeader' | 'vipHolder')[];

@@ -12,16 +12,20 @@ import { endpointHostTypeFor } from '../../spec/endpoint-hosts.ts';
 export function topologyFromDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
   const { nodes, endpoint, network } = draft;
   const address = endpointAddress(draft);
+  const isDualStack = draft.networkDualStack === true;
+  // a generated CIDR is not final until the deployment, so only its family is shown
+  const withIpv6 = (ipv4: string, ipv6 = ''): string => (isDualStack ? `${ipv4}, ${normalizeCidr(ipv6) || 'IPv6'}` : ipv4);
   return {
     endpoint: address === '' ? '' : `${address}:${normalizeInput(endpoint.port) || '6443'}`,
     nodes: nodes.map((node) => ({
       name: node.name,
       address: normalizeInput(node.nodeAddress) || normalizeInput(node.address),
+      ...(isDualStack && { addressV6: normalizeInput(node.nodeAddressV6 ?? '') }),
       master: node.roles !== 'worker',
       state: stateOf(node.name),
     })),
     endpointHosts: enteredEndpointHosts(endpoint).map((one) => drawnEndpointHost(endpointHostTypeFor(endpoint), one, 'planned')),
-    pods: normalizeCidr(network.podSubnet) || defaultNetworks.podSubnet,
-    services: normalizeCidr(network.serviceSubnet) || defaultNetworks.serviceSubnet,
+    pods: withIpv6(normalizeCidr(network.podSubnet) || defaultNetworks.podSubnet, draft.networkPodSubnetV6),
+    services: withIpv6(normalizeCidr(network.serviceSubnet) || defaultNetworks.serviceSubnet, draft.networkServiceSubnetV6),
   };
 }

@@ -4,7 +4,9 @@ import { buildObservedHosts, buildTestRecord } from '../../../test/fixtures/clus
 import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
 import { clusterUid } from '../../../test/fixtures/site.ts';
 import { buildClusterStatus } from '../../cluster/status.ts';
+import { emptyDraft, emptyNode } from '../../spec/draft/draft.ts';
 import { type DrawnNode, type DrawnState, topologyFromStatus } from './cluster.ts';
+import { topologyFromDraft } from './draft.ts';
 import { drawTopology } from './drawing.ts';
 import { svgText } from './svg.ts';
 
@@ -57,4 +59,29 @@ test('escapes names, so that they cannot inject markup', () => {
       expect(tags).not.toMatch(/[<>]/);
     }),
   );
+});
+
+test('shortens a long IPv6 address at its start, and gives its line to the state of a deployed node', () => {
+  const node = { name: 'm1', address: '10.0.0.11', addressV6: '2001:db8:aaaa:1:250:56ff:fe01:11', master: true };
+  expect(render([{ ...node, state: 'planned' }])).toContain('>…:250:56ff:fe01:11<');
+  const unhealthy = render([{ ...node, state: 'bad' }]);
+  expect(unhealthy).not.toContain('…');
+  expect(unhealthy).toContain(`<title>m1 · 10.0.0.11 · ${node.addressV6} · unhealthy</title>`);
+});
+
+test("shows a draft's IPv6 input only while dual stack is on", () => {
+  const draft = {
+    ...emptyDraft('demo'),
+    networkPodSubnetV6: 'fd00:1::/56',
+    nodes: [{ ...emptyNode('a'), nodeAddressV6: 'fd00::11' }],
+  };
+  const draw = (networkDualStack: boolean) =>
+    svgText(
+      drawTopology(
+        topologyFromDraft({ ...draft, networkDualStack }, () => 'planned'),
+        'en',
+      ),
+    );
+  for (const text of ['10.244.0.0/16, fd00:1::/56', '10.96.0.0/12, IPv6', '>fd00::11<']) expect(draw(true)).toContain(text);
+  expect(draw(false)).not.toMatch(/fd00|IPv6/);
 });

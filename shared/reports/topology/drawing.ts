@@ -135,7 +135,7 @@ function drawNode({ node, omittedCount, x, y }: PlacedBox, language: Language): 
   const msg = topologyMessages[language];
   const state = node?.state ?? 'planned';
   const [fill, stroke] = fills[state];
-  const { extraRoles = [] } = node ?? {};
+  const { extraRoles = [], addressV6 = '' } = node ?? {};
   const caption = extraRoles.length > 0 ? extraRoles.map((one) => msg[one]).join(', ') : msg.states[state];
   const frame = { x, y, width: box.width, height: box.height, rx: 5, fill, stroke, 'stroke-width': node?.master ? 1.5 : 1 };
   const line = (dy: number, className: string, text: string, attributes: Svg['attributes'] = {}) =>
@@ -150,16 +150,23 @@ function drawNode({ node, omittedCount, x, y }: PlacedBox, language: Language): 
           line(19, 'name', truncate(node.name, 16), { fill: palette.text, 'font-weight': 600 }),
           line(35, 'address', truncate(node.address, 19), { 'font-size': 11 }),
           ...(caption === '' ? [] : [line(50, captionClass, caption, { 'font-size': 11 })]),
+          // the last line is the caption's if there is one; the tooltip always has the whole address
+          ...(caption !== '' || addressV6 === '' ? [] : [line(50, 'address', truncateStart(addressV6, 18), { 'font-size': 11 })]),
           svg(
             'title',
             {},
-            [node.name, node.address, msg.states[state], ...extraRoles.map((one) => msg[one])].filter(Boolean).join(' · '),
+            [node.name, node.address, addressV6, msg.states[state], ...extraRoles.map((one) => msg[one])]
+              .filter(Boolean)
+              .join(' · '),
           ),
         ]),
   );
 }
 
 const truncate = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
+
+/** Keeps the end, where the IPv6 addresses of one subnet differ. */
+const truncateStart = (text: string, length: number): string => (text.length > length ? `…${text.slice(1 - length)}` : text);
 
 const label = (x: number, y: number, text: string, anchor = 'start'): Svg =>
   svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: palette.muted }, text);

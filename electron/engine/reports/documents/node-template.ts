@@ -1,5 +1,5 @@
 import writeWorkbook from 'write-excel-file/node';
-import { columns, type Column } from '../../../../shared/spec/import/table/columns.ts';
+import { columns, type TemplateColumn } from '../../../../shared/spec/import/table/columns.ts';
 import type { Language } from '../../../../shared/model/language.ts';
 import { onePageWide } from './workbook.ts';
 
@@ -9,7 +9,7 @@ interface ColumnHelp {
   readonly example: string;
 }
 
-const columnHelp: Readonly<Record<Column, Readonly<Record<Language, ColumnHelp>>>> = {
+const columnHelp: Readonly<Record<TemplateColumn, Readonly<Record<Language, ColumnHelp>>>> = {
   name: {
     en: { title: 'Name', description: 'The node name: lower-case letters, digits and -', example: 'master01' },
     zh: { title: '名称', description: '节点名称：小写字母、数字和 -', example: 'master01' },
@@ -90,7 +90,7 @@ const sheets = {
 } as const;
 
 /** A column heading of the template, which the import recognises in the filled-in file. */
-export const columnTitle = (column: Column, language: Language): string => columnHelp[column][language].title;
+export const columnTitle = (column: TemplateColumn, language: Language): string => columnHelp[column][language].title;
 
 /** A workbook for a customer to fill in: one sheet for the nodes, and one that explains the columns. */
 export async function nodeTemplate(language: Language): Promise<{ name: string; content: Buffer }> {

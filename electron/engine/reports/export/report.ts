@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { acceptance } from '../../../../shared/spec/draft/draft.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
+import { clusterSubnets } from '../../../../shared/spec/dual-stack.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { CurrentHealth } from '../../../../shared/reports/health.ts';
@@ -61,6 +63,7 @@ export async function gatherReport(
   const hardware = await collectHardware(workspace, spec, runs);
   // a damaged record must not prevent a handover
   const record = await readRecord(workspace.dir).catch(() => undefined);
+  const frozen = withFrozenDefaults(spec, record);
   return {
     generatedAt: { at: Date.now(), offset: utcOffset },
     health,
@@ -72,18 +75,19 @@ export async function gatherReport(
     },
     practice: workspace.cluster.practice === true,
     networks: {
-      pods: network.podSubnet,
-      services: network.serviceSubnet,
+      pods: clusterSubnets(frozen, 'podSubnet').join(', '),
+      services: clusterSubnets(frozen, 'serviceSubnet').join(', '),
       dnsDomain: network.dnsDomain,
       plugin: findChoice(networkChoices, network.plugin.kind).name,
     },
     backup: (record?.spec ?? spec).backup,
     project: await readProject(workspace.dir),
     operations,
-    nodes: spec.nodes.map(({ name, address, nodeAddress = address, roles }) => ({
+    nodes: frozen.nodes.map(({ name, address, nodeAddress = address, nodeAddressV6, roles }) => ({
       name,
       hostname: record?.nodes.find((node) => node.name === name)?.hostname,
       address: nodeAddress,
+      addressV6: nodeAddressV6,
       roles,
       hardware: hardware.get(name),
     })),
