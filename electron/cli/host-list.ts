@@ -32,7 +32,13 @@ export function importSummary({ nodes, settings, assumed, skipped }: ImportedHos
   const lines = [
     ...section(
       msg.nodes,
-      table(nodes.map(({ name, address, roles }) => [name, address, roles === 'both' ? 'master, worker' : roles])),
+      table(
+        nodes.map(({ name, address, nodeAddressV6, roles }) => [
+          name,
+          [address, nodeAddressV6].filter(Boolean).join(', '),
+          roles === 'both' ? 'master, worker' : roles,
+        ]),
+      ),
     ),
     ...section(msg.settings, table(settings.map(({ field, value }) => [clusterFields[field][language], value]))),
     ...section(

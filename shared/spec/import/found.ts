@@ -62,6 +62,11 @@ export const clusterFields = {
   nodeLocalBalancer: { en: 'Load balancer on every node', zh: '各节点本地负载均衡' },
   podSubnet: { en: 'Pod CIDR', zh: 'Pod 网段' },
   serviceSubnet: { en: 'Service CIDR', zh: 'Service 网段' },
+  dualStack: { en: 'IPv4/IPv6 dual stack', zh: 'IPv4/IPv6 双栈' },
+  // only tells an IPv6-only cluster from a dual-stack one; it never reaches a draft
+  ipv4Stack: { en: 'IPv4', zh: 'IPv4' },
+  podSubnetV6: { en: 'IPv6 pod CIDR', zh: 'IPv6 Pod 网段' },
+  serviceSubnetV6: { en: 'IPv6 Service CIDR', zh: 'IPv6 Service 网段' },
   nodePorts: { en: 'NodePort range', zh: 'NodePort 范围' },
   dnsDomain: { en: 'DNS domain', zh: 'DNS 域' },
   extraSans: { en: 'Extra certificate SANs', zh: '证书附加名称' },

@@ -54,13 +54,18 @@ export const hostsFile: TextFormat = {
   read: (text) => {
     const lines = parseLines(text);
     const skipped: SkippedItem[] = (lines?.others ?? []).map(({ at }) => skippedItem('line', at, 'not-understood'));
+    const ipv6Lines = (lines?.hosts ?? []).filter((line) => !isLoopback(line) && ipv6.test(line.address));
+    const ipv6ByName = new Map(ipv6Lines.toReversed().flatMap((line) => line.names.map((name) => [name, line] as const)));
+    const findIpv6Line = ({ names }: Line): Line | undefined => names.flatMap((name) => ipv6ByName.get(name) ?? [])[0];
+    const paired = new Set(lines?.hosts.filter((line) => !isLoopback(line) && ipv4.test(line.address)).map(findIpv6Line));
     const hosts = (lines?.hosts ?? []).flatMap((line): ImportedHost[] => {
+      if (paired.has(line)) return [];
       const { address, names } = line;
       const nodeName = findShortName(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';
       const skipReason = isLoopback(line) ? 'loopback' : ipv6.test(address) ? 'ipv6' : undefined;
       if (skipReason === undefined) {
         skipped.push(...names.filter((one) => one !== nodeName).map((one) => skippedItem('host', one, 'alias')));
-        return [{ name: nodeName, address }];
+        return [{ name: nodeName, address, nodeAddressV6: findIpv6Line(line)?.address }];
       }
       skipped.push(skippedItem('host', `${names[0] ?? ''} (${address})`, skipReason));
       return [];

@@ -4,7 +4,8 @@ import { secretScopes } from '../draft/secret-names.ts';
 import type { FileKind } from '../../problems/file-kinds.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { Assumed, Assumption } from './assumptions.ts';
-import { isIpv6 } from './table/address.ts';
+import { parseNodeIpv6 } from './dual-stack.ts';
+import { isIpv6, parseAddressList } from './table/address.ts';
 import { validateCell } from './table/cell.ts';
 import { limits } from '../../model/limits.ts';
 import {
@@ -64,7 +65,8 @@ export function buildImport(
   const otherHosts = nodeHosts === found.hosts ? [] : others;
   const vips = otherHosts.filter((host) => nonNodeReason(host) === 'vip' && host.address);
   const capacity = Math.max(0, limits.nodes - existingRows.length);
-  const hosts = inferRolesFromNames(nodeHosts.slice(0, capacity)).map(withoutIpv6);
+  const listed = nodeHosts.slice(0, capacity).map(splitNodeAddress);
+  const hosts = inferRolesFromNames(listed).map(withoutIpv6);
   const keys = allocateRowKeys(existingRows, hosts.length);
   const common = findCommonLogin(hosts);
   const rows = hosts.map((host, i) => ({ host, key: keys[i] ?? `n${i}` }));
@@ -92,17 +94,13 @@ export function buildImport(
       ...[...loginByRow].flatMap(([key, login]) => collectSecrets(login, secretScopes.node(key))),
     ],
     settings,
-    assumed: collectAssumptions(hosts, table, found.skipped),
+    assumed: [...collectAssumptions(hosts, table, found.skipped), ...findUnusedIpv6(table, settings)],
     skipped: uniqueSkipped([
       ...found.skipped,
       ...otherHosts
         .filter((host) => !vips.includes(host))
         .map((host) => skippedItem('host', host.name ?? '', nonNodeReason(host) ?? 'no-role')),
-      ...nodeHosts
-        .slice(0, capacity)
-        .flatMap((host, i) =>
-          ipv6Addresses(host).map((address) => skippedItem('host', `${table[i]?.name ?? ''} (${address})`, 'ipv6')),
-        ),
+      ...listed.flatMap((host, i) => listSkippedIpv6(host, table[i]?.name ?? '')),
       ...skippedSettings,
       ...otherBastions.map(({ address }) => skippedItem('host', address, 'bastion')),
       ...logins.flatMap(findUnusedCredentials),
@@ -134,11 +132,37 @@ function nonNodeReason({ roles, name = '' }: ImportedHost): SkipReason | undefin
   return role === 'bastion' ? 'jump-host' : role;
 }
 
+/** Moves the IPv6 half of a node IP such as `10.0.0.11,fd00::11` to its own field. */
+function splitNodeAddress(host: ImportedHost): ImportedHost {
+  const { nodeAddress = '', nodeAddressV6 = '' } = host;
+  const { ipv4, ipv6 } = isIpv6(nodeAddress) ? { ipv4: [], ipv6: [nodeAddress] } : parseAddressList(nodeAddress);
+  const [first] = ipv6;
+  if (first === undefined || ipv6.length > 1 || nodeAddressV6 !== '') return host;
+  return { ...host, nodeAddress: ipv4.join(','), nodeAddressV6: first };
+}
+
+function listSkippedIpv6(host: ImportedHost, name: string): SkippedItem[] {
+  const { nodeAddressV6 = '' } = host;
+  const isUnusable = nodeAddressV6 !== '' && parseNodeIpv6(nodeAddressV6) === undefined;
+  // a text that is no address may be a secret in the wrong column
+  const label = isIpv6(nodeAddressV6) ? `${name} (${nodeAddressV6})` : name;
+  return [
+    ...ipv6Addresses(host).map((address) => skippedItem('host', `${name} (${address})`, 'ipv6')),
+    ...(isUnusable ? [skippedItem('host', label, 'ipv6-address')] : []),
+  ];
+}
+
+/** Hosts often have IPv6 addresses that their cluster does not use, so these alone do not turn dual stack on. */
+function findUnusedIpv6(table: readonly NodeDraft[], settings: readonly ImportedSetting[]): Assumed[] {
+  const nodes = table.filter(({ nodeAddressV6 }) => nodeAddressV6 !== undefined).map(({ name }) => name);
+  return nodes.length === 0 || settings.some(({ field }) => field === 'dualStack') ? [] : [{ why: 'ipv6-unused', nodes }];
+}
+
 const ipv6Addresses = ({ name = '', address = '', nodeAddress = '' }: ImportedHost): string[] => [
   ...new Set([name, address, nodeAddress].filter(isIpv6)),
 ];
 
-/** Drops a host's IPv6 addresses, and keeps its IPv4 address, name and role. */
+/** Drops the IPv6 addresses in fields that must be IPv4, and keeps the host's IPv4 address, name and role. */
 function withoutIpv6(host: ImportedHost): ImportedHost {
   if (ipv6Addresses(host).length === 0) return host;
   const [name = '', address = '', nodeAddress = ''] = [host.name, host.address, host.nodeAddress].map((text = '') =>
@@ -188,11 +212,13 @@ function validateHost({ at, ...host }: ImportedHost): Problem[] {
 /** The fields of a row that the list contains, with valid names; values equal to the defaults are left out. */
 function rowFields(host: ImportedHost): Partial<NodeDraft> {
   const text = (column: keyof ImportedColumns): string => (host[column] ?? '').trim().slice(0, 4096);
+  const nodeAddressV6 = parseNodeIpv6(text('nodeAddressV6'));
   return {
     name: normalizeName(text('name')),
     address: text('address'),
     port: text('port') === '22' ? '' : text('port'),
     nodeAddress: text('nodeAddress') === text('address') ? '' : text('nodeAddress'),
+    ...(nodeAddressV6 !== undefined && { nodeAddressV6 }),
     interface: text('interface'),
     hostname: normalizeName(text('hostname')),
     labels: text('labels'),

@@ -1,4 +1,5 @@
 import { backup, keyAlgorithm } from '../cluster-spec.ts';
+import { filterIpv6Settings, splitCidrLists } from './dual-stack.ts';
 import type { ClusterField, ImportedHost, ImportedSetting } from './found.ts';
 import { skippedItem, type SkippedItem, type SkipReason } from './skipped.ts';
 
@@ -18,8 +19,9 @@ export const builtInCnis = ['flannel', 'calico', 'canal'] as const;
 export function resolveImportedSettings(found: readonly ImportedSetting[], hosts: readonly ImportedHost[]): ResolvedSettings {
   const nodeAddresses = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
   const accepted = new Map<ClusterField, ImportedSetting>();
-  const skipped: SkippedItem[] = [];
-  for (const setting of found) {
+  const split = splitCidrLists(found);
+  const skipped = [...split.skipped];
+  for (const setting of split.settings) {
     const { settings, skipReasons } = convertSetting(setting, nodeAddresses);
     // the name of a CNI is not secret, and is more useful than the name of its setting
     const showsValue = skipReasons.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
@@ -42,7 +44,8 @@ export function resolveImportedSettings(found: readonly ImportedSetting[], hosts
     if (skipReason !== undefined) skipped.push(skippedItem('setting', from, skipReason));
     return skipReason === undefined;
   });
-  return { settings, skipped };
+  const filtered = filterIpv6Settings(settings, hosts.length);
+  return { settings: filtered.settings, skipped: [...skipped, ...filtered.skipped] };
 }
 
 /** The reason to skip a setting that depends on another one that is missing. */
@@ -147,12 +150,10 @@ function convertSetting(setting: ImportedSetting, nodeAddresses: ReadonlySet<str
       const [, version] = /^v?(1\.\d{2}\.\d{1,3})(?![\d.])/.exec(value) ?? [];
       return version === undefined ? skip('version') : accept(['kubernetes', version]);
     }
-    case 'podSubnet':
-    case 'serviceSubnet': {
-      const all = value.split(/[\s,]+/);
-      const [first] = all.filter((cidr) => !cidr.includes(':'));
-      return { ...accept([setting.field, first]), skipReasons: all.some((cidr) => cidr.includes(':')) ? ['ipv6'] : [] };
-    }
+    case 'dualStack':
+    case 'ipv4Stack':
+      if (isFalseValue(word)) return accept([setting.field, 'false']);
+      return /^(true|yes|on|1)$/.test(word) ? accept([setting.field, 'true']) : skip('unsupported');
     case 'endpointAddress': {
       const [, host = '', port] = /^(?:https?:\/\/)?([^/:[\]]+)(?::(\d+))?(?:\/\d{0,2})?$/.exec(value) ?? [];
       if (host === '') return skip(/:.*:/.test(value) ? 'ipv6' : 'unsupported');

@@ -51,7 +51,39 @@ export const reasons = {
   heading: { en: 'above the header row', zh: '位于列标题上方' },
   'not-listed': { en: 'named in a group, but not defined as a host', zh: '分组中提到，但不在主机列表中' },
   loopback: { en: 'a loopback address', zh: '指主机自身' },
-  ipv6: { en: 'an IPv6 address; Barque supports only IPv4', zh: 'IPv6：Barque 使用 IPv4' },
+  ipv6: {
+    en: 'an IPv6 address, but SSH, the API endpoint and the primary node IP use IPv4',
+    zh: 'IPv6 地址：SSH、API 地址和节点的主 IP 均使用 IPv4',
+  },
+  'ipv6-address': {
+    en: 'not a global or unique local (ULA) IPv6 address of a single node; with dual stack, Barque detects the address',
+    zh: '不是单个节点的全球单播或唯一本地（ULA）IPv6 地址；启用双栈时由 Barque 自动识别',
+  },
+  'ipv6-only': {
+    en: 'IPv6-only clusters are not supported: use IPv4, or turn on dual stack',
+    zh: '不支持 IPv6 单栈集群：请使用 IPv4，或启用双栈',
+  },
+  'ipv6-first': {
+    en: 'IPv6 comes first, but Barque makes IPv4 the primary IP family: Services get an IPv4 address by default',
+    zh: 'IPv6 排在前面，但 Barque 以 IPv4 为主地址族：Service 默认获得 IPv4 地址',
+  },
+  'ipv6-pod-cidr': {
+    en: 'the IPv6 pod CIDR must be a global or unique local network from /48 to /64, with a /64 for each node; one is generated unless you enter another',
+    zh: 'IPv6 Pod 网段须为 /48 到 /64 的全球单播或唯一本地网段，且每个节点能分到一个 /64；如不另行填写，将自动生成',
+  },
+  'ipv6-service-cidr': {
+    en: 'the IPv6 Service CIDR must be a global or unique local network from /108 to /124; one is generated unless you enter another',
+    zh: 'IPv6 Service 网段须为 /108 到 /124 的全球单播或唯一本地网段；如不另行填写，将自动生成',
+  },
+  'ipv6-overlap': {
+    en: 'the IPv6 Service CIDR overlaps the IPv6 pod CIDR; one is generated unless you enter another',
+    zh: 'IPv6 Service 网段与 IPv6 Pod 网段重叠；如不另行填写，将自动生成',
+  },
+  'ipv6-pool': { en: 'its IPv6 ranges need dual stack', zh: '其中的 IPv6 地址段需要启用双栈' },
+  'dual-stack-cni': {
+    en: 'dual stack needs Flannel or Calico, so only IPv4 is imported. Dual stack cannot be turned on after deployment',
+    zh: '双栈需要 Flannel 或 Calico，因此只导入 IPv4；部署后无法再启用双栈',
+  },
   pattern: { en: 'a wildcard pattern, not a single host', zh: '代表多台主机' },
   'node-address': {
     en: 'a node’s address: the API endpoint needs a free address',

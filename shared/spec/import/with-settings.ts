@@ -67,6 +67,9 @@ function optionalFields(
         leaves: valueOr('certificateDays', certificates?.leaves),
       },
     }),
+    ...(imported.has('dualStack') && { networkDualStack: true }),
+    ...(imported.has('podSubnetV6') && { networkPodSubnetV6: valueOr('podSubnetV6') }),
+    ...(imported.has('serviceSubnetV6') && { networkServiceSubnetV6: valueOr('serviceSubnetV6') }),
     ...(imported.has('autoRenew') && { autoRenew: valueOr('autoRenew') === 'true' }),
     ...(imported.has('etcdSans') && { etcdSans: valueOr('etcdSans') }),
     ...(imported.has('backupInterval') && {

@@ -33,6 +33,7 @@ export function readHostConnection(name: string, variables: Variables): Imported
     address: address ?? (hasHostVariable ? '' : isAddress(name) ? name : (internalAddress ?? '')),
     port: variables.text('ansible_port', 'ansible_ssh_port') ?? '',
     nodeAddress: internalAddress ?? '',
+    nodeAddressV6: variables.text('ip6', 'access_ip6'),
     labels: formatImportedLabels(variables.raw('node_labels')),
     taints: formatImportedTaints(variables.raw('node_taints')),
     ...readLogin(variables),

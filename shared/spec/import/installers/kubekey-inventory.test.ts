@@ -21,11 +21,10 @@ spec:
   expect(summarizeImport(text)).toEqual([
     'kubekey-inventory',
     'node1 master address=192.0.2.11 nodeAddress=10.0.0.11',
-    'node2 worker address=192.0.2.12 port=2222',
+    'node2 worker address=192.0.2.12 port=2222 nodeAddressV6=fd00::2',
     'login root by password, none',
     'ssh.password: 0123',
     'left host nfs1: storage',
-    'left setting spec.hosts.*.internal_ipv6: unused',
   ]);
 });
 

@@ -47,6 +47,7 @@ export const kubekeyInventory: DocumentFormat = {
         address: [host, name, internalAddress].find((one) => /^[\d.]+$/.test(one ?? '')) ?? host ?? '',
         port: connector.at('port').text() ?? '',
         nodeAddress: internalAddress ?? '',
+        nodeAddressV6: entry.at('internal_ipv6').text(),
         roles: nodes.get(name),
         assumed: assumed.get(name),
         at: `spec.hosts.${name}`,

@@ -53,7 +53,7 @@ test('passwords keep the text that was written, even if YAML reads a number', ()
   expect(all).toContain('left host n9: not-listed');
 });
 
-test('reads the Cluster document, lists the other document as skipped, and takes IPv4 from a dual-stack value', () => {
+test('reads the Cluster document, lists the other document as skipped, and splits dual-stack values', () => {
   const text = `${cluster(`
   hosts: [{name: m1, address: 192.0.2.11, internalAddress: "10.0.0.11,2001:db8::11"}]
   roleGroups: { control-plane: [m1], worker: [m1] }
@@ -65,12 +65,12 @@ metadata: { name: ks-installer }
 `;
   expect(summarizeImport(text)).toEqual([
     'kubekey',
-    'm1 both address=192.0.2.11 nodeAddress=10.0.0.11',
+    'm1 both address=192.0.2.11 nodeAddress=10.0.0.11 nodeAddressV6=2001:db8::11',
     'name: sample',
     'podSubnet: 10.233.64.0/18',
-    'left setting m1: internalAddress: ipv6',
+    'dualStack: true',
     'left document ClusterConfiguration ks-installer: document',
-    'left setting spec.network.kubePodsCIDR: ipv6',
+    'left setting spec.network.kubePodsCIDR: ipv6-pod-cidr',
   ]);
 });
 

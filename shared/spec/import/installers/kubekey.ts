@@ -3,7 +3,6 @@ import { limits } from '../../../model/limits.ts';
 import { optionalLogin, type ImportedHost, type Roles } from '../found.ts';
 import { Inventory } from '../inventory.ts';
 import { formatImportedLabels } from '../labels.ts';
-import { skippedItem, type SkippedItem } from '../skipped.ts';
 import { expandRange } from '../ranges.ts';
 import { DocumentCursor } from '../document-cursor.ts';
 import { isMap, asList, asString, getIn } from '../yaml.ts';
@@ -47,10 +46,9 @@ function readCluster(document: unknown): FormatResult {
   for (const [group, members] of spec.at('roleGroups').entries())
     for (const name of members.texts().flatMap(expandMember)) inventory.group(group).hosts.add(name);
   const { nodes, assumed, skipped } = inventory.classify();
-  const skippedAddresses: SkippedItem[] = [];
   const hosts = rows.flatMap((row, i) => {
     const name = names[i] ?? '';
-    const host = readHost(row, name, nodes.get(name), skippedAddresses);
+    const host = readHost(row, name, nodes.get(name));
     return nodes.has(name) ? [{ ...host, assumed: assumed.get(name), at: `spec.hosts[${i}]` }] : [];
   });
   const settings = root.settings([
@@ -81,7 +79,7 @@ function readCluster(document: unknown): FormatResult {
     ...spec.at('kubernetes', 'apiserverArgs').flag('nodePorts', 'service-node-port-range'),
     ...spec.at('kubernetes', 'kubeletArgs').flag('kubeletDir', 'root-dir'),
   );
-  return { hosts, settings, skipped: [...skipped, ...skippedAddresses, ...root.listUnread()], problems: [] };
+  return { hosts, settings, skipped: [...skipped, ...root.listUnread()], problems: [] };
 }
 
 /** The key with the DNS domain. Earlier versions used `clusterName`, which may also be just a name. */
@@ -96,11 +94,9 @@ function expandMember(member: string): readonly string[] {
   return 'all' in expanded ? expanded.all : [member];
 }
 
-function readHost(row: DocumentCursor, name: string, roles: Roles | undefined, skipped: SkippedItem[]): ImportedHost {
+function readHost(row: DocumentCursor, name: string, roles: Roles | undefined): ImportedHost {
   // after a comma, there may be a second internal address for IPv6
   const internalAddresses = (row.at('internalAddress').text() ?? '').split(/[\s,]+/).filter(Boolean);
-  if (internalAddresses.some((address) => address.includes(':')))
-    skipped.push(skippedItem('setting', `${name}: internalAddress`, 'ipv6'));
   const user = row.at('user').text();
   const password = row.at('password').secret();
   return {
@@ -108,6 +104,7 @@ function readHost(row: DocumentCursor, name: string, roles: Roles | undefined, s
     address: row.at('address').text() ?? '',
     port: row.at('port').text() ?? '',
     nodeAddress: internalAddresses.find((address) => !address.includes(':')) ?? '',
+    nodeAddressV6: internalAddresses.find((address) => address.includes(':')),
     labels: formatImportedLabels(row.at('labels').raw()),
     roles,
     ...optionalLogin({

@@ -1,8 +1,9 @@
 import { normalizeInput } from '../../draft/normalize.ts';
 
-/** Whether a cell of an imported host table begins with an IPv4 address, maybe after a user: `root@10.0.0.11`. */
+/** Whether a cell of an imported host table begins with an IPv4 address, maybe after a user, or has one beside an IPv6 address. */
 export const looksLikeAddress = (cell: string): boolean =>
-  /^([^\s@]+@)?\d{1,3}(\.\d{1,3}){2}\.[\d[][^\s\p{L}(,;]*(?:$|[\s(]|[,;]\s*(?:$|\d+\.|[\da-f]*:))/iu.test(normalizeInput(cell));
+  /^([^\s@]+@)?\d{1,3}(\.\d{1,3}){2}\.[\d[][^\s\p{L}(,;]*(?:$|[\s(]|[,;]\s*(?:$|\d+\.|[\da-f]*:))/iu.test(normalizeInput(cell)) ||
+  (cell.includes(':') && parseAddressList(cell).ipv4.length > 0);
 
 /** Splits an annotated address: `root@10.0.0.11:2222`, `10.0.0.11/24`, `10.0.0.11 (management)`. */
 export function splitAddressCell(cell: string) {
@@ -13,7 +14,9 @@ export function splitAddressCell(cell: string) {
 
 /** The addresses in a cell that lists several of them; empty for any other cell. */
 export function parseAddressList(cell: string): { readonly ipv4: readonly string[]; readonly ipv6: readonly string[] } {
-  const all = normalizeInput(cell)
+  const text = normalizeInput(cell);
+  // without IPv6, `10.0.0.11/12` may be short for two addresses
+  const all = (/:.*:/.test(text) ? text.replace(/\/\d{1,3}(?![\w.:])/g, '') : text)
     .split(/[\s,;/|]+/)
     .filter((one) => one !== '');
   const ipv4 = all.filter((one) => /^\d{1,3}(\.\d{1,3}){3}$/.test(one));

@@ -1,6 +1,6 @@
 import { normalizeInput } from '../../draft/normalize.ts';
 
-/** The possible columns of a node table. */
+/** The columns of Barque's template for a node table. */
 export const columns = [
   'name',
   'address',
@@ -16,7 +16,9 @@ export const columns = [
   'taints',
   'storageRoot',
 ] as const;
-export type Column = (typeof columns)[number];
+export type TemplateColumn = (typeof columns)[number];
+/** The possible columns of a node table. The template leaves out the IPv6 address, which is detected by default. */
+export type Column = TemplateColumn | 'nodeAddressV6';
 
 /**
  * The known headers of each column, in lower case without spaces and punctuation. The first two are those of Barque's template.
@@ -100,6 +102,7 @@ export const columnHeaders: Readonly<Record<Column, readonly string[]>> = {
     '私网ip',
     '私网地址',
   ],
+  nodeAddressV6: ['ipv6address', 'ipv6地址', 'ipv6', 'ip6', 'nodeipv6', '节点ipv6', '节点ipv6地址', 'nodeaddressv6'],
   interface: ['nic', '网卡', 'interface', 'card', 'networkcard', 'privateinterface', '网卡名', '网卡名称'],
   hostname: ['hostname', '主机名', 'newhostname', '主机名称', '新主机名', 'fqdn'],
   labels: ['labels', '标签', 'label', 'nodelabels'],
@@ -118,7 +121,9 @@ export const columnHeaders: Readonly<Record<Column, readonly string[]>> = {
   ],
 };
 
-const columnByHeader = new Map(columns.flatMap((column) => columnHeaders[column].map((header) => [header, column] as const)));
+const columnByHeader = new Map(
+  [...columns, 'nodeAddressV6' as const].flatMap((column) => columnHeaders[column].map((header) => [header, column] as const)),
+);
 
 /** Finds the column for a header, if it is known. */
 export function findColumn(header: string): Column | undefined {

@@ -42,6 +42,8 @@ function areUserAndPassword({ text: user }: Cell, { text: password }: Cell, hasN
 /** The cells of a row, split around its addresses. */
 interface Parts {
   readonly addresses: readonly Word[];
+  /** The IPv6 addresses of a row that has an IPv4 address too. */
+  readonly ipv6: readonly Word[];
   /** The words before the first address. */
   readonly before: readonly Word[];
   readonly after: readonly Word[];
@@ -62,10 +64,14 @@ function splitRow({ cells, at }: Row): Parts | undefined {
   const first = isAddress.indexOf(true);
   if (first === -1) return undefined;
   const words = all.map((cell): Word => ({ ...cell, role: parseNodeRoles(cell.text) }));
+  // after a user, anything may be a password
+  const isOtherFamily = ({ text }: Cell, i: number): boolean =>
+    !isAddress[i] && isIpv6(normalizeInput(text)) && !isWellKnownUser(all[i - 1]?.text ?? '');
   return {
+    ipv6: words.filter(isOtherFamily),
     addresses: words.filter((_, i) => isAddress[i]),
-    before: words.slice(0, first).filter(({ text }) => !isRowNumber(text)),
-    after: words.filter((_, i) => i > first && !isAddress[i]),
+    before: words.slice(0, first).filter((word, i) => !isRowNumber(word.text) && !isOtherFamily(word, i)),
+    after: words.filter((word, i) => i > first && !isAddress[i] && !isOtherFamily(word, i)),
   };
 }
 
@@ -110,14 +116,15 @@ export function createColumnGuesser(rows: readonly Row[]): (row: Row) => MappedR
   };
 }
 
-function guessColumns({ addresses, before, after }: Parts, conventions: Conventions): MappedRow {
+function guessColumns({ addresses, ipv6, before, after }: Parts, conventions: Conventions): MappedRow {
   const cells = new Map<Column, Cell>();
-  const unassigned = new Set([...addresses, ...before, ...after]);
+  const unassigned = new Set([...addresses, ...ipv6, ...before, ...after]);
   const assign = (column: Column, word: Word | undefined): void => {
     if (word && unassigned.delete(word)) cells.set(column, word);
   };
   assign('address', addresses[0]);
   assign('nodeAddress', addresses[1]);
+  assign('nodeAddressV6', ipv6[0]);
 
   const user = after.find(({ text }) => isWellKnownUser(text));
   const [beforeUser, afterUser] = user

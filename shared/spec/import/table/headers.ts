@@ -1,7 +1,7 @@
 import { normalizeInput } from '../../draft/normalize.ts';
 import { skippedItem, type SkippedItem } from '../skipped.ts';
 import { isGenericGroup, parseNodeRoles } from '../roles.ts';
-import { looksLikeAddress } from './address.ts';
+import { isIpv6, looksLikeAddress } from './address.ts';
 import { findColumn, type Column } from './columns.ts';
 import { isRowNumber, type Cell, type Row, type MappedRow } from './row.ts';
 
@@ -52,10 +52,14 @@ export function inferColumns({ cells: headers }: Row, body: readonly Row[]): Col
     ? -1
     : byHeader.findIndex((column, i) => column === undefined && areRoles(body.slice(0, sampleRows), i));
   const isOnlyPublic = byHeader.every((column, i) => column !== 'address' || isPublic(headers[i] ?? ''));
+  const ipv6Index = hasAddresses.includes(true) ? findIpv6Column(headers, body.slice(0, sampleRows)) : -1;
   return byHeader.map((column, i) => {
+    if (i === ipv6Index) return 'nodeAddressV6';
     if (i === addressIndex) return 'address';
     if (i === roleIndex) return 'roles';
     if (i === nameIndex) return 'name';
+    // `IPv6` may also head a column of yes and no
+    if (column === 'nodeAddressV6') return undefined;
     // `数据盘` (data disk) may also be a column of sizes
     if (column === 'storageRoot' && !body.some(({ cells }) => cells[i]?.startsWith('/'))) return undefined;
     if (column === 'address' && !hasAddresses[i] && hasAddresses.includes(true))
@@ -67,6 +71,17 @@ export function inferColumns({ cells: headers }: Row, body: readonly Row[]): Col
     if (column === 'becomePassword' && !has('user', 'password')) return 'password';
     return column;
   });
+}
+
+/** The column with the nodes' IPv6 addresses, or -1. Of several, that of the internal network is preferred. */
+function findIpv6Column(headers: readonly string[], rows: readonly Row[]): number {
+  const candidates = headers.flatMap((header, i) => {
+    const column = findColumn(header);
+    if (otherAddress.test(header) || ![undefined, 'address', 'nodeAddress', 'nodeAddressV6'].includes(column)) return [];
+    const filled = rows.map(({ cells }) => normalizeInput(cells[i] ?? '')).filter((cell) => !isBlank(cell));
+    return filled.filter(isIpv6).length * 2 > (column === 'nodeAddressV6' ? 0 : filled.length) ? [i] : [];
+  });
+  return candidates.find((i) => /internal|private|node|内网|私网|业务|集群|节点/i.test(headers[i] ?? '')) ?? candidates[0] ?? -1;
 }
 
 /** Whether most cells of a column are addresses. */

@@ -44,7 +44,10 @@ export function inferNonNodeRole({ name, role, remarks }: RowDescription): HostR
   return byName ?? mentions.find(([, pattern]) => pattern.test(description))?.[0];
 }
 
-const cidr = /^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/;
+const ipv4Cidr = /\d{1,3}(\.\d{1,3}){3}\/\d{1,2}/.source;
+const ipv6Cidr = /[\da-f]{1,4}:[\da-f:]+\/\d{1,3}/.source;
+/** One CIDR, or one of each IP family. */
+const cidr = new RegExp(`^(${ipv4Cidr}([\\s,;]+${ipv6Cidr})?|${ipv6Cidr}[\\s,;]+${ipv4Cidr})$`, 'i');
 const labels: readonly (readonly [field: ClusterField, label: RegExp, value: RegExp])[] = [
   ['podSubnet', /^pods?[\s_-]*(网段|网络|子网|cidr|subnet|network)$/i, cidr],
   ['serviceSubnet', /^(services?|svc)[\s_-]*(网段|网络|子网|cidr|subnet|network)$/i, cidr],
@@ -54,7 +57,8 @@ const labels: readonly (readonly [field: ClusterField, label: RegExp, value: Reg
 
 /** The setting in a row such as `Pod网段 | 10.244.0.0/16`. */
 export function parseSettingRow({ cells }: Row): ImportedSetting | undefined {
-  const [first = '', value = ''] = cells.filter(Boolean).slice(0, 2).map(normalizeInput);
+  const [first = '', second = '', third = ''] = cells.filter(Boolean).slice(0, 3).map(normalizeInput);
+  const value = third !== '' && cidr.test(`${second},${third}`) ? `${second},${third}` : second;
   const from = first.replace(/:$/, '');
   const [field] = labels.find(([, label, pattern]) => label.test(from) && pattern.test(value)) ?? [];
   return field && { field, value, from };

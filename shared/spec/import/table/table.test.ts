@@ -306,7 +306,7 @@ test('a named host with several addresses is one node; without a name, each addr
     'm1 master address=10.0.0.11',
     'm2 master address=10.0.0.12',
     'left host 192.168.1.11: other-address',
-    'left host fe80::250:56ff:fe01:1: ipv6',
+    'left host m2 (fe80::250:56ff:fe01:1): ipv6-address',
   ]);
   const two = ['address=10.0.0.11', 'address=10.0.0.12'];
   expect(summarizeImport('ip\n"10.0.0.11, 10.0.0.12"').slice(1)).toEqual([

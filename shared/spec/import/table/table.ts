@@ -13,6 +13,7 @@ import {
   isExplicitMaster,
   type HostRole,
 } from '../roles.ts';
+import { parseNodeIpv6 } from '../dual-stack.ts';
 import { isIpv6, looksLikeAddress, splitAddressCell, parseAddressList } from './address.ts';
 import { stripNumberFormat, validateCell } from './cell.ts';
 import type { Column } from './columns.ts';
@@ -159,7 +160,7 @@ function rolesByName(name: string): ReadonlySet<HostRole> | undefined {
 function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[], problems: Problem[]): FoundRow[] {
   skipped.push(...unknown.map((at) => skippedAt(at, 'not-understood')));
   const rowCells = new Map(cells);
-  for (const column of ['address', 'nodeAddress'] as const) keepOneAddress(rowCells, column, skipped);
+  for (const column of ['nodeAddress', 'address'] as const) keepOneAddress(rowCells, column, skipped);
   const [, annotation = ''] = /[(（]([^()（）]*)[)）]$/.exec(rowCells.get('address')?.text ?? '') ?? [];
   splitAddress(rowCells);
   const port = rowCells.get('port');
@@ -185,8 +186,11 @@ function readRow({ cells, unknown, remarks }: MappedRow, skipped: SkippedItem[],
     ...optionalLogin({ user: text('user'), password, becomePassword }),
   };
   const recognizedRoles = roles?.size === 0 ? undefined : roles;
-  return expandRow(rowCells, problems).map((host) => ({
-    host: { ...common, ...host },
+  const hosts = expandRow(rowCells, problems);
+  const ipv6 = rowCells.get('nodeAddressV6');
+  if (ipv6 && hosts.length > 1) skipped.push(skippedAt(ipv6.at, 'ipv6-address'));
+  return hosts.map((host) => ({
+    host: { ...common, ...host, ...(ipv6 && hosts.length === 1 && { nodeAddressV6: ipv6.text }) },
     roles: recognizedRoles,
     role: role?.text,
   }));
@@ -200,7 +204,7 @@ function rolesOfCell(cell: string): ReadonlySet<HostRole> | undefined {
 
 /**
  * Handles a cell with several addresses. If the row names exactly one host, only the first address is kept; otherwise each
- * address is a separate host. IPv6 addresses are skipped.
+ * address is a separate host. An IPv6 address beside the node IP moves to its own column.
  */
 function keepOneAddress(rowCells: Map<Column, Cell>, column: 'address' | 'nodeAddress', skipped: SkippedItem[]): void {
   const entry = rowCells.get(column);
@@ -210,7 +214,11 @@ function keepOneAddress(rowCells: Map<Column, Cell>, column: 'address' | 'nodeAd
   const namesOneHost = 'all' in name && name.all.length === 1;
   const used = namesOneHost ? ipv4.slice(0, 1) : ipv4;
   rowCells.set(column, { ...entry, text: used.join(', ') });
-  skipped.push(...ipv6.map((address) => skippedItem('host', address, 'ipv6')));
+  // both addresses of a node must be on one NIC
+  const isNodeIp = column === 'nodeAddress' || [undefined, used[0]].includes(rowCells.get('nodeAddress')?.text);
+  const chosen = isNodeIp && !rowCells.has('nodeAddressV6') ? (ipv6.find(parseNodeIpv6) ?? ipv6[0]) : undefined;
+  if (chosen !== undefined) rowCells.set('nodeAddressV6', { ...entry, text: chosen });
+  skipped.push(...ipv6.filter((one) => one !== chosen).map((address) => skippedItem('host', address, 'other-address')));
   skipped.push(...ipv4.slice(used.length).map((address) => skippedItem('host', address, 'other-address')));
 }
 
