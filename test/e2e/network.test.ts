@@ -144,6 +144,9 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
         expect(await pods.inputValue()).toBe('FD00：10：244：：1/56');
 
         await page.locator('.rail a[href$="/nodes"]').click();
+        await page.getByText('Leave empty to use the detected address').waitFor();
+        const detected = (await field(page, 'nodeAddressV6').getAttribute('placeholder')) ?? expect.unreachable();
+        await page.getByRole('gridcell', { name: `${detected} ·` }).waitFor();
         await field(page, 'nodeAddressV6').fill('fe80::1');
         await page.getByText('Link-local addresses').waitFor();
         await page.getByRole('gridcell', { name: 'invalid IPv6 address' }).waitFor();

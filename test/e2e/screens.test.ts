@@ -150,6 +150,8 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       for (const { step, field, label } of Object.values(listSettings('en'))) {
         if (field === undefined) continue;
         await open({ page: 'cluster', dir, step, field });
+        // the screen's script may still have to load
+        await page.locator('.screen [data-field]').first().waitFor();
         // a column leads to the table, and a field that another choice hides to that choice
         const isOfTable = field === 'nodeAddressV6' || gridColumns.some((column) => column === field);
         const prefix = isOfTable ? 'nodes' : field.endsWith('V6') ? 'networkDualStack' : (field.split('.')[0] ?? '');
