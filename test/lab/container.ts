@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { linkName, macAddress, networkOf, type LabNode } from './topology.ts';
+import { ipv6Address, linkName, macAddress, networkOf, type LabNode } from './topology.ts';
 
 export interface ContainerPaths {
   /** The read-only file system that all nodes share. */
@@ -50,6 +50,7 @@ export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroup
     'lxc.mount.entry = /dev/fuse dev/fuse none bind,create=file,optional 0 0',
     ...nics,
     `lxc.net.0.ipv4.gateway = ${networkOf(node)}.1`,
+    ...(node.ipv6 ? [`lxc.net.0.ipv6.address = ${ipv6Address(node.addresses[0] ?? '')}/64`] : []),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -58,4 +59,5 @@ export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroup
 export const withAddress = (config: string, node: LabNode): string =>
   config
     .replace(/(?<=^lxc\.net\.0\.ipv4\.address = )[\d.]+/m, node.addresses[0] ?? '')
+    .replace(/(?<=^lxc\.net\.0\.ipv6\.address = )[\da-f:]+/m, ipv6Address(node.addresses[0] ?? ''))
     .replace(/(?<=^lxc\.net\.0\.ipv4\.gateway = ).+/m, `${networkOf(node)}.1`);

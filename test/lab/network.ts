@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { run, runInteractive, succeeds, type RunOptions } from './command.ts';
 import type { Lab } from './settings.ts';
-import { networks } from './topology.ts';
+import { ipv6Address, networks } from './topology.ts';
 
 const namespace = (lab: Lab): string => `/run/netns/${lab.net}`;
 const ip = async (lab: Lab, args: readonly string[]): Promise<string> => run('ip', ['-n', lab.net, ...args]);
@@ -18,6 +18,12 @@ export async function createNetwork(lab: Lab): Promise<void> {
     await ip(lab, ['address', 'add', `${network}.1/24`, 'dev', `br${nic}`]);
     await ip(lab, ['link', 'set', `br${nic}`, 'up']);
   }
+}
+
+/** Gives the operator's machine the IPv6 address of host 1 in a network, instead of any other. */
+export async function setOperatorIpv6(lab: Lab, network: string): Promise<void> {
+  await ip(lab, ['-6', 'address', 'flush', 'dev', 'br0', 'scope', 'global']);
+  await ip(lab, ['address', 'add', `${ipv6Address(`${network}.1`)}/64`, 'dev', 'br0', 'nodad']);
 }
 
 /** Puts the first bridge into a network. Nothing has a route to its former one. */

@@ -10,6 +10,7 @@ import {
   hasNetwork,
   createNetwork,
   setLinkState,
+  setOperatorIpv6,
   removeNetwork,
   replaceFirstNetwork,
   shapePorts,
@@ -20,13 +21,15 @@ import { setLabCpuWeight } from './processor-time.ts';
 import { type NodeImage, nodeTree } from './rootfs.ts';
 import { files, type Lab } from './settings.ts';
 import { findLabNode, readState, writeState } from './state.ts';
-import { linkNames, buildLabNodes, withNetwork, type LabNode, type Size } from './topology.ts';
+import { linkNames, buildLabNodes, networks, withNetwork, type LabNode, type Size } from './topology.ts';
 import * as vm from './vm.ts';
 import { withTimeLimit } from './within.ts';
 
 export interface UpOptions extends Partial<Size> {
   /** Nodes with systemd, sshd and sudo, and few other packages. */
   readonly bare?: boolean;
+  /** The nodes also have IPv6 addresses. */
+  readonly ipv6?: boolean;
   /** The virtual machines enforce Debian's SELinux policy, instead of running AppArmor. */
   readonly selinux?: boolean;
   readonly signal?: AbortSignal;
@@ -55,12 +58,15 @@ export async function up(
     vms = [],
     cpus,
     bare = false,
+    ipv6 = false,
     selinux = false,
     signal,
     tell = () => undefined,
   }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = buildLabNodes({ masters, workers, cards: nics, vms, cpus });
+  const nodes = buildLabNodes({ masters, workers, cards: nics, vms, cpus }).map((node): LabNode =>
+    ipv6 ? { ...node, ipv6 } : node,
+  );
   const image = bare ? 'node-bare' : 'node';
   const wait = { signal, tell };
   if (vms.length > 0) await installNeeds(['vm'], signal);
@@ -81,6 +87,7 @@ export async function up(
   try {
     await writeState(lab, { image, nodes });
     await withTimeLimit({ ...wait, what: "the lab's network", seconds: timeouts.network }, async () => createNetwork(lab));
+    if (ipv6) await setOperatorIpv6(lab, networks[0]);
     const publicKey = await ensureKey(lab);
     await Promise.all(
       nodes.map(async (node) => {
@@ -122,6 +129,7 @@ export async function move(lab: Lab, { network, swap, ...wait }: MoveOptions): P
   await writeState(lab, { ...state, nodes });
   await writeKnownHosts(lab, nodes);
   await replaceFirstNetwork(lab, network);
+  if (nodes.some(({ ipv6 }) => ipv6)) await setOperatorIpv6(lab, network);
   await Promise.all(nodes.map(({ name }) => on(lab, name, wait)));
   return nodes;
 }

@@ -8,6 +8,8 @@ export const labNode = z.strictObject({
   /** A virtual machine with its own kernel, instead of a container. */
   vm: z.literal(true).optional(),
   cpus: z.int().optional(),
+  /** The first NIC also has an IPv6 address (`ipv6Address`), and no IPv6 default route. Only for containers. */
+  ipv6: z.literal(true).optional(),
 });
 export type LabNode = z.infer<typeof labNode>;
 
@@ -39,6 +41,13 @@ export function withNetwork(nodes: readonly LabNode[], network: string, swap: re
     return { ...node, addresses: node.addresses.with(0, `${network}.${source?.addresses[0]?.split('.')[3] ?? ''}`) };
   });
 }
+
+/** The IPv6 address that goes with an IPv4 address of the lab: fd00:77::11 for 10.77.0.11. */
+export const ipv6Address = (ipv4: string): string => ipv4.replace(/^10\.(\d+)\.0\.(\d+)$/, 'fd00:$1::$2');
+
+/** The addresses of a node's first NIC, IPv4 first. */
+export const firstNicAddresses = ({ addresses: [address = ''], ipv6 }: LabNode): string[] =>
+  ipv6 ? [address, ipv6Address(address)] : [address];
 
 /** The VIP of the Kubernetes API, on the network of the given NIC. */
 export const vipAddress = (nic: 1 | 2): string => `${networks[nic === 1 ? 0 : 1]}.5`;

@@ -37,6 +37,9 @@ import { neighbours } from './neighbours.ts';
 import { nodeLocal } from './node-local.ts';
 import { oldRelease } from './old-release.ts';
 import { onSite } from './on-site.ts';
+import { calico, canal } from './pod-network/calico.ts';
+import { dualStackE2e, dualStackScenarios } from './pod-network/dual-stack.ts';
+import { dualStackPreflight } from './pod-network/dual-stack-preflight.ts';
 import { ownNetwork } from './own-network.ts';
 import { plantedFaults } from './planted-faults.ts';
 import { power } from './power.ts';
@@ -73,6 +76,7 @@ const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => di
 const listed: Areas<SharingScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests, deployEqualsRelease)],
+  'pod network': [dualStackScenarios, ...each(calico, canal, dualStackPreflight, dualStackE2e)],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
   'bundles and applications': each(bundle, registry, applications, addOns),
   'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),

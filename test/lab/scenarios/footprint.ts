@@ -57,7 +57,11 @@ const cleanupCommands = {
   contents:
     'find /etc /root /home /opt /usr/local -xdev -type f ! -name .sudo_as_admin_successful -exec sha256sum {} + | sort -k 2',
   cards: 'ls /sys/class/net',
-  mounts: "cut -d' ' -f2 /proc/self/mounts | sort",
+  mounts: "cut -d' ' -f2 /proc/self/mounts | grep -v ^/run/user/ | sort",
+  ipv6: 'ip -6 route | sed "s/ expires.*//"; ip -6 rule',
+  // iptables keeps its rules in tables of nftables
+  filters:
+    "{ ipset list -n; nft list tables | grep -vE '^table ip6? (filter|nat|mangle|raw|security)$'; find /sys/fs/bpf; } 2>/dev/null",
   // the iptables programs cannot remove their own tables; an empty one has no effect
   rules: "for f in iptables ip6tables; do $f-save 2>/dev/null | grep -e '^-A' -e '^:.* - '; done",
   kernel: "sysctl -a 2>/dev/null | grep '^net\\.' | grep -v -e nf_conntrack_count -e '\\.stable_secret'",

@@ -1,23 +1,20 @@
 import assert from 'node:assert/strict';
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { merge } from '../../../../shared/model/merge.ts';
-import { type Kit, buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
-import { e2eRecipe } from '../../kit/recipes.ts';
-import { inLab, kit, labSpec, programPath } from '../../lab.ts';
+import { labSpec } from '../../lab.ts';
 import { containerdInContainer } from '../../spec.ts';
 import { prepareLab, expectSuccess } from '../deploy.ts';
 import type { Scenario, Stage } from '../stage.ts';
-import { containerdMirrorConfig, buildTestImages, withImages } from './images.ts';
+import { containerdMirrorConfig, withImages } from './images.ts';
+import { buildSuite, runSuite, testName } from './suite.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 
 /** The directory for the suite's log and report. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance');
-/** The tests mostly wait, so more of them run at once than there are processors. Serial ones run alone, at the end. */
-const processes = 12;
 /** The tests that need upstream's own image: they expect Alpine, and a message of busybox's shell. */
 const skippedTests = ['ImageVolume should succeed with pod and pull policy of Always', 'should not write to root filesystem'];
 
@@ -33,14 +30,9 @@ export const conformanceUpgraded: Scenario = {
 };
 
 async function runConformance(stage: Stage): Promise<void> {
-  const { lab, step, say, signal } = stage;
+  const { step, say } = stage;
   const version = defaultVersion;
-  const programs = new Map([
-    ...(await kit(lab, version, say, signal)),
-    ...(await buildPrograms(lab, [e2eRecipe(version)], say, signal)),
-  ]);
-  const sources = await downloadModuleSource(`k8s.io/kubernetes@v${version}`, signal);
-  const images = await step('build substitutes for the e2e test images', () => buildTestImages(stage, programs, sources));
+  const { programs, sources, images } = await buildSuite(stage, version);
   const { operator, nodes } = await prepareLab(stage, { version: previousVersion, masters: 1, workers: 2, etcd: 'stacked' });
   const baseSpec = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
   await operator.writeSpec({
@@ -55,7 +47,9 @@ async function runConformance(stage: Stage): Promise<void> {
   );
   const focus = process.env['BARQUE_LAB_CASES'];
   const tests = await withImages(stage, nodes, images, () =>
-    step(`run the suite; its log is in ${reports}`, () => runSuite(stage, programs, operator.adminConf, focus)),
+    step(`run the suite; its log is in ${reports}`, () =>
+      runSuite(stage, programs, operator.adminConf, { reports, labels: 'Conformance', skipped: skippedTests, focus }),
+    ),
   );
   const passed = tests.filter(({ State }) => State === 'passed');
   const countWithLabel = (label: string) => passed.filter((test) => testName(test).includes(`[${label}]`)).length;
@@ -72,36 +66,4 @@ async function runConformance(stage: Stage): Promise<void> {
     assert.ok(passed.length > 0);
     return Promise.resolve();
   });
-}
-
-const spec = z.object({
-  ContainerHierarchyTexts: z.array(z.string()).nullable(),
-  LeafNodeType: z.string(),
-  LeafNodeText: z.string(),
-  State: z.string(),
-});
-type Test = z.infer<typeof spec>;
-const testName = (test: Test): string => [...(test.ContainerHierarchyTexts ?? []), test.LeafNodeText].join(' ');
-
-/** Runs the suite, and returns the tests that were not skipped. */
-async function runSuite({ lab, signal }: Stage, programs: Kit, kubeconfig: string, focus: string | undefined): Promise<Test[]> {
-  await mkdir(reports, { recursive: true });
-  const [log, report] = [join(reports, 'e2e.log'), join(reports, 'report.json')];
-  await rm(report, { force: true });
-  const ginkgo = [
-    ...[programPath(programs, 'ginkgo'), `--procs=${processes}`, '--no-color', '--silence-skips', '--timeout=100m'],
-    ...[
-      '--label-filter=Conformance',
-      ...skippedTests.map((name) => `--skip=${name}`),
-      ...(focus === undefined ? [] : [`--focus=${focus}`]),
-    ],
-    ...[`--output-dir=${reports}`, '--json-report=report.json', programPath(programs, 'e2e.test'), '--'],
-    ...[`--kubeconfig=${kubeconfig}`, `--kubectl-path=${programPath(programs, 'kubectl')}`, '--provider=skeleton'],
-  ];
-  // the report says which tests failed; without one, reading it fails
-  await inLab(lab, ['sh', '-c', 'exec "$@" >"$0" 2>&1', log, ...ginkgo], { signal }).catch(() => signal.throwIfAborted());
-  const suites = z.array(z.object({ SpecReports: z.array(spec) })).parse(JSON.parse(await readFile(report, 'utf8')));
-  return suites
-    .flatMap(({ SpecReports }) => SpecReports)
-    .filter(({ LeafNodeType, State }) => LeafNodeType === 'It' && State !== 'skipped');
 }

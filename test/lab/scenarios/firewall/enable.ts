@@ -16,7 +16,7 @@ const ufw: FirewallSetup = {
   packages: ['ufw'],
   script: 'ufw default deny incoming; ufw default deny routed; ufw allow 22/tcp; ufw --force enable',
   reload: 'ufw reload',
-  listRules: 'ufw status verbose; cat /etc/ufw/user.rules',
+  listRules: 'ufw status verbose; cat /etc/ufw/user.rules /etc/ufw/user6.rules',
 };
 const nftables: FirewallSetup = {
   packages: ['nftables'],
@@ -60,10 +60,12 @@ const iptables: FirewallSetup = {
 -A FORWARD -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
 COMMIT
 X
+# without ICMPv6, which a cluster cannot do without
+grep -v icmp /etc/iptables/rules.v4 >/etc/iptables/rules.v6
 systemctl enable netfilter-persistent; systemctl restart netfilter-persistent`,
   reload: 'systemctl restart netfilter-persistent',
   listRules:
-    "iptables-save -t filter | grep -e '^-A INPUT' -e '^-A FORWARD' -e '^:[IFO]' | sed 's/ \\[.*//'; cat /etc/iptables/rules.v4",
+    "{ iptables-save -t filter; ip6tables-save -t filter; } | grep -e '^-A INPUT' -e '^-A FORWARD' -e '^:[IFO]' | sed 's/ \\[.*//'; cat /etc/iptables/rules.v4",
 };
 
 export const firewalls = { ufw, nftables, firewalld, iptables } as const;
@@ -80,21 +82,20 @@ const firewallByNode: Readonly<Record<string, Firewall>> = {
 
 /** Installs and enables a firewall that allows only SSH; by default the kind that is assigned to the node. */
 export async function enableFirewall(stage: Stage, node: LabNode, firewall?: Firewall): Promise<void> {
-  const { packages, script } = firewall ? firewalls[firewall] : nodeFirewall(node.name);
+  const { packages, script } = nodeFirewall(node.name, firewall);
   await installNodePackages(stage, node, packages);
   await onNode(stage.lab, node.name, `set -e; { ${script}; } >/dev/null`, { signal: stage.signal });
 }
 
 /** Lists the rules of a node's firewall. */
-export const listFirewallRules = ({ lab }: Pick<Stage, 'lab'>, name: string): Promise<string> =>
-  onNode(lab, name, nodeFirewall(name).listRules);
+export const listFirewallRules = ({ lab }: Pick<Stage, 'lab'>, name: string, firewall?: Firewall): Promise<string> =>
+  onNode(lab, name, nodeFirewall(name, firewall).listRules);
 
 /** Reloads a node's firewall, as an administrator may do at any time. */
-export const reloadFirewall = ({ lab }: Pick<Stage, 'lab'>, name: string): Promise<string> =>
-  onNode(lab, name, nodeFirewall(name).reload);
+export const reloadFirewall = ({ lab }: Pick<Stage, 'lab'>, name: string, firewall?: Firewall): Promise<string> =>
+  onNode(lab, name, nodeFirewall(name, firewall).reload);
 
-function nodeFirewall(name: string): FirewallSetup {
-  const kind = firewallByNode[name];
+function nodeFirewall(name: string, kind = firewallByNode[name]): FirewallSetup {
   if (kind === undefined) throw new Error(`no firewall for ${name}`);
   return firewalls[kind];
 }

@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { defaultVersion } from '../../../../shared/catalog/releases.ts';
+import { merge } from '../../../../shared/model/merge.ts';
+import { hasKits, hasPrograms } from '../../kit/kit.ts';
+import { e2eRecipe } from '../../kit/recipes.ts';
+import { firstNicAddresses, inLab, move, networks, newNetwork, onNode } from '../../lab.ts';
+import { containerdInContainer } from '../../spec.ts';
+import { containerdMirrorConfig, withImages } from '../conformance/images.ts';
+import { buildSuite, runSuite, testName } from '../conformance/suite.ts';
+import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
+import { newestBackup } from '../operator.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { upgradeBundle } from '../upgrade/bundle.ts';
+import { bundleWithCni, type Cni, lacksCni } from './bundles.ts';
+import { checkPowerCycle, checkReset, checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
+import { checkMesh, checkPolicyDenies } from './mesh.ts';
+
+const previousVersion = '1.36.8';
+
+const checkNodeAddresses = ({ check, lab }: Stage, { kubectl, nodes }: MeshCluster): Promise<void> =>
+  check('every node has both addresses, and no IPv6 default route', async () => {
+    for (const node of nodes) {
+      const addresses = await kubectl([
+        'get',
+        'node',
+        node.name,
+        '-o',
+        'jsonpath={.status.addresses[?(@.type=="InternalIP")].address}',
+      ]);
+      assert.deepEqual(addresses.split(' '), firstNicAddresses(node));
+      assert.equal(await onNode(lab, node.name, 'ip -6 route show default'), '');
+    }
+  });
+
+/** Isolates a master as the drill does, and tries both of its addresses meanwhile. */
+async function checkDrillIsolatesIpv6(stage: Stage, { operator, nodes }: MeshCluster): Promise<void> {
+  await stage.check('the drill passes, and an isolated master is silent in both families', async () => {
+    const masters = nodes.filter(({ role }) => role === 'master');
+    const addresses = masters.flatMap(firstNicAddresses);
+    const silent = new Set<string>();
+    const drill = operator.operate(['drill', '--fault', 'master-network']).ended;
+    const state = { hasEnded: false };
+    void drill.finally(() => (state.hasEnded = true)).catch(() => undefined);
+    while (!state.hasEnded)
+      await Promise.all(addresses.map((ip) => inLab(stage.lab, ['ping', '-c', '2', '-W', '1', ip]).catch(() => silent.add(ip))));
+    await expectSuccess(drill);
+    const isolated = masters.filter(({ addresses: [ipv4 = ''] }) => silent.has(ipv4));
+    assert.ok(isolated.length > 0);
+    assert.deepEqual([...silent].sort(), isolated.flatMap(firstNicAddresses).sort());
+  });
+}
+
+/** Behind each of the four firewalls. */
+const behindFirewalls = (cni: Cni): Scenario => ({
+  name: `dual-stack-${cni}`,
+  shows: `dual stack with ${cni}, without an IPv6 default route and behind four firewalls: both families answer, also after the drill and a power cut; a reset leaves no trace`,
+  minutes: 40,
+  expectedSeconds: 600,
+  ...(cni !== 'flannel' && { lacks: lacksCni(cni) }),
+  run: async (stage) => {
+    const cluster = await deployMeshCluster(stage, { cni, ipv6: true, firewall: 'each' });
+    const { operator, kubectl, nodes } = cluster;
+    await checkNodeAddresses(stage, cluster);
+    if (cni === 'calico') await checkPolicyDenies(stage, kubectl);
+    await checkReapplyIsNoOp(stage, operator);
+    await checkStatus(stage, cluster, 'after the deployment');
+    await checkDrillIsolatesIpv6(stage, cluster);
+    await checkPowerCycle(stage, cluster);
+    await checkReset(stage, cluster, nodes);
+  },
+});
+
+const operations = (cni: Cni): Scenario => ({
+  name: `dual-stack-${cni}-operations`,
+  shows: `dual stack with ${cni} keeps working through a join, an upgrade from ${previousVersion}, a restore, and a move to other IPv4 and IPv6 networks`,
+  minutes: 50,
+  expectedSeconds: 800,
+  isCached: hasKits(previousVersion),
+  ...(cni !== 'flannel' && { lacks: lacksCni(cni) }),
+  run: async (stage) => {
+    const { lab, step, signal } = stage;
+    const deployed = await deployMeshCluster(stage, {
+      ...{ cni, ipv6: true, firewall: 'nftables', version: previousVersion },
+      ...{ masters: 1, workers: 2, etcd: 'stacked' },
+    });
+    const { operator, kubectl, nodes } = deployed;
+    const operate = (...args: string[]) => step(`barque ${args[0] ?? ''}`, () => expectSuccess(operator.operate(args).ended));
+
+    await operate('node', 'remove', 'w2');
+    await deployed.checkRestored(['w2']);
+    await step('w2 joins again', () => expectSuccess(operator.run('apply')));
+    await checkMesh(stage, kubectl, nodes, 'after the join');
+
+    await operate('upgrade', '-b', await bundleWithCni(stage, await upgradeBundle(stage, previousVersion, defaultVersion), cni));
+    await checkMesh(stage, kubectl, nodes, 'after the upgrade');
+
+    await operate('backup');
+    const backup = await newestBackup(operator);
+    await kubectl(['delete', 'namespace', 'mesh', '--timeout=120s', '--request-timeout=120s']);
+    await operate('restore', backup, '--confirm', 'lab');
+    await checkMesh(stage, kubectl, nodes, 'after the restore');
+
+    const moved = {
+      ...deployed,
+      nodes: await step('the nodes boot in other networks', () => move(lab, { network: newNetwork, signal })),
+    };
+    await operate('move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`);
+    await checkNodeAddresses(stage, moved);
+    await checkMesh(stage, kubectl, moved.nodes, 'after the move');
+    await checkStatus(stage, moved, 'after the move');
+  },
+});
+
+export const dualStackScenarios: readonly Scenario[] = (['flannel', 'calico'] as const).flatMap((cni) => [
+  behindFirewalls(cni),
+  operations(cni),
+]);
+
+const reports = join(import.meta.dirname, '../../../../coverage/lab-dual-stack');
+
+export const dualStackE2e: Scenario = {
+  name: 'dual-stack-e2e',
+  shows:
+    "Kubernetes' own dual-stack tests, with stand-in images and without an IPv6 default route; BARQUE_LAB_CNI chooses the CNI",
+  minutes: 60,
+  expectedSeconds: 700,
+  isCached: (lab) => hasPrograms(lab, [e2eRecipe(defaultVersion)]),
+  run: async (stage) => {
+    const { programs, images } = await buildSuite(stage, defaultVersion);
+    const { operator, nodes } = await deployMeshCluster(stage, {
+      ...{ cni: process.env['BARQUE_LAB_CNI'] === 'calico' ? 'calico' : 'flannel', ipv6: true, masters: 1, workers: 2 },
+      edit: (spec) => ({ ...spec, merge: { ...spec.merge, containerd: merge(containerdInContainer, containerdMirrorConfig) } }),
+    });
+    const selection = {
+      reports,
+      labels: 'Feature: containsAny IPv6DualStack',
+      skipped: [],
+      focus: process.env['BARQUE_LAB_CASES'],
+    };
+    const tests = await withImages(stage, nodes, images, () =>
+      stage.step(`run the suite; its log is in ${reports}`, () => runSuite(stage, programs, operator.adminConf, selection)),
+    );
+    const failed = tests.filter(({ State }) => State !== 'passed').map(testName);
+    stage.say(`        ${tests.length - failed.length} of ${tests.length} dual-stack tests passed`);
+    await stage.check('all of them pass', () => {
+      assert.deepEqual(failed, []);
+      assert.ok(tests.length > 0);
+      return Promise.resolve();
+    });
+  },
+};
