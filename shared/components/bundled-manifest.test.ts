@@ -34,6 +34,7 @@ describe('Calico', () => {
       { name: 'CALICO_IPV4POOL_VXLAN', value: 'Always' },
       { name: 'IP_AUTODETECTION_METHOD', value: 'kubernetes-internal-ip' },
       { name: 'FELIX_MTUIFACEPATTERN', value: expect.any(String) as string },
+      { name: 'FELIX_USAGEREPORTINGENABLED', value: 'false' },
     ]);
     expect(objects[0]).toMatchObject({
       kind: 'ConfigMap',
@@ -41,6 +42,36 @@ describe('Calico', () => {
     });
     const [before] = parseKubernetesObjects(practiceManifests['calico-vxlan.yaml'] ?? '');
     expect(objects[1]?.metadata).toEqual(before?.metadata);
+  });
+
+  test('starts no pod before Felix has detected the MTU', () => {
+    expect(objectsFor({ kind: 'calico' })[2]).toHaveProperty(
+      'data.cni_network_config',
+      expect.stringContaining('"require_mtu_file": true'),
+    );
+  });
+
+  test('gets an IPv6 pool with NAT for dual stack, and assigns both families to every pod', () => {
+    const context = { ...contextWith(practiceManifests), podSubnetV6: 'fd00:30::/56' };
+    const [, daemonSet, config] = parseKubernetesObjects(renderManifest(context, cniManifest({ kind: 'calico' })));
+    const variables = {
+      ...{ FELIX_IPV6SUPPORT: 'true', IP6: 'autodetect', IP6_AUTODETECTION_METHOD: 'kubernetes-internal-ip' },
+      ...{ CALICO_IPV6POOL_CIDR: 'fd00:30::/56', CALICO_IPV6POOL_VXLAN: 'Always', CALICO_IPV6POOL_NAT_OUTGOING: 'true' },
+    };
+    expect(daemonSet).toHaveProperty(
+      'spec.template.spec.containers.0.env',
+      expect.arrayContaining(Object.entries(variables).map(([name, value]) => ({ name, value }))),
+    );
+    expect(config).toHaveProperty(
+      'data.cni_network_config',
+      expect.stringContaining('"assign_ipv4": "true", "assign_ipv6": "true"'),
+    );
+  });
+
+  test('refuses dual stack if the manifest has another IPAM', () => {
+    const files = { 'calico-vxlan.yaml': practiceManifests['calico-vxlan.yaml']?.replace('calico-ipam', 'host-local') ?? '' };
+    const problems = checkManifest({ ...contextWith(files), podSubnetV6: 'fd00:30::/56' }, cniManifest({ kind: 'calico' }));
+    expect(problems.map(({ code }) => code)).toEqual(['bundle.manifest-unfit']);
   });
 
   test('detects the MTU from all node NICs, but not from container interfaces', () => {

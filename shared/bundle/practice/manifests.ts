@@ -38,7 +38,14 @@ const flannel = { name: 'kube-flannel', image: 'docker.io/flannel/flannel:v0.24.
  * hosts only need to know what runs.
  */
 export const practiceManifests: Readonly<Record<string, string>> = {
-  'calico-vxlan.yaml': practiceMarker + yaml(cniDaemonSet('calico-node', [calicoNode])),
+  'calico-vxlan.yaml':
+    practiceMarker +
+    yaml(cniDaemonSet('calico-node', [calicoNode]), {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'calico-config', ...kubeSystem },
+      data: { cni_network_config: '{ "mtu": __CNI_MTU__, "ipam": { "type": "calico-ipam" } }' },
+    }),
   'canal.yaml':
     practiceMarker +
     yaml(

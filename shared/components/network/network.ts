@@ -44,6 +44,8 @@ export interface NetworkPart {
    * The plugin's residual interfaces, rules and files, besides those of every CNI. Deleted from hosts that are removed.
    */
   readonly hostCleanup: readonly NoLeftoversResource[];
+  /** The sysctls that it sets by itself. A host that is removed gets their original values back. */
+  readonly changedSysctls?: readonly string[];
   /** The interfaces that it also creates with dual stack. */
   readonly ipv6Devices?: readonly string[];
   /** The state that ties a host to its pod CIDR. It is removed before a restore gives the host another one. */

@@ -122,7 +122,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'file', path: layout.clusterMarker, mode: 0o600, content: `${site.cluster}\n` },
   { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
   // saves the original values of the sysctls
-  { kind: 'saved-sysctls', settings: [...changedSysctls, ...dualStackSysctls(site.spec).map(({ key }) => key)] },
+  { kind: 'saved-sysctls', settings: sysctlsToRestore(site.spec) },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
     ? []
@@ -137,6 +137,12 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   ...noProxyDropIns(site, node),
   ...serviceRouteResources(site, node),
   ...(waitsForModules(site, node) ? [] : kernelResources(site, node)),
+];
+
+const sysctlsToRestore = (spec: Site['spec']): string[] => [
+  ...changedSysctls,
+  ...dualStackSysctls(spec).map(({ key }) => key),
+  ...(resolveNetwork(spec.network.plugin).changedSysctls ?? []),
 ];
 
 /** Lets the host reach IPv6 Services. Empty without dual stack. */

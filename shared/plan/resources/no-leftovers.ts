@@ -7,7 +7,19 @@ import type { ResourceKind } from './resource-kind.ts';
  * kind and its arguments.
  */
 export type CleanupKind =
-  'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
+  | 'pods'
+  | 'mounts'
+  | 'tree'
+  | 'cards'
+  | 'routes'
+  | 'rules'
+  | 'ipsets'
+  | 'tables'
+  | 'firewall'
+  | 'files'
+  | 'settings'
+  | 'swap'
+  | 'lines';
 
 /** Residual state of a cluster that must be removed from a host. The values of `what` are stored names. */
 export interface NoLeftoversResource {
@@ -33,6 +45,9 @@ const manualCommands: Readonly<Record<CleanupKind, (targets: readonly string[]) 
   routes: ([subnet = '']) => `ip ${subnet.includes(':') ? '-6' : '-4'} route flush root ${quoted(subnet)}`,
   // iptables rules
   rules: ([prefixes = '']) => `iptables-save | grep -vE ${quoted(prefixes)} | iptables-restore`,
+  ipsets: ([pattern = '']) => `ipset list -n | grep -E ${quoted(pattern)} | xargs -r -n 1 ipset destroy`,
+  // tables of nftables
+  tables: ([pattern = '']) => `nft list tables | cut -d ' ' -f 2- | grep -E ${quoted(pattern)} | xargs -r -L 1 nft delete table`,
   firewall: ([script = '']) => `: >${quoted(script.replace(/[^/]*$/, 'rules'))}\nsh ${quoted(script)}`,
   // restores the original files
   files: () => `cp -a ${quoted(`${backupDirectory}/.`)} /`,

@@ -3,7 +3,7 @@
 #   left WHAT ARGUMENT...    prints one line for each leftover; nothing if all are gone
 #   clear WHAT ARGUMENT...   removes the leftovers
 #
-# WHAT selects the functions below: pods, mounts, tree, cards (NICs), routes, rules, firewall, files, settings (sysctls), swap, lines.
+# WHAT selects the functions below: pods, mounts, tree, cards (NICs), routes, rules, ipsets, tables, firewall, files, settings (sysctls), swap, lines.
 # Customer data may be mounted below a directory that is removed, and a local volume is on the same file system. So a path is never
 # removed if anything is mounted on or below it.
 
@@ -168,24 +168,24 @@ ip_route() { case $2 in *:*) ip -6 route "$1" root "$2" ;; *) ip -4 route "$1" r
 # PREFIX|PREFIX... SOCKET: iptables chains with these prefixes, and rules that jump to them or have such a comment. Other rules are not
 # touched.
 left_rules() {
-  mount_proxy_iptables "$2"
+  mount_proxy_image "$2" iptables-save
   for save in $(list_iptables_save); do
     $chroot_prefix $save | sed -nE "s/^:(($1)[^ ]*) .*/\1/p"
   done
-  unmount_proxy_iptables "$2"
+  unmount_proxy_image "$2"
 }
 
 # Declaring a chain flushes it (iptables-restore(8)). A referenced chain cannot be deleted, so all are flushed first and then deleted.
 clear_rules() {
   failed=0
-  mount_proxy_iptables "$2"
+  mount_proxy_image "$2" iptables-save
   for save in $(list_iptables_save); do
     restore="$chroot_prefix ${save%save}restore --noflush"
     rules=$($chroot_prefix $save) &&
       printf '%s\n' "$rules" | sed -nE -e '/^(\*|COMMIT)/p' -e "/^:($1)/p" -e "/^-A ($1)/d" -e "s/^-A (.* (-[jg] |--comment \"?)($1))/-D \1/p" | $restore &&
       printf '%s\n' "$rules" | sed -nE -e '/^(\*|COMMIT)/p' -e "s/^:(($1)[^ ]*) .*/-X \1/p" | $restore || failed=1
   done
-  unmount_proxy_iptables "$2"
+  unmount_proxy_image "$2"
   return $failed
 }
 
@@ -201,14 +201,42 @@ list_iptables_save() {
   done
 }
 
-# SOCKET: since 1.33 Kubernetes needs no iptables on the host. If it is missing, $chroot_prefix is set to run the one in kube-proxy's image.
-mount_proxy_iptables() {
+# PATTERN SOCKET: IP sets. The kernel frees deleted rules in the background, and until then their sets are in use.
+left_ipsets() { with_program ipset "$2" list_ipsets "$1"; }
+clear_ipsets() { with_program ipset "$2" destroy_ipsets "$1"; }
+list_ipsets() { $chroot_prefix ipset list -n 2>/dev/null | grep -E "$1" || :; }
+destroy_ipsets() {
+  for _ in 1 2 3 4 5; do
+    list_ipsets "$1" | sed 's/^/destroy /' | $chroot_prefix ipset restore && return
+    sleep 1
+  done
+  return 1
+}
+
+# PATTERN SOCKET: tables of nftables, as FAMILY NAME.
+left_tables() { with_program nft "$2" list_tables "$1"; }
+clear_tables() { with_program nft "$2" delete_tables "$1"; }
+list_tables() { $chroot_prefix nft list tables 2>/dev/null | sed 's/^table //' | grep -E "$1" || :; }
+delete_tables() { list_tables "$1" | while read -r table; do $chroot_prefix nft delete table $table || exit; done; }
+
+# PROGRAM SOCKET FUNCTION ARGUMENT
+with_program() {
+  mount_proxy_image "$2" "$1"
+  "$3" "$4"
+  failed=$?
+  unmount_proxy_image "$2"
+  return $failed
+}
+
+# SOCKET PROGRAM: since 1.33 Kubernetes needs no iptables on the host. If the program is missing, $chroot_prefix is set to run the one in
+# kube-proxy's image.
+mount_proxy_image() {
   chroot_prefix=
-  if command -v iptables-save >/dev/null || [ ! -S "$1" ]; then return; fi
+  if command -v "$2" >/dev/null || [ ! -S "$1" ]; then return; fi
   image=$(ctr -a "$1" -n k8s.io images ls -q 2>/dev/null | grep -m 1 /kube-proxy:) && mkdir -p "$run/kube-proxy" &&
     ctr -a "$1" -n k8s.io images mount "$image" "$run/kube-proxy" >/dev/null && chroot_prefix="chroot $run/kube-proxy"
 }
-unmount_proxy_iptables() {
+unmount_proxy_image() {
   [ -z "$chroot_prefix" ] || { ctr -a "$1" -n k8s.io images unmount --rm "$run/kube-proxy" >/dev/null && rmdir "$run/kube-proxy"; }
 }
 

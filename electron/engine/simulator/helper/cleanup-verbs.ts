@@ -31,6 +31,8 @@ const cleaners: Readonly<Record<CleanupKind, Cleaner>> = {
   cards: notSimulated,
   routes: notSimulated,
   rules: notSimulated,
+  ipsets: notSimulated,
+  tables: notSimulated,
   firewall: {
     list: ({ machine }) => machine.firewallRules,
     clear: ({ machine }) => void (machine.firewallRules = []),

@@ -87,6 +87,7 @@ export const calico = network({
     namespaces: [],
     daemonSet: 'calico-node',
     apiWatchers: ['calico-node', 'calico-kube-controllers'],
+    changedSysctls: felixSysctls,
     ipv6Devices: ['vxlan-v6.calico'],
     // cleaned up when a host leaves the cluster
     hostCleanup: [
@@ -99,6 +100,7 @@ export const calico = network({
       changes: (context) => [
         addApiEndpointConfig(context),
         keepCniPlugins('calico-node'),
+        awaitMtu,
         withContainer('calico-node', 'calico-node', {
           variables: {
             CALICO_IPV4POOL_CIDR: context.podSubnet,
@@ -114,6 +116,17 @@ export const calico = network({
     }),
   }),
 });
+
+/**
+ * A node is Ready before Felix has detected the MTU. A pod that starts in between would keep 1500 for its lifetime, and its full-size
+ * packets would not fit into the tunnel.
+ */
+const awaitMtu = withReplacedText(
+  'calico-config',
+  'cni_network_config',
+  '"mtu": __CNI_MTU__',
+  '"require_mtu_file": true, "mtu": __CNI_MTU__',
+);
 
 /** Adds an IPv6 pool, from which every pod gets an address too. */
 const withIpv6 = (cidr: string, vxlan: string): ManifestChange[] => [
@@ -140,6 +153,8 @@ const withIpv6 = (cidr: string, vxlan: string): ManifestChange[] => [
 export const keepCniPlugins = (daemonSet: string): ManifestChange =>
   withContainer(daemonSet, 'install-cni', { variables: { SKIP_CNI_BINARIES: 'bandwidth,host-local,loopback,portmap,tuning' } });
 
+export const felixSysctls: readonly string[] = ['net.netfilter.nf_conntrack_acct'];
+
 /**
  * Deletes calico-node's rules, mounts and files when a host is removed from the cluster. In clusters of earlier Barque releases,
  * Calico's installer has also replaced common CNI plugins.
@@ -147,8 +162,12 @@ export const keepCniPlugins = (daemonSet: string): ManifestChange =>
 export const calicoCleanupResources: readonly NoLeftoversResource[] = [
   // Calico's iptables chains, and its commented rules in other chains
   { kind: 'no-leftovers', what: 'rules', of: ['cali[-:]', layout.containerdSocket] },
+  { kind: 'no-leftovers', what: 'ipsets', of: ['^cali[46][0-9t]', layout.containerdSocket] },
+  // Felix has a table for ARP also when it uses iptables
+  { kind: 'no-leftovers', what: 'tables', of: [' calico(-arp)?$', layout.containerdSocket] },
   removeFiles(layout.cniBin, 'bandwidth', 'calico', 'calico-ipam', 'flannel', 'host-local', 'loopback', 'portmap', 'tuning'),
   { kind: 'no-leftovers', what: 'mounts', of: ['/run/calico'] },
+  ...['/sys/fs/bpf/tc/globals', '/sys/fs/bpf/tc'].map((directory) => removeFiles(directory, 'cali_*')),
   ...['/var/lib/calico', '/var/log/calico', '/run/calico', '/run/nodeagent'].map((path) => removeFiles(path)),
 ];
 

@@ -7,6 +7,7 @@ import {
   calicoRequirements,
   calicoCleanupResources,
   keepCniPlugins,
+  felixSysctls,
   felixVariables,
   addApiEndpointConfig,
 } from '../calico/definition.ts';
@@ -44,6 +45,7 @@ export const canal = network({
     namespaces: [],
     daemonSet: 'canal',
     apiWatchers: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
+    changedSysctls: felixSysctls,
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)
     hostCleanup: [
       { kind: 'no-leftovers', what: 'rules', of: ['FLANNEL-', layout.containerdSocket] },
