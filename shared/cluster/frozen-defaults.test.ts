@@ -5,7 +5,7 @@ import { clusterSpec } from '../spec/cluster-spec.ts';
 import { effectiveEtcdQuota } from '../spec/etcd-quota.ts';
 import { checkMergeConflicts } from '../spec/merge-conflicts.ts';
 import { changesBetween } from './changes.ts';
-import { withFrozenDefaults } from './frozen-defaults.ts';
+import { withFrozenDefaults, withNewClusterDefaults } from './frozen-defaults.ts';
 import { deriveClusterState } from './state.ts';
 
 const spec = buildTestSpec();
@@ -55,3 +55,15 @@ test.each([[{ 'quota-backend-bytes': '4294967296' }], [[{ name: 'quota-backend-b
     ]);
   },
 );
+
+test('a new cluster gets the IPv6 CIDRs of the newest backup, but not its node addresses', () => {
+  const requested = clusterSpec.parse({ ...spec, network: { dualStack: true } });
+  const backup = (podSubnetV6: string) =>
+    clusterSpec.parse({
+      ...{ ...spec, network: { dualStack: true, podSubnetV6 } },
+      nodes: spec.nodes.map((node, i) => ({ ...node, nodeAddressV6: `fd00::${i + 1}` })),
+    });
+  const backups = [backup('fd00:1::/56'), backup('fd00:2::/56'), spec];
+  const { network, nodes } = withNewClusterDefaults(withFrozenDefaults(requested, undefined), requested, backups);
+  expect([network.podSubnetV6, nodes]).toEqual(['fd00:2::/56', requested.nodes]);
+});

@@ -18,3 +18,19 @@ export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | un
     ...(quota !== undefined && quotaFromOverrides(spec) === undefined && { etcd: { ...spec.etcd, quota } }),
   };
 }
+
+/**
+ * The spec of a new cluster, in a workspace that may have had another. Its nodes' IPv6 addresses are detected again. Its IPv6 CIDRs
+ * default to those of the newest backup, which could not be restored otherwise.
+ * @param frozen `requested` with its frozen defaults
+ * @param backedUp the specs of the workspace's backups, oldest first
+ */
+export function withNewClusterDefaults(
+  frozen: ClusterSpec,
+  requested: ClusterSpec,
+  backedUp: readonly ClusterSpec[],
+): ClusterSpec {
+  const newest = backedUp.findLast(({ network }) => network.dualStack);
+  const { network } = newest ? withFrozenDualStack(requested, newest) : frozen;
+  return { ...frozen, network, nodes: requested.nodes };
+}

@@ -1,5 +1,5 @@
 import type { Scope } from './changes.ts';
-import { detectIpv6Address, withDetectedIpv6 } from './dual-stack.ts';
+import { detectIpv6Address, withDetectedIpv6, withFrozenDualStack } from './dual-stack.ts';
 import type { BaselineViolations } from './pod-security.ts';
 import { type ClusterRecord, identityOf, inRecordedOrder, listRecordedSpecs, isDeployed, mayHaveData } from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
@@ -145,7 +145,10 @@ export function assembleSite(
 ): Site {
   const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && recordedIdentity(record, name) !== undefined;
   const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
-  const surveyed = { ...assembleSurveyedSite(reached, cluster, facts, record), spec: withDetectedIpv6(spec, facts) };
+  const surveyed = {
+    ...assembleSurveyedSite(reached, cluster, facts, record),
+    spec: withDetectedIpv6(withFrozenDualStack(spec, undefined), facts),
+  };
   const primaryMaster = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
   if (!primaryMaster) throw new Error('cannot assemble the site: no master has facts');
   const unreachable = spec.nodes

@@ -30,6 +30,7 @@ export const hostStatus = z.strictObject({
   name: hostText(),
   address: hostText(),
   nodeAddress: hostText().optional().describe('if it differs from the SSH address'),
+  nodeAddressV6: hostText().optional().describe('with dual stack'),
   reached: z.boolean(),
   belongs: z
     .enum(['here', 'elsewhere', 'nowhere', 'unknown'])
@@ -187,16 +188,19 @@ export function buildClusterStatus(spec: ClusterSpec, uid: string, input: Status
     const pool = resolvedMasters.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
     return { host, address, state: found === undefined ? 'unknown' : servers ? 'running' : 'stopped', pool };
   });
+  const ipv6Addresses = new Map(record?.spec.nodes.map(({ name, nodeAddressV6 }) => [name, nodeAddressV6]));
   return clusterStatus.parse({
     at: observed.at,
     state: deriveClusterState(uid, record, observed),
     hosts: spec.nodes.map(({ name, address, nodeAddress = address, roles }): HostStatus => {
       const view = findReachedHost(name);
+      const nodeAddressV6 = ipv6Addresses.get(name);
       const [hostname, usage] = [identityOf(record, name)?.hostname, usages?.get(name)];
       return {
         name,
         address,
         ...(nodeAddress !== address && { nodeAddress }),
+        ...(nodeAddressV6 !== undefined && { nodeAddressV6 }),
         reached: view !== undefined,
         belongs: hostOwnership(uid, view),
         roles,

@@ -81,3 +81,13 @@ test('waits for kube-proxy on the nodes that move, but not on a skipped one', ()
     objects.listIncompleteDaemonSets(lines('kube-proxy|3', 'exporter|3'), lines(...nodes.map(ready)), 3, resource);
   expect([incomplete('m1', 'skipped'), incomplete('m1', 'w1')]).toEqual([['kube-proxy'], []]);
 });
+
+test('gives each InternalIP of a dual-stack Node the new address of its own family', () => {
+  const nodes = [{ hostname: 'm1', nodeAddress: '10.2.0.11', nodeAddressV6: 'fd00:2::11' }];
+  const internal = (...ips: string[]) => ips.map((address) => ({ type: 'InternalIP', address }));
+  const output = lines(`m1|${JSON.stringify(internal('10.1.0.11', 'fd00:1::11'))}|10.2.0.11/24|fd00:1::11/64`);
+  expect(patches(objects.updateNodes(output, { ...resource, nodes }))).toEqual([
+    ['m1', [{ op: 'replace', path: '/status/addresses', value: internal('10.2.0.11', 'fd00:2::11') }]],
+    ['m1', [{ op: 'remove', path: '/metadata/annotations/projectcalico.org~1IPv6Address' }]],
+  ]);
+});

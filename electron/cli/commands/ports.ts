@@ -1,3 +1,4 @@
+import { ProblemError } from '../../../shared/problems/problem.ts';
 import {
   type Connection,
   type Ipv6Connection,
@@ -5,17 +6,19 @@ import {
   listIpv6Connections,
   connectionSheet,
 } from '../../../shared/reports/connections.ts';
-import { exportSheet } from '../../engine/use-cases/export.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { exportSheet, loadFrozenSpec } from '../../engine/use-cases/export.ts';
+import type { Arguments } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
 import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
-import { loadSpecFromArgs } from '../session.ts';
+import { loadSpecFromArgs, loadWorkspaceFromArgs } from '../session.ts';
 import type { Command } from './command.ts';
 
 /** `barque ports`: lists the connections that the firewalls must allow, as a table or as a workbook. */
 export const ports: Command = async ({ arguments: args, console }) => {
   const { language } = console;
-  const spec = await loadSpecFromArgs(args);
+  const spec = await loadSpecWithIpv6(args);
   const { title, head, rows } = connectionSheet(spec, language);
   if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
   if (args.json) {
@@ -35,3 +38,15 @@ export const ports: Command = async ({ arguments: args, console }) => {
   else console.print(`${args.to}\n`);
   return exit.success;
 };
+
+/** The spec, with the IPv6 addresses that were detected if its cluster is deployed. */
+async function loadSpecWithIpv6(args: Arguments): Promise<ClusterSpec> {
+  const spec = await loadSpecFromArgs(args);
+  if (spec.network.dualStack !== true) return spec;
+  try {
+    return await loadFrozenSpec({ workspace: await loadWorkspaceFromArgs(args), spec });
+  } catch (error) {
+    if (error instanceof ProblemError && error.problems[0].code === 'workspace.missing') return spec;
+    throw error;
+  }
+}

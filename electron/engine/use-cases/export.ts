@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { withFrozenDefaults } from '../../../shared/cluster/frozen-defaults.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { deliveryDocument } from '../reports/documents/delivery.ts';
@@ -10,6 +11,7 @@ import { gatherReport } from '../reports/export/report.ts';
 import { writeExportFile } from '../reports/export/write-export-file.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { saveOwner } from '../workspace/owner.ts';
+import { readRecord } from '../workspace/record.ts';
 import { type Passphrase, passphraseText } from './vault.ts';
 import type { Cluster } from './workspaces.ts';
 import { saveProject } from '../workspace/project.ts';
@@ -55,6 +57,10 @@ export async function exportDeliveryDocument(
   const path = await writeExportFile(to, join(workspace.exports, `${spec.name}-delivery.docx`), document);
   return { path, size: document.length };
 }
+
+/** A spec with the values that were generated or detected when its cluster was deployed. */
+export const loadFrozenSpec = async ({ workspace, spec }: Omit<Cluster, 'yaml'>): Promise<ClusterSpec> =>
+  withFrozenDefaults(spec, await readRecord(workspace.dir));
 
 /** Writes one table as an Excel workbook. */
 export async function exportSheet(sheet: Parameters<typeof buildWorkbook>[0][number], to: string): Promise<void> {

@@ -2,6 +2,7 @@ import type { NewHost } from '../../../shared/contract/operations.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { specToDraft } from '../../../shared/spec/draft/from-spec.ts';
 import type { Draft, NodeDraft } from '../../../shared/spec/draft/draft.ts';
+import { withNodeAddressV6 } from '../../../shared/spec/draft/dual-stack.ts';
 import { draftToSpec } from '../../../shared/spec/draft/to-spec.ts';
 import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
@@ -31,8 +32,9 @@ export async function withNewHost(
   const applied = parseSpecOrThrow(await readCurrentSpec(workspace));
   const names = applied.nodes.map(({ name }) => name);
   if (!names.includes(node)) throw new ProblemError(problem('leave.unknown', { node, nodes: names }));
-  // the NIC of the lost host says nothing about the new one
-  const replaceHost = (entry: NodeDraft): NodeDraft => (entry.name === node ? { ...entry, ...host, interface: '' } : entry);
+  // the NIC and the IPv6 address of the lost host say nothing about the new one
+  const replaceHost = (entry: NodeDraft): NodeDraft =>
+    entry.name === node ? withNodeAddressV6({ ...entry, ...host, interface: '' }, '') : entry;
   const replaceInDraft = (draft: Draft): Draft => ({ ...draft, nodes: draft.nodes.map(replaceHost) });
   const parsed = draftToSpec(replaceInDraft(specToDraft(applied)));
   if ('problems' in parsed) throw new ProblemError(parsed.problems[0].problem);

@@ -1,4 +1,6 @@
 import { Button } from '@mantine/core';
+import { withDetectedIpv6 } from '../../../shared/cluster/dual-stack.ts';
+import { withFrozenDefaults } from '../../../shared/cluster/frozen-defaults.ts';
 import type { Input } from '../../../shared/contract/engine-api.ts';
 import { buildAllowlist, allowlistSheet } from '../../../shared/reports/allowlist.ts';
 import { connectionSheet } from '../../../shared/reports/connections.ts';
@@ -17,13 +19,18 @@ export function SiteWorkbookButtons({ spec }: { readonly spec: ClusterSpec | und
   const messages = useMessages(networkMessages);
   const language = useLanguage();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.manifest : undefined));
+  const [hosts, record] = [useCluster((state) => state.hosts), useCluster((state) => state.record)];
+  const withIpv6 = (entered: ClusterSpec): ClusterSpec => {
+    const facts = [...hosts].flatMap(([name, host]) => (host.state === 'probed' ? [[name, host.facts] as const] : []));
+    return withDetectedIpv6(withFrozenDefaults(entered, record), new Map(facts));
+  };
   return (
     <div className="fields pairs">
       <SaveSheet
         file="ports"
         label={messages.connections}
         hint={messages.connectionsHint}
-        sheet={spec && (() => connectionSheet(spec, language))}
+        sheet={spec && (() => connectionSheet(withIpv6(spec), language))}
       />
       <SaveSheet
         file="allowlist"

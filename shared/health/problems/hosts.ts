@@ -113,14 +113,20 @@ export const hostHealthProblems = {
       `${p.nic} does not have ${p.expected}; it has ${list(p.found) || 'no usable IPv6 address'}.`,
       'Its pods cannot be reached over IPv6, and its CNI does not start again.',
       `Configure ${p.expected} on ${p.nic} again`,
-      'If the address has changed on purpose, shut the cluster down and change its IP addresses (`barque shutdown`, then `barque move`)',
+      {
+        cli: 'If the address has changed on purpose, run `barque shutdown`, and then `barque move`',
+        ui: 'If the address has changed on purpose, shut the cluster down, and click “Change addresses…” on the “Overview” page',
+      },
     ],
     (p) => [
       '主机已没有其节点 IPv6 地址',
       `${p.nic} 上没有 ${p.expected}；现有地址：${list(p.found, '、') || '没有可用的 IPv6 地址'}。`,
       '其 Pod 无法通过 IPv6 访问，CNI 也无法再次启动。',
       `在 ${p.nic} 上重新配置 ${p.expected}`,
-      '如果是有意更换地址，请先停机，再更换集群 IP（`barque shutdown`，然后 `barque move`）',
+      {
+        cli: '如果是有意更换地址，请执行 `barque shutdown`，再执行 `barque move`',
+        ui: '如果是有意更换地址，请先停机，再在“概览”页面选择“更换 IP…”',
+      },
     ],
   ),
   'health.address-gone': finding<{ expected: string; found: readonly string[] }>(

@@ -61,24 +61,27 @@ export function topologyFromStatus(status: ClusterStatus, endpoint: string): Dra
       ),
       extraRoles: vipRole(host),
     })),
-    nodes: hosts.map(({ name, address, nodeAddress = address, reached: isReachable, belongs: membership }): DrawnNode => {
-      const member = members.get(name);
-      const isInThisCluster = membership === 'here';
-      const isApiHealthy = (apis.get(name) ?? 'answers') === 'answers';
-      const isGood =
-        isInThisCluster &&
-        !faults.has(name) &&
-        ready.get(name) !== false &&
-        (member === undefined || member.state === 'healthy') &&
-        isApiHealthy;
-      return {
-        name,
-        address: nodeAddress,
-        master: apis.has(name),
-        state: toDrawnState(isReachable, isGood),
-        extraRoles: [...(isLeader(member) ? (['etcdLeader'] as const) : []), ...vipRole(name)],
-      };
-    }),
+    nodes: hosts.map(
+      ({ name, address, nodeAddress = address, nodeAddressV6, reached: isReachable, belongs: membership }): DrawnNode => {
+        const member = members.get(name);
+        const isInThisCluster = membership === 'here';
+        const isApiHealthy = (apis.get(name) ?? 'answers') === 'answers';
+        const isGood =
+          isInThisCluster &&
+          !faults.has(name) &&
+          ready.get(name) !== false &&
+          (member === undefined || member.state === 'healthy') &&
+          isApiHealthy;
+        return {
+          name,
+          address: nodeAddress,
+          ...(nodeAddressV6 !== undefined && { addressV6: nodeAddressV6 }),
+          master: apis.has(name),
+          state: toDrawnState(isReachable, isGood),
+          extraRoles: [...(isLeader(member) ? (['etcdLeader'] as const) : []), ...vipRole(name)],
+        };
+      },
+    ),
   };
 }
 

@@ -28,6 +28,18 @@ describe.skipIf(runIsolated('', 'true').status !== 0)('the connectivity check sc
     expect(runAttempts('', ...all)).toEqual(['tcp:9:10.9.9.9 failed', 'udp:9:10.9.9.9 failed']);
   });
 
+  test('tells a missing IPv6 route from a neighbour that does not answer', () => {
+    const link =
+      'ip link add e0 type veth peer name e1; ip link set e0 up; ip link set e1 up; ip address add fd00:1::1/64 dev e0 nodad';
+    const all = ['route::fd00:1::2', 'route::fd00:9::2', 'ndp::fd00:1::1', 'ndp::fd00:1::2', 'udp:9:fd00:1::1'];
+    expect(runAttempts(link, ...all)).toEqual(['ndp::fd00:1::2 failed', 'route::fd00:9::2 failed']);
+  });
+
+  test('leaves room for the IPv6 header in a packet of the MTU', () => {
+    const ping = `for name in ping ping6; do fake $name 'case "$*" in *-s*) case "$*" in *"-s 1452 ::1") ;; *) exit 1 ;; esac ;; esac'; done`;
+    expect(runAttempts(ping, 'mtu:1500:::1', 'mtu:1501:::1')).toEqual(['mtu:1501:::1 failed']);
+  });
+
   test.for([
     ['perl', without('python3', 'python')],
     ['python3', without('perl')],

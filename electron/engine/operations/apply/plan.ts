@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { findBinary } from '../../../../shared/bundle/find.ts';
 import { changesBetween, type Scope } from '../../../../shared/cluster/changes.ts';
-import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
+import { withFrozenDefaults, withNewClusterDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
 import { type ClusterRecord, isDeployed, listRecordedSpecs } from '../../../../shared/cluster/record.ts';
 import {
   type ClusterState,
@@ -160,17 +160,18 @@ export async function prepareDeployment(
   throwAll(blockingUnreachable(fleet, scope));
   // the keys for root's SSH logins between nodes, if the spec enables `mutualTrust`
   const nodeSshKeys = await ensureNodeSshKeys(workspace, spec);
-  // a new cluster inherits nothing from an earlier one on the same hosts
+  // a new cluster inherits no node's identity from an earlier one on the same hosts
   const record = scope.kind === 'create' && !scope.initStarted ? undefined : storedRecord;
   const knownState = { record, scope, first: pickMasterToQuery(observation.observed, storedRecord) };
-  const baseSite = assembleSite(spec, uid, observation.facts, bundle.manifest, knownState);
+  // a damaged backup must not prevent a deployment; a restore reports it
+  const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
+  const backupSpecs = backups.map((backup) => backup.record.spec);
+  const siteSpec = record ? spec : withNewClusterDefaults(spec, requestedSpec, backupSpecs);
+  const baseSite = assembleSite(siteSpec, uid, observation.facts, bundle.manifest, knownState);
   const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.speed.minFactor;
   const endpointHosts =
     findEndpointHostType(spec.endpoint.kind) &&
     (await probeEndpointHosts([spec, ...listRecordedSpecs(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
-  // a damaged backup must not prevent a deployment; a restore reports it
-  const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
-  const backupSpecs = backups.map((backup) => backup.record.spec);
   const site = {
     ...baseSite,
     backedUp: backupSpecs,

@@ -59,10 +59,7 @@ async function checkSuccessor(
   if (successor === undefined || !isDeployed(storedRecord) || lost.length < nodes.length) return;
   const record = recordWithoutNodes(storedRecord, nodes);
   if (!record.nodes.some(({ master }) => master)) return;
-  const desiredSpec = withFrozenDefaults(
-    successor.spec === undefined ? context.spec : parseSpecOrThrow(successor.spec),
-    storedRecord,
-  );
+  const desiredSpec = withFrozenDefaults(successor.spec === undefined ? context.spec : parseSpecOrThrow(successor.spec), record);
   const lostIds = lost.map((node) => knownHostId(storedRecord.spec, node));
   const atLostAddress = desiredSpec.nodes.filter(
     (node) => listJoiningNodes(desiredSpec, record).includes(node.name) && lostIds.includes(knownHostId(desiredSpec, node)),

@@ -2,6 +2,7 @@ import { formatAddresses } from '../host/addresses.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { vips } from '../endpoints/endpoints.ts';
 import { findContainer } from '../machine/containers.ts';
+import { ipv6ToNumber } from '../../../../shared/model/ipv6.ts';
 import { firewalls } from '../../../../shared/components/firewall/resources.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { Helper } from './helper.ts';
@@ -51,6 +52,8 @@ export async function printFacts(helper: Helper, [marker = '', ...queries]: read
     ['systemd-proxies', ''],
     ['login-proxies', ''],
     ['route', formatRoutes(machine)],
+    ['ipv6-addresses', `${ipv6ToNumber(machine.ipv6Address).toString(16)} 02 40 00 80 ${machine.config.nic}\n`],
+    ['ipv6-settings', lines(['default', 'lo', machine.config.nic].map((nic) => `${nic} 0 0 0`))],
     ['tcp', formatListeners(machine)],
     ['space', formatDiskSpace(machine)],
     ['firewalls', formatFirewallUnits(machine)],

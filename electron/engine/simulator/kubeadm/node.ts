@@ -90,10 +90,11 @@ export async function startKubelet(call: Call): Promise<void> {
     '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n[kubelet-start] Starting the kubelet\n',
   );
   machine.files.write('/var/lib/kubelet/config.yaml', 0o644, dump(kubeletDefaults));
+  const isDualStack = machine.files.text(layout.kubeadmConfig)?.includes(`,${machine.ipv6Address}`) === true;
   machine.files.write(
     '/var/lib/kubelet/kubeadm-flags.env',
     0o644,
-    `KUBELET_KUBEADM_ARGS="--node-ip=${machine.config.address}"\n`,
+    `KUBELET_KUBEADM_ARGS="--node-ip=${machine.config.address}${isDualStack ? `,${machine.ipv6Address}` : ''}"\n`,
   );
   await simulateDelay(call, 1_000);
   machine.setUnit(layout.kubeletUnit, { active: 'active', enabled: true, runs: `${layout.bin}/kubelet` });

@@ -79,6 +79,10 @@ export function renderNode(view: KubeView, node: KubeNode): KubeObject & { reado
     status: {
       addresses: [
         { type: 'InternalIP', address: machine?.reportedAddress ?? machine?.config.address ?? '' },
+        ...(machine?.files.text(layout.kubeletFlags)?.match(/(?<=--node-ip=[\d.]+,)[\da-f:]+/) ?? []).map((address) => ({
+          type: 'InternalIP',
+          address,
+        })),
         { type: 'Hostname', address: node.name },
       ],
       conditions: buildConditions(view, node),

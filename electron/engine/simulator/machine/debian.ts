@@ -70,6 +70,7 @@ export const kernelDefaults: readonly (readonly [string, string])[] = [
   ['kernel/panic_on_oops', '0'],
   ['net/ipv4/ip_forward', '0'],
   ['net/ipv4/ip_local_port_range', '32768\t60999'],
+  ['net/ipv6/conf/all/forwarding', '0'],
   ['vm/overcommit_memory', '0'],
   ['vm/panic_on_oom', '0'],
   ['vm/swappiness', '60'],

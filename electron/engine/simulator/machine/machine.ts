@@ -204,6 +204,12 @@ export class Machine {
       for (const key of ['iptables', 'ip6tables', 'arptables']) this.sysctls.set(`net/bridge/bridge-nf-call-${key}`, '1');
   }
 
+  /** Its IPv6 address, which follows its IPv4 address: fd00:10:90::b for 10.90.0.11. */
+  get ipv6Address(): string {
+    const [a = '', b = '', c = 0, d = 0] = this.config.address.split('.');
+    return `fd00:${a}:${b}::${(Number(c) * 256 + Number(d)).toString(16)}`.replace(':0::', '::');
+  }
+
   get hostname(): string {
     return this.sysctls.get('kernel/hostname') ?? this.config.name;
   }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { kernelDefaults } from '../machine/debian.ts';
 import { practiceFault } from '../../../../shared/contract/practice.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import { memberData, type Machine } from '../machine/machine.ts';
@@ -192,7 +193,8 @@ export function restoreMachine(machine: Machine, state: SavedHost['state']): voi
     map.clear();
     for (const [key, value] of saved) map.set(key, value);
   };
-  refill(machine.sysctls, state.sysctls);
+  // hosts that an earlier release saved lack the settings that were added since
+  refill(machine.sysctls, [...kernelDefaults, ...state.sysctls]);
   refill(machine.units, state.units);
   refill(machine.unitConfigHashes, unitConfigHashes);
   refill(machine.containers, state.containers);
