@@ -9,7 +9,7 @@ import type { BundlePart, FilePart } from '../../../../shared/model/bundle.ts';
 import { selectPublishedImages } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { condaPrograms, buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
-import { addOnRecipes } from '../../kit/recipes.ts';
+import { addOnRecipes, type Recipe } from '../../kit/recipes.ts';
 import type { BundleBlobs } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
 
@@ -51,11 +51,16 @@ export async function addOnManifests({ signal }: Stage): Promise<FilePart[]> {
   return parts;
 }
 
-/** The manifests of the add-ons and their images. */
-export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
+/** The manifests of the add-ons, and the images of Traefik and of these recipes. */
+export async function addOnParts(
+  stage: Stage,
+  blobs: BundleBlobs,
+  recipes: readonly Recipe[] = Object.values(addOnRecipes),
+): Promise<BundlePart[]> {
   const parts = await addOnManifests(stage);
   for (const { text = '' } of parts) await blobs.store(Buffer.from(text));
   const firstImageName = (id: string) => selectPublishedImages(addOn(id).images)[0]?.name ?? '';
+  const programs = await buildAddOnPrograms(stage, recipes);
   const images = Object.entries({
     'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,
     controller: `quay.io/metallb/controller:${tags.metallb}`,
@@ -63,16 +68,18 @@ export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<Bund
     'metrics-server': firstImageName('metrics-server'),
     prometheus: firstImageName('monitoring'),
     traefik: firstImageName('gateway'),
-  }).map(([program, name]) => ({
-    name,
-    layers: [{ files: { [`usr/bin/${program}`]: program, [loader.slice(1)]: 'loader' } }],
-    entrypoint: [`/usr/bin/${program}`],
-  }));
-  return [...parts, ...(await imageParts(blobs.directory, await buildAddOnPrograms(stage), images, stage.signal))];
+  })
+    .filter(([program]) => programs.has(program))
+    .map(([program, name]) => ({
+      name,
+      layers: [{ files: { [`usr/bin/${program}`]: program, [loader.slice(1)]: 'loader' } }],
+      entrypoint: [`/usr/bin/${program}`],
+    }));
+  return [...parts, ...(await imageParts(blobs.directory, programs, images, stage.signal))];
 }
 
-async function buildAddOnPrograms({ lab, say, signal }: Stage): Promise<Map<string, string>> {
-  const built = await buildPrograms(lab, Object.values(addOnRecipes), say, signal);
+async function buildAddOnPrograms({ lab, say, signal }: Stage, recipes: readonly Recipe[]): Promise<Map<string, string>> {
+  const built = await buildPrograms(lab, recipes, say, signal);
   const conda = await condaPrograms(lab, [`traefik=${traefik}`], signal);
   return built.set('loader', await realpath(loader)).set('traefik', join(conda, 'traefik'));
 }

@@ -63,8 +63,14 @@ async function withIpv6Plugin(stage: Stage, parts: readonly BundlePart[], blobs:
 }
 
 /** A copy of a bundle of the lab that can deploy a CNI, also with dual stack. */
-export const bundleWithCni = (stage: Stage, bundle: string, cni: Cni): Promise<string> =>
-  modifyBundleCopy(stage, bundle, async (parts, blobs) => {
+export const bundleWithCni = (
+  stage: Stage,
+  bundle: string,
+  cni: Cni,
+  more?: (blobs: BundleBlobs) => Promise<readonly BundlePart[]>,
+): Promise<string> =>
+  modifyBundleCopy(stage, bundle, async (own, blobs) => {
+    const parts = [...own, ...((await more?.(blobs)) ?? [])];
     if (cni === 'flannel') return await withIpv6Plugin(stage, parts, blobs);
     const file = await pinnedFile(manifestUrl(cni), join(manifests, basename(manifestUrl(cni))));
     await blobs.store(Buffer.from(file.text ?? ''));

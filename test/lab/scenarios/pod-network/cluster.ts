@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import type { BundlePart } from '../../../../shared/model/bundle.ts';
+import type { BundleBlobs } from '../changed-bundle.ts';
 import { type LabNode, labSpec, off, on, onNode } from '../../lab.ts';
 import { type DeployOptions, expectSuccess, prepareLab } from '../deploy.ts';
 import { enableFirewall, type Firewall, listFirewallRules, reloadFirewall } from '../firewall/enable.ts';
@@ -15,6 +17,8 @@ export interface MeshOptions extends DeployOptions {
   readonly cni: Cni;
   /** `each` gives every node another kind. */
   readonly firewall?: Firewall | 'each';
+  /** Parts to add to the bundle. */
+  readonly parts?: (blobs: BundleBlobs) => Promise<readonly BundlePart[]>;
   readonly edit?: (spec: Spec) => Spec;
 }
 
@@ -43,11 +47,14 @@ X
 systemctl --quiet enable --now lab-mounts`;
 
 /** Deploys a CNI, with dual stack if the nodes have IPv6, and checks the pod network. */
-export async function deployMeshCluster(stage: Stage, { cni, firewall, edit, ...options }: MeshOptions): Promise<MeshCluster> {
+export async function deployMeshCluster(
+  stage: Stage,
+  { cni, firewall, parts, edit, ...options }: MeshOptions,
+): Promise<MeshCluster> {
   const { lab, step, check } = stage;
   const prepared = await prepareLab(stage, options);
   const { nodes, version, topology: etcd } = prepared;
-  const bundle = await step(`a bundle with ${cni}`, () => bundleWithCni(stage, prepared.operator.bundle, cni));
+  const bundle = await step(`a bundle with ${cni}`, () => bundleWithCni(stage, prepared.operator.bundle, cni, parts));
   const operator = prepared.operator.with({ bundle });
   const specFor = (some: readonly LabNode[]): Spec => {
     const network = { plugin: { kind: cni }, ...(options.ipv6 && { dualStack: true }) };

@@ -9,6 +9,7 @@ import { containerdInContainer } from '../../spec.ts';
 import { containerdMirrorConfig, withImages } from '../conformance/images.ts';
 import { buildSuite, runSuite, testName } from '../conformance/suite.ts';
 import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
+import { readHealth } from '../health/status.ts';
 import { newestBackup } from '../operator.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
@@ -71,9 +72,31 @@ const behindFirewalls = (cni: Cni): Scenario => ({
   },
 });
 
+/** Only a worker's IPv6 address changes, and the operator follows the advice of `status`. */
+async function checkIpv6Renumbered(stage: Stage, { operator, kubectl, nodes }: MeshCluster): Promise<void> {
+  const [old, current] = ['fd00:77::22', 'fd00:77::99'];
+  await stage.step('w2 gets another IPv6 address: status says so, and a move needs a shutdown', async () => {
+    await onNode(stage.lab, 'w2', `ip address add ${current}/64 dev eth0 nodad && ip address delete ${old}/64 dev eth0`);
+    const { findings } = await readHealth(stage, operator);
+    assert.ok(findings.some(({ problem }) => problem.code === 'health.ipv6-address-gone' && problem.host === 'w2'));
+    assert.deepEqual(
+      (await operator.operate(['move']).ended).problems.map(({ code }) => code),
+      ['move.still-running'],
+    );
+  });
+  await stage.step('barque shutdown, and barque move', async () => {
+    await expectSuccess(operator.operate(['shutdown']).ended);
+    await expectSuccess(operator.operate(['move']).ended);
+    assert.match(await kubectl(['get', 'node', 'w2', '-o', 'jsonpath={.status.addresses}']), new RegExp(current));
+  });
+  // the NodePort is tried at the lab's address
+  await onNode(stage.lab, 'w2', `ip address add ${old}/64 dev eth0 nodad`);
+  await checkMesh(stage, kubectl, nodes, 'at the new IPv6 address');
+}
+
 const operations = (cni: Cni): Scenario => ({
   name: `dual-stack-${cni}-operations`,
-  shows: `dual stack with ${cni} keeps working through a join, an upgrade from ${previousVersion}, a restore, and a move to other IPv4 and IPv6 networks`,
+  shows: `dual stack with ${cni} keeps working through a join, an upgrade from ${previousVersion}, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks`,
   minutes: 50,
   expectedSeconds: 800,
   isCached: hasKits(previousVersion),
@@ -100,6 +123,8 @@ const operations = (cni: Cni): Scenario => ({
     await kubectl(['delete', 'namespace', 'mesh', '--timeout=120s', '--request-timeout=120s']);
     await operate('restore', backup, '--confirm', 'lab');
     await checkMesh(stage, kubectl, nodes, 'after the restore');
+
+    await checkIpv6Renumbered(stage, deployed);
 
     const moved = {
       ...deployed,

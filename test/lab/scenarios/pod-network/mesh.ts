@@ -98,6 +98,7 @@ export const checkMesh = (
 async function assertPaths({ lab }: Stage, kubectl: Kubectl, nodes: readonly LabNode[]): Promise<void> {
   const names = nodes.map(({ name }) => name);
   const families = nodes.some(({ ipv6 }) => ipv6) ? 2 : 1;
+  const isRouted = !(await onNode(lab, names[0] ?? '', 'ip -o link show type vxlan')).trim();
   const pods = await listPods(kubectl);
   assert.deepEqual(pods.map(({ node, ips }) => [node, ips.length]).sort(), names.map((name) => [name, families]).sort());
   const clusterIps = (await kubectl(['get', 'service', 'mesh', '-n', namespace, '-o', 'jsonpath={.spec.clusterIPs[*]}'])).split(
@@ -127,7 +128,7 @@ async function assertPaths({ lab }: Stage, kubectl: Kubectl, nodes: readonly Lab
   for (const pod of pods) {
     const answer = await pod.run(`nslookup mesh.${namespace}.svc.cluster.local`);
     for (const ip of clusterIps) assert.ok(answer.split(/\s+/).includes(ip), answer);
-    await assertFullSizePackets(pod, pods, families === 2 ? 1430 : 1450);
+    await assertFullSizePackets(pod, pods, isRouted ? 1500 : families === 2 ? 1430 : 1450);
   }
 }
 
