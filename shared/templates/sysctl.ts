@@ -98,6 +98,8 @@ const setByKubernetes = [
 /** Every kernel setting that a cluster may change on a host. */
 export const changedSysctls: readonly string[] = [
   ...sysctls.map(({ key }) => key),
+  // the kernel sets it to the opposite of ip_forward whenever that changes
+  'net.ipv4.conf.all.accept_redirects',
   'fs.may_detach_mounts',
   ...Object.values(keys),
   ...setByKubernetes,

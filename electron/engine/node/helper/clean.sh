@@ -320,14 +320,16 @@ left_settings() {
     current=$(cat "/proc/sys/$key" 2>/dev/null) || continue
     case $key:$value in
       net/bridge/*:) value=0 ;;
-      net/ipv4/ip_forward:0 | net/ipv6/conf/all/forwarding:0) ! has_other_bridges || continue ;;
+      net/ipv4/ip_forward:0 | net/ipv6/conf/all/forwarding:0 | */accept_redirects:1) ! has_other_bridges || continue ;;
       *:) continue ;;
     esac
     [ "$current" = "$value" ] || printf '%s\n' "$key"
   done <"$state/before/settings"
 }
 
-clear_settings() {
+# Twice, because a change of ip_forward also changes accept_redirects.
+clear_settings() { restore_settings && restore_settings; }
+restore_settings() {
   for key in $(left_settings); do
     value=$(sed -n "s|^$key ||p" "$state/before/settings")
     printf '%s\n' "${value:-0}" >"/proc/sys/$key" || return

@@ -14,7 +14,7 @@ interface FirewallSetup {
 
 const ufw: FirewallSetup = {
   packages: ['ufw'],
-  script: 'ufw default deny incoming; ufw default deny routed; ufw allow 22/tcp; ufw --force enable',
+  script: 'ufw default deny incoming; ufw default deny routed; ufw allow 22/tcp; ufw --force enable; systemctl start ufw',
   reload: 'ufw reload',
   listRules: 'ufw status verbose; cat /etc/ufw/user.rules /etc/ufw/user6.rules',
 };
