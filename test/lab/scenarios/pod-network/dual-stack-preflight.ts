@@ -25,7 +25,7 @@ export const dualStackPreflight: Scenario = {
     const { lab, step, check, signal } = stage;
     const cluster = await prepareLab(stage, { masters: 1, workers: 2, ipv6: true, choose: (all) => all.slice(0, 2) });
     const operator = cluster.operator.with({ bundle: await bundleWithCni(stage, cluster.operator.bundle, 'flannel') });
-    await operator.writeSpec({ ...labSpec(cluster.nodes), network: { dualStack: true } });
+    await operator.writeSpec({ ...labSpec(cluster.nodes, { as: 'root' }), network: { dualStack: true } });
     const onWorker = (command: string) => onNode(lab, 'w1', command);
     const checkRefused = (what: string, code: string) =>
       check(`${what}: ${code}, and no host has changed`, async () => {
