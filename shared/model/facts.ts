@@ -27,7 +27,7 @@ export const ipv6Facts = z.strictObject({
   addresses: z
     .array(z.strictObject({ nic: text, address: z.ipv6(), prefix: z.int().min(0).max(128), dynamic: z.boolean() }))
     .max(256),
-  /** The routes that the kernel learned from router advertisements, and will remove once forwarding is on. */
+  /** The routes that the kernel learned from router advertisements, and will lose once forwarding is on. */
   advertisedRoutes: z.array(z.strictObject({ nic: text, to: text })).max(64),
 });
 export type Ipv6Facts = z.infer<typeof ipv6Facts>;

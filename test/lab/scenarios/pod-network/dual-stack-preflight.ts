@@ -10,7 +10,7 @@ import { until } from '../until.ts';
 import { bundleWithCni } from './bundles.ts';
 
 const radvd = `cat >/etc/radvd.conf <<'X'
-interface eth0 { AdvSendAdvert on; MinRtrAdvInterval 3; MaxRtrAdvInterval 4; AdvDefaultLifetime 600; };
+interface eth0 { AdvSendAdvert on; MinRtrAdvInterval 3; MaxRtrAdvInterval 4; AdvDefaultLifetime 15; };
 X
 sysctl -qw net.ipv6.conf.all.forwarding=1 && systemctl restart radvd`;
 
@@ -65,9 +65,10 @@ export const dualStackPreflight: Scenario = {
     await check('the route has stayed', async () => {
       for (const route of await defaultRoutes()) assert.match(route, /proto ra/);
     });
-    await check('without that advice, forwarding does remove it', async () => {
-      await onWorker('sysctl -qw net.ipv6.conf.eth0.accept_ra=1 net.ipv6.conf.all.forwarding=1');
-      assert.equal(await onWorker('ip -6 route show default'), '');
+    await check('without that advice, a host that forwards loses it', async () => {
+      await onWorker('sysctl -qw net.ipv6.conf.eth0.accept_ra=1');
+      // some kernels delete it at once, and others let it expire
+      await until('no route', 60, async () => (await onWorker('ip -6 route show default')) === '' || undefined, signal);
     });
   },
 };
