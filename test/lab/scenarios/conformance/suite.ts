@@ -27,6 +27,8 @@ const spec = z.object({
   LeafNodeType: z.string(),
   LeafNodeText: z.string(),
   State: z.string(),
+  /** Also of a test that has skipped itself, unlike one that was not selected. */
+  Failure: z.object({ Message: z.string() }).optional(),
 });
 type Test = z.infer<typeof spec>;
 export const testName = (test: Test): string => [...(test.ContainerHierarchyTexts ?? []), test.LeafNodeText].join(' ');
@@ -40,7 +42,7 @@ interface Selection {
   readonly focus: string | undefined;
 }
 
-/** Runs the suite, and returns the tests that were not skipped. */
+/** Runs the suite, and returns the selected tests. */
 export async function runSuite(
   { lab, signal }: Stage,
   programs: Kit,
@@ -59,11 +61,13 @@ export async function runSuite(
     ],
     ...[`--output-dir=${reports}`, '--json-report=report.json', programPath(programs, 'e2e.test'), '--'],
     ...[`--kubeconfig=${kubeconfig}`, `--kubectl-path=${programPath(programs, 'kubectl')}`, '--provider=skeleton'],
+    // both scenarios have two workers; without this, tests that need two nodes skip themselves
+    '--num-nodes=2',
   ];
   // the report says which tests failed; without one, reading it fails
   await inLab(lab, ['sh', '-c', 'exec "$@" >"$0" 2>&1', log, ...ginkgo], { signal }).catch(() => signal.throwIfAborted());
   const suites = z.array(z.object({ SpecReports: z.array(spec) })).parse(JSON.parse(await readFile(report, 'utf8')));
   return suites
     .flatMap(({ SpecReports }) => SpecReports)
-    .filter(({ LeafNodeType, State }) => LeafNodeType === 'It' && State !== 'skipped');
+    .filter(({ LeafNodeType, State, Failure }) => LeafNodeType === 'It' && (State !== 'skipped' || Failure !== undefined));
 }

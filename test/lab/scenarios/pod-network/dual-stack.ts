@@ -142,6 +142,8 @@ export const dualStackScenarios: readonly Scenario[] = (['flannel', 'calico'] as
   operations(cni),
 ]);
 
+/** The kernel of the lab's machine may have no SCTP sockets. */
+const needsSctp = 'pod-Service: sctp';
 const reports = join(import.meta.dirname, '../../../../coverage/lab-dual-stack');
 
 export const dualStackE2e: Scenario = {
@@ -160,14 +162,14 @@ export const dualStackE2e: Scenario = {
     const selection = {
       reports,
       labels: 'Feature: containsAny IPv6DualStack',
-      skipped: [],
+      skipped: [needsSctp],
       focus: process.env['BARQUE_LAB_CASES'],
     };
     const tests = await withImages(stage, nodes, images, () =>
       stage.step(`run the suite; its log is in ${reports}`, () => runSuite(stage, programs, operator.adminConf, selection)),
     );
     const failed = tests.filter(({ State }) => State !== 'passed').map(testName);
-    stage.say(`        ${tests.length - failed.length} of ${tests.length} dual-stack tests passed`);
+    stage.say(`        ${tests.length - failed.length} of ${tests.length} dual-stack tests passed; left out: ${needsSctp}`);
     await stage.check('all of them pass', () => {
       assert.deepEqual(failed, []);
       assert.ok(tests.length > 0);
