@@ -94,6 +94,10 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
   },
   'data-lost': { en: 'Every change to Kubernetes objects since the backup.', zh: '备份之后对 Kubernetes 对象的所有更改。' },
   'api-down': { en: 'The API is down until the restore has finished.', zh: '恢复完成前 API 不可用。' },
+  'snapshot-version-assumed': {
+    en: 'A scheduled snapshot does not state its Kubernetes version, so it is recorded with the current one. Do not restore it if the cluster was upgraded after it was taken.',
+    zh: '定时快照不包含 Kubernetes 版本信息，因此按当前版本记录。如果集群在快照之后升级过，请勿用它恢复。',
+  },
   'revision-not-bumped': {
     en: 'This etcd version cannot bump the revision during a restore, so controllers may keep stale caches. Afterwards restart the pods that watch the API: CoreDNS, kube-proxy, the CNI, ingress controllers and operators.',
     zh: '此版本的 etcd 不支持提升 revision，控制器的缓存可能过期。恢复后请重启 watch API 的 Pod：CoreDNS、kube-proxy、CNI、Ingress 控制器和各 Operator。',

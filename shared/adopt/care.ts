@@ -87,6 +87,7 @@ const notice = z.enum([
   'ca-copies',
   'data-lost',
   'revision-not-bumped',
+  'snapshot-version-assumed',
   'snapshots-unencrypted',
   'snapshots-deleted',
   'not-drained',

@@ -102,7 +102,7 @@ export async function planFetch(context: CareContext): Promise<CarePlan> {
   const fetchFrom = (host: ObservedHost) => storeSnapshot(context, host, scheduledBackupPath(newest), newest.name);
   return {
     steps: stepOn('fetch-snapshot', isStored ? [] : holders, [newest.name], fetchFrom),
-    notices: [],
+    notices: isStored ? [] : ['snapshot-version-assumed'],
     warnings: missingMembers.flatMap(({ problems }) => problems),
   };
 }

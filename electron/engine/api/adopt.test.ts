@@ -43,7 +43,7 @@ async function startSite(ageDays: number | undefined) {
   const dir = join(home, 'shop');
   const nodeOf = (host: string) => nodes.get(host) ?? openNode(hosts.transport(host));
   return {
-    ...{ api, hosts, home, dir, nodeOf },
+    ...{ api, hosts, home, dir, nodeOf, collect },
     adopt: (host = 'master-1', change: Partial<Input<'adopt.start'>> = {}) => {
       const { user, password } = hosts.credentials;
       const entered = hosts.all.filter(({ name }) => name === host).map(({ address, port }) => ({ address, port }));
@@ -235,6 +235,10 @@ test('a scheduled snapshot is fetched and restored after etcd was lost; a releas
   expect((await site.assess()).codes.filter((code) => code.includes('backup'))).toEqual([]);
   const masters = ['master-1', 'master-2', 'master-3'];
   for (const host of masters) site.hosts.onHost(host).removeFile(etcdDatabase);
+  const preview = await site.collect(
+    site.api['adopt.care']({ dir: site.dir, request: { action: 'fetch-backup' }, dryRun: true }, signal),
+  );
+  expect(JSON.stringify(preview)).toContain('snapshot-version-assumed');
   await site.care({ action: 'fetch-backup' });
   expect(await site.care({ action: 'fetch-backup' })).toEqual([]);
   const [{ name: backup } = { name: '' }] = (await site.api['adopt.open']({ dir: site.dir }, signal)).backups;
