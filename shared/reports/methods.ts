@@ -44,6 +44,13 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     en: ['Compare the pod and Service CIDRs with the hosts’ networks', 'No overlap'],
     zh: ['将 Pod、Service 网段与主机网段比对', '没有重叠'],
   },
+  ipv6: {
+    en: [
+      'Read the IPv6 settings, addresses and routes',
+      'A usable address on the node’s NIC, and no route that forwarding would remove',
+    ],
+    zh: ['读取 IPv6 的设置、地址和路由', '节点网卡上有可用地址，且没有会因开启转发而丢失的路由'],
+  },
   endpoint: {
     en: ['Probe the VIP, if one is configured', 'In the masters’ subnet, and not used by another host'],
     zh: ['探测虚拟 IP（如有）', '未被他人占用，且在 master 网段内'],

@@ -54,7 +54,17 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   calico: [...cleaning, ...shared('components/network')],
   canal: shared('components/network'),
-  'dual-stack': [...firewall, ...shared('components/network', '**/*dual-stack*.ts', '**/ipv6*.ts')],
+  'dual-stack': [
+    ...firewall,
+    ...shared(
+      'components/network',
+      'spec/dual-stack.ts',
+      'cluster/dual-stack.ts',
+      'cluster/facts/ipv6.ts',
+      'preflight/ipv6.ts',
+      'templates/ipv6-service-route.ts',
+    ),
+  ],
   applications: [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
   'add-ons': [...applications, ...shared('components/add-on', 'operations/planner/components.ts')],
   'extend-ca': caChange,
