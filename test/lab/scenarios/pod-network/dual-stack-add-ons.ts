@@ -7,6 +7,7 @@ import { addOnParts } from '../add-ons/parts.ts';
 import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
 import type { Scenario } from '../stage.ts';
 import { until } from '../until.ts';
+import { flannelStandIn } from './bundles.ts';
 import { deployMeshCluster } from './cluster.ts';
 
 const recipes = [addOnRecipes.metallb];
@@ -24,7 +25,7 @@ export const dualStackAddOns: Scenario = {
     'dual stack with host-gw behind firewalld: the gateway answers at an IPv4 address of MetalLB, and in both families once the pool has an IPv6 one',
   minutes: 30,
   expectedSeconds: 300,
-  isCached: (lab) => hasPrograms(lab, recipes),
+  isCached: (lab) => hasPrograms(lab, [...recipes, flannelStandIn]),
   lacks: findMissingConda,
   run: async (stage) => {
     const { lab, step, signal } = stage;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { ipv6 } from '../../../../shared/preflight/ipv6.ts';
+import { hasPrograms } from '../../kit/kit.ts';
 import { labSpec, onNode } from '../../lab.ts';
 import { describeExit } from '../barque.ts';
 import { installNodePackages } from '../debian-packages.ts';
@@ -7,7 +8,7 @@ import { expectSuccess, prepareLab } from '../deploy.ts';
 import { changesBetween, readFootprints } from '../footprint.ts';
 import type { Scenario } from '../stage.ts';
 import { until } from '../until.ts';
-import { bundleWithCni } from './bundles.ts';
+import { bundleWithCni, flannelStandIn } from './bundles.ts';
 
 const radvd = `cat >/etc/radvd.conf <<'X'
 interface eth0 { AdvSendAdvert on; MinRtrAdvInterval 3; MaxRtrAdvInterval 4; AdvDefaultLifetime 15; };
@@ -21,6 +22,7 @@ export const dualStackPreflight: Scenario = {
     'IPv6 disabled, only a link-local address, nodes that cannot reach each other, and a route that forwarding would remove are told before any change; with the advice followed, the route stays',
   minutes: 15,
   expectedSeconds: 150,
+  isCached: (lab) => hasPrograms(lab, [flannelStandIn]),
   run: async (stage) => {
     const { lab, step, check, signal } = stage;
     const cluster = await prepareLab(stage, { masters: 1, workers: 2, ipv6: true, choose: (all) => all.slice(0, 2) });

@@ -13,7 +13,7 @@ import { readHealth } from '../health/status.ts';
 import { newestBackup } from '../operator.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
-import { bundleWithCni, type Cni, lacksCni } from './bundles.ts';
+import { bundleWithCni, type Cni, flannelStandIn, lacksCni } from './bundles.ts';
 import { checkPowerCycle, checkReset, checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
 import { checkMesh, checkPolicyDenies } from './mesh.ts';
 
@@ -58,6 +58,7 @@ const behindFirewalls = (cni: Cni): Scenario => ({
   shows: `dual stack with ${cni}, without an IPv6 default route and behind four firewalls: both families answer, also after the drill and a power cut; a reset leaves no trace`,
   minutes: 40,
   expectedSeconds: 600,
+  isCached: (lab) => hasPrograms(lab, [flannelStandIn]),
   ...(cni !== 'flannel' && { lacks: lacksCni(cni) }),
   run: async (stage) => {
     const cluster = await deployMeshCluster(stage, { cni, ipv6: true, firewall: 'each' });
@@ -99,7 +100,7 @@ const operations = (cni: Cni): Scenario => ({
   shows: `dual stack with ${cni} keeps working through a join, an upgrade from ${previousVersion}, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks`,
   minutes: 50,
   expectedSeconds: 800,
-  isCached: hasKits(previousVersion),
+  isCached: async (lab) => (await hasKits(previousVersion)(lab)) && (await hasPrograms(lab, [flannelStandIn])),
   ...(cni !== 'flannel' && { lacks: lacksCni(cni) }),
   run: async (stage) => {
     const { lab, step, signal } = stage;
@@ -152,7 +153,7 @@ export const dualStackE2e: Scenario = {
     "Kubernetes' own dual-stack tests, with stand-in images and without an IPv6 default route; BARQUE_LAB_CNI chooses the CNI",
   minutes: 60,
   expectedSeconds: 700,
-  isCached: (lab) => hasPrograms(lab, [e2eRecipe(defaultVersion)]),
+  isCached: (lab) => hasPrograms(lab, [e2eRecipe(defaultVersion), flannelStandIn]),
   run: async (stage) => {
     const { programs, images } = await buildSuite(stage, defaultVersion);
     const { operator, nodes } = await deployMeshCluster(stage, {
