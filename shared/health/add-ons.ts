@@ -2,7 +2,7 @@ import { resolveNetwork } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { listKubeadmAddOns } from '../templates/add-ons.ts';
-import { clusterDns } from '../templates/kubeadm.ts';
+import { apiServiceAddress, clusterDns } from '../templates/kubeadm.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import type { ExaminedNode } from './inspection.ts';
 import type { ControlPlane } from './redundancy.ts';
@@ -53,6 +53,7 @@ export function addOnFindings(evidence: AddOnEvidence): Diagnosis[] {
     : [...listKubeadmAddOns(spec).filter((one) => one !== coreDns), networkDaemonSet(spec)];
   return [
     ...daemonSets.flatMap((object) => (object === undefined ? [] : daemonFindings(evidence, workloads, object))),
+    ...serviceFindings(evidence, workloads),
     ...(listKubeadmAddOns(spec).includes(coreDns) ? dnsFindings(evidence, workloads) : []),
   ];
 }
@@ -84,6 +85,25 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
       critical(availability, problem('health.daemon-absent', params, { host: node.name }), { mayBeTransient: true }),
     ),
   ];
+}
+
+/**
+ * A Ready kube-proxy may have lost its rules. It restores them after a firewall has flushed iptables, but misses a second flush
+ * during that sync, and firewalld 1.x flushes twice in one reload. The next full sync is up to an hour later.
+ */
+function serviceFindings({ spec, nodes, readyNodes }: AddOnEvidence, workloads: Workloads): Diagnosis[] {
+  const cutOff = new Set(
+    nodes.flatMap(({ node, inspection }) => (inspection.reachesApiService === false ? [node.hostname] : [])),
+  );
+  const address = apiServiceAddress(spec.network.serviceSubnet);
+  return findWorkloadPods(workloads, 'daemonset/kube-proxy')
+    .filter(({ isReady, node }) => isReady && cutOff.has(node) && readyNodes.has(node))
+    .map(({ name: pod, node }) =>
+      critical(availability, problem('health.services-unreachable', { address }, { host: readyNodes.get(node) }), {
+        mayBeTransient: true,
+        fix: { kind: 'restart-kube-proxy', pod },
+      }),
+    );
 }
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {

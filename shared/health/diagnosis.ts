@@ -14,6 +14,8 @@ export type Fix =
   | { readonly kind: 'etcd-member'; readonly how: EtcdDamage }
   /** `object` is the add-on's Kubernetes object, such as `daemonset/kube-proxy`. */
   | { readonly kind: 'add-on'; readonly object: string }
+  /** Deletes a node's kube-proxy pod, because its replacement writes all rules again. */
+  | { readonly kind: 'restart-kube-proxy'; readonly pod: string }
   | { readonly kind: 'hosts-entry' | 'images' | 'scale-dns' | 'spread-dns' };
 
 /** A finding, with internal details for repairs and preflight checks. */

@@ -43,7 +43,9 @@ export interface Inspection {
   /** False if the endpoint is only a DNS name, and that name is missing from /etc/hosts. */
   readonly canResolveEndpoint: boolean;
   /** Whether the cluster's DNS answered a query from the host; undefined if none could be sent. */
-  readonly resolves: boolean | undefined;
+  readonly resolves?: boolean | undefined;
+  /** Whether the host could connect to the `kubernetes` Service. Probed only if DNS did not answer. */
+  readonly reachesApiService?: boolean | undefined;
 }
 
 /** The input of the health check for one node: its expected state, and everything that was observed on it. */

@@ -281,12 +281,17 @@ function kubeletConfiguration(spec: ClusterSpec): JsonObject {
 const podLogs = (storage: NodeStorage, defaults: NodeStorage): JsonObject =>
   storage.logs === defaults.logs ? {} : { podLogsDir: storage.logs };
 
-/** The DNS service's address: the tenth of the service network, where kubeadm puts it. */
-export function clusterDns(serviceSubnet: string): string {
-  const bytes = ipaddr.IPv4.networkAddressFromCIDR(serviceSubnet).toByteArray();
-  const tenth = bytes.reduce((number, byte) => number * 256 + byte, 0) + 10;
-  return [24, 16, 8, 0].map((bits) => Math.floor(tenth / 2 ** bits) % 256).join('.');
+function nthAddress(subnet: string, offset: number): string {
+  const bytes = ipaddr.IPv4.networkAddressFromCIDR(subnet).toByteArray();
+  const address = bytes.reduce((number, byte) => number * 256 + byte, 0) + offset;
+  return [24, 16, 8, 0].map((bits) => Math.floor(address / 2 ** bits) % 256).join('.');
 }
+
+/** The ClusterIP of the `kubernetes` Service. */
+export const apiServiceAddress = (serviceSubnet: string): string => nthAddress(serviceSubnet, 1);
+
+/** The ClusterIP that kubeadm gives the DNS Service. */
+export const clusterDns = (serviceSubnet: string): string => nthAddress(serviceSubnet, 10);
 
 /**
  * A node's differences from the shared KubeletConfiguration, for `kubeletPatchFile`: its log directory, its resolv.conf (kubeadm

@@ -3,6 +3,7 @@ import ipaddr from 'ipaddr.js';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { apiPort, endpointUrl, type NamedNode } from '../../spec/resolve.ts';
+import { apiServiceAddress } from '../../templates/kubeadm.ts';
 import { isObject } from '../../model/merge.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
@@ -270,7 +271,7 @@ function apiServerSans({ spec, nodes }: LeafCluster, node: NamedNode): LeafIdent
   const all = [
     node.hostname,
     ...service,
-    firstAddress(network.serviceSubnet),
+    apiServiceAddress(network.serviceSubnet),
     node.nodeAddress,
     endpoint.address,
     ...endpointNames(endpoint),
@@ -287,10 +288,4 @@ function overrideSans({ merge }: ClusterSpec): string[] {
   const apiServer = merge.kubeadm.cluster['apiServer'];
   const names = isObject(apiServer) ? apiServer['certSANs'] : undefined;
   return Array.isArray(names) ? names.filter((name) => typeof name === 'string') : [];
-}
-
-/** The ClusterIP of the `kubernetes` Service: the first address of the service subnet. */
-function firstAddress(serviceSubnet: string): string {
-  const [a = 0, b = 0, c = 0, d = 0] = ipaddr.IPv4.networkAddressFromCIDR(serviceSubnet).toByteArray();
-  return [a, b, c, d + 1].join('.');
 }

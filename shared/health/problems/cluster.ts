@@ -197,6 +197,20 @@ export const clusterHealthProblems = {
       '查看其 Pod：`kubectl -n kube-system describe pods -l k8s-app=kube-dns`',
     ],
   ),
+  'health.services-unreachable': finding<{ address: string }>(
+    (p) => [
+      'This node cannot reach Services',
+      `kube-proxy is Ready, but two connections to the kubernetes Service, ${p.address}, failed. A firewall reload may have flushed kube-proxy’s rules.`,
+      'Pods on this node cannot use ClusterIPs or the cluster’s DNS. A repair restarts kube-proxy on the node, and no other pod.',
+      repairRemedy.en,
+    ],
+    (p) => [
+      '此节点无法访问 Service',
+      `kube-proxy 已就绪，但两次连接 kubernetes Service（${p.address}）均失败。防火墙重新加载时可能清除了 kube-proxy 的规则。`,
+      '此节点上的 Pod 无法使用 ClusterIP 和集群 DNS。修复只会重启此节点的 kube-proxy，不会重启其他 Pod。',
+      repairRemedy.zh,
+    ],
+  ),
   'health.dns-unanswered': finding<{ address: string }>(
     (p) => [
       'A DNS query from this node got no response',

@@ -77,6 +77,7 @@ export const healthSamples = {
   'health.add-on-missing': [{ object: 'daemonset/kube-proxy' }],
   'health.dns-scaled-down': [{}],
   'health.dns-down': [{}],
+  'health.services-unreachable': [{ address: '10.96.0.1' }],
   'health.dns-unanswered': [{ address: '10.96.0.10' }],
   'health.dns-one-node': [{ replicas: 2 }, { replicas: 1 }],
   'health.system-pod': ['CrashLoopBackOff', 'ImagePullBackOff'].map((reason) => ({

@@ -43,6 +43,11 @@ function createObjects(site: Site, printCommand: readonly string[], namespace: s
   return command(['sh', '-c', `"$@" | ${yamlOnly} | ${create} || ${commandLine(exists)}`, 'sh', ...printCommand], exists);
 }
 
+function deletePod(site: Site, namespace: string, name: string): CommandResource {
+  const isGone = ['sh', '-c', '! "$@"', 'sh', ...kubectl(site, namespace, 'get', 'pod', name)];
+  return command(kubectl(site, namespace, 'delete', 'pod', name, '--ignore-not-found'), isGone);
+}
+
 /** Builds the resources of a fix that goes through the API; undefined if it needs a bundle and there is none. */
 export function planAddOnFix(site: Site, fix: Fix, hasBundle: boolean): Resource[] | undefined {
   // reschedules a CoreDNS pod to another node, and waits for it
@@ -51,6 +56,7 @@ export function planAddOnFix(site: Site, fix: Fix, hasBundle: boolean): Resource
     const getReplicas = kubectl(site, 'kube-system', 'get', 'deployment', 'coredns', '-o', 'jsonpath={.spec.replicas}');
     return [command(kubectl(site, 'kube-system', 'scale', 'deployment', 'coredns', '--replicas=2'), getReplicas, '2')];
   }
+  if (fix.kind === 'restart-kube-proxy') return [deletePod(site, 'kube-system', fix.pod)];
   if (fix.kind !== 'add-on') return [];
   const { object } = fix;
   const path = `${workDirectory}/${object.replace('/', '-')}.yaml`;
@@ -78,15 +84,5 @@ export function planAddOnFix(site: Site, fix: Fix, hasBundle: boolean): Resource
 /** Deletes a node's CNI pod, because its replacement writes the CNI configuration at start-up. */
 export function restartCniPod(site: Site, workloads: Workloads | undefined, { hostname }: SiteNode): Resource[] {
   const pods = workloads ? findWorkloadPods(workloads, networkDaemonSet(site.spec) ?? '') : [];
-  return pods
-    .filter(({ node }) => node === hostname)
-    .map(({ namespace, name }) =>
-      command(kubectl(site, namespace, 'delete', 'pod', name, '--ignore-not-found'), [
-        'sh',
-        '-c',
-        '! "$@"',
-        'sh',
-        ...kubectl(site, namespace, 'get', 'pod', name),
-      ]),
-    );
+  return pods.filter(({ node }) => node === hostname).map(({ namespace, name }) => deletePod(site, namespace, name));
 }

@@ -39,6 +39,7 @@ import { oldRelease } from './old-release.ts';
 import { onSite } from './on-site.ts';
 import { calico, canal } from './pod-network/calico.ts';
 import { dualStackE2e, dualStackScenarios } from './pod-network/dual-stack.ts';
+import { firewallReload } from './pod-network/firewall-reload.ts';
 import { dualStackAddOns } from './pod-network/dual-stack-add-ons.ts';
 import { dualStackPreflight } from './pod-network/dual-stack-preflight.ts';
 import { ownNetwork } from './own-network.ts';
@@ -77,7 +78,7 @@ const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => di
 const listed: Areas<SharingScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests, deployEqualsRelease)],
-  'pod network': [dualStackScenarios, ...each(calico, canal, dualStackPreflight, dualStackAddOns, dualStackE2e)],
+  'pod network': [dualStackScenarios, ...each(calico, canal, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e)],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
   'bundles and applications': each(bundle, registry, applications, addOns),
   'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),

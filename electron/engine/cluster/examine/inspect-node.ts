@@ -6,16 +6,14 @@ import { swapSources } from '../../../../shared/health/host.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod, type TrackedFile } from '../../../../shared/health/tracked.ts';
 import { findMount } from '../../../../shared/cluster/facts/find-mount.ts';
-import { ProblemError } from '../../../../shared/problems/problem.ts';
-import { clusterDns } from '../../../../shared/templates/kubeadm.ts';
 import { modules as wantedModules } from '../../../../shared/templates/modules.ts';
 import { laterSysctlFiles, requiredSysctls } from '../../../../shared/templates/sysctl.ts';
 import type { Node } from '../../node/node.ts';
 import { queryModules, read, run, readSysctls, queryUnits } from '../../node/verbs.ts';
 import { parseSwapUnits, swapUnitsQuery } from '../../resources/swap-off.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
-import { createProber } from '../availability/probes.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
+import { probeServices } from './service-probes.ts';
 import { runAllowingMissingFiles, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
 import { isRotationBundle, parseCertificatePem } from '../../secrets/pki/inspect.ts';
 
@@ -25,20 +23,20 @@ type NodeToInspect = Omit<inspection.ExaminedNode, 'inspection'>;
 /**
  * Reads what the health check needs from a node. This takes one round trip, whatever the cluster's size, and more only if the
  * node shows a symptom.
- * @param shouldProbeDns false for simulated hosts, which have no network
+ * @param shouldProbeServices false for simulated hosts, which have no network
  * @throws {ProblemError} as `Node.request`
  */
 export async function inspectNode(
   target: NodeToInspect,
   host: Node,
-  shouldProbeDns: boolean,
+  shouldProbeServices: boolean,
   signal: AbortSignal,
 ): Promise<inspection.ExaminedNode> {
-  const [state, isDnsWorking] = await Promise.all([
+  const [state, services] = await Promise.all([
     readNodeState(target, host, signal),
-    shouldProbeDns ? probeClusterDns(target, host, signal) : undefined,
+    shouldProbeServices ? probeServices(target.spec, target.node, host, signal) : {},
   ]);
-  const examined = { ...target, inspection: { ...state, resolves: isDnsWorking } };
+  const examined = { ...target, inspection: { ...state, ...services } };
   const { files, logs } = selectFollowUps(examined);
   if (files.length + logs.length === 0) return examined;
   const texts = await readTexts(host, files, signal);
@@ -68,7 +66,7 @@ async function readNodeState(
   { spec, node, tracked }: NodeToInspect,
   host: Node,
   signal: AbortSignal,
-): Promise<Omit<inspection.Inspection, 'resolves'>> {
+): Promise<inspection.Inspection> {
   const { facts, nodeAddress, hostname } = node;
   const wantedSysctls = requiredSysctls(spec);
   const mountUnits = inspection
@@ -188,36 +186,4 @@ function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: s
     ...(node.master && !isServing(view.etcd) ? [etcdUnitOrPod(spec, node.layout)] : []),
   ];
   return { files: [...new Set(files)], logs: [...new Set(logs)] };
-}
-
-/** The timeout for each of two attempts. */
-const dnsTimeoutMs = 1500;
-
-/**
- * Queries the cluster's DNS Service from the host, which exercises kube-proxy, the CNI and CoreDNS. Returns undefined if sshd
- * refuses port forwarding, or the host has no route to a Service address.
- */
-async function probeClusterDns(
-  { spec: { network }, node }: NodeToInspect,
-  { dial, speed }: Node,
-  signal: AbortSignal,
-): Promise<boolean | undefined> {
-  const probe = {
-    id: 'dns',
-    kind: 'dns',
-    address: clusterDns(network.serviceSubnet),
-    port: 53,
-    name: `kubernetes.default.svc.${network.dnsDomain}`,
-  } as const;
-  const prober = dial && node.facts.defaultRoute && createProber(probe, dial, undefined);
-  if (!prober) return undefined;
-  for (let attempt = 0; attempt < 2; attempt++)
-    try {
-      if (await prober.send(AbortSignal.any([signal, AbortSignal.timeout(dnsTimeoutMs * speed.factor)]))) return true;
-    } catch (error) {
-      signal.throwIfAborted();
-      if (error instanceof ProblemError && ['ssh.forwarding-refused', 'ssh.connection-lost'].includes(error.problems[0].code))
-        return undefined;
-    }
-  return false;
 }

@@ -5,12 +5,13 @@ import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { lacksCni } from './bundles.ts';
 import { checkPowerCycle, checkReset, checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
+import { checkFirewallReload } from './firewall-reload.ts';
 import { checkMesh, checkPolicyDenies } from './mesh.ts';
 
 export const calico: Scenario = {
   name: 'calico',
   shows:
-    'Calico behind firewalld: all pairs of pods, a NetworkPolicy, a second apply, the drill, a reboot, a power cut, a node’s removal and return, and a reset without traces',
+    'Calico behind firewalld: all pairs of pods, a NetworkPolicy, a second apply, a firewall reload, the drill, a reboot, a power cut, a node’s removal and return, and a reset without traces',
   minutes: 50,
   expectedSeconds: 1000,
   lacks: lacksCni('calico'),
@@ -19,9 +20,7 @@ export const calico: Scenario = {
     const { operator, kubectl, nodes } = cluster;
     await checkPolicyDenies(stage, kubectl);
     await checkReapplyIsNoOp(stage, operator);
-    await stage.step('firewalld reloads its rules', cluster.reloadFirewalls);
-    await checkMesh(stage, kubectl, nodes, 'after the reload');
-    await checkStatus(stage, cluster, 'before the drill');
+    await checkFirewallReload(stage, cluster);
     await checkDrillAgainstClient(stage, cluster, 'keepalived');
     await stage.step('barque reboot of a master and the worker', () =>
       expectSuccess(operator.operate(['reboot', '--node', 'm1', '--node', 'w1']).ended),
