@@ -89,7 +89,7 @@ function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: s
 
 /**
  * A Ready kube-proxy may have lost its rules. It restores them after a firewall has flushed iptables, but misses a second flush
- * during that sync, and firewalld 1.x flushes twice in one reload. The next full sync is up to an hour later.
+ * during that sync, and firewalld 1.3 flushes twice in one reload. The next full sync is up to an hour later.
  */
 function serviceFindings({ spec, nodes, readyNodes }: AddOnEvidence, workloads: Workloads): Diagnosis[] {
   const cutOff = new Set(

@@ -19,7 +19,7 @@ export const firewallReload: Scenario = {
   },
 };
 
-/** What a flush in the middle of kube-proxy's sync leaves: its chains and its canary, but no jump to them. */
+/** Like a flush in the middle of kube-proxy's sync, this leaves its canary chain, and none of its NAT rules in force. */
 const missedFlush = `iptables -t nat -S | sed -n 's/^-A \\(PREROUTING\\|OUTPUT\\)\\(.* -j KUBE-SERVICES\\)$/-D \\1\\2/p' | xargs -r -L 1 iptables -t nat`;
 
 /** Reloads firewalld on all nodes. Any kube-proxy may miss that by chance; the one on w1 always does. */
