@@ -33,6 +33,7 @@ export type Format =
   | 'taints'
   | 'routerId'
   | 'text'
+  | 'boolean'
   | 'map'
   | 'list'
   | 'filledList' // a non-empty list

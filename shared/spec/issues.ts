@@ -79,6 +79,7 @@ function expectedFormat(issue: Issue): Format {
   if (isFormat(issue.message)) return issue.message;
   if (issue.code !== 'invalid_type') return 'setting';
   if (issue.expected === 'object' || issue.expected === 'record') return 'map';
+  if (issue.expected === 'boolean') return 'boolean';
   return issue.expected === 'array' ? 'list' : 'text';
 }
 

@@ -117,6 +117,7 @@ describe('schema validation', () => {
     ['address: 192.168.2.5', 'address: 192.168.2.5\n  virtualRouterId: 256', 'endpoint.virtualRouterId', 'routerId'],
     ['# time:', 'time: { source: servers, servers: [a_b] }\n#', 'time.servers[0]', 'addressOrName'],
     ['# time:', 'merge: { containerd: 3 }\n#', 'merge.containerd', 'map'],
+    ['podSubnet: 10.244.0.0/16', 'dualStack: yes', 'network.dualStack', 'boolean'],
   ])('reports an invalid value if %s becomes %s', (from, to, path, format) => {
     expect(singleProblem(edited(from, to))).toMatchObject({ code: 'spec.value', params: { path, format } });
   });
