@@ -2,7 +2,7 @@ import { resolveNetwork } from '../components/chosen.ts';
 import { problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { listKubeadmAddOns } from '../templates/add-ons.ts';
-import { apiServiceAddress, clusterDns } from '../templates/kubeadm.ts';
+import { apiServiceAddress, clusterDns } from '../spec/service-addresses.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import type { ExaminedNode } from './inspection.ts';
 import type { ControlPlane } from './redundancy.ts';

@@ -1,7 +1,8 @@
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { clusterSpec } from '../spec/cluster-spec.ts';
-import { clusterDns, ignoredOnRetry, kubeadmInit, kubeadmJoin, kubeletPatch } from './kubeadm.ts';
+import { clusterDns } from '../spec/service-addresses.ts';
+import { ignoredOnRetry, kubeadmInit, kubeadmJoin, kubeletPatch } from './kubeadm.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
 import { sampleCluster } from './sample.fixture.ts';
 

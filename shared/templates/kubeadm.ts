@@ -1,13 +1,13 @@
 import type { Taint } from '../plan/resources/labels.ts';
 import { endpointNames, resolveEndpoint, resolveHardening, resolveNetwork, resolveRuntime } from '../components/chosen.ts';
 import type { HardeningInput } from '../components/hardening/hardening.ts';
-import ipaddr from 'ipaddr.js';
 import { layout } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { clusterSubnets, nodeIps } from '../spec/dual-stack.ts';
 import { etcdFiles } from '../spec/etcd-files.ts';
 import { quotaFlags } from '../spec/etcd-quota.ts';
 import { apiPort, defaultStorage, resolveStorage, type Cluster, type NamedNode, type NodeStorage } from '../spec/resolve.ts';
+import { clusterDns } from '../spec/service-addresses.ts';
 import { argumentsAsLists, argumentsAsMaps, argumentsAsStrings } from './arguments.ts';
 import { isObject, merge, type JsonObject } from '../model/merge.ts';
 import { yaml } from '../model/text/yaml.ts';
@@ -280,18 +280,6 @@ function kubeletConfiguration(spec: ClusterSpec): JsonObject {
 
 const podLogs = (storage: NodeStorage, defaults: NodeStorage): JsonObject =>
   storage.logs === defaults.logs ? {} : { podLogsDir: storage.logs };
-
-function nthAddress(subnet: string, offset: number): string {
-  const bytes = ipaddr.IPv4.networkAddressFromCIDR(subnet).toByteArray();
-  const address = bytes.reduce((number, byte) => number * 256 + byte, 0) + offset;
-  return [24, 16, 8, 0].map((bits) => Math.floor(address / 2 ** bits) % 256).join('.');
-}
-
-/** The ClusterIP of the `kubernetes` Service. */
-export const apiServiceAddress = (serviceSubnet: string): string => nthAddress(serviceSubnet, 1);
-
-/** The ClusterIP that kubeadm gives the DNS Service. */
-export const clusterDns = (serviceSubnet: string): string => nthAddress(serviceSubnet, 10);
 
 /**
  * A node's differences from the shared KubeletConfiguration, for `kubeletPatchFile`: its log directory, its resolv.conf (kubeadm

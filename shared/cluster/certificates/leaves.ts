@@ -3,7 +3,7 @@ import ipaddr from 'ipaddr.js';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { apiPort, endpointUrl, type NamedNode } from '../../spec/resolve.ts';
-import { apiServiceAddress } from '../../templates/kubeadm.ts';
+import { apiServiceAddress } from '../../spec/service-addresses.ts';
 import { isObject } from '../../model/merge.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';

@@ -8,7 +8,8 @@ import { etcdFiles } from '../../spec/etcd-files.ts';
 import { apiPort, masters, resolveStorage } from '../../spec/resolve.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { clusterSubnets } from '../../spec/dual-stack.ts';
-import { clusterDns, patchDirectory } from '../../templates/kubeadm.ts';
+import { clusterDns } from '../../spec/service-addresses.ts';
+import { patchDirectory } from '../../templates/kubeadm.ts';
 import { imagesPlugin, runtimePlugin } from './containerd.ts';
 import { type MergeFinding, mergePath, type MergeInput } from './fault.ts';
 

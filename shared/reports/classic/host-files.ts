@@ -6,7 +6,7 @@ import type { FileResource } from '../../plan/resources/file.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import { hostLines } from '../../templates/hosts.ts';
-import { clusterDns } from '../../templates/kubeadm.ts';
+import { clusterDns } from '../../spec/service-addresses.ts';
 import { modulesFile } from '../../templates/modules.ts';
 import { sysctlFile } from '../../templates/sysctl.ts';
 import { etcdService, etcdSettings } from './etcd.ts';

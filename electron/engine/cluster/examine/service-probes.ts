@@ -3,7 +3,7 @@ import type { Inspection } from '../../../../shared/health/inspection.ts';
 import type { Probe } from '../../../../shared/operations/run/availability.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { apiServiceAddress, clusterDns } from '../../../../shared/templates/kubeadm.ts';
+import { apiServiceAddress, clusterDns } from '../../../../shared/spec/service-addresses.ts';
 import type { Node } from '../../node/node.ts';
 import { createProber } from '../availability/probes.ts';
 
