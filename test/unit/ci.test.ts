@@ -14,8 +14,9 @@ test('.ci/run runs every test project once, except the packaging tests', () => {
 });
 
 test('.ci/run runs the lab scenarios last, in what is left of its 40 minutes, and records no results', () => {
-  const last = read('.ci/run').trimEnd().split('\n').at(-1);
-  expect(last).toBe('stage npm run -s test:lab -- --skip-unable --within "$((SECONDS < 2400 ? 2400 - SECONDS : 0))"');
+  const script = read('.ci/run');
+  expect(script.match(/(?<=^ *stage ).*/gm)?.at(-1)).toBe('npm run -s test:lab -- --skip-unable --within "$left"');
+  expect(script).toContain('left=$((2400 - SECONDS))');
 });
 
 test('the lock file has no download addresses, so that it works with any registry mirror', () => {
