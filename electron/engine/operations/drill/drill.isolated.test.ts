@@ -42,7 +42,14 @@ const healthCheck = { kind: 'health-check', check: { name: 'dns-settled' }, time
 const heldBySuccessor: (msSinceFault: number) => string[] = () => ['d1'];
 
 /** A drill that freezes Keepalived on d2, which holds the VIP. */
-function setUpDrill({ outageMs = 1000, healsAfterMs = 15_000, holders = heldBySuccessor, isLostOnce = false } = {}) {
+function setUpDrill({
+  outageMs = 1000,
+  healsAfterMs = 15_000,
+  holders = heldBySuccessor,
+  isLostOnce = false,
+  injectionMs = 0,
+  answerMs = 0,
+} = {}) {
   const log: string[] = [];
   const results: FaultResult[] = [];
   let injectedAt = Infinity;
@@ -59,9 +66,14 @@ function setUpDrill({ outageMs = 1000, healsAfterMs = 15_000, holders = heldBySu
         };
       if (program === 'test' && losses-- > 0)
         throw new ProblemError(problem('ssh.connection-lost', { address: name, reason: 'closed' }));
-      if (program === 'test') return { status: msSinceInjection() < healsAfterMs ? 0 : 1, output: '' };
+      if (program === 'test') {
+        const status = msSinceInjection() < healsAfterMs ? 0 : 1;
+        vi.setSystemTime(Date.now() + answerMs);
+        return { status, output: '' };
+      }
       if (args.join().includes('kill -STOP 4711')) {
         log.push(`frozen on ${name}`);
+        vi.setSystemTime(Date.now() + injectionMs);
         injectedAt = Date.now();
       }
       return { status: 0, output: '4711\n' };
@@ -117,6 +129,15 @@ test('does not report a split brain for a VIP that is observed while it moves', 
 test('stops the drill if a fault does not heal', async () => {
   await expect(setUpDrill({ healsAfterMs: Infinity }).inject()).rejects.toMatchObject(failureWith('drill.fault-active'));
 });
+
+test.each([{ injectionMs: 10_000 }, { answerMs: 12_000 }])(
+  'waits for a fault that heals on time on a slow host: %o',
+  async (slow) => {
+    const { inject, log } = setUpDrill(slow);
+    await inject();
+    expect(log).toEqual(['healthy', 'frozen on d2', 'healthy']);
+  },
+);
 
 test('does not inject the fault again when a step is retried after a lost connection', async () => {
   const { inject, log, results } = setUpDrill({ isLostOnce: true });

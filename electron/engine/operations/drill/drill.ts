@@ -28,6 +28,8 @@ const baseline = { samples: 4, ms: 30_000 };
 const hostDownSeconds = 600;
 /** A host that is unresponsive for this long counts as unplugged. */
 const unpluggedMs = 5000;
+/** How long a host may take to revert a fault after its timer has fired. */
+const revertSeconds = 8;
 
 /** The state of one fault, from its injection until it is measured. */
 interface Trial {
@@ -38,6 +40,8 @@ interface Trial {
   readonly probes: readonly Probe[];
   readonly samples: ReadonlyMap<string, TimedSample[]>;
   injectedAt: number;
+  /** When the victim confirmed that its timer runs. On a busy host that is seconds after `injectedAt`. */
+  armedAt?: number;
   /** When the victim last confirmed that the fault is active. */
   lastConfirmedAt: number;
   healedAt?: number;
@@ -181,6 +185,7 @@ export class Drill implements RunExtension {
       throw new ProblemError(
         problem('drill.not-injected', { fault }, { host: victim.name, evidence: extractEvidence(errors, 10) }),
       );
+    trial.armedAt = Date.now();
     emit({ type: 'fault-injected', fault, host: victim.name });
     // waits for the operator to unplug the host, or for the fault to end by itself
     emit({ type: 'step-waiting', what: unmet(fault === 'unplug' ? 'pull-the-plug' : 'fault-heals', victim.name) });
@@ -193,13 +198,14 @@ export class Drill implements RunExtension {
     const { vip, seconds, nodes, endpointHosts } = this.setup;
     const location = { host: victim.name };
     for (;;) {
-      const [marker] = await this.#node(victim)
-        .request([run(15, ['test', '-e', faultDirectory])], signal)
-        .catch((error: unknown) => {
-          // a shutdown may kill the node helper before the connection closes
-          if (!takesHostDown(fault) || !(error instanceof ProblemError)) throw error;
-          throw new ProblemError(problem('ssh.connection-lost', { address: victim.name, reason: 'closed' }, location));
-        });
+      const node = this.#node(victim);
+      // a late answer shows only that the fault was active when the request was sent
+      const sinceArmed = (Date.now() - (trial.armedAt ?? trial.injectedAt)) / 1000;
+      const [marker] = await node.request([run(15, ['test', '-e', faultDirectory])], signal).catch((error: unknown) => {
+        // a shutdown may kill the node helper before the connection closes
+        if (!takesHostDown(fault) || !(error instanceof ProblemError)) throw error;
+        throw new ProblemError(problem('ssh.connection-lost', { address: victim.name, reason: 'closed' }, location));
+      });
       const now = Date.now();
       if (marker.status === 1 || (fault === 'unplug' && now - trial.lastConfirmedAt > unpluggedMs)) {
         if (fault === 'unplug') trial.injectedAt = trial.lastConfirmedAt;
@@ -210,7 +216,8 @@ export class Drill implements RunExtension {
       if (takesHostDown(fault) && elapsed > hostDownSeconds)
         throw new ProblemError(problem('drill.not-injected', { fault }, location));
       // the fault has outlasted its timer; the clean-up steps will remove it
-      if (!takesHostDown(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, location));
+      if (!takesHostDown(fault) && sinceArmed > seconds + revertSeconds * node.speed.factor)
+        throw new ProblemError(problem('drill.fault-active', {}, location));
       if (vip !== undefined && !takesHostDown(fault) && elapsed > seconds - 3) {
         const hosts = (endpointHosts.length > 0 ? endpointHosts : nodes.filter(({ master }) => master)).map(({ name }) => name);
         trial.holders ??= await settledHolders(() => findAddressHolders(this.nodes, hosts, vip, signal), signal);
