@@ -13,6 +13,9 @@ const volatile = [
   '/var/lib/systemd',
   '/var/lib/private',
   '/var/lib/sudo',
+  // dpkg's daily timer writes here at midnight
+  '/var/backups/dpkg.*',
+  '/var/backups/alternatives.*',
 ];
 
 /**
