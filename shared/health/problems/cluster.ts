@@ -201,14 +201,16 @@ export const clusterHealthProblems = {
     (p) => [
       'This node cannot reach Services',
       `kube-proxy is Ready, but two connections to the kubernetes Service, ${p.address}, failed. A firewall reload may have flushed kube-proxy’s rules.`,
-      'Pods on this node cannot use ClusterIPs or the cluster’s DNS. A repair restarts kube-proxy on the node, and no other pod.',
+      'Pods on this node cannot use ClusterIPs or the cluster’s DNS. A repair restarts kube-proxy on the node.',
       repairRemedy.en,
+      'If that does not help, read the log of kube-proxy on this node, and check the node’s own firewall rules',
     ],
     (p) => [
       '此节点无法访问 Service',
       `kube-proxy 已就绪，但两次连接 kubernetes Service（${p.address}）均失败。防火墙重新加载时可能清除了 kube-proxy 的规则。`,
-      '此节点上的 Pod 无法使用 ClusterIP 和集群 DNS。修复只会重启此节点的 kube-proxy，不会重启其他 Pod。',
+      '此节点上的 Pod 无法使用 ClusterIP 和集群 DNS。修复会重启此节点的 kube-proxy。',
       repairRemedy.zh,
+      '如果仍未恢复，请查看此节点上 kube-proxy 的日志，并检查该节点自身的防火墙规则',
     ],
   ),
   'health.dns-unanswered': finding<{ address: string }>(
