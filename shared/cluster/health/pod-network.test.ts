@@ -30,8 +30,8 @@ describe('the manifest of the pod network test', () => {
     expect(JSON.stringify(pods.affinity).match(/"values":\[[^\]]*\]/g)).toEqual(['"values":["m1"]', '"values":["w1"]']);
     expect(image).toBe('docker.io/library/busybox:1.36');
     expect(Object.fromEntries(env.map((e) => [e.name, e.value]))).toEqual({
-      PEERS: ['peers', 'peers-2', 'peers-3'].map((name) => `${name}.barque-proof-2.svc.site.local`).join(' '),
-      SERVICE: 'page.barque-proof-2.svc.site.local',
+      PEERS: ['peers', 'peers-2', 'peers-3'].map((name) => `${name}.barque-proof-2.svc.site.local.`).join(' '),
+      SERVICE: 'page.barque-proof-2.svc.site.local.',
       TIMEOUT_FACTOR: '1',
       WANTED: '2',
     });

@@ -94,7 +94,8 @@ export function testPodManifest(
     metadata: metadata(name),
     spec: { selector: labels, publishNotReadyAddresses: true, ports: [{ port: 8080 }], ...spec },
   });
-  const domain = `${namespace}.svc.${dnsDomain}`;
+  // without the final dot, a pod would first try its host's search domains, and wait for the site's nameservers
+  const domain = `${namespace}.svc.${dnsDomain}.`;
   const objects = [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
     ...peerServices.map((name) =>

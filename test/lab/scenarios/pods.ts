@@ -82,7 +82,7 @@ export async function verifyPodNetwork(
   });
   await step('DNS and a service answer in every pod', async () => {
     const lookupCommand =
-      'nslookup kubernetes.default.svc.cluster.local && busybox timeout 3 wget -q -O - http://page.outside.svc.cluster.local:8080/';
+      'nslookup kubernetes.default.svc.cluster.local. && busybox timeout 3 wget -q -O - http://page.outside.svc.cluster.local.:8080/';
     for (const { metadata } of pods) {
       // a node refuses connections to a service until its kube-proxy knows the service's pods
       const lookup = () => inNamespace('exec', metadata.name, '--', 'sh', '-c', lookupCommand);

@@ -206,7 +206,7 @@ list_ipv6_settings() {
 # Triggers an ARP lookup of the address $1: by ping, or if ping is missing, by a datagram to the discard port.
 probe_address() {
   if command -v ping; then
-    ping -c 1 -W 1 "$1" && true >"$run/answered.$$.$1"
+    ping -n -c 1 -W 1 "$1" && true >"$run/answered.$$.$1"
   else
     if command -v bash; then bash -c 'true >"/dev/udp/$0/9"' "$1"; else logger -d -n "$1" -P 9 barque; fi
     sleep 1

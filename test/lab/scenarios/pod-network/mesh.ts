@@ -126,7 +126,7 @@ async function assertPaths({ lab }: Stage, kubectl: Kubectl, nodes: readonly Lab
     'from outside',
   );
   for (const pod of pods) {
-    const answer = await pod.run(`nslookup mesh.${namespace}.svc.cluster.local`);
+    const answer = await pod.run(`nslookup mesh.${namespace}.svc.cluster.local.`);
     for (const ip of clusterIps) assert.ok(answer.split(/\s+/).includes(ip), answer);
     await assertFullSizePackets(pod, pods, isRouted ? 1500 : families === 2 ? 1430 : 1450);
   }
