@@ -1,4 +1,4 @@
-# What must hold before a change is taken. Linux runs what .ci/run runs; the lab stage skips itself where a runner cannot have nodes.
+# What must hold before a change is taken. The runner's user is not root, so .ci/run starts no nodes here, and says so.
 name: ci
 on:
   push: { branches: [main] }
@@ -10,10 +10,21 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
+      # with the history, to find what changed since a test passed
       - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
       - uses: actions/setup-node@v4
         with: { node-version: '22' }
       - run: bash .ci/run
+  # .ci/run selects among the slow tests
+  full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: '22' }
+      - run: npm run test:full
   # the oldest Node.js that `engines` in package.json accepts; Electron's installer needs a later one, so no desktop application
   oldest-node:
     runs-on: ubuntu-24.04

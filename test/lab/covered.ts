@@ -169,11 +169,21 @@ export function findOutdatedReason(name: string, last: Result | undefined, repos
   return changedSince(name, last.commit, repository);
 }
 
+/** The files of this checkout that differ from a commit; undefined if the clone does not have that commit. */
+export function listChangedFiles(
+  commit: string,
+  pathspecs: readonly string[] = [],
+  repository = import.meta.dirname,
+): string[] | undefined {
+  const args = ['diff', '--name-only', '--no-renames', '-z', commit, '--', ...pathspecs];
+  const { status, stdout } = spawnSync('git', args, { cwd: repository, encoding: 'utf8' });
+  return status === 0 ? stdout.split('\0').filter((path) => path !== '') : undefined;
+}
+
 /** Describes the covered files that differ from a commit; undefined if none does. If the commit is missing, all count as changed. */
 export function changedSince(name: string, commit: string, repository = import.meta.dirname): string | undefined {
-  const args = ['diff', '--name-only', commit, '--', ...buildPathspecs(coveredBy(name) ?? ['*'])];
-  const { status, stdout } = spawnSync('git', args, { cwd: repository, encoding: 'utf8' });
-  if (status !== 0) return `this clone does not have ${commit}`;
-  const [first, ...more] = stdout.split('\n').filter((line) => line !== '');
+  const changed = listChangedFiles(commit, buildPathspecs(coveredBy(name) ?? ['*']), repository);
+  if (changed === undefined) return `this clone does not have ${commit}`;
+  const [first, ...more] = changed;
   return first === undefined ? undefined : `changed: ${first}${more.length > 0 ? ` and ${more.length} more` : ''}`;
 }

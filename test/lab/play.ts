@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { down, labFromEnvironment, findMissingNeeds, installNeeds } from './lab.ts';
+import { hasCommand } from './needs.ts';
 import { openStage, type Scenario, ReportedFailure } from './scenarios/stage.ts';
 
 /** How a scenario ended. */
@@ -89,6 +90,12 @@ export async function listMissingPrerequisites(signal: AbortSignal): Promise<str
   if ((await listMissing()).length === 0) return [];
   await installNeeds(['nodes', 'kit'], signal).catch(() => undefined);
   return await listMissing();
+}
+
+/** The missing prerequisites that the lab cannot install. With any of them, this machine cannot run the lab. */
+export async function listUninstallable(): Promise<string[]> {
+  const canInstall = process.getuid?.() === 0 && (await hasCommand('apt-get'));
+  return (await findMissingNeeds()).filter((need) => !canInstall || need.package === undefined).map(({ what }) => what);
 }
 
 export const say = (line: string): void => void process.stdout.write(`${line}\n`);

@@ -91,20 +91,18 @@ test("a scenario's duration is estimated from its last passing run, including th
   expect(neededSeconds(fake('a'), { a: ran(1) })).toBe(150);
 });
 
-test('a time-limited run picks the smoke test, then scenarios with changed code whose last automated run passed', () => {
-  const all = ['smoke', 'long', 'short', 'same', 'failed', 'attended', 'new'].map((name) => fake(name));
+test('a time-limited run picks the scenarios with changed code whose last automated run passed', () => {
+  const all = ['long', 'short', 'same', 'failed', 'attended', 'new'].map((name) => fake(name));
   const finished = '2026-01-01T00:00:00.000Z';
   const results = {
-    smoke: ran(1, { finished, seconds: 900 }),
     long: ran(1, { finished, seconds: 200 }),
     short: ran(1, { finished }),
     same: ran(1, { finished }),
     failed: ran(1, { finished, passed: false }),
     attended: ran(1),
   };
-  const hasChanged = (name: string) => !['smoke', 'same'].includes(name);
-  expect(names(candidatesWithin(all, results, hasChanged))).toEqual(['smoke', 'short', 'long']);
-  expect(names(candidatesWithin(all, { ...results, smoke: results.failed }, hasChanged))).toEqual(['short', 'long']);
+  const hasChanged = (name: string) => name !== 'same';
+  expect(names(candidatesWithin(all, results, hasChanged))).toEqual(['short', 'long']);
 });
 
 describe('the scenarios of the lab', () => {

@@ -18,6 +18,9 @@ const deploymentSeconds = 80;
 /** Within a time limit, a scenario is only started if it could take so much longer than it did. */
 const slowdown = 1.5;
 
+/** The exit status of `--prepare` on a machine that cannot run the lab. */
+export const labUnavailableStatus = 77;
+
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
 /** The name of the scenario that `name` is a part of, or `name` itself. */
@@ -101,18 +104,16 @@ export const remainingAt = <S extends Planned>(commit: string, scenarios: readon
 export const hasPassedUnattended = (result: Result | undefined): boolean =>
   result?.passed === true && result.finished !== undefined;
 
-/** The scenarios that a run with a time limit tries: the first one, and those whose code has changed, shortest first. All passed last time. */
+/** The scenarios that a run with a time limit tries: those that passed last time and whose code has changed, shortest first. */
 export function candidatesWithin<S extends Planned>(
   scenarios: readonly S[],
   results: Results,
   hasChanged: (name: string) => boolean,
 ): S[] {
   const passed = ({ name }: S): boolean => hasPassedUnattended(lastRun(name, results));
-  const changed = scenarios.slice(1).filter((scenario) => passed(scenario) && hasChanged(scenario.name));
-  return [
-    ...scenarios.slice(0, 1).filter(passed),
-    ...changed.toSorted((a, b) => estimateSeconds(a, results) - estimateSeconds(b, results)),
-  ];
+  return scenarios
+    .filter((scenario) => passed(scenario) && hasChanged(scenario.name))
+    .sort((a, b) => estimateSeconds(a, results) - estimateSeconds(b, results));
 }
 
 /** The time that must be left for a scenario to be started. */

@@ -1,21 +1,23 @@
 // npm run test:lab: tests on real nodes. README.md describes rounds.
 import { parseArgs } from 'node:util';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
+import { bundle } from './bundle/bundle.ts';
 import { claimLab } from './claim.ts';
 import { changedSince, findOutdatedReason } from './covered.ts';
 import { labDriver, logFile } from './driver.ts';
 import { hasKits } from './kit/kit.ts';
-import { down, labFromEnvironment, list } from './lab.ts';
-import { listMissingPrerequisites, type ScenarioOutcome, say, terminationSignal } from './play.ts';
+import { down, installNeeds, labFromEnvironment, list } from './lab.ts';
+import { listMissingPrerequisites, listUninstallable, type ScenarioOutcome, say, terminationSignal } from './play.ts';
 import { duration, type Result } from './result.ts';
 import { commitHere, describeRound, readResults, readRound, record, recordRound } from './results.ts';
-import { hasFileSystems } from './rootfs.ts';
+import { hasFileSystems, nodeTree } from './rootfs.ts';
 import {
   candidatesWithin,
   chooseRound,
   estimateSeconds,
   hasPassedUnattended,
   inPlayingOrder,
+  labUnavailableStatus,
   lastRun,
   neededSeconds,
   remainingAt,
@@ -31,8 +33,9 @@ const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless
 
   --release         a round, and the scenarios that no round has: virtual machines, conformance, classic
   --all             every scenario and variant; recorded and resumed like a round
-  --within SECONDS  smoke, and the scenarios whose code has changed since they passed, as far as they fit into this time
+  --within SECONDS  the scenarios whose code has changed since they passed, except smoke, as far as they fit into this time
   --base COMMIT     with --within: changed since this commit
+  --prepare         install and build what smoke needs, and start nothing; exit status ${labUnavailableStatus} if this machine cannot run the lab
   --list            print what would be played, and start nothing
   --record          also record the results of named scenarios, or of --within
   --keep            leave the nodes of a scenario that failed running, and end there
@@ -42,7 +45,17 @@ ${scenarios.map(({ name, shows }) => `  ${name.padEnd(34)} ${shows}`).join('\n')
 `;
 
 const [flag, text] = [{ type: 'boolean', default: false }, { type: 'string' }] as const;
-const options = { release: flag, all: flag, within: text, base: text, list: flag, record: flag, keep: flag, 'skip-unable': flag };
+const options = {
+  release: flag,
+  all: flag,
+  within: text,
+  base: text,
+  prepare: flag,
+  list: flag,
+  record: flag,
+  keep: flag,
+  'skip-unable': flag,
+};
 
 const lab = labFromEnvironment();
 
@@ -68,7 +81,12 @@ async function changedAndCached(base: string | undefined): Promise<{ wanted: Sha
   const results = readResults();
   const hasChanged = (name: string) =>
     (base === undefined ? findOutdatedReason(name, lastRun(name, results)) : changedSince(name, base)) !== undefined;
-  const candidates = candidatesWithin(rotating, results, hasChanged);
+  // CI has run smoke by then, whatever changed
+  const candidates = candidatesWithin(
+    rotating.filter(({ name }) => name !== 'smoke'),
+    results,
+    hasChanged,
+  );
   const unproven = rotating.filter(({ name }) => !hasPassedUnattended(lastRun(name, results))).map(({ name }) => name);
   if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
   const isWarm = (await hasFileSystems(lab)) && (await hasKits(defaultVersion)(lab));
@@ -77,6 +95,20 @@ async function changedAndCached(base: string | undefined): Promise<{ wanted: Sha
   const cold = candidates.filter((one) => !wanted.includes(one)).map(({ name }) => name);
   if (cold.length > 0) say(`did not fit, because programs would have to be built first: ${cold.join(' ')}`);
   return { wanted, cold: cold.length };
+}
+
+/** Builds what every scenario needs, so that no scenario's time limit has to allow for it. A failed installation is an error. */
+async function prepare(): Promise<number> {
+  const missing = await listUninstallable();
+  if (missing.length > 0) {
+    say(`This machine cannot run the lab: it lacks ${missing.join(', ')}.`);
+    return labUnavailableStatus;
+  }
+  const signal = terminationSignal();
+  await installNeeds(['nodes', 'kit'], signal);
+  for (const image of ['node', 'node-bare'] as const) say(await nodeTree(lab, image, signal));
+  say(await bundle(lab, defaultVersion, say, signal));
+  return 0;
 }
 
 type Outcome = Pick<Result, 'passed' | 'seconds'> & { readonly missed?: readonly string[] | undefined };
@@ -107,10 +139,11 @@ function resultOf(commit: string, { passed, seconds, missed, measured }: Scenari
 async function main(args: readonly string[]): Promise<number> {
   const { values, positionals: names } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { within, keep, 'skip-unable': skipUnable } = values;
-  if ([names.length > 0, values.release, values.all, within !== undefined].filter(Boolean).length > 1)
-    throw new TypeError('give only one of --release, --all, --within and names');
+  if ([names.length > 0, values.release, values.all, values.prepare, within !== undefined].filter(Boolean).length > 1)
+    throw new TypeError('give only one of --release, --all, --prepare, --within and names');
   if (within !== undefined && !/^\d{1,6}$/.test(within)) throw new TypeError(`--within: '${within}' is no number of seconds`);
   if (values.base !== undefined && within === undefined) throw new TypeError('--base needs --within');
+  if (values.prepare) return await prepare();
   const isResumable = names.length === 0 && within === undefined;
   const isFiltered = process.env['BARQUE_LAB_CASES'] !== undefined;
   if (isFiltered && names.length === 0) throw new TypeError('BARQUE_LAB_CASES needs the name of a scenario');

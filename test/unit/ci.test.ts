@@ -3,20 +3,14 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import manifest from '../../package.json' with { type: 'json' };
 import config from '../../vitest.config.ts';
+import { slowProjects } from '../ci/results.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
-test('.ci/run runs every test project once, except the packaging tests', () => {
+test('CI takes its tests from every project, except the packaging tests', () => {
   const projects = z.array(z.object({ test: z.object({ name: z.string() }) })).parse(config.test?.projects);
-  const commands = read('.ci/run').replace(/^stage npm test$/m, manifest.scripts.test);
-  const run = [...commands.matchAll(/--project=(\S+)/g)].map(([, name]) => name);
+  const run = [/--project=(\S+)/.exec(manifest.scripts.test)?.[1], ...slowProjects];
   expect([...run, 'packages'].sort()).toEqual(projects.map(({ test: { name } }) => name).sort());
-});
-
-test('.ci/run runs the lab scenarios last, in what is left of its 40 minutes, and records no results', () => {
-  const script = read('.ci/run');
-  expect(script.match(/(?<=^ *stage ).*/gm)?.at(-1)).toBe('npm run -s test:lab -- --skip-unable --within "$left"');
-  expect(script).toContain('left=$((2400 - SECONDS))');
 });
 
 test('the lock file has no download addresses, so that it works with any registry mirror', () => {

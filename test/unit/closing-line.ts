@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
+import { formatCounts } from '../ci/counts.ts';
 
 /** A test that has ended. */
 export interface FinishedTest {
@@ -10,7 +11,7 @@ export interface FinishedTest {
   readonly state: 'passed' | 'failed' | 'skipped' | 'pending';
 }
 
-const formatCounts = (labels: readonly string[]): string =>
+const countLabels = (labels: readonly string[]): string =>
   [...new Set(labels)].map((label) => `${labels.filter((one) => one === label).length} ${label}`).join(', ');
 
 /** The missing prerequisite of a skipped test, if its name states one; otherwise its file. */
@@ -27,14 +28,14 @@ export function formatTestSummary(tests: readonly FinishedTest[], seconds: numbe
   const time = seconds < 120 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;
   const outcome = failed > 0 ? `${failed} failed` : isRunOk ? 'all passed' : 'the run failed outside of them';
   return [
-    `Ran ${ran.length} tests in ${time} (${formatCounts(ran.map(({ project }) => project))}): ${outcome}.`,
-    skipped.length === 0 ? 'None was skipped.' : `Not run on this machine: ${formatCounts(skipped.map(formatSkipReason))}.`,
+    `Ran ${ran.length} tests in ${time} (${countLabels(ran.map(({ project }) => project))}): ${outcome}.`,
+    skipped.length === 0 ? 'None was skipped.' : `Not run on this machine: ${countLabels(skipped.map(formatSkipReason))}.`,
     ...(tests.every(({ project }) => project === 'quick') ? ['All other tests are run by `npm run test:full`.'] : []),
     'Real nodes are tested by `npm run test:lab`.',
   ].join(' ');
 }
 
-/** Prints the one-line summary after Vitest's own summary. */
+/** Prints the one-line summary and the counts after Vitest's own summary. */
 export default class ClosingLine implements Reporter {
   #from = 0;
 
@@ -58,5 +59,8 @@ export default class ClosingLine implements Reporter {
     });
     const isRunOk = reason === 'passed' && errors.length === 0;
     process.stdout.write(`${formatTestSummary(tests, (performance.now() - this.#from) / 1000, isRunOk)}\n`);
+    const count = (wanted: FinishedTest['state']): number => tests.filter(({ state }) => state === wanted).length;
+    const failed = Math.max(count('failed'), isRunOk ? 0 : 1);
+    process.stdout.write(`${formatCounts({ passed: count('passed'), failed, skipped: count('skipped') })}\n`);
   }
 }

@@ -7,12 +7,12 @@ export type ImportGraph = ReadonlyMap<string, readonly string[]>;
 
 const isCode = (file: string): boolean => /\.tsx?$/.test(file) && !/\.(test|fixture)\.tsx?$/.test(file);
 
-/** The imports of all files below these directories, except tests and their fixtures, which may import everything. */
-export function importGraph(root: string, folders: readonly string[]): ImportGraph {
+/** The imports of all files below these directories, by default without tests and fixtures, which may import everything. */
+export function importGraph(root: string, folders: readonly string[], isIncluded = isCode): ImportGraph {
   const files = folders.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
   );
-  const code = new Set(files.filter(isCode));
+  const code = new Set(files.filter(isIncluded));
   const readImports = (file: string): string[] =>
     ts
       .preProcessFile(readFileSync(join(root, file), 'utf8'))
