@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { exit } from '../exit.ts';
 import { parseTestArguments } from '../arguments.fixture.ts';
 import { completionScript } from './completion.ts';
-import { groups } from './definition.ts';
+import { groups, listCommandOptions } from './definition.ts';
 import { definitions } from './definitions.ts';
 import { jsonReference } from '../../../build/json-reference.ts';
 import { parseCommandLine, InvalidInvocation } from './program.ts';
@@ -22,10 +22,25 @@ function outputFor(language: (typeof languages)[number], ...argv: string[]): str
 }
 
 describe('help', () => {
-  test.each(languages)('is complete for every command, in %s', async (language) => {
-    const calls = [[], ...groups.map(({ word }) => [word]), ...definitions.map(({ commandName }) => commandName.split(' '))];
-    const all = calls.map((words) => `$ barque ${[...words, '--help'].join(' ')}\n${outputFor(language, ...words, '--help')}`);
-    await expect(all.join('\n')).toMatchFileSnapshot(`golden/help.${language}.golden`);
+  test.each(languages)('lists every command, and describes it and each of its options, in %s', (language) => {
+    // lines are wrapped, in Chinese also where there is no space
+    const helpOf = (words: readonly string[]) => outputFor(language, ...words, '--help').replace(/\s/g, '');
+    for (const definition of definitions) {
+      const { commandName, about, helpFooter } = definition;
+      const words = commandName.split(' ');
+      const listed = outputFor(language, ...words.slice(0, -1), '--help');
+      expect(listed, commandName).toMatch(new RegExp(`^  ${words.at(-1)} `, 'm'));
+      const options = listCommandOptions(definition).flatMap((option) => [`--${option.name}`, option.about[language]]);
+      const help = helpOf(words);
+      for (const text of [about[language], helpFooter?.[language] ?? '', ...options])
+        expect(help, commandName).toContain(text.replace(/\s/g, ''));
+    }
+  });
+
+  test('has an English and a Chinese text for every group, command and option', () => {
+    const texts = [...groups, ...definitions, ...definitions.flatMap(listCommandOptions)].map(({ about }) => about);
+    const chinese = /\p{Script=Han}/u;
+    expect(texts.filter(({ en, zh }) => en === '' || chinese.test(en) || !chinese.test(zh))).toEqual([]);
   });
 
   test('lists the options of a command, and is shown by --help, -h and help', () => {

@@ -116,6 +116,7 @@ const cases: readonly Case[] = [
   {
     title: 'a backup is taken',
     hosts: [3, 0],
+    anyEtcd: true,
     run: async (spec) => {
       const interruptions = await operate(backUp, spec);
       expect(await listBackups(practice.workspace)).toMatchObject([{ name: backUp.name }]);

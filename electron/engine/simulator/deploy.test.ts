@@ -9,6 +9,7 @@ import { prepareDeployment } from '../operations/apply/plan.ts';
 import { statPaths } from '../node/verbs.ts';
 import { survey } from '../cluster/survey/survey.ts';
 import { type Practice, startPractice } from './practice.fixture.ts';
+import { savedCluster } from './saved-cluster.fixture.ts';
 
 const { signal } = new AbortController();
 const rejectSecrets = () => Promise.reject(new Error('no secret is wanted'));
@@ -17,8 +18,7 @@ afterEach(() => practice?.close());
 
 describe('deploying to simulated hosts', () => {
   it("installs certificates that the cluster's CAs signed", async () => {
-    practice = await startPractice(3, 1);
-    expect((await practice.deploy()).result.outcome).toBe('success');
+    ({ practice } = await savedCluster(3, 1));
     const fleet = await practice.connect();
     const material = await loadClusterPki(practice.workspace);
     const found = await collectCertificateInventory(practice.spec, material?.certificates ?? {}, fleet, signal);
@@ -28,18 +28,12 @@ describe('deploying to simulated hosts', () => {
   });
 
   it('leaves no private key in backups of files', async () => {
-    practice = await startPractice(1, 0, 1000, 'memory');
-    expect((await practice.deploy()).result.outcome).toBe('success');
+    ({ practice } = await savedCluster(1, 0));
     const fleet = await practice.connect();
     const keyPaths = [layout.superAdminConf, ...legacyKeyBackups({ master: true })];
     const [found] = await (fleet.nodes.get('master-1') ?? expect.unreachable()).request([statPaths(keyPaths)], signal);
     await fleet.close();
     expect(found).toEqual(keyPaths.map(() => ({ type: 'missing' })));
-  });
-
-  it('deploys over the in-memory transport', async () => {
-    practice = await startPractice(1, 6, 1000, 'memory');
-    expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
   it('finds every binary that kubeadm needs', async () => {

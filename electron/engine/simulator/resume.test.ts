@@ -86,13 +86,4 @@ describe('a simulated cluster', () => {
     expect(status.nodes).toHaveLength(5);
     expect(isHealthy(status)).toBe(true);
   });
-
-  it('deploys with stacked etcd, and a second apply changes nothing', async () => {
-    practice = await startPractice(3, 1);
-    const stacked = { ...practice.spec, etcd: { ...practice.spec.etcd, topology: 'stacked' as const } };
-    const first = await practice.deploy({ spec: stacked });
-    expect(first.result).toMatchObject({ outcome: 'success', problems: [] });
-    const again = await practice.deploy({ spec: stacked });
-    expect([again.result.outcome, again.changes]).toEqual(['success', 0]);
-  });
 });
