@@ -25,26 +25,35 @@ function assess(answers: Partial<Inspection>, isProxyReady = true) {
     faults: health.diagnoses.flatMap(({ severity, problem }) =>
       severity === 'critical' ? `${problem.host} ${problem.code}` : [],
     ),
+    unchecked: health.diagnoses.flatMap(({ problem }) => (problem.code === 'health.services-not-checked' ? problem.params : [])),
     repair: planRepair(site, health, { requestedAt: '20260101-000000', hasBundle: false })
       .steps.flatMap(({ resources }) => resources)
       .map((one) => (one.kind === 'command' ? one.argv.slice(-6).join(' ') : one.kind)),
   };
 }
 
+it('a node from which Services could not be probed is named, and not repaired', () => {
+  expect(assess({ servicesNotProbed: 'cannot-connect' })).toEqual({
+    faults: [],
+    unchecked: [{ reason: 'cannot-connect', hosts: ['w1'] }],
+    repair: [],
+  });
+});
+
 describe('a node whose DNS query fails', () => {
   it('gets a new kube-proxy pod if it reaches no other Service either', () => {
-    expect(assess({ resolves: false, reachesApiService: false })).toEqual({
+    expect(assess({ resolves: false, reachesApiService: false })).toMatchObject({
       faults: ['w1 health.services-unreachable', 'w1 health.dns-unanswered'],
       repair: ['--namespace kube-system delete pod kube-proxy-w1000 --ignore-not-found'],
     });
   });
 
   it.each([true, undefined])('keeps its kube-proxy if the probe of the kubernetes Service gave %s', (reachesApiService) => {
-    expect(assess({ resolves: false, reachesApiService })).toEqual({ faults: ['w1 health.dns-unanswered'], repair: [] });
+    expect(assess({ resolves: false, reachesApiService })).toMatchObject({ faults: ['w1 health.dns-unanswered'], repair: [] });
   });
 
-  it('keeps a kube-proxy that is not Ready, because that has another cause', () => {
-    expect(assess({ resolves: false, reachesApiService: false }, false)).toEqual({
+  it('does not restart a kube-proxy that is not Ready', () => {
+    expect(assess({ resolves: false, reachesApiService: false }, false)).toMatchObject({
       faults: ['w1 health.system-pod', 'w1 health.dns-unanswered'],
       repair: [],
     });

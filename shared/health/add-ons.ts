@@ -54,6 +54,7 @@ export function addOnFindings(evidence: AddOnEvidence): Diagnosis[] {
   return [
     ...daemonSets.flatMap((object) => (object === undefined ? [] : daemonFindings(evidence, workloads, object))),
     ...serviceFindings(evidence, workloads),
+    ...unprobedFindings(evidence),
     ...(listKubeadmAddOns(spec).includes(coreDns) ? dnsFindings(evidence, workloads) : []),
   ];
 }
@@ -105,6 +106,15 @@ function serviceFindings({ spec, nodes, readyNodes }: AddOnEvidence, workloads: 
       }),
     );
 }
+
+/** Only advice, because the pods' readiness was observed, and a site may be unable to change the reason. */
+const unprobedFindings = ({ nodes, readyNodes }: AddOnEvidence): Diagnosis[] =>
+  (['no-route', 'cannot-connect'] as const).flatMap((reason) => {
+    const hosts = nodes.flatMap(({ node, inspection }) =>
+      inspection.servicesNotProbed === reason && readyNodes.has(node.hostname) ? [node.name] : [],
+    );
+    return when(hosts.length > 0, () => advice('upkeep', problem('health.services-not-checked', { reason, hosts })));
+  });
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {
   const { spec, nodes, readyNodes } = evidence;

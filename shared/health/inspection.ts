@@ -46,6 +46,8 @@ export interface Inspection {
   readonly resolves?: boolean | undefined;
   /** Whether the host could connect to the `kubernetes` Service. Probed only if DNS did not answer. */
   readonly reachesApiService?: boolean | undefined;
+  /** Why neither was probed. */
+  readonly servicesNotProbed?: 'no-route' | 'cannot-connect';
 }
 
 /** The input of the health check for one node: its expected state, and everything that was observed on it. */

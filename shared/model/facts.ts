@@ -40,7 +40,7 @@ const resolvers = ['/run/systemd/resolve/resolv.conf', '/etc/resolv.conf'] as co
 /**
  * The result of testing the external registry from a host, by pushing a small image and pulling it back. `served`: it worked.
  * `unreachable`, or `untrusted` TLS; the `login` was refused; the `project` does not exist; pushing was `denied`; the content came back
- * `corrupt`. `not-asked`: the host allows no port forwarding. `no-secret`: the password is missing.
+ * `corrupt`. `not-asked`: the host can open no connection for Barque. `no-secret`: the password is missing.
  */
 export const registryAnswer = z.strictObject({
   outcome: z.enum(['served', 'unreachable', 'untrusted', 'login', 'project', 'denied', 'corrupt', 'not-asked', 'no-secret']),

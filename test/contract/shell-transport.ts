@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 import type { ExitStatus, RootScript, RootStream, Transport } from '../../electron/engine/ssh/transport.ts';
 
@@ -38,7 +37,7 @@ async function start(shell: string, script: RootScript): Promise<RootStream> {
   return {
     write: async (chunk) => {
       if (!child.stdin.writable) throw new ProblemError(problem('root.shell-ended', { exit: 'closed' }));
-      if (!child.stdin.write(chunk)) await Promise.race([once(child.stdin, 'drain'), closed]);
+      await Promise.race([new Promise((resolve) => void child.stdin.write(chunk, resolve)), closed]);
     },
     output: { [Symbol.asyncIterator]: () => output },
     end: () => child.stdin.end(),

@@ -17,7 +17,14 @@ async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promis
     // a probe first reads the clock to start the helper, and ignores the result
     return sent.length === 0 ? Promise.resolve([] as never) : Promise.reject(new Error('recorded'));
   };
-  const node: Node = { host: 'm1', layout: foreignLayout, speed: new HostSpeed(), request, close: () => undefined };
+  const node: Node = {
+    host: 'm1',
+    layout: foreignLayout,
+    speed: new HostSpeed(),
+    request,
+    openDial: () => Promise.resolve(undefined),
+    close: () => undefined,
+  };
   const done = () => Promise.resolve();
   const fleet: Fleet = { nodes: new Map([['m1', node]]), unreachable: [], reconnect: done, close: done };
   await expect(work(fleet, new AbortController().signal)).rejects.toThrow('recorded');

@@ -49,6 +49,19 @@ export class ChannelPool {
     }
   }
 
+  /** Gives up a channel for good, so that sshd allows another session. Returns false if that would be the only one. */
+  async freeSession(): Promise<boolean> {
+    const count = this.#busy.size + this.#opening + this.#idle.length;
+    if (count < 2) return false;
+    this.#maxChannels = count - 1;
+    const channel = await this.#acquire(false, new AbortController().signal);
+    this.#busy.delete(channel);
+    channel.close();
+    await channel.ended;
+    this.#dispatch();
+    return true;
+  }
+
   close(): void {
     this.#closed = true;
     for (const channel of this.#idle.splice(0)) channel.close();

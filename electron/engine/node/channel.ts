@@ -76,6 +76,11 @@ export class Channel {
     return this.#failure !== undefined;
   }
 
+  /** Resolves when the helper's session has ended. */
+  get ended(): Promise<unknown> {
+    return this.#stream.closed;
+  }
+
   /** Lets the helper exit when it has nothing left to do. */
   close(): void {
     this.#failure ??= new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: this.#host }));

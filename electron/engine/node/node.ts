@@ -3,6 +3,7 @@ import type { Dial, Transport } from '../ssh/transport.ts';
 import { VerbFailed, type Answer, type NodeRequest, type Results } from './request.ts';
 import { productionDirectories, type HelperDirectories } from './channel.ts';
 import { ChannelPool } from './channel-pool.ts';
+import { Dialer } from './dialer.ts';
 import { HostSpeed } from './host-speed.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import { barqueLayout } from '../../../shared/model/layout.ts';
@@ -21,8 +22,11 @@ export interface Node {
   readonly request: <const A extends readonly NodeRequest<unknown>[]>(requests: A, signal: AbortSignal) => Promise<Results<A>>;
   /** The host's measured speed, which scales all its timeouts. */
   readonly speed: HostSpeed;
-  /** Opens a TCP connection from the host; absent if that is impossible. */
-  readonly dial?: Dial | undefined;
+  /**
+   * Prepares TCP connections from the host, so that the time for that is not part of a probe's. Undefined if it cannot open any.
+   * @throws {ProblemError} `ssh.*`, `root.*`; the signal's reason if it was aborted
+   */
+  readonly openDial: (signal: AbortSignal) => Promise<Dial | undefined>;
   /** Stops the helper's processes on the host. Supervised commands continue. */
   readonly close: () => void;
 }
@@ -35,6 +39,7 @@ export function openNode(
   layout: HostLayout = barqueLayout,
 ): Node {
   const pool = new ChannelPool(transport, directories);
+  const dialer = new Dialer(transport, () => pool.freeSession());
   const { host } = transport;
   return {
     host,
@@ -45,8 +50,11 @@ export function openNode(
       const answers = await speed.exchange(requests, (scaled) => pool.exchange(scaled, signal));
       return parseAnswers(host, requests, answers);
     },
-    dial: transport.dial,
-    close: () => pool.close(),
+    openDial: (signal) => dialer.open(signal),
+    close: () => {
+      pool.close();
+      dialer.close();
+    },
   };
 }
 

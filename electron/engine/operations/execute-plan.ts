@@ -316,7 +316,5 @@ async function startAvailabilityMonitor(
   signal: AbortSignal,
 ): Promise<Monitor | undefined> {
   const master = nodes.get(site.first.name);
-  return (
-    monitoring && master && startMonitor(monitoring, (host) => nodes.get(host)?.dial, await readAdminCredentials(master, signal))
-  );
+  return monitoring && master && startMonitor(monitoring, nodes, await readAdminCredentials(master, signal));
 }

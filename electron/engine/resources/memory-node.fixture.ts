@@ -32,6 +32,7 @@ export class MemoryNode implements Node {
   layout: HostLayout = barqueLayout;
   readonly host = 'm1';
   speed = new HostSpeed();
+  readonly openDial = (): Promise<undefined> => Promise.resolve(undefined);
   readonly files = new Map<string, Entry>();
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>();

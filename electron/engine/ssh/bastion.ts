@@ -2,7 +2,6 @@ import type { Socket } from 'node:net';
 import type { ClientChannel } from 'ssh2';
 import type { Bastion } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import type { UnreachableReason } from '../../../shared/problems/ssh.ts';
 import { onAbort, raceAbort } from './abort.ts';
 import { extractEvidence } from './evidence.ts';
 import { OneTimeCodes } from './one-time-codes.ts';
@@ -10,7 +9,7 @@ import type { Secrets } from './secrets.ts';
 import { readLoginMethod } from './ssh-authentication.ts';
 import type { Connection } from './ssh-connection.ts';
 import { logIn, defaultSshTimeouts, type LoginDeps } from './ssh-login.ts';
-import { connectTcp, unreachable, type Endpoint } from './tcp.ts';
+import { connectTcp, parseFailureReason, unreachable, type Endpoint } from './tcp.ts';
 
 type BastionDeps = LoginDeps & { readonly secrets: Secrets };
 
@@ -147,10 +146,4 @@ function forwardProblem(bastion: Connection, to: Endpoint, error: Error): Proble
   return new ProblemError(
     problem('ssh.forwarding-refused', { bastion: bastion.to.address, address, port }, { host: name, evidence }),
   );
-}
-
-function parseFailureReason(message: string): UnreachableReason {
-  if (/refused/i.test(message)) return 'refused';
-  if (/no route|unreachable/i.test(message)) return 'no-route';
-  return /timed? ?out/i.test(message) ? 'timeout' : 'other';
 }

@@ -32,6 +32,13 @@ export function unreachable(to: Endpoint, cause: UnreachableReason | Error, evid
   );
 }
 
+/** Classifies the message with which another host reports a failed connection. */
+export function parseFailureReason(message: string): UnreachableReason {
+  if (/refused/i.test(message)) return 'refused';
+  if (/no route|unreachable/i.test(message)) return 'no-route';
+  return /timed? ?out/i.test(message) ? 'timeout' : 'other';
+}
+
 type WriteCallback = (error?: Error | null) => void;
 
 /**

@@ -213,6 +213,30 @@ export const clusterHealthProblems = {
       '如果仍未恢复，请查看此节点上 kube-proxy 的日志，并检查该节点自身的防火墙规则',
     ],
   ),
+  'health.services-not-checked': finding<{ reason: 'no-route' | 'cannot-connect'; hosts: readonly string[] }>(
+    (p) => [
+      'Services and the cluster’s DNS were not checked from some nodes',
+      p.reason === 'no-route'
+        ? `No default route, and so none to a Service address: ${list(p.hosts)}.`
+        : `sshd does not forward connections, and Perl or Python could not be started in a second session instead: ${list(p.hosts)}.`,
+      'If kube-proxy has lost its rules on these nodes, or DNS does not answer there, this check does not show it.',
+      'Verify the cluster: that tests both from pods',
+      p.reason === 'no-route'
+        ? 'Add a default route on these nodes'
+        : 'Install Perl or Python and allow `MaxSessions 2` or more, or set `AllowTcpForwarding local` in sshd_config',
+    ],
+    (p) => [
+      '未从部分节点检查 Service 和集群 DNS',
+      p.reason === 'no-route'
+        ? `没有默认路由，无法到达 Service 地址：${list(p.hosts, '、')}。`
+        : `sshd 不转发连接，也未能在第二个会话中启动 Perl 或 Python 代替：${list(p.hosts, '、')}。`,
+      '如果这些节点上 kube-proxy 的规则丢失或 DNS 无应答，本次检查无法发现。',
+      '请验证集群：验证会从 Pod 中测试这两项',
+      p.reason === 'no-route'
+        ? '在这些节点上添加默认路由'
+        : '安装 Perl 或 Python 并将 `MaxSessions` 设为 2 或更大，或在 sshd_config 中设置 `AllowTcpForwarding local`',
+    ],
+  ),
   'health.dns-unanswered': finding<{ address: string }>(
     (p) => [
       'A DNS query from this node got no response',

@@ -78,6 +78,7 @@ export const healthSamples = {
   'health.dns-scaled-down': [{}],
   'health.dns-down': [{}],
   'health.services-unreachable': [{ address: '10.96.0.1' }],
+  'health.services-not-checked': (['no-route', 'cannot-connect'] as const).map((reason) => ({ reason, hosts: ['w1', 'w2'] })),
   'health.dns-unanswered': [{ address: '10.96.0.10' }],
   'health.dns-one-node': [{ replicas: 2 }, { replicas: 1 }],
   'health.system-pod': ['CrashLoopBackOff', 'ImagePullBackOff'].map((reason) => ({

@@ -173,13 +173,19 @@ export const drillProblems = {
       what: `A probe is failing: ${probeName(p.probe, 'en')}`,
       found: 'requests fail even before a fault is injected, or cannot be sent',
       expected: 'a working probe, to measure downtime',
-      remedies: ["The probes go through SSH: set AllowTcpForwarding yes in the node's sshd_config", 'Verify the cluster'],
+      remedies: [
+        'Verify the cluster',
+        'A node sends the probes by Perl or Python in a second SSH session, unless its sshd forwards connections: check that it has one of them',
+      ],
     }),
     zh: (p) => ({
       what: `探测不可用：${probeName(p.probe, 'zh')}`,
       found: '没有故障时请求也失败，或无法发出',
       expected: '探测正常，否则测试没有意义',
-      remedies: ['探测经由 SSH 发出：请在该节点的 sshd_config 中设置 AllowTcpForwarding yes', '请验证集群'],
+      remedies: [
+        '请验证集群',
+        '如果节点的 sshd 不转发连接，探测由第二个 SSH 会话中的 Perl 或 Python 发出：请确认节点上有其中之一',
+      ],
     }),
   }),
   'drill.not-injected': kind<{ fault: string }>({

@@ -122,8 +122,8 @@ export const availabilityLines = (results: readonly Availability[], language: La
     const [name, seconds] = [probeName(result.probe, language), (longestOutage(result) / 1000).toFixed(1)];
     if (sent === 0)
       return {
-        en: `${name}: not measured, because no node allows SSH port forwarding`,
-        zh: `${name}：未测量，没有节点允许 SSH TCP 转发`,
+        en: `${name}: not measured, because no node could send requests`,
+        zh: `${name}：未测量，没有节点能够发出请求`,
       }[language];
     return {
       en: `${name}: ${failed} of ${sent} requests failed, longest outage ${seconds} s`,

@@ -8,7 +8,7 @@ const registryOutcomes = {
     project: 'the project does not exist',
     denied: 'this account is not allowed to push to the project',
     corrupt: 'the pulled image differs from the pushed one',
-    'not-asked': 'not tested, because the host does not allow SSH port forwarding',
+    'not-asked': 'not tested, because sshd does not forward connections, and Perl or Python could not be started instead',
     'no-secret': 'not tested, because the registry password is missing',
   },
   zh: {
@@ -18,7 +18,7 @@ const registryOutcomes = {
     project: '项目不存在',
     denied: '没有推送权限',
     corrupt: '拉取的内容与推送的不一致',
-    'not-asked': '主机不允许通过 SSH 转发连接，未能检查',
+    'not-asked': 'sshd 不转发连接，也未能改用 Perl 或 Python，未能检查',
     'no-secret': '缺少登录所用的密码，未能检查',
   },
 } as const;
@@ -36,7 +36,7 @@ const registryRemedies = {
     denied: ['Allow the account to push, or accept this finding if the images are already in the registry'],
     corrupt: ['Check the registry’s storage and logs'],
     'not-asked': [
-      'Set `AllowTcpForwarding local` in sshd_config so that Barque can test the registry, or test the registry yourself',
+      'Install Perl or Python, or set `AllowTcpForwarding local` in sshd_config; otherwise test the registry yourself',
     ],
     'no-secret': ['Provide the registry password (`registry.login.secret`)'],
   },
@@ -50,7 +50,7 @@ const registryRemedies = {
     project: ['在镜像仓库中创建该项目，或改用其他项目（`registry.project`）'],
     denied: ['为该账号授予推送权限；若镜像已在仓库中，可自行确认后继续'],
     corrupt: ['检查镜像仓库的磁盘和日志'],
-    'not-asked': ['在 sshd_config 中设置 `AllowTcpForwarding local` 后重新检查，或手动确认'],
+    'not-asked': ['安装 Perl 或 Python，或在 sshd_config 中设置 `AllowTcpForwarding local` 后重新检查，或手动确认'],
     'no-secret': ['填写登录密码（`registry.login.secret`）'],
   },
 } as const;

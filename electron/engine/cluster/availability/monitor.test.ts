@@ -133,9 +133,10 @@ it.each([
   expect(await createProber(probe, dial, undefined)?.send(signal)).toBe(isOk);
 });
 
-function startTestMonitor(probe: Probe, dialFor: (host: string) => Dial): Monitor {
+function startTestMonitor(probe: Probe, dialFor: (host: string) => Dial | undefined | Promise<Dial>): Monitor {
   const plan = { probes: [probe], periodMs: 5, timeoutMs: 30_000, from: ['w1', 'm1'], disruptiveSteps: ['reboot'] };
-  const monitor = startMonitor(plan, dialFor, undefined);
+  const nodes = new Map(plan.from.map((host) => [host, { openDial: () => Promise.resolve(dialFor(host)) }]));
+  const monitor = startMonitor(plan, nodes, undefined);
   cleanups.push(monitor.stop);
   return monitor;
 }
@@ -154,6 +155,17 @@ it('the availability monitor moves to another node before a disruptive step, and
   expect([senders, monitor.results()[0]?.failed]).toEqual([['w1', 'm1'], 0]);
   server.close();
   await until(() => monitor.results()[0]?.outages.length === 1);
+});
+
+it('the availability monitor sends from the next node if one can open no connection', async () => {
+  const probe = {
+    id: 'service',
+    kind: 'tcp',
+    ...(await listen(createServer((socket) => socket.on('error', () => undefined)))),
+  } as const;
+  const monitor = startTestMonitor(probe, (host) => (host === 'm1' ? dial : undefined));
+  await until(() => (monitor.results()[0]?.sent ?? 0) > 2);
+  expect(monitor.results()[0]?.failed).toBe(0);
 });
 
 it('the availability monitor records no samples if all nodes refuse port forwarding', async () => {

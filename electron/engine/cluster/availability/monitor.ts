@@ -8,10 +8,9 @@ import {
   AvailabilityTracker,
 } from '../../../../shared/operations/run/availability.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
-import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { isSenderError } from '../../node/dialer.ts';
 import type { Node } from '../../node/node.ts';
 import { read } from '../../node/verbs.ts';
-import type { Dial } from '../../ssh/transport.ts';
 import { type Prober, createProber } from './probes.ts';
 import type { TimedSample } from '../../../../shared/operations/run/fault-result.ts';
 
@@ -29,7 +28,7 @@ export interface Monitor {
  */
 export function startMonitor(
   { probes, periodMs, timeoutMs, from, disruptiveSteps }: Monitoring,
-  dialFor: (host: string) => Dial | undefined,
+  nodes: ReadonlyMap<string, Pick<Node, 'openDial'>>,
   admin: SecureContext | undefined,
   observe?: (probe: string, sample: TimedSample) => void,
 ): Monitor {
@@ -39,18 +38,26 @@ export function startMonitor(
   );
   let hosts = [...from]; // the nodes that can send probes; the first one does
   let probers: (Prober | undefined)[] = [];
-  const connect = (): void => {
-    const previous = probers;
-    const dial = dialFor(hosts[0] ?? '');
-    probers = probes.map((probe) => dial && createProber(probe, dial, admin));
-    for (const prober of previous) prober?.close?.();
+  let retry: NodeJS.Timeout | undefined;
+  // nothing is sent until the first host is ready, so that the time for that does not count as an outage
+  const connect = async (): Promise<void> => {
+    clearTimeout(retry);
+    for (const prober of probers) prober?.close?.();
+    const [none, [host = '']] = [(probers = []), hosts];
+    const dial = await nodes
+      .get(host)
+      ?.openDial(stopped.signal)
+      .catch(() => undefined);
+    if (probers !== none || stopped.signal.aborted) return;
+    if (dial) probers = probes.map((probe) => createProber(probe, dial, admin));
+    else retry = setTimeout(() => demoteSender(host), periodMs);
   };
   // moves a host to the end of `hosts`, so that another one sends the probes
   const demoteSender = (host: string): void => {
     if (!hosts.includes(host)) return;
     const wasSending = hosts[0] === host;
     hosts = [...hosts.filter((other) => other !== host), host];
-    if (wasSending) connect();
+    if (wasSending) void connect();
   };
   const sample = async (index: number): Promise<Sample> => {
     const [prober, [host = '']] = [probers[index], hosts];
@@ -62,7 +69,7 @@ export function startMonitor(
     if (isOk) return 'ok';
     return probers[index] === prober ? 'failed' : 'unsent';
   };
-  connect();
+  void connect();
   const timers = probes.map(({ id, periodMs: probePeriodMs = periodMs }, index) => {
     const send = async (sent: number): Promise<void> => {
       const [result, done] = [await sample(index), Date.now()];
@@ -79,14 +86,12 @@ export function startMonitor(
     results: () => trackers.map((tracker) => tracker.result(Date.now())),
     stop: () => {
       stopped.abort();
+      clearTimeout(retry);
       timers.forEach(clearInterval);
       for (const prober of probers) prober?.close?.();
     },
   };
 }
-
-const isSenderError = (error: unknown): boolean =>
-  error instanceof ProblemError && ['ssh.forwarding-refused', 'ssh.connection-lost'].includes(error.problems[0].code);
 
 const pem = z.base64().transform((text) => Buffer.from(text, 'base64'));
 const kubeconfig = z.object({

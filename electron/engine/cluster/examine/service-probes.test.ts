@@ -17,7 +17,10 @@ async function probe(reachable: readonly string[], failure = new Error('timed ou
     const socket: Duplex = new Duplex({ read: () => undefined, write: () => void socket.push(oneRecord) });
     return Promise.resolve(socket);
   };
-  const [node, host] = [{ facts: buildHostFacts('w1', '10.0.0.21') }, { dial, speed: new HostSpeed() }];
+  const [node, host] = [
+    { facts: buildHostFacts('w1', '10.0.0.21') },
+    { openDial: () => Promise.resolve(dial), speed: new HostSpeed() },
+  ];
   return { ...(await probeServices(buildTestSpec(), node, host, new AbortController().signal)), dialled };
 }
 
@@ -31,8 +34,18 @@ describe('the Service probes of a node', () => {
     expect(await probe([])).toEqual({ resolves: false, reachesApiService: false, dialled: [dns, dns, api, api] });
   });
 
-  it('observe nothing if the SSH connection is lost', async () => {
+  it('say that they were not sent if the SSH connection is lost', async () => {
     const lost = new ProblemError(problem('ssh.connection-lost', { address: '10.0.0.21', reason: 'closed' }));
-    expect(await probe([], lost)).toEqual({ dialled: [dns] });
+    expect(await probe([], lost)).toEqual({ servicesNotProbed: 'cannot-connect', dialled: [dns] });
+  });
+
+  it('say that they were not sent if the host can open no connection', async () => {
+    const [node, host] = [
+      { facts: buildHostFacts('w1', '10.0.0.21') },
+      { openDial: () => Promise.resolve(undefined), speed: new HostSpeed() },
+    ];
+    expect(await probeServices(buildTestSpec(), node, host, new AbortController().signal)).toEqual({
+      servicesNotProbed: 'cannot-connect',
+    });
   });
 });

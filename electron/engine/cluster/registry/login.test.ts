@@ -48,6 +48,6 @@ describe("the external registry's credentials", () => {
   test('fail a deployment if the password is missing, while a host survey only reports it', async () => {
     await expect(readRegistryLogin(spec, secretSource([]))).rejects.toMatchObject({ problems: [{ code: 'secrets.missing' }] });
     const probe = await createRegistryProbe(spec, secretSource([]));
-    expect(await probe?.({ dial: undefined }, signal)).toEqual({ outcome: 'no-secret', detail: '' });
+    expect(await probe?.({ openDial: () => Promise.resolve(undefined) }, signal)).toEqual({ outcome: 'no-secret', detail: '' });
   });
 });

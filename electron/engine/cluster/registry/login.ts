@@ -48,12 +48,13 @@ export async function probeRegistryFromHosts(
   signal: AbortSignal,
 ): Promise<void> {
   await concurrently([...facts], nodes.size, async ([name, hostFacts]) => {
-    facts.set(name, { ...hostFacts, registry: await probeRegistry(registry, nodes.get(name)?.dial, password, signal) });
+    const dial = await nodes.get(name)?.openDial(signal);
+    facts.set(name, { ...hostFacts, registry: await probeRegistry(registry, dial, password, signal) });
   });
 }
 
 /** Tests the registry through one host. */
-export type RegistryProbe = (host: Pick<Node, 'dial'>, signal: AbortSignal) => Promise<RegistryAnswer>;
+export type RegistryProbe = (host: Pick<Node, 'openDial'>, signal: AbortSignal) => Promise<RegistryAnswer>;
 
 /** Creates a probe of the external registry, if the spec has one. A missing password becomes the probe's result. */
 export async function createRegistryProbe(
@@ -62,7 +63,7 @@ export async function createRegistryProbe(
 ): Promise<RegistryProbe | undefined> {
   try {
     const login = await readRegistryLogin(spec, secretSource);
-    return login && (({ dial }, signal) => probeRegistry(login.registry, dial, login.password, signal));
+    return login && (async (host, signal) => probeRegistry(login.registry, await host.openDial(signal), login.password, signal));
   } catch (error) {
     if (!(error instanceof ProblemError) || error.problems[0].code !== 'secrets.missing') throw error;
     return () => Promise.resolve({ outcome: 'no-secret', detail: '' });

@@ -93,5 +93,6 @@ async function scanListeners(spec: ClusterSpec, nodeSpec: NodeSpec, node: Node, 
         ]
       : []),
   ];
-  return await concurrently(all, 2, (one) => scanListener(one, node.dial, signal));
+  const dial = await node.openDial(signal);
+  return await concurrently(all, 2, (one) => scanListener(one, dial, signal));
 }

@@ -59,6 +59,7 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
       host,
       layout: barqueLayout,
       speed: new HostSpeed(),
+      openDial: () => Promise.resolve(undefined),
       close: () => undefined,
       request: async (requests) => {
         const results: unknown[] = [];

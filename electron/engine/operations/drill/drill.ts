@@ -159,7 +159,7 @@ export class Drill implements RunExtension {
     this.stop();
     this.#monitor = startMonitor(
       { probes, periodMs: periodsMs.other, timeoutMs, from: [sender.name], disruptiveSteps: [] },
-      (host) => nodes.get(host)?.dial,
+      nodes,
       admin,
       (probe, sample) => samples.get(probe)?.push(sample),
     );
