@@ -23,6 +23,22 @@ test('reports each part that is missing or only there for another architecture',
   expect(runCheckParams(bundle, change).map((p) => p['part'])).toEqual(['kubelet', 'registry.k8s.io/coredns/coredns']);
 });
 
+test('an architecture that only workers have needs nothing of the control plane', () => {
+  const ofMasters = /^etcd|^helm$|kube-(apiserver|controller-manager|scheduler)|keepalived/;
+  const withArm64 = (host: string): SiteOverrides => ({
+    facts: { [host]: { arch: 'arm64' } },
+    bundle: (b) => ({
+      ...b,
+      parts: [
+        ...b.parts,
+        ...b.parts.flatMap((part) => ('arch' in part && !ofMasters.test(part.name) ? [{ ...part, arch: 'arm64' as const }] : [])),
+      ],
+    }),
+  });
+  expect(runCheckSummary(bundle, withArm64('w1'))).toEqual([]);
+  expect(runCheckParams(bundle, withArm64('m2')).map((p) => p['part'])).toContain('registry.k8s.io/kube-apiserver');
+});
+
 test('stacked etcd needs the etcd image, and external etcd needs the binary', () => {
   const without = (name: RegExp): SiteOverrides => ({
     bundle: (b) => ({ ...b, parts: b.parts.filter((part) => !name.test(part.name)) }),

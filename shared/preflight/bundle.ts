@@ -17,15 +17,16 @@ export const bundle: Check = {
   name: { en: 'Bundle', zh: '离线包' },
   run: ({ spec, bundle: manifest, nodes, daemonSetImages }) => {
     const manifestErrors = manifestProblems(manifest, spec);
-    const required = requiredBundleParts(
-      spec,
-      manifestErrors.length === 0 ? podImages(spec, manifest, daemonSetImages) : undefined,
-    );
+    const images = manifestErrors.length === 0 ? podImages(spec, manifest, daemonSetImages) : undefined;
+    const required = requiredBundleParts(spec, images);
     const bundledArches = [...new Set(manifest.parts.filter((part) => part.kind === 'binary').map(({ arch }) => arch))];
     // a host of another architecture gets one finding, not one per part
     const isUnsupported = (node: SiteNode) => bundledArches.length > 0 && !bundledArches.includes(archOf(node));
     const arches = [...new Set(nodes.filter((node) => !isUnsupported(node)).map(archOf))];
-    const missing = arches.flatMap((arch) => findMissingParts(manifest, { ...required, arch }));
+    const missing = arches.flatMap((arch) => {
+      const hasMasters = nodes.some((node) => node.master && archOf(node) === arch);
+      return findMissingParts(manifest, { ...requiredBundleParts(spec, images, hasMasters), arch });
+    });
     // each becomes a `refusal`: a blocker that the operator cannot override
     return [
       ...manifestErrors,
