@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
-import { down, inLab, labSpec, type LabNode, onNode, secretsFile, shapeOperator, up } from '../lab/lab.ts';
+import { allTraits, down, inLab, labSpec, type LabNode, onNode, secretsFile, shapeOperator, up } from '../lab/lab.ts';
 import { files } from '../lab/settings.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { median, row, seconds, table } from './figures.ts';
@@ -24,7 +24,7 @@ export const distribute =
   (times: number) =>
   async (stage: Stage): Promise<void> => {
     const { lab, signal, step, say } = stage;
-    const nodes = await step('eight nodes', () => up(lab, { masters: 3, workers: 5, signal }));
+    const nodes = await step('eight nodes', () => up(lab, { masters: 3, workers: 5, without: allTraits, signal }));
     const inputs = await prepareInputs(stage, nodes);
     try {
       // alternately, so that other load on the machine affects both

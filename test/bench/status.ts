@@ -1,6 +1,6 @@
 import { measureStatusTraffic } from '../../electron/engine/simulator/status-traffic.fixture.ts';
 import { startPractice } from '../../electron/engine/simulator/practice.fixture.ts';
-import { inLab } from '../lab/lab.ts';
+import { allTraits, inLab } from '../lab/lab.ts';
 import { program } from '../lab/scenarios/barque.ts';
 import { prepareLab, expectSuccess } from '../lab/scenarios/deploy.ts';
 import { buildRelease, releases } from '../lab/scenarios/releases.ts';
@@ -12,7 +12,7 @@ export const status =
   (runs: number) =>
   async (stage: Stage): Promise<void> => {
     const releasedBinary = await buildRelease(stage, releases.third);
-    const { operator } = await prepareLab(stage, { workers: 3 });
+    const { operator } = await prepareLab(stage, { workers: 3, without: allTraits });
     // the release cannot open a workspace with later runs
     const released = operator.with({ workspace: `${operator.workspace}.released` });
     await stage.step(`six nodes, deployed by ${releases.third}`, async () => {

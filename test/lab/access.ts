@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
+import { ownSessionVariable } from './awkward.ts';
 import { run, type RunOptions } from './command.ts';
 import { inLab } from './network.ts';
 import { files, type Lab } from './settings.ts';
 import { findLabNode } from './state.ts';
-import type { LabNode } from './topology.ts';
+import { isVm, type LabNode } from './topology.ts';
 import { withTimeLimit, type WaitOptions } from './within.ts';
 
 /** The password of root and ops on every node. */
@@ -21,8 +22,8 @@ export async function ensureKey(lab: Lab): Promise<string> {
 export const sshArgv = (lab: Lab, node: LabNode): string[] => [
   'ssh',
   ...['-i', files.key(lab), '-o', 'IdentitiesOnly=yes', '-o', `UserKnownHostsFile=${files.knownHosts(lab)}`],
-  ...['-o', 'StrictHostKeyChecking=yes', '-o', 'LogLevel=ERROR', '-o', `ConnectTimeout=${node.vm ? 120 : 5}`],
-  ...['-o', `ServerAliveInterval=${node.vm ? 60 : 5}`],
+  ...['-o', 'StrictHostKeyChecking=yes', '-o', 'LogLevel=ERROR', '-o', `ConnectTimeout=${isVm(node) ? 120 : 5}`],
+  ...['-o', `ServerAliveInterval=${isVm(node) ? 60 : 5}`, '-o', `SetEnv=${ownSessionVariable}=1`],
   `root@${node.addresses[0] ?? ''}`,
 ];
 
@@ -52,10 +53,10 @@ export async function waitForSsh(
 ): Promise<void> {
   const banner =
     'until { exec 3<>"/dev/tcp/$1/22"; } 2>/dev/null && read -r -t 5 line <&3 && [[ $line == SSH-* ]]; do sleep 0.1; done';
-  // pam_nologin refuses the user ops while this file exists
-  const loginsAllowed = 'until ! test -e /run/nologin; do sleep 0.1; done';
+  // pam_nologin refuses the user ops while this file exists, and NetworkManager takes the NICs over after sshd has started
+  const loginsAllowed = 'until ! test -e /run/nologin; do sleep 0.1; done; ! command -v nm-online || nm-online -sq -t 300';
   const wait = {
-    seconds: timeoutSeconds[node.vm ? 'vm' : 'container'],
+    seconds: timeoutSeconds[isVm(node) ? 'vm' : 'container'],
     signal,
     tell,
     hint: `see ${files.node(lab, node.name)}/log`,

@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 import { defaultVersion, findRelease } from '../../shared/catalog/releases.ts';
 import { installMissing, findMissingNeeds, installNeeds } from './needs.ts';
 import { secretsFile, sshArgv } from './access.ts';
+import { trait } from './awkward.ts';
 import { inLabInteractive } from './network.ts';
 import { bundle } from './bundle/bundle.ts';
 import { kit } from './kit/kit.ts';
@@ -10,11 +11,11 @@ import { cut, down, list, mend, move, off, on, shape, up } from './nodes.ts';
 import { labFromEnvironment, type Lab } from './settings.ts';
 import { labSpecYaml } from './spec.ts';
 import { findLabNode, readState } from './state.ts';
-import { networks, newNetwork } from './topology.ts';
+import { networks, newNetwork, nodeImage, type NodeImage } from './topology.ts';
 
 const usage = `npm run lab -- <verb>
   needs                                                what this machine lacks; installs what Debian has
-  up [--masters 3] [--workers 1] [--cards 1|2] [--bare] [--vm m1] [--selinux]   starts nodes m1.., w1..
+  up [--masters 3] [--workers 1] [--cards 1|2] [--bare] [--image w1=vm] [--without TRAIT]   starts nodes m1.., w1..
   down                                                 removes them
   list                                                 the nodes and whether they run
   ssh NODE [CMD...]                                    a shell, or a command, as root
@@ -37,7 +38,7 @@ const { signal } = abort;
 setMaxListeners(0, signal);
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
-function parseChoice<T extends string>(name: string, value: string | undefined, allowed: readonly [T, ...T[]]): T {
+function parseChoice<T extends string>(name: string, value: string | undefined, allowed: readonly T[]): T {
   const found = value === undefined ? allowed[0] : allowed.find((one) => one === value);
   if (found === undefined) throw new UsageError(`--${name}: '${value ?? ''}' is none of ${allowed.join(', ')}`);
   return found;
@@ -58,6 +59,10 @@ const options = (args: string[], ...names: string[]) => {
 function parseVersion(value = defaultVersion): string {
   if (!findRelease(value)) throw new UsageError(`--kubernetes: the catalogue does not have '${value}'`);
   return value;
+}
+function parseImage(value: string): [string, NodeImage] {
+  const [node = '', image = ''] = value.split('=');
+  return [node, parseChoice('image', image, nodeImage.options)];
 }
 const printError = (line: string): void => void process.stderr.write(`${line}\n`);
 const parseNic = (value: string | undefined): 1 | 2 => (parseChoice('card', value, ['1', '2']) === '1' ? 1 : 2);
@@ -96,8 +101,8 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
         workers: { type: 'string' },
         cards: { type: 'string' },
         bare: { type: 'boolean' },
-        vm: { type: 'string', multiple: true },
-        selinux: { type: 'boolean' },
+        image: { type: 'string', multiple: true },
+        without: { type: 'string', multiple: true },
       },
     });
     await installNeeds(['nodes'], signal);
@@ -106,8 +111,8 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
       workers: parseCount('workers', values.workers, 1),
       cards: parseNic(values.cards),
       bare: values.bare ?? false,
-      vms: values.vm ?? [],
-      selinux: values.selinux ?? false,
+      images: Object.fromEntries((values.image ?? []).map(parseImage)),
+      without: (values.without ?? []).map((name) => parseChoice('without', name, trait.options)),
       signal,
       tell: printError,
     });

@@ -33,12 +33,22 @@ const applications = shared('components/application');
  * cluster first; that does not count, because `smoke` and `stacked` cover it.
  */
 export const covered: Readonly<Record<string, readonly string[]>> = {
-  drill: [...endpoint, ...shared('operations/drill'), ...engine('operations/drill', 'cluster/availability')],
+  drill: [
+    ...endpoint,
+    ...shared('operations/drill'),
+    ...engine('operations/drill', 'cluster/availability', 'node/dialer.ts', 'node/connector.ts', 'node/helper/connector.*'),
+  ],
   smoke: [...deployment, ...shared('catalog'), ...engine('bundle/fetch')],
   stacked: deployment,
   'deploy-equals-release': deployment,
   version: [...shared('catalog', 'templates')],
   readme: [...deployment, ...units, ...shared('catalog')],
+  'mixed-systems': [
+    ...cleaning,
+    ...shared('operations/planner/prepare.ts', 'components/preparation'),
+    ...engine('node/helper', 'resources/swap-off.ts'),
+    ...firewall,
+  ],
   selinux: [...shared('operations/planner/prepare.ts'), ...units],
   conformance: [
     ...shared('catalog/releases.json', 'templates', 'components/network/flannel', 'components/runtime', 'components/hardening'),

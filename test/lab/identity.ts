@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { run } from './command.ts';
 import { files, type Lab } from './settings.ts';
-import { networkOf, type LabNode } from './topology.ts';
+import type { LabNode } from './topology.ts';
 
 /** Writes a node's own files into its overlay: host name, host keys, machine ID and root's authorized key. */
 export async function writeIdentity(lab: Lab, node: LabNode, publicKey: string): Promise<void> {
@@ -13,15 +13,10 @@ export async function writeIdentity(lab: Lab, node: LabNode, publicKey: string):
   await writeFile(join(upper, 'root/.ssh/authorized_keys'), publicKey, { mode: 0o600 });
   await writeFile(join(upper, 'etc/hostname'), `${node.name}\n`);
   await writeFile(join(upper, 'etc/hosts'), `127.0.0.1 localhost\n127.0.1.1 ${node.name}\n`);
-  await writeResolvConf(lab, node);
   await writeFile(join(upper, 'etc/machine-id'), `${randomBytes(16).toString('hex')}\n`, { mode: 0o444 });
   for (const type of ['ed25519', 'ecdsa'])
     await run('ssh-keygen', ['-q', '-t', type, '-N', '', '-C', node.name, '-f', join(upper, `etc/ssh/ssh_host_${type}_key`)]);
 }
-
-/** There is no name server, as on a site without internet: queries are refused at once. */
-export const writeResolvConf = (lab: Lab, node: LabNode): Promise<void> =>
-  writeFile(join(files.node(lab, node.name), 'upper/etc/resolv.conf'), `nameserver ${networkOf(node)}.1\n`);
 
 /** The lines of known_hosts for a node. */
 export async function hostKeyLines(lab: Lab, node: LabNode): Promise<string> {

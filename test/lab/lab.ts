@@ -15,6 +15,7 @@ export {
   list,
   type UpOptions,
 } from './nodes.ts';
+export { allButForwarding, allTraits, type Trait } from './awkward.ts';
 export { argvInLab, inLab, inLabInteractive, type Shape } from './network.ts';
 export { nodeNetnsPrefix } from './lxc.ts';
 export { prioritizeControlPlane } from './processor-time.ts';

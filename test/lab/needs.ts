@@ -4,8 +4,8 @@ import { run, succeeds } from './command.ts';
 /** A prerequisite of the lab on this machine. `package` is its Debian package, if there is one. */
 export interface Need {
   readonly what: string;
-  /** Whether it is needed for running nodes, for building programs (`kit`), or only for virtual machines. */
-  readonly for: 'nodes' | 'kit' | 'vm';
+  /** Whether it is needed for running nodes, for building programs (`kit`), only for virtual machines, or only for arm64 nodes. */
+  readonly for: 'nodes' | 'kit' | 'vm' | 'arm64';
   readonly package?: string;
   readonly isMet: () => Promise<boolean>;
 }
@@ -29,6 +29,22 @@ const needs: readonly Need[] = [
   { what: "OpenSSH's client", for: 'nodes', package: 'openssh-client', isMet: async () => hasCommand('ssh-keygen') },
   { what: 'QEMU', for: 'vm', package: 'qemu-system-x86', isMet: async () => hasCommand('qemu-system-x86_64') },
   { what: 'mke2fs', for: 'vm', package: 'e2fsprogs', isMet: async () => hasCommand('mke2fs') },
+  { what: 'sfdisk', for: 'vm', package: 'fdisk', isMet: async () => hasCommand('sfdisk') },
+  { what: 'QEMU for arm64', for: 'arm64', package: 'qemu-system-arm', isMet: async () => hasCommand('qemu-system-aarch64') },
+  { what: "QEMU's user mode", for: 'arm64', package: 'qemu-user-static', isMet: async () => hasCommand('qemu-aarch64-static') },
+  { what: 'arch-test', for: 'arm64', package: 'arch-test', isMet: async () => hasCommand('arch-test') },
+  {
+    what: 'a C compiler for arm64',
+    for: 'arm64',
+    package: 'gcc-aarch64-linux-gnu',
+    isMet: async () => hasCommand('aarch64-linux-gnu-gcc'),
+  },
+  {
+    what: 'the C library for arm64',
+    for: 'arm64',
+    package: 'libc6-dev-arm64-cross',
+    isMet: async () => Promise.resolve(existsSync('/usr/aarch64-linux-gnu/lib/libc.a')),
+  },
   { what: 'setfiles', for: 'vm', package: 'policycoreutils', isMet: async () => hasCommand('setfiles') },
   { what: `Go ${oldestGo.major}.${oldestGo.minor} or later`, for: 'kit', isMet: isGoRecentEnough },
   { what: 'a C compiler', for: 'kit', package: 'build-essential', isMet: async () => hasCommand('cc') },

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { run, runInteractive, succeeds, type RunOptions } from './command.ts';
 import type { Lab } from './settings.ts';
-import { ipv6Address, networks } from './topology.ts';
+import { ipv6Address, networks, silentAddress } from './topology.ts';
 
 const namespace = (lab: Lab): string => `/run/netns/${lab.net}`;
 const ip = async (lab: Lab, args: readonly string[]): Promise<string> => run('ip', ['-n', lab.net, ...args]);
@@ -18,6 +18,7 @@ export async function createNetwork(lab: Lab): Promise<void> {
     await ip(lab, ['address', 'add', `${network}.1/24`, 'dev', `br${nic}`]);
     await ip(lab, ['link', 'set', `br${nic}`, 'up']);
   }
+  await ip(lab, ['route', 'add', 'blackhole', silentAddress]);
 }
 
 /** Gives the operator's machine the IPv6 address of host 1 in a network, instead of any other. */

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { waitForSsh, ensureKey, onNode } from './access.ts';
+import { networkFiles, siteFiles, writeNodeFiles, type Trait } from './awkward.ts';
 import { run } from './command.ts';
 import { raiseInotifyLimit } from './inotify.ts';
 import { killLabProcesses } from './leftovers.ts';
-import { hostKeyLines, writeIdentity, writeResolvConf } from './identity.ts';
+import { hostKeyLines, writeIdentity } from './identity.ts';
 import * as container from './lxc.ts';
 import {
   hasNetwork,
@@ -18,10 +19,10 @@ import {
 } from './network.ts';
 import { installNeeds } from './needs.ts';
 import { setLabCpuWeight } from './processor-time.ts';
-import { type NodeImage, nodeTree } from './rootfs.ts';
+import { nodeTree } from './rootfs.ts';
 import { files, type Lab } from './settings.ts';
 import { findLabNode, readState, writeState } from './state.ts';
-import { linkNames, buildLabNodes, networks, withNetwork, type LabNode, type Size } from './topology.ts';
+import { linkNames, buildLabNodes, isVm, networks, withNetwork, type LabNode, type NodeImage, type Size } from './topology.ts';
 import * as vm from './vm.ts';
 import { withTimeLimit } from './within.ts';
 
@@ -30,8 +31,8 @@ export interface UpOptions extends Partial<Size> {
   readonly bare?: boolean;
   /** The nodes also have IPv6 addresses. */
   readonly ipv6?: boolean;
-  /** The virtual machines enforce Debian's SELinux policy, instead of running AppArmor. */
-  readonly selinux?: boolean;
+  /** What the nodes lack of a usual node's awkwardness. */
+  readonly without?: readonly Trait[];
   readonly signal?: AbortSignal;
   /** Receives progress messages during long waits. */
   readonly tell?: (line: string) => void;
@@ -55,22 +56,23 @@ export async function up(
     masters = 3,
     workers = 1,
     cards: nics = 1,
-    vms = [],
+    images = {},
     cpus,
     bare = false,
     ipv6 = false,
-    selinux = false,
+    without = [],
     signal,
     tell = () => undefined,
   }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = buildLabNodes({ masters, workers, cards: nics, vms, cpus }).map((node): LabNode =>
+  const nodes = buildLabNodes({ masters, workers, cards: nics, images, cpus }).map((node): LabNode =>
     ipv6 ? { ...node, ipv6 } : node,
   );
   const image = bare ? 'node-bare' : 'node';
   const wait = { signal, tell };
-  if (vms.length > 0) await installNeeds(['vm'], signal);
-  const imageOf = (node: LabNode): NodeImage => (node.vm ? (selinux ? 'vm-selinux' : 'vm') : image);
+  if (nodes.some(isVm)) await installNeeds(['vm'], signal);
+  if (nodes.some((node) => node.image === 'vm-arm64')) await installNeeds(['arm64'], signal);
+  const imageOf = (node: LabNode): NodeImage => node.image ?? image;
   const trees = new Map<NodeImage, string>();
   for (const name of new Set(nodes.map(imageOf)))
     trees.set(
@@ -85,7 +87,7 @@ export async function up(
     throw new Error(`a lab is up already in ${lab.root} (or was, and has left its parts): npm run lab -- down`);
   await mkdir(files.nodes(lab));
   try {
-    await writeState(lab, { image, nodes });
+    await writeState(lab, { image, nodes, without: [...without] });
     await withTimeLimit({ ...wait, what: "the lab's network", seconds: timeouts.network }, async () => createNetwork(lab));
     if (ipv6) await setOperatorIpv6(lab, networks[0]);
     const publicKey = await ensureKey(lab);
@@ -93,12 +95,14 @@ export async function up(
       nodes.map(async (node) => {
         await withTimeLimit({ ...wait, what: `${node.name} to start`, seconds: timeouts.node }, async (deadline) => {
           await writeIdentity(lab, node, publicKey);
-          await (node.vm ? vm : container).createNode(lab, node, trees.get(imageOf(node)) ?? '');
+          const tree = trees.get(imageOf(node)) ?? '';
+          await writeNodeFiles(lab, node, { ...(await siteFiles(tree, without)), ...networkFiles(node, without) });
+          await (isVm(node) ? vm : container).createNode(lab, node, tree);
           await driverFor(lab, node.name).start(lab, node.name, deadline);
         });
       }),
     );
-    const containers = nodes.length - vms.length;
+    const containers = nodes.filter((node) => !isVm(node)).length;
     if (containers > 0) await setLabCpuWeight(lab, containers);
     await writeKnownHosts(lab, nodes);
     await Promise.all(nodes.map((node) => waitForSsh(lab, node, wait)));
@@ -122,10 +126,12 @@ export interface MoveOptions extends Pick<UpOptions, 'signal' | 'tell'> {
 /** Cuts the power of the running nodes, gives all nodes new addresses, and boots them. The old network is gone. */
 export async function move(lab: Lab, { network, swap, ...wait }: MoveOptions): Promise<LabNode[]> {
   const state = await readState(lab);
-  if (state.nodes.some((node) => node.vm)) throw new Error('only containers can move');
+  if (state.nodes.some(isVm)) throw new Error('only containers can move');
   const nodes = withNetwork(state.nodes, network, swap);
   await Promise.all((await list(lab)).flatMap(({ name, running }) => (running ? [off(lab, name)] : [])));
-  await Promise.all(nodes.flatMap((node) => [container.writeAddress(lab, node), writeResolvConf(lab, node)]));
+  await Promise.all(
+    nodes.flatMap((node) => [container.writeAddress(lab, node), writeNodeFiles(lab, node, networkFiles(node, state.without))]),
+  );
   await writeState(lab, { ...state, nodes });
   await writeKnownHosts(lab, nodes);
   await replaceFirstNetwork(lab, network);
@@ -143,6 +149,8 @@ export async function readdress(lab: Lab, name: string, address: string, { keeps
   const before = await findLabNode(lab, name);
   const node = { ...before, addresses: before.addresses.with(0, address) };
   await onNode(lab, name, `echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries && ip address add ${address}/24 dev eth0`);
+  for (const [path, input] of Object.entries(networkFiles(node, state.without)))
+    await onNode(lab, name, `cat >/${path}`, { input });
   const nodes = state.nodes.map((one) => (one.name === name ? node : one));
   await container.writeAddress(lab, node);
   await writeState(lab, { ...state, nodes });

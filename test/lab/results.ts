@@ -23,6 +23,7 @@ export function commitHere(): string {
   const recorded = [
     'test/lab/results.json',
     'test/lab/last-round.json',
+    'test/ci/results.json',
     'docs/lab-results.md',
     'docs/reliability.md',
     ...handbookPages.map(([, path]) => path),

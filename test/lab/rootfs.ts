@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Arch } from '../../shared/model/scalars.ts';
 import { madeOnce, recipeKey } from './cache.ts';
 import { run } from './command.ts';
 import type { Lab } from './settings.ts';
+import { isVmImage, type NodeImage } from './topology.ts';
 
-export type NodeImage = 'node' | 'node-bare' | 'vm' | 'vm-selinux';
-export type LayerName = 'netbase' | 'tools';
+export type LayerName = 'netbase' | 'tools' | 'libseccomp';
 
 const recipe = (name: 'node' | 'vm' | 'layer' | 'tools'): string => join(import.meta.dirname, 'rootfs', name);
 const cachePath = async (lab: Lab, name: string, script: string): Promise<string> =>
@@ -14,7 +15,7 @@ const cachePath = async (lab: Lab, name: string, script: string): Promise<string
 
 /** The read-only file system that all nodes share. Creating it takes about half a minute, once. */
 export async function nodeTree(lab: Lab, name: NodeImage, signal?: AbortSignal): Promise<string> {
-  const script = recipe(name.startsWith('vm') ? 'vm' : 'node');
+  const script = recipe(isVmImage(name) ? 'vm' : 'node');
   const path = await madeOnce(
     await cachePath(lab, name, script),
     async (work) => {
@@ -30,12 +31,12 @@ export async function nodeTree(lab: Lab, name: NodeImage, signal?: AbortSignal):
 }
 
 /** The uncompressed tar archive of an image's layer. */
-export async function layerTar(lab: Lab, name: LayerName, signal?: AbortSignal): Promise<string> {
+export async function layerTar(lab: Lab, name: LayerName, signal?: AbortSignal, arch: Arch = 'amd64'): Promise<string> {
   const script = recipe(name === 'tools' ? name : 'layer');
   const path = await madeOnce(
-    await cachePath(lab, name, script),
+    await cachePath(lab, `${name}-${arch}`, script),
     async (work) => {
-      await run(script, [name, join(work, 'layer.tar')], { signal });
+      await run(script, [name, join(work, 'layer.tar'), arch], { signal });
     },
     signal,
   );
@@ -47,7 +48,7 @@ export async function hasFileSystems(lab: Lab): Promise<boolean> {
   const paths = [
     cachePath(lab, 'node', recipe('node')),
     cachePath(lab, 'node-bare', recipe('node')),
-    cachePath(lab, 'netbase', recipe('layer')),
+    cachePath(lab, 'netbase-amd64', recipe('layer')),
   ];
   return (await Promise.all(paths)).every((path) => existsSync(path));
 }

@@ -34,7 +34,7 @@ describe("the lab's spec", () => {
   });
 
   it('has no container workarounds for virtual machines', () => {
-    expect(labSpec(buildLabNodes({ masters: 1, workers: 0, cards: 1, vms: ['m1'] }))).not.toHaveProperty('merge');
+    expect(labSpec(buildLabNodes({ masters: 1, workers: 0, cards: 1, images: { m1: 'vm' } }))).not.toHaveProperty('merge');
   });
 
   it('refuses a second NIC if there is none', () => {

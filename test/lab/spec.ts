@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { defaultVersion, findRelease } from '../../shared/catalog/releases.ts';
 import { clusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { cgroupVersion } from './container.ts';
-import { vipAddress, type LabNode } from './topology.ts';
+import { isVm, vipAddress, type LabNode } from './topology.ts';
 
 export interface SpecOptions {
   /** ops with a password and sudo, or root with a key. */
@@ -52,7 +52,7 @@ export function labSpec(nodes: readonly LabNode[], options: SpecOptions = {}): S
       if (card === 2 && !second) throw new Error(`${name} has one NIC: npm run lab -- up --cards 2`);
       return { name, address, ...(card === 2 && { nodeAddress: second }), roles: [role] };
     }),
-    ...(nodes.some(({ vm }) => !vm) && { merge: containerSettings(kubernetes, cgroups) }),
+    ...(!nodes.every(isVm) && { merge: containerSettings(kubernetes, cgroups) }),
   };
   clusterSpec.parse(spec);
   return spec;

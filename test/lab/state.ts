@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { z } from 'zod';
+import { trait } from './awkward.ts';
 import { files, type Lab } from './settings.ts';
 import { labNode, type LabNode } from './topology.ts';
 
 const labState = z.strictObject({
   image: z.enum(['node', 'node-bare']),
   nodes: z.array(labNode),
+  without: z.array(trait),
   shape: z.strictObject({ rate: z.string().optional(), delay: z.string().optional() }).optional(),
 });
 /** What `up` created; the nodes may be running or off. */

@@ -1,25 +1,33 @@
 import { z } from 'zod';
 
+/** The file systems that `rootfs/node` makes for containers, and `rootfs/vm` for virtual machines. */
+export const nodeImage = z.enum(['node', 'node-bare', 'node-debian-11', 'vm', 'vm-selinux', 'vm-testing', 'vm-arm64']);
+export type NodeImage = z.infer<typeof nodeImage>;
+export const isVmImage = (image: NodeImage | undefined): boolean => image?.startsWith('vm') ?? false;
+
 /** A node of the lab: `addresses` has one address for each NIC. */
 export const labNode = z.strictObject({
   name: z.string().regex(/^[mw]\d+$/),
   role: z.enum(['master', 'worker']),
   addresses: z.array(z.ipv4()).min(1).max(2),
-  /** A virtual machine with its own kernel, instead of a container. */
-  vm: z.literal(true).optional(),
+  /** Its file system, unless that is the one of the lab's other containers. */
+  image: nodeImage.optional(),
   cpus: z.int().optional(),
   /** The first NIC also has an IPv6 address (`ipv6Address`), and no IPv6 default route. Only for containers. */
   ipv6: z.literal(true).optional(),
 });
 export type LabNode = z.infer<typeof labNode>;
 
+/** Whether a node is a virtual machine with its own kernel, instead of a container. */
+export const isVm = ({ image }: LabNode): boolean => isVmImage(image);
+
 export interface Size {
   readonly masters: number;
   readonly workers: number;
   /** The NICs of each node; the second is on a separate network. */
   readonly cards: 1 | 2;
-  /** The names of the nodes that are virtual machines. */
-  readonly vms?: readonly string[];
+  /** The nodes that have a file system of their own, by name. Those with a `vm*` image are virtual machines. */
+  readonly images?: Readonly<Record<string, NodeImage>>;
   /** The CPUs of each VM; by default two. With one, QEMU 7.2 never panics a kernel that patches its own code. */
   readonly cpus?: number | undefined;
 }
@@ -28,6 +36,9 @@ export interface Size {
 export const networks = ['10.77.0', '10.78.0'] as const;
 /** The network that replaces the first one when the lab moves. */
 export const newNetwork = '10.79.0';
+
+/** An address for which the nodes' gateway drops every packet, as a site's firewall does for the internet. */
+export const silentAddress = '10.76.0.53';
 
 /** The network of a node's first NIC, in the format of `networks`. */
 export const networkOf = ({ addresses: [address = ''] }: LabNode): string => address.replace(/\.\d+$/, '');
@@ -60,7 +71,7 @@ export const macAddress = (address: string): string =>
   ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
 
 /** Builds the node list: masters m1, m2, … from host address 11, workers w1, w2, … from 21. */
-export function buildLabNodes({ masters, workers, cards: nics, vms = [], cpus }: Size): LabNode[] {
+export function buildLabNodes({ masters, workers, cards: nics, images = {}, cpus }: Size): LabNode[] {
   if (!(masters >= 1 && masters <= 9 && workers >= 0 && workers <= 200))
     throw new Error('a lab has 1 to 9 masters and 0 to 200 workers');
   const node = (role: LabNode['role'], host: number, index: number): LabNode => ({
@@ -72,7 +83,10 @@ export function buildLabNodes({ masters, workers, cards: nics, vms = [], cpus }:
     ...Array.from({ length: masters }, (_, i) => node('master', 11, i)),
     ...Array.from({ length: workers }, (_, i) => node('worker', 21, i)),
   ];
-  const unknown = vms.find((name) => !nodes.some((one) => one.name === name));
-  if (unknown !== undefined) throw new Error(`no node '${unknown}' that could be a virtual machine`);
-  return nodes.map((one) => (vms.includes(one.name) ? { ...one, vm: true, ...(cpus !== undefined && { cpus }) } : one));
+  const unknown = Object.keys(images).find((name) => !nodes.some((one) => one.name === name));
+  if (unknown !== undefined) throw new Error(`no node '${unknown}' that could have its own image`);
+  return nodes.map((one) => {
+    const image = images[one.name];
+    return { ...one, ...(image && { image }), ...(isVmImage(image) && cpus !== undefined && { cpus }) };
+  });
 }

@@ -1,25 +1,46 @@
 // Nodes that are virtual machines: QEMU, emulated, because the machines that run the lab often cannot nest KVM.
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { appendFile, readdir, readFile, rm, symlink, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from './command.ts';
 import { inLab } from './network.ts';
 import { files, type Lab } from './settings.ts';
 import { findLabNode } from './state.ts';
-import { linkName, macAddress, networks, type LabNode } from './topology.ts';
+import { linkName, macAddress, type LabNode } from './topology.ts';
 
 const nodeFile = (lab: Lab, name: string, file: string): string => join(files.node(lab, name), file);
 
 /** Whether a node is a virtual machine. */
 export const exists = (lab: Lab, name: string): boolean => existsSync(nodeFile(lab, name, 'disk.img'));
 
-const networkUnit = (address: string, nic: number): string =>
-  [
-    ...['[Match]', `MACAddress=${macAddress(address)}`, '[Network]', `Address=${address}/24`],
-    ...(nic === 0 ? [`Gateway=${networks[0]}.1`, `DNS=${networks[0]}.1`] : []),
-    '',
-  ].join('\n');
+/** A GPT disk as an installer makes it: swap, which systemd also finds by its partition type, and then the root file system. */
+const disk = { swapMiB: 512, rootMiB: 60 * 1024, swapUuid: '5a0b7c1e-3f52-4c0e-9d47-0b6a1f0c2e11' } as const;
+const fstab = `/dev/vda2 / ext4 defaults 0 0\nUUID=${disk.swapUuid} none swap sw 0 0\n`;
+
+async function writeDisk(path: string, root: string): Promise<void> {
+  const { swapMiB, rootMiB, swapUuid } = disk;
+  const swap = `${path}.swap`;
+  await writeFile(swap, '', { mode: 0o600 });
+  await truncate(swap, swapMiB << 20);
+  await run('mkswap', ['-U', swapUuid, swap]);
+  await run('dd', [`if=${swap}`, `of=${path}`, 'bs=1M', 'seek=1', 'count=1']);
+  await rm(swap);
+  await truncate(path, (swapMiB + rootMiB + 2) * 2 ** 20);
+  await run('sfdisk', ['--quiet', '--wipe=never', '--wipe-partitions=never', path], {
+    input: `label: gpt\nstart=1MiB, size=${swapMiB}MiB, type=swap\nsize=${rootMiB}MiB, type=linux\n`,
+  });
+  const options = `assume_storage_prezeroed=1,nodiscard,offset=${(swapMiB + 1) << 20}`;
+  await run('mke2fs', ['-q', '-F', '-t', 'ext4', '-E', options, '-d', root, path, `${rootMiB}M`]);
+}
+
+/** How each architecture is emulated. Vector and crypto instructions are slower there than the plain code that programs fall back to. */
+const machines = {
+  amd64: { qemu: ['qemu-system-x86_64', '-cpu', 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt'], console: 'ttyS0' },
+  arm64: { qemu: ['qemu-system-aarch64', '-machine', 'virt', '-cpu', 'cortex-a72'], console: 'ttyAMA0' },
+} as const;
+const machineOf = ({ image }: LabNode): (typeof machines)[keyof typeof machines] =>
+  machines[image === 'vm-arm64' ? 'arm64' : 'amd64'];
 
 /**
  * Tells the kernel that the TSC runs at 7.5 GHz, which slows its clock to about a third. A control plane has more periodic work than
@@ -33,37 +54,38 @@ export async function createNode(lab: Lab, node: LabNode, tree: string): Promise
   const root = file('root');
   await run('cp', ['-a', tree, root]);
   await run('cp', ['-a', '--remove-destination', `${file('upper')}/.`, root]);
-  await rm(join(root, 'etc/resolv.conf'));
-  await symlink('../run/systemd/resolve/stub-resolv.conf', join(root, 'etc/resolv.conf'));
-  await mkdir(join(root, 'etc/systemd/network'), { recursive: true });
-  for (const [nic, address] of node.addresses.entries())
-    await writeFile(join(root, `etc/systemd/network/10-nic${nic}.network`), networkUnit(address, nic));
+  if (existsSync(join(root, 'usr/lib/systemd/systemd-resolved'))) {
+    await rm(join(root, 'etc/resolv.conf'));
+    await symlink('../run/systemd/resolve/stub-resolv.conf', join(root, 'etc/resolv.conf'));
+  }
+  await appendFile(join(root, 'etc/fstab'), fstab);
   const contexts = join(root, 'etc/selinux/default/contexts/files/file_contexts');
   const isSelinux = existsSync(contexts);
   // here, because a relabelling at the first boot would take minutes
   if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
   // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation;
   // a program at random addresses is translated anew at each start
-  const options = `root=/dev/vda rw console=ttyS0 mitigations=off highres=off init_on_alloc=0 norandmaps${node.name.startsWith('m') ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
+  const options = `root=/dev/vda2 rw console=${machineOf(node).console} mitigations=off highres=off init_on_alloc=0 norandmaps${node.name.startsWith('m') ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
   await writeFile(file('cmdline'), options);
-  for (const name of ['vmlinuz', 'initrd.img']) await symlink(await realpath(join(tree, name)), file(name));
-  await run('mke2fs', ['-q', '-t', 'ext4', '-E', 'assume_storage_prezeroed=1', '-d', root, file('disk.img'), '60G']);
+  const boot = await readdir(join(tree, 'boot'));
+  for (const name of ['vmlinuz', 'initrd.img'])
+    await symlink(join(tree, 'boot', boot.find((one) => one.startsWith(`${name}-`)) ?? name), file(name));
+  await writeDisk(file('disk.img'), root);
   await rm(root, { recursive: true });
 }
 
 /** Turns a machine on; its console goes to the file `log`. A reboot from inside keeps the process. */
 export async function start(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
   const file = (one: string): string => nodeFile(lab, name, one);
-  const { addresses, cpus = 2 } = await findLabNode(lab, name);
+  const node = await findLabNode(lab, name);
+  const { addresses, cpus = 2 } = node;
   const nics = addresses.flatMap((address, nic) => [
     ...['-netdev', `tap,id=nic${nic},ifname=${linkName(name, nic)},script=no,downscript=no`],
     ...['-device', `virtio-net-pci,netdev=nic${nic},mac=${macAddress(address)},romfile=`],
   ]);
   const qemu = [
-    ...['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
-    // x86-64-v2 and no more: emulated vector and crypto instructions are slower than the plain code that programs fall back to
-    ...['-accel', 'tcg,thread=multi,tb-size=2048', '-cpu', 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt', '-m', '6144'],
-    ...['-smp', String(cpus)],
+    ...[...machineOf(node).qemu, '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
+    ...['-accel', 'tcg,thread=multi,tb-size=2048', '-m', node.role === 'master' ? '6144' : '3072', '-smp', String(cpus)],
     ...['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')],
     ...['-drive', `file=${file('disk.img')},format=raw,if=virtio,cache=unsafe`, '-device', 'virtio-rng-pci'],
     ...['-serial', `file:${file('log')}`, ...nics],

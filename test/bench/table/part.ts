@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { down, type LabNode, up } from '../../lab/lab.ts';
+import { allTraits, down, type LabNode, up } from '../../lab/lab.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
 
 /** `release` is Barque 0.3.0. */
@@ -72,9 +72,9 @@ export async function measureSeconds(work: () => unknown): Promise<number> {
   return (performance.now() - from) / 1000;
 }
 
-/** Does the work on three new masters and this many workers. */
+/** Does the work on three new masters and this many workers. They are plain, so that the script and earlier releases work too. */
 export async function onNewNodes<T>({ lab, signal }: Stage, workers: number, work: (nodes: LabNode[]) => Promise<T>): Promise<T> {
-  const nodes = await up(lab, { masters: 3, workers, signal });
+  const nodes = await up(lab, { masters: 3, workers, without: allTraits, signal });
   try {
     return await work(nodes);
   } finally {

@@ -2,24 +2,26 @@ import { createReadStream } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { bundleManifest, type BinaryPart, type ImagePart } from '../../../shared/model/bundle.ts';
+import type { Arch } from '../../../shared/model/scalars.ts';
 import { madeOnce, recipeKey } from '../cache.ts';
-import { kit, type Kit } from '../kit/kit.ts';
+import { buildPrograms, kit, type Kit } from '../kit/kit.ts';
+import { arm64WorkerRecipes } from '../kit/recipes.ts';
 import { layerTar, type LayerName } from '../rootfs.ts';
 import type { Lab } from '../settings.ts';
 import { readPrivateKey } from '../../../electron/engine/bundle/signature/keys.ts';
 import { signBundle } from '../../../electron/engine/bundle/signature/sign-bundle.ts';
 import { signingKeys } from './signing-keys.ts';
 import type { Cache } from '../../../electron/engine/bundle/fetch/cache.ts';
-import { Blobs, type Descriptor, type Packed } from './blobs.ts';
+import { Blobs, type Packed } from './blobs.ts';
 import { binariesFor, imagesFor, type BinaryContents, type ImageContents, type Layer } from './contents.ts';
 import { keepalivedImage } from './keepalived.ts';
 import { tar } from './tar.ts';
 
-const arch = 'amd64';
 const oci = 'application/vnd.oci.image';
 
-/** The programs and layers for a bundle, by name, as paths. */
+/** The programs and layers of one architecture, by name, as paths. */
 interface Ingredients {
+  readonly arch: Arch;
   readonly programs: Kit;
   readonly layers: ReadonlyMap<LayerName, string>;
   readonly keepalived: { readonly part: ImagePart; readonly cache: Cache };
@@ -38,7 +40,7 @@ class Packer {
   private readonly packed = new Map<string, Promise<Packed>>();
   constructor(
     private readonly blobs: Blobs,
-    private readonly ingredients: Omit<Ingredients, 'keepalived'>,
+    readonly ingredients: Omit<Ingredients, 'keepalived'>,
     private readonly signal: AbortSignal | undefined,
   ) {}
 
@@ -67,6 +69,7 @@ class Packer {
 }
 
 async function imagePart(blobs: Blobs, packer: Packer, { name, layers, entrypoint, cmd }: ImageContents): Promise<ImagePart> {
+  const { arch } = packer.ingredients;
   const packed = await Promise.all(layers.map((layer) => packer.layer(layer)));
   const config = await blobs.json({
     architecture: arch,
@@ -98,19 +101,19 @@ export function imageParts(
   layers: Ingredients['layers'] = new Map(),
 ): Promise<ImagePart[]> {
   const blobs = new Blobs(directory);
-  const packer = new Packer(blobs, { programs, layers }, signal);
+  const packer = new Packer(blobs, { arch: 'amd64', programs, layers }, signal);
   return Promise.all(images.map((image) => imagePart(blobs, packer, image)));
 }
 
 async function binaryPart(packer: Packer, { name, version }: BinaryContents): Promise<BinaryPart> {
   const { raw, blob } = await packer.program(name);
-  return { kind: 'binary', name, version, arch, ...blob, compression: 'gzip', installed: raw };
+  return { kind: 'binary', name, version, arch: packer.ingredients.arch, ...blob, compression: 'gzip', installed: raw };
 }
 
-const index = (images: readonly (Descriptor & { name: string })[]): unknown => ({
+const index = (images: readonly ImagePart[]): unknown => ({
   schemaVersion: 2,
   mediaType: `${oci}.index.v1+json`,
-  manifests: images.map(({ name, digest, size }) => ({
+  manifests: images.map(({ name, arch, digest, size }) => ({
     mediaType: `${oci}.manifest.v1+json`,
     digest,
     size,
@@ -119,24 +122,39 @@ const index = (images: readonly (Descriptor & { name: string })[]): unknown => (
   })),
 });
 
+/** Packs the binaries and images for which the ingredients have the programs. */
+async function pack(
+  blobs: Blobs,
+  version: string,
+  ingredients: Ingredients,
+  signal?: AbortSignal,
+): Promise<(BinaryPart | ImagePart)[]> {
+  const packer = new Packer(blobs, ingredients, signal);
+  const { part: keepalived, cache } = ingredients.keepalived;
+  for (const { digest } of [keepalived, ...keepalived.blobs]) await blobs.copy(digest, cache.read(digest));
+  const isWanted = (program: string): boolean => ingredients.arch === 'amd64' || ingredients.programs.has(program);
+  const programsOf = ({ layers }: ImageContents) =>
+    layers.flatMap((layer) => ('files' in layer ? Object.values(layer.files) : []));
+  return await Promise.all([
+    ...binariesFor(version).flatMap((binary) => (isWanted(binary.name) ? [binaryPart(packer, binary)] : [])),
+    ...imagesFor(version).flatMap((image) => (programsOf(image).every(isWanted) ? [imagePart(blobs, packer, image)] : [])),
+    Promise.resolve(keepalived),
+  ]);
+}
+
 async function write(
   directory: string,
   version: string,
-  ingredients: Ingredients,
+  all: readonly Ingredients[],
   key: string,
   signal?: AbortSignal,
 ): Promise<void> {
   const blobs = new Blobs(directory);
   await blobs.prepare();
-  const packer = new Packer(blobs, ingredients, signal);
-  const { part: keepalived, cache } = ingredients.keepalived;
-  for (const { digest } of [keepalived, ...keepalived.blobs]) await blobs.copy(digest, cache.read(digest));
-  const [binaries, made] = await Promise.all([
-    Promise.all(binariesFor(version).map((binary) => binaryPart(packer, binary))),
-    Promise.all(imagesFor(version).map((image) => imagePart(blobs, packer, image))),
-  ]);
-  const images = [...made, keepalived];
-  const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes: version, parts: [...binaries, ...images] });
+  const parts: (BinaryPart | ImagePart)[] = [];
+  for (const ingredients of all) parts.push(...(await pack(blobs, version, ingredients, signal)));
+  const images = parts.filter((part) => part.kind === 'image');
+  const manifest = bundleManifest.parse({ schema: 'barque-bundle/v1', kubernetes: version, parts });
   await writeFile(join(directory, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
   await writeFile(join(directory, 'index.json'), JSON.stringify(index(images)));
   await writeFile(join(directory, 'barque.json'), `${JSON.stringify(manifest, null, 1)}\n`);
@@ -149,19 +167,37 @@ async function sources(): Promise<Buffer[]> {
   return await Promise.all(names.map((name) => readFile(join(import.meta.dirname, name))));
 }
 
-/** Creates a bundle for a version, unless it exists, and returns its directory. Builds missing programs. */
-export async function bundle(lab: Lab, version: string, say?: (line: string) => void, signal?: AbortSignal): Promise<string> {
-  const programs = await kit(lab, version, say, signal);
-  const layers = new Map<LayerName, string>();
-  for (const name of ['netbase'] as const) layers.set(name, await layerTar(lab, name, signal));
-  const keepalived = await keepalivedImage(lab, arch, signal);
-  const parts = [...programs.values(), ...layers.values()].map((path) => relative(lab.cache, path));
+/**
+ * Creates a bundle for a version, unless it exists, and returns its directory. Builds missing programs.
+ * @param arches for arm64 it has only what a worker runs
+ */
+export async function bundle(
+  lab: Lab,
+  version: string,
+  say?: (line: string) => void,
+  signal?: AbortSignal,
+  arches: readonly Arch[] = ['amd64'],
+): Promise<string> {
+  const all: Ingredients[] = [];
+  for (const arch of arches)
+    all.push({
+      arch,
+      programs: await (arch === 'amd64'
+        ? kit(lab, version, say, signal)
+        : buildPrograms(lab, arm64WorkerRecipes(version), say, signal)),
+      layers: new Map([['netbase', await layerTar(lab, 'netbase', signal, arch)]]),
+      keepalived: await keepalivedImage(lab, arch, signal),
+    });
+  const parts = all.flatMap(({ programs, layers, keepalived }) => [
+    ...[...programs.values(), ...layers.values()].map((path) => relative(lab.cache, path)),
+    keepalived.part.digest,
+  ]);
   const names = imagesFor(version).map(({ name }) => name);
   const keys = await signingKeys(lab, signal);
-  const key = recipeKey(...parts, ...names, keepalived.part.digest, ...(await sources()), await readFile(keys.trusted));
+  const key = recipeKey(...parts, ...names, ...(await sources()), await readFile(keys.trusted));
   return await madeOnce(
     join(lab.cache, 'bundle', `${version}-${key}`),
-    async (work) => write(work, version, { programs, layers, keepalived }, keys.private, signal),
+    async (work) => write(work, version, all, keys.private, signal),
     signal,
   );
 }

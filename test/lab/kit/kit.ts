@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { madeOnce, recipeKey } from '../cache.ts';
 import { run } from '../command.ts';
 import { hasCommand } from '../needs.ts';
+import { layerTar } from '../rootfs.ts';
 import type { Lab } from '../settings.ts';
 import {
   condaForge,
@@ -33,21 +34,42 @@ export async function componentPath(lab: Lab, recipe: Recipe): Promise<string> {
 export async function component(lab: Lab, recipe: Recipe, report?: Report, signal?: AbortSignal): Promise<string> {
   const buildInto = async (work: string): Promise<void> => {
     report?.(`building ${recipe.name} ${recipe.version}`);
-    await build(recipe, work, signal);
+    await build(lab, recipe, work, signal);
   };
   return await madeOnce(await componentPath(lab, recipe), buildInto, signal);
 }
 
-async function build(recipe: Recipe, work: string, signal: AbortSignal | undefined): Promise<void> {
+/** Go's settings for another architecture. C code is linked with that architecture's libseccomp, which is unpacked into `source`. */
+async function crossCompiling(
+  lab: Lab,
+  { arch, cgo }: Recipe,
+  source: string,
+  signal?: AbortSignal,
+): Promise<Record<string, string>> {
+  if (arch === undefined) return {};
+  if (!cgo) return { GOARCH: arch };
+  const root = join(source, '.sysroot');
+  await mkdir(root);
+  await run('tar', ['-C', root, '-xf', await layerTar(lab, 'libseccomp', signal, arch)], { signal });
+  return {
+    GOARCH: arch,
+    CC: 'aarch64-linux-gnu-gcc',
+    PKG_CONFIG_SYSROOT_DIR: root,
+    PKG_CONFIG_LIBDIR: join(root, 'usr/lib/aarch64-linux-gnu/pkgconfig'),
+  };
+}
+
+async function build(lab: Lab, recipe: Recipe, work: string, signal: AbortSignal | undefined): Promise<void> {
   const source = join(work, 'source');
   const main = mainFilePath(recipe);
+  await mkdir(source);
+  const target = await crossCompiling(lab, recipe, source, signal);
   const go = async (...args: string[]): Promise<string> =>
     run('go', args, {
       cwd: source,
-      env: { GOFLAGS: `${process.env['GOFLAGS'] ?? ''} -mod=mod`, GOGC: '400', CGO_ENABLED: recipe.cgo ? '1' : '0' },
+      env: { GOFLAGS: `${process.env['GOFLAGS'] ?? ''} -mod=mod`, GOGC: '400', CGO_ENABLED: recipe.cgo ? '1' : '0', ...target },
       signal,
     });
-  await mkdir(source);
   await writeFile(join(source, 'go.mod'), goMod(recipe));
   if (main) await cp(main, join(source, 'main.go'));
   // With replaced modules the requirements have to be computed; otherwise the module's own are used.

@@ -4,6 +4,8 @@ import { kubeadmTags, type Release, findRelease, tags } from '../../../shared/ca
 export interface Recipe {
   readonly name: string;
   readonly version: string;
+  /** The architecture to cross-compile for. */
+  readonly arch?: 'arm64';
   /** The module; without one, only the standard library is used. */
   readonly module?: string;
   /** Our own program (`main/*.go`) that calls the module, if the module's own program is unsuitable. */
@@ -168,6 +170,27 @@ export function recipesFor(kubernetesVersion: string): Recipe[] {
   ];
   return recipes.map(served);
 }
+
+/** The components and programs that only masters run. */
+const onlyOnMasters = new Set([
+  'etcd',
+  'etcdctl',
+  'etcdutl',
+  'helm',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+]);
+
+/** The recipes of what an arm64 worker runs. */
+export const arm64WorkerRecipes = (version: string): Recipe[] =>
+  [kubernetes(version), ...recipesFor(version)]
+    .filter(({ name }) => !onlyOnMasters.has(name))
+    .map((recipe) => ({
+      ...recipe,
+      arch: 'arm64',
+      programs: Object.fromEntries(Object.entries(recipe.programs).filter(([name]) => !onlyOnMasters.has(name))),
+    }));
 
 /** The go.mod of a temporary module for building the component. */
 export function goMod({ name, version, module, programs, replace }: Recipe): string {

@@ -16,7 +16,7 @@ export const access: Scenario = {
   minutes: 10,
   run: async (stage) => {
     const { lab, check } = stage;
-    const cluster = await prepareLab(stage, { bare: true, workers: 0 });
+    const cluster = await prepareLab(stage, { bare: true, workers: 0, without: ['no-forwarding'] });
     const onAll = async (command: string) => {
       await Promise.all(cluster.nodes.map((node) => onNode(lab, node.name, command)));
     };

@@ -46,6 +46,7 @@ import { ownNetwork } from './own-network.ts';
 import { plantedFaults } from './planted-faults.ts';
 import { power } from './power.ts';
 import { preflightNetwork } from './preflight-network.ts';
+import { readmeCluster } from './readme/cluster.ts';
 import { reconfigure } from './reconfigure/reconfigure.ts';
 import { reconnect } from './reconnect.ts';
 import { recover } from './recover.ts';
@@ -67,6 +68,7 @@ import { stacked } from './stacked.ts';
 import { tenYears } from './ten-years.ts';
 import { rebootVm, upgrade, upgradeEqualsNew, upgradeFirstRelease, upgradeOldEtcd, upgradeStacked } from './upgrade/upgrade.ts';
 import { versions } from './versions.ts';
+import { mixedSystems } from './vm/mixed-systems.ts';
 import { readme, selinux } from './vm/vm.ts';
 import { windows } from './windows/windows.ts';
 import { diagnostics } from './wizard/diagnostics.ts';
@@ -114,6 +116,8 @@ export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2)
 /** Scenarios that run only for a release: virtual machines, conformance and the frozen classic procedure. */
 export const forRelease: readonly SharingScenario[] = [
   readme,
+  readmeCluster,
+  mixedSystems,
   selinux,
   rebootVm,
   ...withLvs,

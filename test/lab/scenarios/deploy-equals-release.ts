@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { down, onNode } from '../lab.ts';
+import { allButForwarding, down, onNode } from '../lab.ts';
 import { program } from './barque.ts';
 import { describeFiles, describeObjects, dumpFilesCommand } from './cluster-description.ts';
 import { expectSuccess, prepareLab } from './deploy.ts';
@@ -47,7 +47,7 @@ export const deployEqualsRelease: Scenario = {
 
 /** Also saves the description, so that a difference can be read in its context. */
 async function deployAndDescribe(stage: Stage, name: string, file: string): Promise<Map<string, Footprint>> {
-  const cluster = await prepareLab(stage, { as: 'root' });
+  const cluster = await prepareLab(stage, { as: 'root', without: allButForwarding });
   await stage.step(`deployed by ${name}`, () => expectSuccess(cluster.operator.run('apply', { program: file })));
   return await stage.step('describe the cluster', async () => {
     const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);

@@ -21,7 +21,8 @@ export async function prepareLab(stage: Stage, options: DeployOptions = {}): Pro
   const all = await step('lab up', () => up(lab, { ...rest, cards: rest.cards ?? nic, signal }));
   const nodes = choose?.(all) ?? all;
   const spec = labSpec(nodes, { ...rest, etcd, card: nic, kubernetes: version });
-  const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec));
+  const arches = all.some(({ image }) => image === 'vm-arm64') ? (['amd64', 'arm64'] as const) : undefined;
+  const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec, arches));
   return {
     operator: bundle === undefined ? operator : operator.with({ bundle }),
     nodes,

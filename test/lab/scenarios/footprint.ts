@@ -13,6 +13,7 @@ const volatile = [
   '/var/lib/systemd',
   '/var/lib/private',
   '/var/lib/sudo',
+  '/var/lib/NetworkManager',
   // dpkg's daily timer writes here at midnight
   '/var/backups/dpkg.*',
   '/var/backups/alternatives.*',

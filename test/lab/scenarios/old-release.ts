@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { hasKits, findMissingConda } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
-import { inLab, labSpec } from '../lab.ts';
+import { allButForwarding, inLab, labSpec } from '../lab.ts';
 import { program } from './barque.ts';
 import { changedSteps, fromParts, prepareLab, expectSuccess } from './deploy.ts';
 import { runScan, scanAndAssertModernTls } from './hardening/checks.ts';
@@ -40,7 +40,7 @@ export const oldRelease: Scenario = {
 
 async function manageOldCluster(stage: Stage, etcd: 'external' | 'stacked', oldProgram: string): Promise<void> {
   const { lab, step, check, signal } = stage;
-  const cluster = await prepareLab(stage, { etcd, version });
+  const cluster = await prepareLab(stage, { etcd, version, without: allButForwarding });
   const { operator } = cluster;
   await step(`${etcd} etcd, deployed by ${commit}`, () => expectSuccess(operator.run('apply', { program: oldProgram })));
   const kubectl = await kubectlOutside(stage, operator, cluster.version);

@@ -1,6 +1,7 @@
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
+import type { Arch } from '../../../shared/model/scalars.ts';
 import { bundle, type labSpec, secretsFile } from '../lab.ts';
 import { type Barque, type BarqueOptions, type BarqueResult, startBarque } from './barque.ts';
 import type { Stage } from './stage.ts';
@@ -28,10 +29,10 @@ export interface Operator {
 }
 
 /** A new operator with a new workspace, for a spec and the lab's bundle of a version. */
-export async function newOperator(stage: Stage, version: string, spec: Spec): Promise<Operator> {
+export async function newOperator(stage: Stage, version: string, spec: Spec, arches?: readonly Arch[]): Promise<Operator> {
   const { lab, signal } = stage;
   const directory = await stage.directory();
-  const path = await bundle(lab, version, stage.say, signal);
+  const path = await bundle(lab, version, stage.say, signal, arches);
   const operator = createOperator(stage, {
     directory,
     workspace: join(directory, 'lab.barque'),

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { allButForwarding } from '../lab.ts';
 import { describeExit } from './barque.ts';
 import { checkReapplyIsNoOp, expectSuccess, fromParts, prepareLab } from './deploy.ts';
 import { readIdentity } from './killed.ts';
@@ -20,7 +21,7 @@ const killedIn = (part: string, when: string, stepPrefix: string): Scenario => (
   run: async (stage) => {
     const { step } = stage;
     const program = await buildRelease(stage, commit);
-    const cluster = await prepareLab(stage, { as: 'root' });
+    const cluster = await prepareLab(stage, { as: 'root', without: allButForwarding });
     const { operator } = cluster;
     await step(`the apply of ${commit} is killed ${when}`, async () => {
       const onEvent = (event: RunEvent) => {

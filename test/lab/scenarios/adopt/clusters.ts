@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { condaPrograms } from '../../kit/kit.ts';
-import { bundle, kit, type LabNode, labSpec, onNode, programPath, up } from '../../lab.ts';
+import { allButForwarding, bundle, kit, type LabNode, labSpec, onNode, programPath, up } from '../../lab.ts';
 import { packOfflineFiles } from '../../offline-files.ts';
 import { layerTar } from '../../rootfs.ts';
 import { copyDirectoryToNode } from '../copy-to-node.ts';
@@ -50,7 +50,7 @@ const addressOf = ({ addresses: [address = ''] }: LabNode): string => address;
 /** Starts the nodes and builds the cluster on them. Returns the nodes, masters first. */
 export async function buildForeignCluster(stage: Stage, cluster: ForeignCluster): Promise<LabNode[]> {
   const { lab, signal, step } = stage;
-  const nodes = await up(lab, { masters: cluster.masters, workers: cluster.workers, signal });
+  const nodes = await up(lab, { masters: cluster.masters, workers: cluster.workers, without: allButForwarding, signal });
   const masters = nodes.filter(({ role }) => role === 'master');
   const on = (node: LabNode, script: string, input = '') => onNode(lab, node.name, script, { signal, input });
   const [first] = masters;

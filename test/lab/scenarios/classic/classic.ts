@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { commandLine } from '../../../../shared/model/text/shell-quoting.ts';
 import { run } from '../../command.ts';
-import { inLab, off, onNode, sshArgv, vipAddress } from '../../lab.ts';
+import { allButForwarding, inLab, off, onNode, sshArgv, vipAddress } from '../../lab.ts';
 import { program } from '../barque.ts';
 import { prepareLab } from '../deploy.ts';
 import { findVipHolder } from '../endpoints/masters.ts';
@@ -27,7 +27,7 @@ export const classic: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { lab, step, signal } = stage;
-    const cluster = await prepareLab(stage, { as: 'root', version: componentsVersion });
+    const cluster = await prepareLab(stage, { as: 'root', version: componentsVersion, without: allButForwarding });
     const { operator, nodes, version } = cluster;
     const [first, second] = nodes;
     assert.ok(first && second);

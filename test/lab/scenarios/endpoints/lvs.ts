@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { isVm } from '../../topology.ts';
 import { z } from 'zod';
 import { endpointHostName } from '../../../../shared/spec/endpoint-hosts.ts';
 import { run } from '../../command.ts';
@@ -37,9 +38,9 @@ const directorName = ({ addresses }: LabNode): string => endpointHostName('lvs',
 export async function prepareLvsSite(stage: Stage): Promise<Site> {
   const { lab } = stage;
   const endpoint = endpointSettings('lvs');
-  const choose = (all: readonly LabNode[]) => all.filter(({ vm }) => !vm);
-  const cluster = await prepareLab(stage, { workers: 3, vms, cpus: 1, endpoint, choose });
-  const directors = (await list(lab)).filter(({ vm }) => vm);
+  const choose = (all: readonly LabNode[]) => all.filter((node) => !isVm(node));
+  const cluster = await prepareLab(stage, { workers: 3, images: { w2: 'vm', w3: 'vm' }, cpus: 1, endpoint, choose });
+  const directors = (await list(lab)).filter(isVm);
   const writeSpec = (chosen: readonly LabNode[]) =>
     cluster.operator.writeSpec({
       ...labSpec(cluster.nodes, { endpoint }),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { layout } from '../../../../shared/model/layout.ts';
-import { onNode } from '../../lab.ts';
+import { allButForwarding, onNode } from '../../lab.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
 import { runDrill } from '../drill/measured.ts';
 
@@ -143,7 +143,7 @@ export const healthReleased: Scenario = {
   run: async (stage) => {
     const { lab, step } = stage;
     const program = await buildRelease(stage, releases.third);
-    const cluster = await prepareLab(stage, { etcd: 'stacked' });
+    const cluster = await prepareLab(stage, { etcd: 'stacked', without: allButForwarding });
     const { operator } = cluster;
     await step(`deployed by ${releases.third}`, () => expectSuccess(operator.run('apply', { program })));
     await checkHealthy(stage, cluster, `made by ${releases.third}`);

@@ -5,7 +5,7 @@ import { availabilityLines, longestOutage } from '../../../../shared/operations/
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import { condaForgePath } from '../../kit/recipes.ts';
 import { hasKits, findMissingConda } from '../../kit/kit.ts';
-import { labSpec, off, on, onNode } from '../../lab.ts';
+import { allButForwarding, labSpec, off, on, onNode } from '../../lab.ts';
 import { type Barque, type BarqueResult, describeExit } from '../barque.ts';
 import { checkReapplyIsNoOp, changedSteps, deploy, type DeployOptions, prepareLab, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
@@ -44,7 +44,11 @@ export async function deployForUpgrade(
 ): Promise<Upgradable> {
   const path = await stage.step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
   const runOptions = release === undefined ? {} : { program: await buildRelease(stage, release) };
-  const cluster = await prepareLab(stage, { ...options, version: from });
+  const cluster = await prepareLab(stage, {
+    ...options,
+    version: from,
+    ...(release !== undefined && { without: allButForwarding }),
+  });
   const { operator, nodes } = cluster;
   await operator.writeSpec({ ...labSpec(nodes, { ...options, kubernetes: to }), kubernetes: { version: from } });
   await stage.step(`deployed by ${release ?? 'this checkout'}`, () => expectSuccess(operator.run('apply', runOptions)));
@@ -272,7 +276,7 @@ export const rebootVm: Scenario = {
   shows: 'a rolling reboot of a master, a worker, and a worker that is a virtual machine',
   minutes: 60,
   run: async (stage) => {
-    const cluster = await deploy(stage, { masters: 1, workers: 2, vms: ['w2'], as: 'root' });
+    const cluster = await deploy(stage, { masters: 1, workers: 2, images: { w2: 'vm' }, as: 'root' });
     await rebootAll(stage, cluster, (run) => stage.step('barque reboot', run));
   },
 };

@@ -1,32 +1,13 @@
 import assert from 'node:assert/strict';
-import { appendFileSync } from 'node:fs';
-import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
-import { run } from '../../command.ts';
-import { argvInLab, onNode, password, up, vipAddress } from '../../lab.ts';
-import { behindProxy } from '../bundle/proxy.ts';
+import { onNode, up } from '../../lab.ts';
 import { deploy } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
+import { followReadme } from '../readme/user.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { readmeCommands } from './readme-commands.ts';
-import { type Answers, type Terminal, runInTerminal } from './terminal.ts';
-
-const repository = join(import.meta.dirname, '../../../..');
-/** The file for the terminal's output. */
-const transcript = join(repository, 'coverage/lab-readme.txt');
-
-/** The user enters the host, the login and the VIP, and accepts all other defaults. */
-const answers: Answers = [
-  [/^> $/, '10.77.0.11 m1 master,worker', ''],
-  [/^SSH user.*: $/, 'ops'],
-  [/^Virtual IP.*: $/, vipAddress(1)],
-  [/\[y\/N\] $/, 'y'],
-  [/passphrase.*: $|^confirm the passphrase: $/, 'the passphrase of the lab'],
-  [/^secret ".*: $/, password],
-  [/^(Cluster name|Kubernetes version|Log in with|Spec file name).*\]: $/, ''],
-];
 
 /** Runs the README's deployment guide as a user does, on a real kernel and without lab settings. */
 export const readme: Scenario = {
@@ -35,30 +16,18 @@ export const readme: Scenario = {
   minutes: 90,
   run: async (stage) => {
     const { lab, step, check, say, signal } = stage;
-    const commands = readmeCommands(await readFile(join(repository, 'README.md'), 'utf8'));
-    await mkdir(join(transcript, '..'), { recursive: true });
-    await writeFile(transcript, '');
-    const bin = await step('Barque is packed and installed with npm', () => installCheckout(stage));
-    const [office, site] = [await createUserTerminal(stage, bin), await createUserTerminal(stage, bin)];
-    const type = async (lines: readonly string[], terminal: Terminal): Promise<void> => {
+    const user = await followReadme(stage, ['10.77.0.11 m1 master,worker']);
+    await step('the virtual machine boots', () => up(lab, { masters: 1, workers: 0, images: { m1: 'vm' }, signal }));
+    const type = async (lines: readonly string[]): Promise<void> => {
       for (const line of lines) {
         // the machine's clock is slow, and preflight compares it with the operator's
-        if (/ (plan|apply|verify) /.test(line)) await onNode(lab, 'm1', `date -s @${Math.round(Date.now() / 1000)}`, { signal });
-        terminal.onText(`$ ${line}\n`);
-        const [command, from] = [line.replace(/\s+#.*/, ''), performance.now()];
-        await step(command, () => runInTerminal(line, terminal));
-        if (/ (apply|verify) /.test(command)) say(`        ${command}: ${((performance.now() - from) / 60_000).toFixed(1)} min`);
+        await onNode(lab, 'm1', `date -s @${Math.round(Date.now() / 1000)}`, { signal });
+        await user.type(line);
       }
     };
-    await behindProxy(stage, ({ env, mirrors }) =>
-      type(commands.online, { ...office, env: { ...office.env, ...env, ...mirrors } }),
-    );
-    for (const file of ['site.barque', 'ours.pub']) await copyFile(join(office.cwd, file), join(site.cwd, file));
-    await step('the virtual machine boots', () => up(lab, { masters: 1, workers: 0, vms: ['m1'], signal }));
-    const onSite = { ...site, through: argvInLab(lab, []) };
-    await type(commands.onSite, onSite);
+    await type(user.commands.onSite);
     await check('the spec has the default version and no merge', async () => {
-      const spec = await readFile(join(site.cwd, 'prod.yaml'), 'utf8');
+      const spec = await readFile(join(user.directory, 'prod.yaml'), 'utf8');
       assert.ok(spec.includes(`version: ${defaultVersion}`) && !spec.includes('merge'), spec);
     });
     await check(
@@ -83,9 +52,9 @@ export const readme: Scenario = {
     await checkReboot(
       stage,
       'm1',
-      await kubectlOutside(stage, { adminConf: join(site.cwd, 'prod.barque/exports/admin.conf') }, defaultVersion),
+      await kubectlOutside(stage, { adminConf: join(user.directory, 'prod.barque/exports/admin.conf') }, defaultVersion),
     );
-    await type(commands.verify, onSite);
+    await type(user.commands.verify);
   },
 };
 
@@ -96,7 +65,7 @@ export const selinux: Scenario = {
   minutes: 60,
   run: async (stage) => {
     const { lab, step, say } = stage;
-    const cluster = await deploy(stage, { masters: 1, workers: 1, vms: ['w1'], selinux: true, as: 'root' });
+    const cluster = await deploy(stage, { masters: 1, workers: 1, images: { w1: 'vm-selinux' }, as: 'root' });
     await step('SELinux enforces, and the kubelet runs in a domain of the policy', async () => {
       const [mode, context = ''] = (await onNode(lab, 'w1', 'getenforce; cat /proc/$(pidof kubelet)/attr/current')).split('\n');
       assert.equal(mode, 'Enforcing');
@@ -108,24 +77,6 @@ export const selinux: Scenario = {
     await checkReboot(stage, 'w1', await kubectlOutside(stage, cluster.operator, cluster.version));
   },
 };
-
-/** Installs this checkout as the README says, but into a directory of its own. Returns the directory of its commands. */
-async function installCheckout({ directory, signal }: Stage): Promise<string> {
-  const prefix = await directory();
-  const tarball = await run('npm', ['pack', '--silent', '--pack-destination', prefix], { cwd: repository, signal });
-  // `npm run` passes on this project's settings, which a user's shell does not have
-  const unset = Object.keys(process.env).flatMap((name) => (name.startsWith('npm_') ? ['-u', name] : []));
-  await run('env', [...unset, 'npm', 'install', '-g', '--offline', '--prefix', prefix, join(prefix, tarball.trim())], { signal });
-  return join(prefix, 'bin');
-}
-
-/** An empty home directory, with `barque` on the path. */
-async function createUserTerminal({ directory, signal }: Stage, bin: string): Promise<Terminal> {
-  const cwd = await directory();
-  const folders = { HOME: cwd, XDG_CONFIG_HOME: join(cwd, '.config'), XDG_CACHE_HOME: join(cwd, '.cache') };
-  const env = { ...folders, PATH: `${bin}:${process.env['PATH'] ?? ''}`, LANG: 'C.UTF-8', LC_ALL: 'C.UTF-8', TERM: 'xterm' };
-  return { cwd, env, answers, signal, onText: (text) => appendFileSync(transcript, text) };
-}
 
 /** Reboots a node, and waits without helping until its pods run again. A pod's status from before the reboot does not count. */
 async function checkReboot({ lab, step, say, signal }: Stage, name: string, kubectl: Kubectl): Promise<void> {
