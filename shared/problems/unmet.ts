@@ -69,6 +69,10 @@ const kinds = {
     en: (detail) => detail.replace(' ', ' cannot reach '),
     zh: (detail) => detail.replace(' ', ' 无法访问 '),
   },
+  unresolved: {
+    en: (detail) => detail.replace(' ', ' gets no complete DNS answer for '),
+    zh: (detail) => detail.replace(' ', ' 未能完整解析 '),
+  },
   'not-ready': { en: (name) => `${name} is not ready`, zh: (name) => `${name} 未就绪` },
   'not-reported': {
     en: (name) => `the kubelet on ${name} has not posted node status since it started`,

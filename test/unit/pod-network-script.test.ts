@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
+import { layersCommand } from '../../shared/cluster/health/pod-network-layers.ts';
 import { testPodManifest } from '../../shared/cluster/health/pod-network.ts';
 
 const command = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
@@ -28,7 +29,7 @@ describe('the script of the pod network test', () => {
     const network = `WANTED=1
       mkdir() { false; }; touch() { :; }; sleep() { exit; }
       nslookup() { echo Name: peers; echo Address: 10.244.1.2; }
-      timeout() { [ \${#page} -ge ${bytes} ] || echo "$page"; }
+      timeout() { shift; "$@"; }; wget() { [ \${#page} -ge ${bytes} ] || echo "$page"; }
     `;
     expect(sh(['-c', network + script], '').stdout).toBe(expected);
   });
@@ -37,7 +38,7 @@ describe('the script of the pod network test', () => {
     const network = `WANTED=1 PEERS='cached fresh'
       mkdir() { false; }; touch() { exit; }; sleep() { [ $((slept += 1)) -lt 10 ] || exit; }
       nslookup() { [ "$1" = cached ] || { echo Name: peers; echo Address: 10.244.1.2; }; }
-      timeout() { echo "$page"; }
+      timeout() { shift; "$@"; }; wget() { echo "$page"; }
     `;
     expect(sh(['-c', network + script], '').stdout).toBe('failed: dns:0/1\n'.repeat(3));
   });
@@ -66,5 +67,29 @@ Address 2: 10.244.2.2 10-244-2-2.peers.barque-proof.svc.cluster.local
   ])("finds each pod's address once in the %s output format of nslookup", (_, answer) => {
     const answers = script.slice(0, script.indexOf('\n}\n') + 3);
     expect(sh(['-c', `${answers}answers`], answer).stdout).toBe('10.244.1.2\n10.244.2.2\n');
+  });
+});
+
+describe('the script that tries the layers of the pod network', () => {
+  const pods = [{ name: 'proof-1', node: 'm1', addresses: ['10.244.1.2', 'fd00::2'], isReady: false }];
+  const [, , layersScript = '', ...args] = layersCommand({ pods, clusterIps: ['10.96.4.7', 'fd01::7'] });
+  const names = ['page.', 'page-v6.', 'peers-3.'];
+
+  test.each([
+    ['a sound network', 'none', 2, []],
+    ['nothing that answers', '*', 0, ['pod-to-pod 10.244.1.2', 'pod-to-pod fd00::2']],
+    ['no IPv6 between pods', 'http://?fd*', 2, ['pod-to-pod fd00::2']],
+    ['no Service, and therefore no DNS', '*10.96.*', 0, ['service 10.96.4.7']],
+    ['no IPv6 Service', '"http://[fd01::7]:8080/"', 2, ['service fd01::7']],
+    ['no DNS', 'none', 0, names.map((name) => `dns ${name}`)],
+    ['a DNS answer that lacks a pod', 'none', 1, ['dns peers-3.']],
+  ])('with %s', (_, lostUrls, addresses, expected) => {
+    const network = `WANTED=2 SERVICE=page. SERVICE_V6=page-v6. PEERS='peers. peers-3.'
+      timeout() { shift; "$@"; }
+      wget() { case $4 in ${lostUrls}) ;; *) echo "$page" ;; esac; }
+      nslookup() { echo Address: 10.96.0.10:53; for n in $(seq ${addresses}); do echo "Name: $1"; echo "Address: 10.244.1.$n"; done; }
+    `;
+    const { status, stdout, stderr } = sh(['-c', network + layersScript, ...args], '');
+    expect([status, stderr, stdout.split('\n').filter(Boolean).sort()]).toEqual([0, '', expected.toSorted()]);
   });
 });

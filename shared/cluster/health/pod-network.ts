@@ -42,7 +42,7 @@ set -- $PEERS
 round=0
 while :; do
   failed=
-  peers=$(nslookup "$1" 2>/dev/null | answers)
+  peers=$(timeout $((6 * factor)) nslookup "$1" 2>/dev/null | answers)
   n=0
   for ip in $peers; do
     n=$((n + 1))
@@ -61,7 +61,7 @@ done
 `;
 
 // `answers` prints the distinct addresses in nslookup's output; they follow "Address: " (or "Address 1: ") after the line with the host name
-const answersFunction = `answers() {
+export const answersFunction = `answers() {
   seen=
   while read -r label rest; do
     case $label in

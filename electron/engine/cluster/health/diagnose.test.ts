@@ -80,23 +80,82 @@ describe('a failed health check', () => {
     ]);
   });
 
-  test('suggests VXLAN causes and remedies if running pods cannot reach each other over VXLAN', async () => {
-    let log = '[pod/proof-1/proof] failed: 10.244.1.2\n';
-    host.node.run = (argv) => ({ status: 0, output: argv.includes('logs') ? log : 'proof-1 Running False m1\n' });
-    const routed = { name: 'pod-network', nodes: ['m1', 'w1'], image: 'busybox', dnsDomain: 'cluster.local' } as const;
-    const remedies = async (healthCheck: HealthCheck) => explain(await runToFailure(healthCheck), 'en').remedies.join('\n');
-    expect(await remedies({ ...routed, vxlanPort: 8472 })).toMatch(/UDP 8472.*NSX.*network\.plugin\.port.*vmxnet3.*host-gw/s);
-    expect(await remedies(routed)).not.toContain('VXLAN');
-    // the pods have not even started
-    log = '';
-    expect(await remedies({ ...routed, vxlanPort: 8472 })).not.toContain('VXLAN');
-  });
-
   test('still reports the original failure if the diagnostic commands fail too', async () => {
     host.node.run = () => ({ status: 1, errors: 'refused' });
     expect(await runToFailure({ name: 'nodes-ready', nodes: hosts('m1') })).toMatchObject({
       code: 'proof.failed',
       params: { amiss: ['api-silent: '] },
     });
+  });
+});
+
+describe('a failed pod network test', () => {
+  const routed = { name: 'pod-network', nodes: ['m1', 'w1'], image: 'busybox', dnsDomain: 'cluster.local' } as const;
+  const vxlan = { ...routed, vxlanPort: 8472 };
+
+  /** @param outputs what each of the two pods finds when it tries the layers; undefined if it cannot be asked */
+  async function failWith(
+    outputs: readonly (string | undefined)[],
+    {
+      check = vxlan,
+      log = 'failed: dns:0/2 service',
+      secondStarted = '2026-01-01T00:00:00Z',
+    }: { check?: HealthCheck; log?: string; secondStarted?: string } = {},
+  ) {
+    const objects = `Service|page|10.96.4.7|||
+Service|peers|None|||
+Pod|proof-0|10.244.0.2|m1|2026-01-01T00:00:00Z|false
+Pod|proof-1|10.244.1.2|w1|${secondStarted}|false
+`;
+    let targets: readonly string[] = [];
+    host.node.run = (argv) => {
+      if (argv.includes('services,pods')) return { status: 0, output: objects };
+      if (argv.includes('logs')) return { status: 0, output: `[pod/proof-0/proof] ${log}\n` };
+      if (!argv.includes('exec')) return { status: 0, output: 'proof-0 Running False m1\nproof-1 Running False w1\n' };
+      targets = argv.slice(-2);
+      const output = outputs[argv.includes('proof-0') ? 0 : 1];
+      return output === undefined ? { status: 1 } : { status: 0, output };
+    };
+    const found = await runToFailure(check);
+    const { what, remedies } = explain(found, 'en');
+    return { params: found.params, targets, what, advice: [...new Set(remedies.join().match(/VXLAN|CNI|kube-proxy|CoreDNS/g))] };
+  }
+
+  test('blames pod-to-pod traffic if it fails in any pod, and VXLAN only if it is used', async () => {
+    const outputs = ['dns page.\n', 'pod-to-pod 10.244.0.2\n'];
+    expect(await failWith(outputs)).toMatchObject({
+      params: { layer: 'pod-to-pod', amiss: ['unreached: proof-1 10.244.0.2 (w1 → m1)'], vxlanPort: 8472 },
+      targets: ['10.244.0.2 10.244.1.2', '10.96.4.7'],
+      what: 'Verification failed: pod-network (pods cannot reach each other)',
+      advice: ['VXLAN', 'CNI'],
+    });
+    expect((await failWith(outputs, { check: routed })).advice).toEqual(['CNI']);
+  });
+
+  test('blames the Service, and not the DNS that needs one', async () => {
+    expect(await failWith(['dns page.\n', 'service 10.96.4.7\n'])).toMatchObject({
+      params: { layer: 'service', amiss: ['unreached: proof-1 10.96.4.7 (w1 → ClusterIP)'] },
+      advice: ['kube-proxy'],
+    });
+  });
+
+  test('blames DNS if the lower layers work', async () => {
+    expect(await failWith(['dns page.\n', ''])).toMatchObject({
+      params: { layer: 'dns', amiss: ['unresolved: proof-0 page. (m1)'] },
+      advice: ['CoreDNS'],
+    });
+  });
+
+  test.each([
+    ['the pods have logged nothing', ['dns page.\n'], { log: '' }],
+    ['the pods cannot be asked', [], {}],
+    ['every layer works by now', ['', ''], {}],
+    ['the Service has a pod that does not run', ['service 10.96.4.7\n'], { secondStarted: '' }],
+  ])('blames no layer if %s', async (_, outputs, options) => {
+    expect(await failWith(outputs, options)).toMatchObject({ params: { layer: 'unknown' }, advice: [] });
+  });
+
+  test('does not try to reach a pod that does not run', async () => {
+    expect((await failWith([''], { secondStarted: '' })).targets).toEqual(['10.244.0.2', '10.96.4.7']);
   });
 });

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { type HealthCheck, type HealthCheckResource, releasedCheckName } from '../../../../shared/plan/resources/health-check.ts';
+import type { LayerFailure } from '../../../../shared/cluster/health/pod-network-layers.ts';
 import { waitingFor } from '../../../../shared/operations/run/waiting.ts';
 import { Deadline } from '../../node/deadline.ts';
 import type { Node } from '../../node/node.ts';
@@ -28,6 +29,8 @@ interface HealthCheckRunner {
   readonly probe: HealthProbe;
   /** Collects diagnostics after the timeout. */
   readonly diagnose?: Diagnose;
+  /** Finds the network layer that failed, after the timeout; undefined if it is unknown. */
+  readonly findLayer?: (signal: AbortSignal) => Promise<LayerFailure | undefined>;
   /** Cleans up after the last attempt. */
   readonly cleanUp?: (signal: AbortSignal) => Promise<void>;
 }
@@ -100,7 +103,7 @@ export async function runHealthCheck(
 ): Promise<void> {
   const { check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
-  const { probe, diagnose, cleanUp } = createHealthCheckRunner(check, node, nodes);
+  const { probe, diagnose, findLayer, cleanUp } = createHealthCheckRunner(check, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
   try {
     for (let lastReported = ''; ;) {
@@ -118,13 +121,14 @@ export async function runHealthCheck(
       if (deadline.passed) {
         // failing diagnostics must not hide the original failure
         const evidence = await diagnose?.(unmet, signal).catch(() => []);
+        const failure = await findLayer?.(signal).catch(() => undefined);
         signal.throwIfAborted();
         const timeoutParams = { amiss: unmet, seconds: deadline.seconds };
         if (check.name === 'workloads-available') {
           const params = { node: check.node, ...timeoutParams };
           throw new ProblemError(problem('node.workloads-unavailable', params, { host: node.host, evidence }));
         }
-        const params = { proof: releasedCheckName(check), ...timeoutParams, ...suspectedVxlan(check, unmet) };
+        const params = { proof: releasedCheckName(check), ...timeoutParams, ...layerParams(check, failure) };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
       await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
@@ -135,8 +139,14 @@ export async function runHealthCheck(
   }
 }
 
-/** VXLAN is suspected only if the pods run but cannot reach each other. */
-const suspectedVxlan = (healthCheck: HealthCheck, unmet: readonly string[]): { vxlanPort?: number } =>
-  healthCheck.name === 'pod-network' && healthCheck.vxlanPort !== undefined && unmet.some((one) => one.startsWith('unreached: '))
-    ? { vxlanPort: healthCheck.vxlanPort }
-    : {};
+/** The layer at which the pod network test failed. VXLAN is suspected only if running pods cannot reach each other. */
+function layerParams(check: HealthCheck, failure: LayerFailure | undefined) {
+  if (check.name !== 'pod-network') return {};
+  if (failure === undefined) return { layer: 'unknown' } as const;
+  const { layer, reasons } = failure;
+  return {
+    layer,
+    amiss: reasons,
+    ...(layer === 'pod-to-pod' && check.vxlanPort !== undefined && { vxlanPort: check.vxlanPort }),
+  };
+}

@@ -7,32 +7,69 @@ import {
   maxTestedDualStackNodes,
   maxTestedNodes,
 } from '../../../../shared/cluster/health/pod-network.ts';
+import {
+  findFailedLayer,
+  type LayerFailure,
+  layersCommand,
+  parseTestObjects,
+  testObjectsQuery,
+} from '../../../../shared/cluster/health/pod-network-layers.ts';
 import { podsNotReady, podsQuery, formatReadyCount } from '../../../../shared/cluster/health/pods-ready.ts';
 import type { Node } from '../../node/node.ts';
 import { put, run } from '../../node/verbs.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
+import { concurrently } from '../../util/concurrently.ts';
 import { quickKubectl, watchPod } from './kubernetes.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { type Diagnose, diagnosePods } from './diagnose.ts';
+import { adminKubectl } from '../../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 const testManifestFile = 'proof.yaml';
 const testPodSelector = 'app=barque-proof';
+const parallelExecs = 4;
 const failedLogPrefix = /^\[pod\/(\S+?)\/proof\] failed:/;
 
 const apiServerUnresponsive = () => unmet('api-silent');
 const podsNotCreated = (count: number) => unmet('pods-to-come', count);
+
+/** Has each test pod that is not Ready try the network's layers one by one. */
+async function tryLayers(
+  node: Node,
+  namespace: string,
+  expectedPods: number,
+  factor: number,
+  signal: AbortSignal,
+): Promise<LayerFailure | undefined> {
+  const [listed] = await node.request([run(10, quickKubectl(node.layout, ...testObjectsQuery(namespace)))], signal);
+  if (listed.status !== 0) return undefined;
+  const objects = parseTestObjects(listed.output);
+  const failing = objects.pods.filter(({ isReady }) => !isReady).slice(0, maxTestedNodes);
+  const results = await concurrently(failing, parallelExecs, async (pod) => {
+    const exec = adminKubectl(node.layout, '-n', namespace, 'exec', pod.name, '--', ...layersCommand(objects));
+    const [{ status, output }] = await node.request([run(20 * factor, exec)], signal);
+    return status === 0 ? [{ pod, output }] : [];
+  });
+  return findFailedLayer(objects, results.flat(), expectedPods);
+}
 
 /** Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. */
 export function podNetwork(
   node: Node,
   { nodes, image, dnsDomain, dualStack }: Extract<HealthCheck, { name: 'pod-network' }>,
   hosts: Nodes = new Map(),
-): { probe: HealthProbe; diagnose: Diagnose; cleanUp: (signal: AbortSignal) => Promise<void> } {
+): {
+  probe: HealthProbe;
+  diagnose: Diagnose;
+  findLayer: (signal: AbortSignal) => Promise<LayerFailure | undefined>;
+  cleanUp: (signal: AbortSignal) => Promise<void>;
+} {
   const targetNodes = nodes.slice(0, dualStack ? maxTestedDualStackNodes : maxTestedNodes);
   const path = `${barqueFiles.manifests}/${testManifestFile}`;
   let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
+  let factor = 1;
+  let hasPodResults = false;
   let watchRequests: ReturnType<typeof watchPod> = [];
   return {
     probe: async (signal, report) => {
@@ -43,7 +80,7 @@ export function podNetwork(
       }
       const namespace = namespaces.next;
       if (!applied) {
-        const factor = Math.max(node.speed.factor, ...[...hosts.values()].map(({ speed }) => speed.factor));
+        factor = Math.max(node.speed.factor, ...[...hosts.values()].map(({ speed }) => speed.factor));
         const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace, dualStack));
         const [, answer] = await node.request(
           // Barque owns this file, so no backup copy is kept
@@ -69,9 +106,12 @@ export function podNetwork(
         .filter((line) => line.includes('failed:'))
         .map((line) => unmet('unreached', line.replace(failedLogPrefix, '$1')))
         .sort();
+      hasPodResults ||= unreached.length > 0;
       return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [podsNotCreated(missing)] : [])];
     },
     diagnose: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
+    findLayer: async (signal) =>
+      namespaces && hasPodResults ? tryLayers(node, namespaces.next, targetNodes.length, factor, signal) : undefined,
     cleanUp: async (signal) => {
       if (namespaces === undefined) return;
       const names = [namespaces.next, ...namespaces.earlier];
