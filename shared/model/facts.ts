@@ -83,7 +83,8 @@ export const hostFacts = z.strictObject({
   cards: z.array(nic),
   /**
    * The resolv.conf that pods would inherit, and its nameservers that a pod can reach. `loopback`: it also lists loopback
-   * addresses, which in a pod point to the pod itself. `search`: the host's search domains.
+   * addresses, which in a pod point to the pod itself. `search`: the host's search domains. `silent`: the nameservers that
+   * neither answered nor refused a query; absent if none could be queried, and on existing nodes.
    */
   resolver: z
     .strictObject({
@@ -91,6 +92,7 @@ export const hostFacts = z.strictObject({
       servers: z.array(text),
       loopback: z.boolean().optional(),
       search: z.array(text).optional(),
+      silent: z.array(text).optional(),
     })
     .optional(),
   /** The files in /etc/cni/net.d. */

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { buildTestSite } from '../../test/fixtures/findings.ts';
+import { explain } from '../problems/problem.ts';
 import { podResolvConf } from '../templates/resolver.ts';
 import { listAutoFixes } from './fixes.ts';
+import { resolver as check } from './resolver.ts';
 
 const resolver = (...servers: string[]) => ({ resolver: { path: '/etc/resolv.conf' as const, servers } });
 
@@ -33,4 +35,28 @@ test('a host with usable nameservers keeps its resolv.conf', () => {
   const path = '/run/systemd/resolve/resolv.conf';
   const { first } = buildTestSite({ facts: { m1: { resolver: { path, servers: ['10.0.0.2'] } } } });
   expect(podResolvConf(first)).toEqual({ path });
+});
+
+const queried = (servers: string[], silent: string[], search: string[] = []) => ({
+  resolver: { ...resolver(...servers).resolver, silent, search },
+});
+
+test('hosts with the same silent nameservers share one warning, which names their search domains', () => {
+  const dead = queried(['10.0.0.2'], ['10.0.0.2'], ['corp.example']);
+  const findings = check.run(
+    buildTestSite({ facts: { m1: dead, m2: dead, m3: queried(['10.0.0.3', '10.0.0.2'], ['10.0.0.2']) } }),
+  );
+  expect(findings.map(({ severity, problem }) => [severity, problem.code, problem.params])).toEqual([
+    ['warning', 'check.silent-nameserver', { servers: ['10.0.0.2'], others: [], hosts: ['m1', 'm2'], search: ['corp.example'] }],
+    ['warning', 'check.silent-nameserver', { servers: ['10.0.0.2'], others: ['10.0.0.3'], hosts: ['m3'], search: [] }],
+  ]);
+  expect(findings.map(({ problem }) => explain(problem, 'en').remedies.join().includes('search domains'))).toEqual([true, false]);
+});
+
+test.each([
+  ['responds', queried(['10.0.0.2'], [])],
+  ['was not queried', resolver('10.0.0.2')],
+  ['is the fourth, which nothing uses', queried(['10.0.0.2', '10.0.0.3', '10.0.0.4', '10.0.0.5'], ['10.0.0.5'])],
+])('there is no warning of a nameserver that %s', (_, m1) => {
+  expect(check.run(buildTestSite({ facts: { m1 } }))).toEqual([]);
 });

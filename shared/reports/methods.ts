@@ -31,8 +31,11 @@ export const checkMethods: Readonly<Record<string, Method>> = {
     zh: ['比对各主机与操作机的时钟', '时间一致'],
   },
   resolver: {
-    en: ['Read the nameservers', 'Pods can use the nameservers, or get a separate resolv.conf'],
-    zh: ['读取 DNS 配置', 'Pod 可用，或由部署另行配置'],
+    en: [
+      'Read the nameservers; on new hosts that have bash, query them',
+      'None is found silent; pods can use them, or get a separate resolv.conf',
+    ],
+    zh: ['读取 DNS 配置；在装有 bash 的新主机上发送查询', '未发现无应答的服务器；Pod 可用，或由部署另行配置'],
   },
   // NICs
   cards: {

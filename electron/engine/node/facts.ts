@@ -13,7 +13,7 @@ const readClock = (): NodeRequest<{ hostMs: number; receivedMs: number }> => ({
   read: (answer) => ({ hostMs: parseClockMs(requireSuccess(answer).toString('utf8')), receivedMs: answer.at }),
 });
 
-function readSections({ programs, paths, addresses, accounts = [], disk }: FactsQuery): NodeRequest<Sections> {
+function readSections({ programs, paths, addresses, accounts = [], disk, nameservers }: FactsQuery): NodeRequest<Sections> {
   const marker = randomUUID();
   return {
     verb: 'facts',
@@ -24,6 +24,7 @@ function readSections({ programs, paths, addresses, accounts = [], disk }: Facts
       ...addresses,
       ...accounts.map((user) => `account:${user}`),
       ...(disk === undefined ? [] : [`disk:${disk}`]),
+      ...(nameservers === true ? ['dns:53'] : []),
     ],
     seconds: 60,
     read: (answer) => splitSections(requireSuccess(answer).toString('utf8'), marker),

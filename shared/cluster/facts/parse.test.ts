@@ -75,6 +75,14 @@ describe('host facts', () => {
     expect(found).not.toHaveProperty('productUuid');
   });
 
+  it('list the silent nameservers, if any nameserver was queried', () => {
+    const resolver = '/etc/resolv.conf\nnameserver 10.0.0.2\r\nnameserver fd00::2 # spare\n';
+    const silentOf = (nameservers: string) => facts({ resolver, nameservers }).resolver?.silent;
+    expect(silentOf('10.0.0.2 silent\nfd00::2 responds\n10.9.9.9 silent\n')).toEqual(['10.0.0.2']);
+    expect(silentOf('10.0.0.2 responds\n')).toEqual([]);
+    expect(silentOf('')).toBeUndefined();
+  });
+
   it('list the nameservers that pods can use', () => {
     const resolverOf = (resolver: string) => facts({ resolver }).resolver;
     expect(facts({}).resolver).toBeUndefined();

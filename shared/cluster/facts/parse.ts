@@ -61,7 +61,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     ...(defaultRoute ? { defaultRoute } : {}),
     ...(sections.has('route') && { routes: routedNetworks(sections) }),
     ...(sections.has('ipv6-settings') && { ipv6: parseIpv6Facts(sections) }),
-    ...(sections.has('resolver') && { resolver: parseResolver(sectionLines(sections, 'resolver')) }),
+    ...(sections.has('resolver') && { resolver: parseResolver(sections) }),
     ...(kubeletArguments !== '' && { kubeletArguments }),
     ...(sections.has('cni') && { cniConfigurations: sectionLines(sections, 'cni').map(oneLine) }),
     ...(sections.has('no-module') && { missingModules: sectionLines(sections, 'no-module').map(oneLine) }),
@@ -89,7 +89,9 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
 }
 
 /** Parses the path of resolv.conf, followed by its content. A loopback nameserver (127.0.0.53) is unreachable from a pod. */
-function parseResolver([path = '', ...lines]: readonly string[]): NonNullable<HostFacts['resolver']> {
+function parseResolver(sections: Sections): NonNullable<HostFacts['resolver']> {
+  const [path = '', ...lines] = sectionLines(sections, 'resolver');
+  const outcomes = sectionLines(sections, 'nameservers');
   const nameservers = lines.flatMap((line) => /^nameserver\s+(\S{1,64})/.exec(line)?.[1] ?? []);
   const servers = nameservers.filter((server) => !/^(127\.|::1$|0\.)/.test(server));
   // the last `search` or `domain` line wins: resolv.conf(5)
@@ -99,6 +101,9 @@ function parseResolver([path = '', ...lines]: readonly string[]): NonNullable<Ho
     servers,
     ...(servers.length < nameservers.length && { loopback: true }),
     ...(search?.trim() && { search: search.trim().split(/\s+/) }),
+    ...(outcomes.length > 0 && {
+      silent: servers.filter((server) => outcomes.includes(`${oneLine(server)} silent`)).map(oneLine),
+    }),
   };
 }
 

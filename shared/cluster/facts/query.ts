@@ -10,6 +10,8 @@ export interface FactsQuery {
   readonly accounts?: readonly string[];
   /** On a new host: the directory whose disk is measured. */
   readonly disk?: string;
+  /** On a new host: whether its nameservers are queried, which takes a second if one is silent. */
+  readonly nameservers?: boolean;
 }
 
 /** The data directories of a node. */

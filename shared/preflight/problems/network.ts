@@ -4,6 +4,9 @@ import { kind, list } from '../../problems/define.ts';
 const subnetLabel = (subnetKey: string) => (subnetKey.startsWith('pod') ? 'pods' : 'services');
 const subnetLabelZh = (subnetKey: string) => (subnetKey.startsWith('pod') ? 'Pod' : 'Service');
 
+const firstHosts = (hosts: readonly string[], separator: string): string =>
+  list(hosts.length > 10 ? [...hosts.slice(0, 10), `… (+${hosts.length - 10})`] : hosts, separator);
+
 const dropIn = `${unitPath(layout.containerdUnit)}.d/proxy.conf`;
 
 /** Problems with a host's network: NICs, subnets, routes, the VIP, ports, firewalls and proxies. */
@@ -23,6 +26,41 @@ export const networkProblems = {
       found: list(hostNics, '、') || '没有带地址的网卡',
       expected: specifiedNic === '' ? address : `${specifiedNic} 上有 ${address}`,
       remedies: ['填写集群在该主机上使用的地址（`nodeAddress`）；经过 NAT 时与 SSH 地址不同'],
+    }),
+  }),
+  // `others`: the hosts' other nameservers; `search`: their search domains
+  'check.silent-nameserver': kind<{
+    servers: readonly string[];
+    others: readonly string[];
+    hosts: readonly string[];
+    search: readonly string[];
+  }>({
+    retry: true,
+    en: ({ servers, others, hosts, search }) => ({
+      what: `A nameserver does not respond: ${others.length === 0 ? 'applications will wait seconds for DNS lookups' : 'some DNS lookups may take seconds'}`,
+      found: `${list(servers)} neither answered nor refused a query from ${firstHosts(hosts, ', ')} within 1 s`,
+      expected: 'nameservers that respond, or none: the cluster itself needs none',
+      remedies: [
+        'Replace the nameserver with one that responds, or remove it, in /etc/resolv.conf or in what writes that file (NetworkManager, netplan, systemd-resolved, DHCP)',
+        ...(search.length === 0
+          ? []
+          : [
+              `Or at least remove the search domains (${list(search)}): pods try them first, so even a Service name such as db.shop.svc.cluster.local waits for this nameserver`,
+            ]),
+      ],
+    }),
+    zh: ({ servers, others, hosts, search }) => ({
+      what: `DNS 服务器无应答：${others.length === 0 ? '应用解析域名时将等待数秒' : '部分域名解析可能耗时数秒'}`,
+      found: `${list(servers, '、')} 在 1 秒内既未应答也未拒绝来自 ${firstHosts(hosts, '、')} 的查询`,
+      expected: 'DNS 服务器有应答，或不配置：集群本身不需要它',
+      remedies: [
+        '在 /etc/resolv.conf 或生成该文件的配置（NetworkManager、netplan、systemd-resolved、DHCP）中，改用有应答的 DNS 服务器，或将其删除',
+        ...(search.length === 0
+          ? []
+          : [
+              `或至少删除搜索域（${list(search, '、')}）：Pod 会先尝试搜索域，因此解析 db.shop.svc.cluster.local 这样的 Service 域名也要等待该服务器`,
+            ]),
+      ],
     }),
   }),
   'check.mtu': kind<{ sizes: readonly string[] }>({

@@ -31,9 +31,9 @@ export const buildSpecFactsQuery = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' |
 export function buildNodeFactsQuery(
   spec: Pick<SpecHosts, 'access' | 'storage'>,
   nodeSpec: NodeSpec,
-): Pick<FactsQuery, 'accounts' | 'disk'> {
+): Pick<FactsQuery, 'accounts' | 'disk' | 'nameservers'> {
   const { access, master, storage } = resolveNode(spec, nodeSpec);
-  return { accounts: [...new Set([access.user, 'root'])], ...(master && { disk: storage.etcd }) };
+  return { accounts: [...new Set([access.user, 'root'])], nameservers: true, ...(master && { disk: storage.etcd }) };
 }
 
 /** Probes the connected hosts (the fleet), read-only and in one round trip each. Returns their facts by node name. */

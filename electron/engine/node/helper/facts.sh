@@ -3,13 +3,17 @@
 # The time in nanoseconds, or in seconds if date does not support %N.
 verb_clock() { date +%s%N; }
 
-# MARK (PROGRAM|/PATH|ADDRESS|account:USER|disk:PATH)...: prints sections, each after a line `MARK NAME`. The client chooses a random
+# MARK (PROGRAM|/PATH|ADDRESS|account:USER|disk:PATH|dns:PORT)...: prints sections, each after a line `MARK NAME`. The client chooses a random
 # marker, so that no file can imitate it.
 verb_facts() {
   mark=$1
   shift
   for wanted; do
-    case $wanted in *[!0-9.]*) ;; *) probe_address "$wanted" & ;; esac
+    case $wanted in
+      dns:*) [ -e "$state/cluster" ] || { print_resolver | probe_nameservers "${wanted#*:}" >"$run/nameservers.$$" & } ;;
+      *[!0-9.]*) ;;
+      *) probe_address "$wanted" & ;;
+    esac
   done
   section hostname /proc/sys/kernel/hostname
   # a hostname that was set by hand or by DHCP is lost at the next boot
@@ -59,12 +63,7 @@ verb_facts() {
   heading cards && list_nics
   heading addresses && ip -o -4 addr show 2>/dev/null
   heading firewalls && systemctl show -p Id -p ActiveState firewalld.service ufw.service nftables.service iptables.service netfilter-persistent.service 2>/dev/null
-  heading resolver
-  for file in /run/systemd/resolve/resolv.conf /etc/resolv.conf; do
-    # the file of a stopped systemd-resolved remains until the next boot
-    case $file in /run/*) systemctl -q is-active systemd-resolved.service 2>/dev/null || continue ;; esac
-    [ ! -r "$file" ] || { echo "$file" && head -c 65536 "$file" && break; }
-  done
+  heading resolver && print_resolver
   heading kubelet-arguments && cat /etc/sysconfig/kubelet /etc/default/kubelet 2>/dev/null
   heading no-file-types && list_xfs_without_ftype
   heading cni && ls /etc/cni/net.d 2>/dev/null
@@ -90,6 +89,7 @@ verb_facts() {
   for wanted; do
     [ ! -e "$run/answered.$$.$wanted" ] || { rm -f "$run/answered.$$.$wanted" && printf '%s\n' "$wanted"; }
   done
+  [ ! -e "$run/nameservers.$$" ] || { section nameservers "$run/nameservers.$$"; rm -f "$run/nameservers.$$"; }
   heading arp && cat /proc/net/arp
   heading neighbours && ip -4 neigh show 2>/dev/null
   return 0
@@ -202,6 +202,34 @@ list_ipv6_settings() {
   done 2>/dev/null
   set -f
 }
+
+# The path and the content of the resolv.conf that pods inherit.
+print_resolver() {
+  for file in /run/systemd/resolve/resolv.conf /etc/resolv.conf; do
+    # the file of a stopped systemd-resolved remains until the next boot
+    case $file in /run/*) systemctl -q is-active systemd-resolved.service 2>/dev/null || continue ;; esac
+    [ ! -r "$file" ] || { echo "$file" && head -c 65536 "$file" && break; }
+  done
+}
+
+# PORT: queries the nameservers of the resolv.conf on stdin, all at once, twice within a second. Prints `ADDRESS silent`, or
+# `ADDRESS responds` for an answer or a refusal; nothing if it could not ask. The query is for localhost and not recursive, so a server
+# needs no other server to answer it. Only addresses are accepted: bash would look up anything else.
+probe_nameservers() {
+  for server in $(tr -d '\r' | sed -n 's/^nameserver[[:space:]]\{1,\}\([^[:space:]]*\).*/\1/p' | head -n 8); do
+    timeout 2 bash --norc -c '
+      byte="(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])"
+      [[ $0 =~ ^($byte\.){3}$byte$ || $0 =~ ^[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*(%[[:alnum:]._-]+)?$ ]] || exit
+      exec 3<>"/dev/udp/$0/$1" || exit
+      for attempt in 1 2; do
+        printf "bq\0\0\0\1\0\0\0\0\0\0\11localhost\0\0\1\0\1" >&3 || exit
+        read -r -t 0.5 -n 1 <&3
+        [ $? -gt 128 ] || { echo "$0 responds"; exit; }
+      done
+      echo "$0 silent"' "$server" "$1" &
+  done
+  wait
+} 2>/dev/null
 
 # Triggers an ARP lookup of the address $1: by ping, or if ping is missing, by a datagram to the discard port.
 probe_address() {
