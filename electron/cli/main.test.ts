@@ -114,7 +114,7 @@ describe('barque', () => {
   test('--version prints only the version', async () => {
     const { exit, out, err } = await barque('--version');
     expect({ exit, err }).toEqual({ exit: 0, err: '' });
-    expect(out).toMatch(/^\d+\.\d+\.\d+\n$/);
+    expect(out).toMatch(/^\d+\.\d+\.\d+(-dev)?\n$/);
   });
 
   test.each([

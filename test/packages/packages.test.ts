@@ -12,6 +12,7 @@ import { startPracticeHosts } from '../../electron/engine/simulator/practice-hos
 import { startApplication } from '../desktop/application.ts';
 import { openScreen } from '../desktop/screen.ts';
 import { launchBrowser, newPage } from '../e2e/browser.ts';
+import { version } from '../../package.json' with { type: 'json' };
 import { provideBrowser } from '../e2e/prerequisites.ts';
 import { openChecks, confirmDeployment, finishDeployment, startPracticeCluster } from '../e2e/page-actions.ts';
 import { waitUntilServing } from '../e2e/web-process.ts';
@@ -19,7 +20,8 @@ import { createMinimalDebian, type MinimalDebian } from './minimal-debian.ts';
 
 const minute = 60_000;
 const folder = join('dist', 'packages');
-const executable = /^barque-[\d.]+-linux-x64\.tar\.gz$/;
+/** The archive of this version's executable: the folder may also hold those of earlier builds. */
+const executable = (arch: string) => new RegExp(`^barque-${version.replaceAll('.', '\\.')}-linux-${arch}\\.tar\\.gz$`);
 let debian: MinimalDebian;
 
 beforeAll(async () => {
@@ -38,7 +40,7 @@ test(
   'the executables need nothing newer than glibc 2.17, which CentOS 7 has, and are 60 MB at most',
   async () => {
     for (const arch of ['x64', 'arm64']) {
-      const archive = await findArtifact(new RegExp(`^barque-[\\d.]+-linux-${arch}\\.tar\\.gz$`));
+      const archive = await findArtifact(executable(arch));
       const { stdout } = await promisify(execFile)('tar', ['-xzOf', archive, '--wildcards', '*/barque'], {
         encoding: 'latin1',
         maxBuffer: 2 ** 28,
@@ -102,7 +104,7 @@ async function deployInPractice(page: Page): Promise<void> {
 test(
   'the standalone executable serves the UI and deploys a simulated cluster',
   async () => {
-    const web = await waitUntilServing(debian.start([`${await unpack(executable, 'x64')}/barque`, 'web', '--no-browser']));
+    const web = await waitUntilServing(debian.start([`${await unpack(executable('x64'), 'x64')}/barque`, 'web', '--no-browser']));
     const browser = await launchBrowser((await provideBrowser()) ?? '');
     try {
       const page = await newPage(browser);
@@ -119,7 +121,7 @@ test(
 test(
   'the executable deploys a simulated cluster on the command line too, and has its licences beside it',
   async () => {
-    const path = await unpack(executable, 'x64');
+    const path = await unpack(executable('x64'), 'x64');
     await deployByCommand('x64', [`${path}/barque`]);
     expect((await readdir(join(debian.folder, path))).sort()).toEqual(['barque', ...legalFiles].sort());
     expect(await read(path, 'THIRD-PARTY.txt')).toContain('Node.js is licensed for use as follows');
@@ -131,7 +133,7 @@ test(
   'the executable for arm64 deploys a simulated cluster, on an emulated processor',
   async () => {
     await debian.install('qemu-user', 'libstdc++6-arm64-cross');
-    const path = await unpack(/^barque-[\d.]+-linux-arm64\.tar\.gz$/, 'arm64');
+    const path = await unpack(executable('arm64'), 'arm64');
     await deployByCommand('arm64', ['qemu-aarch64', '-cpu', 'cortex-a72', '-L', '/usr/aarch64-linux-gnu', `${path}/barque`]);
   },
   15 * minute,

@@ -12,7 +12,8 @@ async function buildPackage(target: string, mtime: Date): Promise<string> {
   const [program, file] = [join(folder, 'app', 'program'), join(folder, `barque.${target}`)];
   await writeFile(program, '#!/bin/sh\n', { mode: 0o700 });
   await utimes(program, mtime, mtime);
-  const metadata = { name: 'barque', version: '1.0.0', architecture: 'amd64', maintainer: 'A <a@b.invalid>', license: 'MIT' };
+  // electron-builder passes 1.0.0-dev with a tilde, which both formats sort before 1.0.0
+  const metadata = { name: 'barque', version: '1.0.0~dev', architecture: 'amd64', maintainer: 'A <a@b.invalid>', license: 'MIT' };
   const options = Object.entries({ ...metadata, description: 'A program', package: file }).map(
     ([name, value]) => `--${name}=${value}`,
   );
