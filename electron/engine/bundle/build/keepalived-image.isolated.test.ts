@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { openCache } from '../fetch/cache.ts';
-import { httpClient } from '../fetch/client.ts';
+import { type Client, clientFromFetch, httpClient } from '../fetch/client.ts';
 import { readMirror } from '../fetch/mirrors.ts';
 import { debFiles } from './deb.ts';
 import { buildDeb, smallKeepalived } from './keepalived-packages.fixture.ts';
@@ -20,22 +20,31 @@ vi.mock(import('../../../../shared/catalog/keepalived-image.ts'), async (origina
 
 let dir: string;
 let server: TestServer;
+/** Stands in for snapshot.debian.org itself. */
+let archive: TestServer;
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-keepalived-'));
   server = await startServer();
+  archive = await startServer();
   for (const [path, deb] of smallKeepalived.debs) server.files.set(path, deb);
 });
 afterEach(async () => {
   await server.close();
+  await archive.close();
   await rm(dir, { recursive: true });
 });
 
 const mirrors = () => ['deb.debian.org', 'snapshot.debian.org'].map((from) => readMirror(`${from}=http://${server.host}`));
 const cacheAt = (name: string) => openCache(join(dir, name));
+function loopbackClient(): Client {
+  const { fetch, signal } = httpClient(new Map(), new AbortController().signal);
+  const route = ({ href }: URL) => new URL(href.replace('https://snapshot.debian.org/', `http://${archive.host}/`));
+  return clientFromFetch((url, headers) => fetch(route(url), headers), signal);
+}
 const buildImage = (arch: 'amd64' | 'arm64' = 'amd64', cache = cacheAt('cache')) =>
   provideKeepalived(arch, {
     cache,
-    client: httpClient(new Map(), new AbortController().signal),
+    client: loopbackClient(),
     mirrors: mirrors(),
     onBytes: () => undefined,
   });
@@ -99,14 +108,39 @@ describe('the Keepalived image', () => {
     server.files.set(inSnapshot, server.files.get(first) ?? Buffer.alloc(0));
     refuse({ [first]: status });
     expect((await buildImage()).arch).toBe('amd64');
+    expect(archive.requests).toEqual([]);
   });
 
-  it('fails with both URLs if snapshot.debian.org fails too', async () => {
+  it.each(['lacks', 'has changed'])('uses snapshot.debian.org itself if its mirror %s the package', async (fault) => {
+    const deb = server.files.get(first) ?? expect.unreachable();
+    archive.files.set(inSnapshot, deb);
+    if (fault === 'has changed') server.files.set(inSnapshot, Buffer.alloc(deb.length, 'x'));
+    refuse({ [first]: 404 });
+    expect((await buildImage()).arch).toBe('amd64');
+  });
+
+  it('does not ask a mirror of snapshot.debian.org that has failed for the next packages', async () => {
+    for (const [path, deb] of smallKeepalived.debs)
+      archive.files.set(path.replace('/debian', `/archive/debian/${smallKeepalived.image.snapshot}`), deb);
+    server.files.clear();
+    await buildImage();
+    expect(archive.requests.length).toBeGreaterThan(1);
+    expect(server.requests.filter((request) => request.includes('/archive/'))).toHaveLength(1);
+  });
+
+  it('is not built from a package of snapshot.debian.org with a wrong digest', async () => {
+    archive.files.set(inSnapshot, Buffer.alloc(server.files.get(first)?.length ?? 0, 'x'));
+    refuse({ [first]: 404 });
+    expect(await problemOf(buildImage())).toMatchObject({ code: 'build.corrupt' });
+  });
+
+  it('fails with all URLs if snapshot.debian.org fails too', async () => {
     refuse({ [first]: 404, [inSnapshot]: 501 });
     const at = `http://${server.host}`;
     expect(await problemOf(buildImage())).toEqual({
       code: 'build.package-replaced',
       params: { url: `${at}${first}`, status: 404, snapshot: `${at}${inSnapshot}`, reason: 'HTTP 501' },
+      evidence: [`https://snapshot.debian.org${inSnapshot}: HTTP 404`],
     });
   });
 

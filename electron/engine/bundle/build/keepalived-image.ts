@@ -93,32 +93,68 @@ async function provideLayer(arch: Arch, deps: Dependencies): Promise<CachedBlob>
 /** Downloads the packages and puts the needed files into one archive. */
 async function buildLayer(arch: Arch, deps: Dependencies): Promise<Buffer> {
   const files = new Map<string, Buffer>();
+  const failedHosts = new Set<string>();
   for (const debPackage of keepalivedImage.contents[arch].packages) {
-    const { url, content } = await fetchPackage(debPackage, deps);
+    const { url, content } = await fetchPackage(debPackage, deps, failedHosts);
     for (const [name, file] of await extractFiles(debPackage, content, url)) files.set(name, file);
   }
   return keepalivedLayer(files);
 }
 
-/** Downloads a package from Debian, or from Debian's snapshot archive if a newer version has replaced the package. */
-async function fetchPackage(debPackage: ImagePackage, { cache, client, mirrors, onBytes }: Dependencies) {
-  const [current, archived] = packageUrls(debPackage, keepalivedImage.snapshot).map((url) => resolveMirrorUrl(url, mirrors));
-  if (!current || !archived) throw new Error('the Debian package has no download URL or no snapshot URL');
+/**
+ * Downloads a package from Debian, or from Debian's snapshot archive if a newer version has replaced the package. Few mirrors
+ * have that archive, so the archive itself is the last resort: the digest is pinned.
+ * @param failedHosts the hosts that have failed as the archive; they are tried last, because each attempt may take minutes
+ */
+async function fetchPackage(
+  debPackage: ImagePackage,
+  { cache, client, mirrors, onBytes }: Dependencies,
+  failedHosts: Set<string>,
+) {
+  const [currentUrl, snapshotUrl] = packageUrls(debPackage, keepalivedImage.snapshot);
   const { digest: packageDigest, size } = debPackage;
-  await cache.provide({ url: current, digest: packageDigest, size }, client, onBytes).catch(async (error: unknown) => {
+  const download = async (url: URL) => {
+    await cache.provide({ url, digest: packageDigest, size }, client, onBytes);
+    return { url: redactUrl(url), content: await buffer(cache.read(packageDigest)) };
+  };
+  const current = resolveMirrorUrl(currentUrl, mirrors);
+  return await download(current).catch(async (error: unknown) => {
     const status = Number(downloadFailure(error)?.['status']);
     // mirrors in object storage answer 403 for what they do not have
     if (![403, 404, 410].includes(status)) throw error;
-    return await cache.provide({ url: archived, digest: packageDigest, size }, client, onBytes).catch((retryError: unknown) => {
-      const failure = downloadFailure(retryError);
-      if (!failure) throw retryError;
-      const reason = String(failure['reason'] ?? `HTTP ${String(failure['status'])}`);
-      throw new ProblemError(
-        problem('build.package-replaced', { url: redactUrl(current), status, snapshot: redactUrl(archived), reason }),
-      );
-    });
+    const archives = [...new Set([resolveMirrorUrl(snapshotUrl, mirrors).href, new URL(snapshotUrl).href])]
+      .map((href) => new URL(href))
+      .toSorted((a, b) => Number(failedHosts.has(a.host)) - Number(failedHosts.has(b.host)));
+    const failures: ArchiveFailure[] = [];
+    for (const url of archives) {
+      try {
+        return await download(url);
+      } catch (archiveError) {
+        if (!(archiveError instanceof ProblemError)) throw archiveError;
+        failedHosts.add(url.host);
+        failures.push({ url, error: archiveError });
+      }
+    }
+    throw replacedError(current, status, failures);
   });
-  return { url: redactUrl(current), content: await buffer(cache.read(packageDigest)) };
+}
+
+interface ArchiveFailure {
+  readonly url: URL;
+  readonly error: ProblemError;
+}
+
+/** Names every archive that was tried. A failure of another kind, such as a wrong digest, is returned as it is. */
+function replacedError(current: URL, status: number, failures: readonly ArchiveFailure[]): ProblemError {
+  const other = failures.find(({ error }) => !downloadFailure(error));
+  if (other) return other.error;
+  const [first = { snapshot: '', reason: '' }, ...later] = failures.map(({ url, error }) => {
+    const { reason, status: archiveStatus } = error.problems[0].params;
+    return { snapshot: redactUrl(url), reason: String(reason ?? `HTTP ${String(archiveStatus)}`) };
+  });
+  const evidence = later.map(({ snapshot, reason }) => `${snapshot}: ${reason}`);
+  const params = { url: redactUrl(current), status, ...first };
+  return new ProblemError(problem('build.package-replaced', params, evidence.length > 0 ? { evidence } : {}));
 }
 
 /** The details of a download that was refused or got no answer; undefined for any other error. */
