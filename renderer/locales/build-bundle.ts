@@ -87,6 +87,8 @@ const en = {
   progress: (done: string, total: string) => `${done} of ${total}`,
   rate: (rate: string) => `${rate}/s`,
   left: (time: string) => `${time} left`,
+  slowMirror: (host: string) =>
+    `Waiting for the mirror ${host}. If it has not cached a file, it may fetch it from upstream first, which can take several minutes.`,
   interrupted: 'An unfinished bundle',
   interruptedLead: (out: string) => `${out}: finished downloads are kept. You can resume with the same settings.`,
   cancelled: 'Stopped. Finished downloads are kept.',
@@ -186,6 +188,7 @@ export const buildBundleMessages = dictionary({
     progress: (done, total) => `${done} / ${total}`,
     rate: (rate) => `${rate}/秒`,
     left: (time) => `剩余 ${time}`,
+    slowMirror: (host) => `正在等待镜像站 ${host}。文件尚未缓存时，镜像站可能要先回源下载，这可能需要几分钟。`,
     interrupted: '离线包的制作曾被中断',
     interruptedLead: (out) => `${out}：已下载的内容仍然保留。将按同样的选择继续。`,
     cancelled: '已停止。已下载的内容会保留。',

@@ -79,6 +79,8 @@ export const buildProgress = z.strictObject({
   rate: z.number(),
   /** The estimated remaining seconds of this stage; absent if unknown. */
   left: z.number().optional(),
+  /** The mirrors that are slow to respond now, perhaps because they are fetching a file from upstream. */
+  slowMirrors: z.array(z.string()).optional(),
   built: z
     .strictObject({
       /** The file, or its parts. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resolveMirrorUrl, readMirrors } from '../../electron/engine/bundle/fetch/mirrors.ts';
+import { resolveMirrorUrl, readMirrors, withMirrorDetails } from '../../electron/engine/bundle/fetch/mirrors.ts';
 import { withChinaMirrors } from '../../shared/catalog/mirrors.ts';
 import { binaryDownloads } from '../../shared/catalog/downloads.ts';
 import { keepalivedImage, packageUrls } from '../../shared/catalog/keepalived-image.ts';
@@ -7,6 +7,7 @@ import { releases } from '../../shared/catalog/releases.ts';
 import { addOnChoices, networkChoices } from '../../shared/components/chosen.ts';
 import { arch } from '../../shared/model/scalars.ts';
 import { publishedImages, selectPublishedImages } from '../../shared/needs/published.ts';
+import { explain, problem } from '../../shared/problems/problem.ts';
 import { systems } from '../../shared/catalog/systems/all.ts';
 import { repositoryUrl } from '../../shared/catalog/systems/repository.ts';
 
@@ -53,4 +54,17 @@ test('the user’s mirror rules take precedence over the China preset, which is 
   expect(resolveMirrorUrl('https://docker.io/a', mirrors).host).toBe('hub.example.com');
   expect(resolveMirrorUrl('https://download.rockylinux.org/pub/rocky/9', mirrors).host).toBe('rocky.example.com');
   expect(withChinaMirrors(withChinaMirrors(userRules))).toEqual(withChinaMirrors(userRules));
+});
+
+test.each([
+  ['no mirror', [], 'https://dl.k8s.io/a', true],
+  ['a mirror of another source', ['docker.io=hub.example.com'], 'https://dl.k8s.io/a', true],
+  ['a mirror of this source', ['dl.k8s.io=files.example.com:443/k8s'], 'https://files.example.com/k8s/a', false],
+  ['the preset', ['china'], 'https://files.m.daocloud.io/dl.k8s.io/a', false],
+  ['the preset and a source that it lacks', ['china'], 'https://registry.example.com/v2/a', false],
+  ['the rules that the UI adds for the preset', withChinaMirrors([]), 'https://registry.example.com/v2/a', false],
+])('a failed download advises the China preset only if that could help: %s', (_, rules, url, isAdvised) => {
+  const failure = withMirrorDetails(problem('build.unreachable', { url, reason: 'ETIMEDOUT' }), readMirrors(rules));
+  for (const language of ['en', 'zh'] as const)
+    expect(explain(failure, language).remedies.join().includes('--mirror china')).toBe(isAdvised);
 });

@@ -22,6 +22,8 @@ const messages = {
     resolve: 'Finding the images …',
     fetch: 'downloading',
     write: 'writing',
+    slowMirror: (host: string) =>
+      `Waiting for the mirror ${host}. If it has not cached a file, it may fetch it from upstream first, which can take several minutes.`,
     built: (parts: number, fetched: string, present: string) =>
       `${parts} components; ${fetched} MB downloaded, ${present} MB from the cache.`,
     kinds: { manifest: 'Manifest', chart: 'Chart', file: 'File' },
@@ -31,6 +33,7 @@ const messages = {
     resolve: '正在查找镜像……',
     fetch: '正在下载',
     write: '正在写入',
+    slowMirror: (host: string) => `正在等待镜像站 ${host}。文件尚未缓存时，镜像站可能要先回源下载，这可能需要几分钟。`,
     built: (parts: number, fetched: string, present: string) => `${parts} 个部件；下载 ${fetched} MB，已有 ${present} MB。`,
     kinds: { manifest: '清单', chart: 'Chart', file: '文件' },
     images: (count: number) => `，${count} 个镜像`,
@@ -87,6 +90,7 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
   const prepared = await prepareBuild(request);
   if (!withoutKubernetes) warnIfEndOfLife(console, kubernetes);
   let display = progressLine(msg.fetch, args.json, console);
+  let slowHosts: readonly string[] = [];
   try {
     const built = await buildBundle(
       prepared,
@@ -97,6 +101,13 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
           else if (!args.json) console.print(`${msg.resolve}\n`);
         },
         progress: (bytes) => display.update(bytes),
+        slowMirrors: (hosts) => {
+          for (const host of hosts.filter((one) => !slowHosts.includes(one))) {
+            display.end();
+            console.note(msg.slowMirror(host));
+          }
+          slowHosts = hosts;
+        },
       },
       signal,
     );

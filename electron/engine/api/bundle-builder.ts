@@ -77,9 +77,11 @@ export class BundleBuilder {
     };
     const progress = ({ done, total }: { readonly done: number; readonly total: number }) =>
       this.#progress && this.#publish({ ...this.#progress, done, total, ...rate.at(done, total) });
+    const slowMirrors = (hosts: readonly string[]) =>
+      this.#progress && this.#publish({ ...this.#progress, slowMirrors: [...hosts] });
     let end: BuildProgress;
     try {
-      const built = await buildBundle(build, { stage: enterStage, progress }, signal);
+      const built = await buildBundle(build, { stage: enterStage, progress, slowMirrors }, signal);
       enterStage('verify');
       await verifyBundle(built.files[0] ?? request.out, { onProgress: progress }, signal);
       const signer = build.key && publicKeyOf(build.key);

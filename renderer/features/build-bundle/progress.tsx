@@ -12,7 +12,7 @@ import { buildBundleMessages } from '../../locales/build-bundle.ts';
 export function BuildInProgress({ build }: { readonly build: BuildProgress }) {
   const messages = useMessages(buildBundleMessages);
   const language = useLanguage();
-  const { stage = 'resolve', done, total, rate, left: secondsLeft, order: request } = build;
+  const { stage = 'resolve', done, total, rate, left: secondsLeft, order: request, slowMirrors = [] } = build;
   const hasTotal = total > 0;
   return (
     <div className="banner run verification" role="status">
@@ -26,6 +26,9 @@ export function BuildInProgress({ build }: { readonly build: BuildProgress }) {
         ].join(' · ')}
       </span>
       <Progress value={hasTotal ? (done / total) * 100 : 0} aria-label={messages.stages[stage]} transitionDuration={0} />
+      {slowMirrors.map((host) => (
+        <span key={host}>{messages.slowMirror(host)}</span>
+      ))}
     </div>
   );
 }

@@ -152,7 +152,8 @@ export const bundleBuildProblems = {
       remedies: [p.reason.includes('SHA-256') ? '请提供包含完整 SHA-256 校验值的文件，格式同 sha256sum 的输出' : '检查路径'],
     }),
   }),
-  'build.unreachable': kind<{ url: string; reason: string }>({
+  // `mirror`: the host, if the URL is on a mirror; `preset`: `china` if those mirrors are in use
+  'build.unreachable': kind<{ url: string; reason: string; mirror?: string; preset?: string }>({
     retry: true,
     en: (p) => ({
       what: 'A download failed',
@@ -160,9 +161,19 @@ export const bundleBuildProblems = {
       expected: 'a stable connection',
       remedies: [
         'Try again: the download resumes where it stopped',
+        ...(p.mirror !== undefined && p.reason === 'ETIMEDOUT'
+          ? [`The mirror ${p.mirror} may still be fetching the file from upstream: wait a few minutes before you try again`]
+          : []),
         { cli: 'Set HTTPS_PROXY if you use a proxy', ui: 'If you use a proxy, enter it under “Downloads”' },
-        { cli: 'In mainland China, pass --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' },
-        mirrorRemedy.en,
+        ...((p.mirror ?? p.preset) === undefined
+          ? [{ cli: 'In mainland China, pass --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' }]
+          : []),
+        p.mirror === undefined
+          ? mirrorRemedy.en
+          : {
+              cli: 'Or use another mirror for this source: --mirror HOST=MIRROR/PATH',
+              ui: 'Or enter another mirror for this source under “Mirrors”',
+            },
       ],
     }),
     zh: (p) => ({
@@ -171,9 +182,16 @@ export const bundleBuildProblems = {
       expected: '稳定的网络连接',
       remedies: [
         '再次执行即可：已下载的部分会保留，从中断处继续',
+        ...(p.mirror !== undefined && p.reason === 'ETIMEDOUT'
+          ? [`镜像站 ${p.mirror} 可能仍在回源下载该文件：请过几分钟再试`]
+          : []),
         { cli: '如有代理，请设置 HTTPS_PROXY', ui: '如有代理，请在“获取方式”中填写' },
-        { cli: '在中国大陆可使用：--mirror china', ui: '在中国大陆可点击“添加国内镜像站”' },
-        mirrorRemedy.zh,
+        ...((p.mirror ?? p.preset) === undefined
+          ? [{ cli: '在中国大陆可使用：--mirror china', ui: '在中国大陆可点击“添加国内镜像站”' }]
+          : []),
+        p.mirror === undefined
+          ? mirrorRemedy.zh
+          : { cli: '或为该来源换用其他镜像站：--mirror 主机=镜像站/路径', ui: '或在“镜像站规则”中为该来源换用其他镜像站' },
       ],
     }),
   }),

@@ -174,6 +174,14 @@ describe('building a bundle', () => {
     await expect(readFile(join(dir, 'site.barque'))).rejects.toThrow('ENOENT');
   });
 
+  it('names the mirror in the problem of a failed download', async () => {
+    server.handler = ({ url = '' }, response) => {
+      if (url.endsWith('/kubelet.sha256')) response.writeHead(200, { 'content-length': 64 }).write('a', () => response.destroy());
+      return url.endsWith('/kubelet.sha256');
+    };
+    expect(await problemsOf(build())).toMatchObject([{ code: 'build.unreachable', params: { mirror: server.host } }]);
+  });
+
   it('refuses a binary with a wrong checksum, and an archive that is missing a binary', async () => {
     const path = [...server.files.keys()].find((name) => name.endsWith('/kubelet')) ?? '';
     server.files.set(path, Buffer.from('another kubelet'));

@@ -10,7 +10,7 @@ import { versionedBinaryName, findIntermediateVersions } from '../../../../share
 import { intermediateImages, listIntermediateBinaries } from '../../../../shared/needs/intermediate-versions.ts';
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
-import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { readChecksums } from '../packages/iso/checksums.ts';
 import { openIsoCache } from '../packages/iso/repositories.ts';
@@ -22,7 +22,7 @@ import { writeBundle } from '../write/write-bundle.ts';
 import { type OnBytes, openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
-import type { Mirror } from '../fetch/mirrors.ts';
+import { type Mirror, withMirrorDetails } from '../fetch/mirrors.ts';
 import { dedupeSources, toBundlePart, resolveMentioned, summarizeSources } from './application-images.ts';
 import { type ImageRequest, downloadImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
@@ -72,6 +72,8 @@ export interface BuildOptions {
 export interface BuildListener {
   readonly stage: (stage: 'resolve' | 'fetch' | 'write') => void;
   readonly progress: (progress: { readonly done: number; readonly total: number }) => void;
+  /** The mirrors that are slow to respond now, perhaps because they are fetching a file from upstream; empty when none is. */
+  readonly slowMirrors?: (hosts: readonly string[]) => void;
 }
 
 export interface BuildResult extends BuildSummary {
@@ -92,16 +94,25 @@ export interface BuildResult extends BuildSummary {
  * @throws {ProblemError} `build.*`, `bundle.*`, with the problems of all failed downloads
  */
 export async function buildBundle(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<BuildResult> {
+  try {
+    return await runBuild(options, listener, signal);
+  } catch (error) {
+    if (error instanceof ProblemError) throwAll(error.problems.map((one) => withMirrorDetails(one, options.mirrors)));
+    throw error;
+  }
+}
+
+async function runBuild(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<BuildResult> {
   const kubernetes = resolveVersion(options.kubernetes);
   const release = findRelease(kubernetes);
   if (!release) throw unknownVersion(options.kubernetes);
   const intermediate =
     options.from === undefined ? { kubernetes: [], etcd: undefined } : findIntermediateVersions(options.from, kubernetes);
   if (!intermediate) throw new ProblemError(problem('build.no-upgrade-path', { from: options.from ?? '', to: kubernetes }));
-  const client = httpClient(options.logins, signal, options.proxy);
+  const { mirrors, parallel, proxy } = options;
+  const client = httpClient(options.logins, signal, { proxy, mirrors, onSlowMirrors: listener.slowMirrors });
   const cache = openCache(options.cache);
   const isos = openIsoCache(signal);
-  const { mirrors, parallel } = options;
   const byteCounts = { fetched: 0, present: 0, total: 0 };
 
   listener.stage('resolve');

@@ -4,6 +4,7 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import { errnoCode } from '../../util/durable-file.ts';
 import type { Login } from './credentials.ts';
+import { isOnMirror, type Mirror } from './mirrors.ts';
 import { type HttpResponse, get } from './request.ts';
 import { ProxyError } from './tunnel.ts';
 
@@ -25,7 +26,7 @@ export interface Document {
 }
 
 const maxAttempts = 4;
-/** Fewer attempts after a timeout, since each blocks for the full timeout without visible progress. */
+/** Fewer attempts after a timeout, since each blocks for the full timeout. */
 const attemptsAfterTimeout = 2;
 const maxRedirects = 5;
 /** The maximum Retry-After that is honoured, in seconds. */
@@ -33,8 +34,20 @@ const maxRetryAfterSeconds = 120;
 const maxDocumentBytes = 16 * 1024 * 1024;
 const token = z.object({ token: z.string().optional(), access_token: z.string().optional() });
 
-/** @param proxy overrides the proxy variables of the environment; NO_PROXY still applies */
-export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSignal, proxy?: string): Client {
+export interface ClientOptions {
+  /** Overrides the proxy variables of the environment; NO_PROXY still applies. */
+  readonly proxy?: string | undefined;
+  /** Their hosts get more time to respond. */
+  readonly mirrors?: readonly Mirror[];
+  /** Called with the mirrors that are slow to respond, whenever a wait begins or ends. */
+  readonly onSlowMirrors?: ((hosts: readonly string[]) => void) | undefined;
+}
+
+export function httpClient(
+  logins: ReadonlyMap<string, Login>,
+  signal: AbortSignal,
+  { proxy, mirrors = [], onSlowMirrors }: ClientOptions = {},
+): Client {
   const { NO_PROXY, no_proxy = NO_PROXY } = process.env;
   const env = proxy === undefined ? process.env : { ALL_PROXY: proxy, ...(no_proxy !== undefined && { NO_PROXY: no_proxy }) };
   /**
@@ -45,12 +58,29 @@ export function httpClient(logins: ReadonlyMap<string, Login>, signal: AbortSign
   /** The authorization that each host accepted last, for the next request. */
   const authorizations = new Map<string, string>();
 
+  /** The host of each request that a mirror is slow to respond to. */
+  const slowHosts: string[] = [];
+
+  function trackWait(host: string, isWaiting: boolean): void {
+    if (isWaiting) slowHosts.push(host);
+    else slowHosts.splice(slowHosts.indexOf(host), 1);
+    onSlowMirrors?.([...new Set(slowHosts)]);
+  }
+
   async function fetchOnce(start: URL, headers: Readonly<Record<string, string>>): Promise<HttpResponse> {
+    // also after a redirect: the host that fetches the file may be the mirror's CDN
+    const onMirrorWait = isOnMirror(start, mirrors) ? (isWaiting: boolean) => trackWait(start.host, isWaiting) : undefined;
     let url = start;
     let challenged = false;
     for (let hops = 0; hops <= maxRedirects;) {
       const authorization = authorizations.get(authScope(url));
-      const response = await get(url, { ...headers, ...(authorization !== undefined && { authorization }) }, signal, env);
+      const response = await get(
+        url,
+        { ...headers, ...(authorization !== undefined && { authorization }) },
+        signal,
+        env,
+        onMirrorWait,
+      );
       const { status } = response;
       if (status === 200 || status === 206) return response;
       response.body.resume();

@@ -289,9 +289,9 @@ describe('the proxy', () => {
     ['http://ops:se#cret@proxy:3128', 'http://proxy:3128'],
     ['proxy:port', 'http://proxy:port'],
   ])('%s is refused at once, and shown without its credentials', async (configured, proxy) => {
-    expect(await problemsOf(httpClient(new Map(), signal, configured).fetch(new URL('https://files.invalid/a')))).toEqual([
-      { code: 'build.proxy-invalid', params: { proxy } },
-    ]);
+    expect(
+      await problemsOf(httpClient(new Map(), signal, { proxy: configured }).fetch(new URL('https://files.invalid/a'))),
+    ).toEqual([{ code: 'build.proxy-invalid', params: { proxy } }]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { mirrorRule, withChinaMirrors } from '../../../../shared/catalog/mirrors.ts';
-import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
 /** A rule to download from another host (and path). */
 export interface Mirror {
@@ -56,4 +56,21 @@ export function resolveMirrorUrl(url: string, mirrors: readonly Mirror[]): URL {
   const { host, pathname, search, protocol } = new URL(url);
   const location = resolveMirror(host, pathname.slice(1), mirrors, protocol === 'http:' ? 'http' : 'https');
   return new URL(`${location.scheme}://${location.host}/${location.path}${search}`);
+}
+
+/** Whether a URL is on the host of a mirror. */
+export const isOnMirror = ({ host }: URL, mirrors: readonly Mirror[]): boolean =>
+  mirrors.some(({ scheme, to }) => URL.canParse(`${scheme}://${to}`) && new URL(`${scheme}://${to}`).host === host);
+
+/** Adds to a failed download which mirrors were in use, so that its remedies do not advise what the user has already done. */
+export function withMirrorDetails(failure: Problem, mirrors: readonly Mirror[]): Problem {
+  const url = String(failure.params['url']);
+  if (failure.code !== 'build.unreachable' || !URL.canParse(url)) return failure;
+  const rules = mirrors.map(({ from, to }) => `${from}=${to}`);
+  const details = {
+    ...(isOnMirror(new URL(url), mirrors) && { mirror: new URL(url).host }),
+    // by its rules, because the UI adds those and not the preset's name
+    ...(withChinaMirrors(rules).length === rules.length && { preset: 'china' }),
+  };
+  return { ...failure, params: { ...failure.params, ...details } };
 }

@@ -7,6 +7,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAuthority } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
 import { httpClient } from './client.ts';
+import { readMirror } from './mirrors.ts';
 import { get, post } from './request.ts';
 
 const { signal } = new AbortController();
@@ -137,7 +138,7 @@ describe('timeouts', () => {
   it.each(['http', 'socks5'])('give up on an unresponsive %s proxy after two attempts, and name it', async (scheme) => {
     const { host, onData } = await unresponsiveServer();
     await expect(
-      httpClient(new Map(), signal, `${scheme}://${host}`).fetch(new URL('https://files.invalid/')),
+      httpClient(new Map(), signal, { proxy: `${scheme}://${host}` }).fetch(new URL('https://files.invalid/')),
     ).rejects.toMatchObject({
       problems: [{ code: 'build.unreachable', params: { reason: `the proxy ${host} did not respond` } }],
     });
@@ -157,6 +158,43 @@ describe('timeouts', () => {
       response.end();
     });
     expect((await get(new URL(`http://127.0.0.1:${await listen(slow)}/`), {}, signal, {})).status).toBe(200);
+  });
+
+  /** Downloads from a server that lets this much time pass before it responds. */
+  async function downloadAfter(delayMs: number, server: 'mirror' | 'upstream') {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const slow = createHttpServer((_, response) => {
+      vi.advanceTimersByTime(delayMs);
+      response.end('file');
+    });
+    const host = `127.0.0.1:${await listen(slow)}`;
+    const reports: (readonly string[])[] = [];
+    const mirrors = [readMirror(`dl.k8s.io=http://${server === 'mirror' ? host : 'mirror.invalid'}/k8s`)];
+    const client = httpClient(new Map(), signal, { mirrors, onSlowMirrors: (hosts) => reports.push(hosts) });
+    const outcome = await client.document(new URL(`http://${host}/k8s/a`)).then(
+      ({ bytes }) => bytes.toString(),
+      (error: unknown) => error,
+    );
+    return { host, outcome, reports };
+  }
+  const timedOut = { problems: [{ code: 'build.unreachable', params: { reason: 'ETIMEDOUT' } }] };
+
+  it('let a mirror fetch a file for almost five minutes, and report that wait', async () => {
+    const { host, outcome, reports } = await downloadAfter(299_000, 'mirror');
+    expect({ outcome, reports }).toEqual({ outcome: 'file', reports: [[host], []] });
+  });
+
+  it('do not report a mirror that responds within seconds', async () => {
+    expect(await downloadAfter(10_000, 'mirror')).toMatchObject({ outcome: 'file', reports: [] });
+  });
+
+  it('give up on a mirror after twice five minutes', async () => {
+    const { host, ...result } = await downloadAfter(300_000, 'mirror');
+    expect(result).toMatchObject({ outcome: timedOut, reports: [[host], [], [host], []] });
+  });
+
+  it('give any other server one minute to respond', async () => {
+    expect(await downloadAfter(60_000, 'upstream')).toMatchObject({ outcome: timedOut, reports: [] });
   });
 
   it('allow 3 seconds to connect to each address of a server or proxy', async () => {

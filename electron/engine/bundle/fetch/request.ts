@@ -1,4 +1,4 @@
-import { type IncomingHttpHeaders, request as requestHttp } from 'node:http';
+import { type ClientRequest, type IncomingHttpHeaders, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import type { Readable } from 'node:stream';
 import tls from 'node:tls';
@@ -15,9 +15,17 @@ type Headers = Readonly<Record<string, string>>;
 
 /** After this time without any data the connection is closed. */
 const idleTimeoutMs = 60_000;
+/** A pull-through mirror may not respond until it has fetched the whole file from upstream. */
+const mirrorResponseTimeoutMs = 300_000;
+/** A mirror that has not responded after this time is reported as slow. */
+const slowMirrorMs = 15_000;
+
+/** Called with true when a mirror is slow to respond to a request that it has received, and with false when that wait ends. */
+export type OnMirrorWait = (isWaiting: boolean) => void;
 
 /**
  * Sends one GET request, through a proxy if the environment names one. Redirects are returned, not followed.
+ * @param onMirrorWait marks the server as a mirror, which gets more time to respond
  * @throws any connection error; {ProblemError} `build.proxy-invalid`
  */
 export const get = (
@@ -25,7 +33,8 @@ export const get = (
   headers: Headers,
   signal: AbortSignal,
   env: NodeJS.ProcessEnv = process.env,
-): Promise<HttpResponse> => send(url, headers, undefined, signal, env);
+  onMirrorWait?: OnMirrorWait,
+): Promise<HttpResponse> => send(url, headers, undefined, signal, env, onMirrorWait);
 
 /** Like `get`, for a POST request with a JSON body. */
 export const post = (url: URL, json: string, signal: AbortSignal): Promise<HttpResponse> =>
@@ -39,6 +48,7 @@ async function send(
   json: string | undefined,
   signal: AbortSignal,
   env: NodeJS.ProcessEnv,
+  onMirrorWait?: OnMirrorWait,
 ): Promise<HttpResponse> {
   trustSystemCAs();
   const isSecure = url.protocol === 'https:';
@@ -51,13 +61,16 @@ async function send(
       // on a socket that Node did not open itself, it would append port 80 to the Host header
       headers: { host: url.host, 'user-agent': 'barque', ...headers, ...(isForwarded && proxyAuthorizationHeader(proxy)) },
       signal,
-      timeout: idleTimeoutMs,
+      // no idle timeout before the response, not even that of Node's default agent
+      timeout: 0,
       ...highLatencyOptions,
       ...(proxySocket && { createConnection: () => proxySocket }),
       ...(isForwarded && { path: `${url.origin}${url.pathname}${url.search}` }),
     });
-    // the `timeout` option does not apply to a socket from `createConnection`
-    if (proxySocket) request.setTimeout(idleTimeoutMs);
+    const responseTimer = setTimeout(() => request.destroy(timedOut()), onMirrorWait ? mirrorResponseTimeoutMs : idleTimeoutMs);
+    for (const event of ['response', 'close']) request.once(event, () => clearTimeout(responseTimer));
+    request.once('response', () => request.setTimeout(idleTimeoutMs));
+    if (onMirrorWait) reportSlowResponse(request, onMirrorWait);
     // `finish` fires only after the connection and the TLS handshake are complete
     const connectTimer = setTimeout(() => request.destroy(timedOut()), connectTimeoutMs);
     for (const event of ['finish', 'response', 'close']) request.once(event, () => clearTimeout(connectTimer));
@@ -72,6 +85,24 @@ async function send(
     request.once('response', (body) => resolve({ status: body.statusCode ?? 0, headers: body.headers, body }));
     request.end(json);
   });
+}
+
+function reportSlowResponse(request: ClientRequest, onMirrorWait: OnMirrorWait): void {
+  let timer: NodeJS.Timeout | undefined;
+  let isWaiting = false;
+  const start = () => {
+    timer = setTimeout(() => {
+      isWaiting = true;
+      onMirrorWait(true);
+    }, slowMirrorMs);
+  };
+  const end = () => {
+    request.off('finish', start);
+    clearTimeout(timer);
+    if (isWaiting) onMirrorWait(false);
+    isWaiting = false;
+  };
+  request.once('finish', start).once('response', end).once('error', end).once('close', end);
 }
 
 /** The two CA functions exist since Node 22.19 (https://nodejs.org/api/tls.html). */
