@@ -1,25 +1,25 @@
 // npm run catalog: updates shared/catalog/releases.json with the newest patch versions and the images that each kubeadm uses, and adds the
-// digests of their binaries to digests.json, as their publishers state them now.
+// digests of all binaries, manifests and images to digests.json, as their publishers state them now. It uses no mirror.
 // The versions of all other binaries are chosen by hand; it names newer patches of containerd and runc, and --check
 // verifies their URLs and checksums.
-import { createHash } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
+// npm run catalog -- --unpinned: only lists what the default bundle has no digest for, and fails if there is any. Needs no network.
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findChecksum } from '../electron/engine/bundle/build/binaries.ts';
-import { digestsData, pinnedDigest } from '../shared/catalog/digests.ts';
-import { binaryDownloads } from '../shared/catalog/downloads.ts';
-import { addOnChoices, networkChoices } from '../shared/components/chosen.ts';
+import { parseArgs } from 'node:util';
+import { defaultParallelDownloads } from '../electron/engine/bundle/build/build-defaults.ts';
+import { httpClient } from '../electron/engine/bundle/fetch/client.ts';
+import { concurrently } from '../electron/engine/util/concurrently.ts';
+import { catalogDigests } from '../shared/catalog/digests.ts';
+import data from '../shared/catalog/releases.json' with { type: 'json' };
+import { catalogData, defaultVersion, findRelease, type Release } from '../shared/catalog/releases.ts';
 import { kubeadmImages } from './kubeadm-constants.ts';
-import { catalogData, type Release } from '../shared/catalog/releases.ts';
+import { addPins, allDownloads, defaultDownloads, listUnpinned } from './pins.ts';
 
 const path = join(import.meta.dirname, '../shared/catalog/releases.json');
 const digestsPath = join(import.meta.dirname, '../shared/catalog/digests.json');
+const client = httpClient(new Map(), new AbortController().signal);
 
-async function fetchText(url: string): Promise<string> {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  return await response.text();
-}
+const fetchText = async (url: string): Promise<string> => (await client.document(new URL(url))).bytes.toString();
 
 /** Adds new patch versions. */
 async function refreshRelease(release: Release): Promise<Release> {
@@ -38,48 +38,6 @@ async function refreshRelease(release: Release): Promise<Release> {
       images.push({ from: patch, etcd, coredns, pause });
   }
   return { ...release, newest, images };
-}
-
-/** The URL of every binary of the newest versions, with the URL of its checksum file. */
-const downloads = (releases: readonly Release[]): ReadonlyMap<string, string> =>
-  new Map(
-    releases.flatMap((release) =>
-      binaryDownloads.flatMap(({ version, url, checksum }) => {
-        const componentVersion = version({ ...release, patch: release.newest });
-        return (['amd64', 'arm64'] as const).map(
-          (arch) => [url(componentVersion, arch), checksum(componentVersion, arch)] as const,
-        );
-      }),
-    ),
-  );
-
-/** The digests of manifests that the catalogue does not have yet. Their publishers state none. */
-async function manifestDigests(): Promise<[string, string][]> {
-  const all = [
-    ...networkChoices.flatMap(({ published }) => published ?? []),
-    ...addOnChoices.flatMap(({ manifests }) => manifests),
-  ];
-  const unknown = all.map(({ url }) => url).filter((url) => pinnedDigest(url) === undefined);
-  return await Promise.all(
-    unknown.map(async (url): Promise<[string, string]> => [
-      url,
-      createHash('sha256')
-        .update(await fetchText(url))
-        .digest('hex'),
-    ]),
-  );
-}
-
-/** The published digests that the catalogue does not have yet, in hexadecimal. A known one is never replaced. */
-async function newDigests(releases: readonly Release[]): Promise<[string, string][]> {
-  const unknown = [...downloads(releases)].filter(([url]) => pinnedDigest(url) === undefined);
-  return await Promise.all(
-    unknown.map(async ([url, checksum]): Promise<[string, string]> => {
-      const found = findChecksum(await fetchText(checksum), url.slice(url.lastIndexOf('/') + 1));
-      if (found === undefined) throw new Error(`${checksum}: no digest of ${url}`);
-      return [url, found.replace('sha256:', '')];
-    }),
-  );
 }
 
 /** The Go modules of the binaries whose versions are chosen by hand. Their version lists need no login, unlike GitHub's. */
@@ -104,28 +62,39 @@ function newerPatch(current: string, published: readonly string[]): string | und
   return newest > Number(current.slice(line.length)) ? `${line}${newest}` : undefined;
 }
 
-async function findMissingUrls({ releases }: { readonly releases: readonly Release[] }): Promise<string[]> {
-  const checks = [...new Set([...downloads(releases)].flat())].map(async (url) =>
-    (await fetch(url, { method: 'HEAD' })).ok ? [] : [url],
+/** The binaries and checksum files of the newest patch versions that cannot be downloaded. */
+async function findMissingUrls(releases: readonly Release[]): Promise<string[]> {
+  const urls = releases.flatMap((release) => [...allDownloads([release], release.newest).binaries].flat());
+  const missing = await concurrently([...new Set(urls)], defaultParallelDownloads, (url) =>
+    client.fetch(new URL(url)).then(
+      ({ body }) => {
+        body.destroy();
+        return [];
+      },
+      () => [url],
+    ),
   );
-  return (await Promise.all(checks)).flat();
+  return missing.flat();
 }
 
-const data = catalogData.parse(JSON.parse(await readFile(path, 'utf8')));
-const updated = { ...data, releases: await Promise.all(data.releases.map(refreshRelease)) };
-await writeFile(path, `${JSON.stringify(updated, null, 2)}\n`);
-const known = digestsData.parse(JSON.parse(await readFile(digestsPath, 'utf8')));
-const merge = (current: Record<string, string>, more: [string, string][]): Record<string, string> =>
-  Object.fromEntries([...Object.entries(current), ...more].sort(([a], [b]) => (a < b ? -1 : 1)));
-const digests = {
-  ...known,
-  publisher: merge(known.publisher, await newDigests(updated.releases)),
-  tag: merge(known.tag, await manifestDigests()),
-};
-await writeFile(digestsPath, `${JSON.stringify(digests, null, 2)}\n`);
-for (const line of await newerPatches(updated.releases)) process.stdout.write(`${line}\n`);
-if (process.argv.includes('--check')) {
-  const absent = await findMissingUrls(updated);
-  for (const url of absent) process.stderr.write(`not found: ${url}\n`);
-  process.exitCode = absent.length > 0 ? 1 : 0;
+/** Returns what failed. */
+async function update(checkUrls: boolean): Promise<string[]> {
+  const current = catalogData.parse(data);
+  const releases = await Promise.all(current.releases.map(refreshRelease));
+  await writeFile(path, `${JSON.stringify({ ...current, releases }, null, 2)}\n`);
+  const { digests, failures } = await addPins(allDownloads(releases), catalogDigests, client);
+  await writeFile(digestsPath, `${JSON.stringify(digests, null, 2)}\n`);
+  for (const line of await newerPatches(releases)) process.stdout.write(`${line}\n`);
+  return [...failures, ...(checkUrls ? await findMissingUrls(releases) : []).map((url) => `not found: ${url}`)];
 }
+
+function findUnpinned(): string[] {
+  const release = findRelease(defaultVersion);
+  if (!release) throw new Error(`the catalogue lacks its default version ${defaultVersion}`);
+  return listUnpinned(defaultDownloads(release), catalogDigests).map((name) => `not pinned: ${name}`);
+}
+
+const { values } = parseArgs({ options: { check: { type: 'boolean', default: false }, unpinned: { type: 'boolean' } } });
+const faults = values.unpinned ? findUnpinned() : await update(values.check);
+for (const line of faults) process.stderr.write(`${line}\n`);
+process.exitCode = faults.length > 0 ? 1 : 0;

@@ -57,7 +57,7 @@ const en = {
   plainFile: (name: string) => `${name}: a plain file`,
   programSums: 'Binary checksums',
   programSumsHint:
-    'Needed only with a plain HTTP mirror, for binaries that have no known digest. One SHA-256 digest or checksum file per line.',
+    'For binaries and images that have no known digest; required for such binaries from a plain HTTP mirror. One SHA-256 digest or checksum file per line.',
   packages: 'OS packages',
   packagesHint: 'Optional. One name per line: chrony, or rocky9/conntrack-tools for one OS only. Dependencies are included.',
   system: 'System',
@@ -159,7 +159,7 @@ export const buildBundleMessages = dictionary({
     withImages: (name, count) => `${name}：${count} 个镜像`,
     plainFile: (name) => `${name}：普通文件`,
     programSums: '程序校验值',
-    programSumsHint: '仅在使用明文 HTTP 镜像站且版本目录中没有程序摘要时需要。每行一个 SHA-256 或校验文件。',
+    programSumsHint: '用于版本目录中没有摘要的程序和镜像；从明文 HTTP 镜像站下载这类程序时必填。每行一个 SHA-256 或校验文件。',
     packages: '操作系统软件包',
     packagesHint: '默认不需要。名称每行一个：chrony；只用于某个系统则写 rocky9/conntrack-tools。依赖会一并放入。',
     system: '系统',

@@ -27,7 +27,7 @@ export function compareVersions(a: string, b: string): number {
  * Before etcd is upgraded to its next minor version, every member must run at least the patch `minimum`, which is newer than
  * kubeadm's (https://etcd.io/docs/v3.7/upgrades/). The bundle provides `version` for that.
  */
-const etcdIntermediates = [
+export const etcdIntermediates = [
   { minimum: '3.5.32', version: '3.5.35' },
   { minimum: '3.6.11', version: '3.6.16' },
 ] as const;

@@ -48,7 +48,7 @@ export const bundleRequest = z.strictObject({
   packages: z.array(packageChoice).max(500),
   /** `registry.k8s.io=mirror.example.com/k8s`. */
   mirrors: z.array(line).max(200),
-  /** SHA-256 checksums of binaries that the catalogue does not pin, or files that list them. */
+  /** SHA-256 checksums of binaries that the catalogue does not pin and of image manifests, or files that list them. */
   programSums: z.array(line).max(200).optional(),
   /** The proxy for all downloads, without credentials; defaults to the environment's. */
   proxy: z

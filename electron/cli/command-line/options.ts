@@ -482,8 +482,8 @@ export const options = define({
     completes: 'file',
     repeated: true,
     about: {
-      en: 'the SHA-256 of a downloaded binary, or a checksum file; required for a plain HTTP download if Barque has no built-in checksum for it',
-      zh: '程序下载文件的 SHA-256，或校验清单；使用明文 HTTP 且版本目录中没有其摘要时需要',
+      en: 'the SHA-256 of a downloaded binary or image manifest, or a checksum file; required for a binary over plain HTTP if Barque has no built-in checksum for it',
+      zh: '程序下载文件或镜像 manifest 的 SHA-256，或校验清单；通过明文 HTTP 下载程序且版本目录中没有其摘要时需要',
     },
   },
   'iso-sha256': {

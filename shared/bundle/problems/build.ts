@@ -92,30 +92,62 @@ export const bundleBuildProblems = {
       ],
     }),
   }),
-  // the catalogue pins no digest for these binaries
-  'build.unpinned': kind<{ programs: readonly string[] }>({
+  // the catalogue pins no digest for these binaries and images; `mirrors`: the hosts that served some of them as a mirror
+  'build.unpinned': kind<{ programs: readonly string[]; images?: readonly string[]; mirrors?: readonly string[] }>({
     retry: false,
-    en: (p) => ({
-      what: 'Some binaries were verified only against a checksum from the server that they were downloaded from',
-      found: p.programs.join(', '),
+    en: ({ programs, images = [], mirrors = [] }) => ({
+      what: 'Some downloads were verified only against a checksum from the server that they were downloaded from',
+      found: [...programs, ...images].join(', '),
       expected: 'a digest pinned in Barque’s version catalogue',
       remedies: [
-        'No action is needed if you trust these servers',
+        mirrors.length > 0
+          ? `With a mirror, both the file and its checksum come from it, so a change would go unnoticed. No action is needed if you trust ${mirrors.join(', ')} and any other server used`
+          : 'No action is needed if you trust these servers',
         {
-          cli: 'Otherwise pass the upstream checksums with --program-sha256: binaries that match are no longer reported',
-          ui: 'Otherwise enter the upstream checksums under “Binary checksums”: binaries that match are no longer reported',
+          cli: 'Otherwise pass the upstream checksums (for an image, the digest of its manifest for the architecture) with --program-sha256: downloads that match are no longer reported',
+          ui: 'Otherwise enter the upstream checksums (for an image, the digest of its manifest for the architecture) under “Binary checksums”: downloads that match are no longer reported',
+        },
+      ],
+    }),
+    zh: ({ programs, images = [], mirrors = [] }) => ({
+      what: '部分下载内容仅用下载服务器自己提供的校验值验证过',
+      found: [...programs, ...images].join('、'),
+      expected: 'Barque 版本目录中的摘要',
+      remedies: [
+        mirrors.length > 0
+          ? `使用镜像站时，文件和校验值都来自镜像站，即使被改动也无法发现。如果信任 ${mirrors.join('、')} 及所用的其他服务器，无需处理`
+          : '如果信任这些服务器，无需处理',
+        {
+          cli: '否则请用 --program-sha256 指定官方公布的校验值（镜像为对应架构的 manifest 摘要）：相符的内容不再列出',
+          ui: '否则请把官方公布的校验值（镜像为对应架构的 manifest 摘要）填入“程序校验值”：相符的内容不再列出',
+        },
+      ],
+    }),
+  }),
+  // the registry lacks the pinned manifest, and the tag names another one
+  'build.image-differs': kind<{ image: string; arch: string; host: string; found: string; expected: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'An image does not have the digest that Barque’s version catalogue pins',
+      found: `${p.image} for ${p.arch} is ${p.found} on ${p.host}`,
+      expected: p.expected,
+      remedies: [
+        'Download it from its upstream registry, or from a mirror that keeps digests (skopeo copy --preserve-digests)',
+        {
+          cli: 'Or, if you have verified this image, pass its digest without “sha256:” with --program-sha256',
+          ui: 'Or, if you have verified this image, enter its digest without “sha256:” under “Binary checksums”',
         },
       ],
     }),
     zh: (p) => ({
-      what: '部分程序仅用下载服务器自己提供的校验值验证过',
-      found: p.programs.join('、'),
-      expected: 'Barque 版本目录中的摘要',
+      what: '镜像的摘要与 Barque 版本目录中的不同',
+      found: `${p.host} 上 ${p.image}（${p.arch}）的摘要为 ${p.found}`,
+      expected: p.expected,
       remedies: [
-        '如果信任这些服务器，无需处理',
+        '从官方镜像仓库下载，或使用保留原摘要的镜像站（skopeo copy --preserve-digests）',
         {
-          cli: '否则请用 --program-sha256 指定官方公布的校验值：相符的程序不再列出',
-          ui: '否则请把官方公布的校验值填入“程序校验值”：相符的程序不再列出',
+          cli: '或在确认该镜像可信后，用 --program-sha256 指定其摘要（不含“sha256:”）',
+          ui: '或在确认该镜像可信后，把其摘要（不含“sha256:”）填入“程序校验值”',
         },
       ],
     }),

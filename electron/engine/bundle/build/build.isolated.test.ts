@@ -2,10 +2,11 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { explain, ProblemError } from '../../../../shared/problems/problem.ts';
 import { findImage, repositoryOf, findMissingParts } from '../../../../shared/bundle/find.ts';
 import { findPodRequirements } from '../../../../shared/bundle/pods.ts';
+import { catalogDigests } from '../../../../shared/catalog/digests.ts';
 import { tags } from '../../../../shared/catalog/releases.ts';
 import { addOnChoices, findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
 import { practiceManifests } from '../../../../shared/bundle/practice/manifests.ts';
@@ -216,6 +217,30 @@ describe('building a bundle', () => {
     expect(doubts).toMatchObject([{ code: 'build.unpinned' }]);
   });
 
+  it("names the catalogue's unpinned images and their mirror, but not the user's images", async () => {
+    serveImage(server, 'own/app', '1', [Buffer.from('app')]);
+    const pause = digestOf(server.files.get('/v2/pause/manifests/3.10.1') ?? expect.unreachable());
+    const { doubts } = await build({ images: ['own/app:1'], programSums: [pause.slice(7)] });
+    const { found, remedies } = explain(doubts[0] ?? expect.unreachable(), 'en');
+    expect(found).toContain(`registry.k8s.io/kube-proxy:v${kubernetes}`);
+    expect(found).not.toMatch(/own\/app|pause/);
+    expect(remedies[0]).toContain(server.host);
+  });
+
+  it("verifies an image against the catalogue's digest", async () => {
+    const { images } = catalogDigests;
+    onTestFinished(() => void (catalogDigests.images = images));
+    const pin = (digest: string) => (catalogDigests.images = { 'registry.k8s.io/pause:3.10.1': { amd64: digest.slice(7) } });
+    // through a proxy, because a mirror on loopback may serve other images
+    for (const name of ['NO_PROXY', 'no_proxy']) vi.stubEnv(name, '');
+    const mirrors = [readMirror('registry.k8s.io/pause=http://mirror.invalid/pause'), ...options().mirrors];
+    const remote = { mirrors, proxy: `http://${server.host}` };
+    pin(digestOf(Buffer.from('another manifest')));
+    expect(await problemsOf(build(remote))).toMatchObject([{ code: 'build.image-differs' }]);
+    pin(digestOf(server.files.get('/v2/pause/manifests/3.10.1') ?? expect.unreachable()));
+    expect(JSON.stringify((await build(remote)).doubts)).not.toContain('pause');
+  });
+
   it('includes the image of an add-on whose manifests Barque generates', async () => {
     serveImage(server, 'prometheus/prometheus', tags.prometheus, [Buffer.from('prometheus')]);
     await build({ addOns: ['monitoring'], alone: true });
@@ -249,7 +274,8 @@ describe('building a bundle', () => {
       'apiVersion: v1\nkind: Pod\nmetadata: { name: p }\nspec: { containers: [{ name: c, image: "own/speaker:1" }] }\n';
     server.files.set(new URL(url).pathname, Buffer.from(manifest));
     serveImage(server, 'own/speaker', '1', [Buffer.from('speaker')]);
-    await build({ addOns: ['metallb'] });
+    const { doubts } = await build({ addOns: ['metallb'] });
+    expect(doubts[0]?.params['images']).toContain('docker.io/own/speaker:1');
     const { parts } = await verifiedManifest();
     expect(parts.filter(({ kind }) => kind === 'file')).toMatchObject([{ name: 'metallb-native.yaml', source: url }]);
     expect(parts.map(({ name }) => name)).toContain('docker.io/own/speaker:1');

@@ -2,6 +2,7 @@ import type { KeyObject } from 'node:crypto';
 import { indexBlobs } from '../../../../shared/bundle/blobs.ts';
 import type { BuildSummary } from '../../../../shared/bundle/build-summary.ts';
 import { parseImageReference, formatImageReference } from '../../../../shared/bundle/reference.ts';
+import { pinnedImageDigest } from '../../../../shared/catalog/digests.ts';
 import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
 import { addOnChoices, findChoice, networkChoices, type NetworkId } from '../../../../shared/components/chosen.ts';
 import { type PublishedImage, publishedImages, selectPublishedImages } from '../../../../shared/needs/published.ts';
@@ -10,7 +11,7 @@ import { versionedBinaryName, findIntermediateVersions } from '../../../../share
 import { intermediateImages, listIntermediateBinaries } from '../../../../shared/needs/intermediate-versions.ts';
 import { bundleManifest, type BundlePart } from '../../../../shared/model/bundle.ts';
 import type { Arch } from '../../../../shared/model/scalars.ts';
-import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { readChecksums } from '../packages/iso/checksums.ts';
 import { openIsoCache } from '../packages/iso/repositories.ts';
@@ -22,9 +23,9 @@ import { writeBundle } from '../write/write-bundle.ts';
 import { type OnBytes, openCache } from '../fetch/cache.ts';
 import { httpClient } from '../fetch/client.ts';
 import type { Login } from '../fetch/credentials.ts';
-import { type Mirror, withMirrorDetails } from '../fetch/mirrors.ts';
+import { isOnMirror, type Mirror, withMirrorDetails } from '../fetch/mirrors.ts';
 import { dedupeSources, toBundlePart, resolveMentioned, summarizeSources } from './application-images.ts';
-import { type ImageRequest, downloadImage, resolveImage } from './image.ts';
+import { type ImageRequest, downloadImage, type ResolvedImage, resolveImage } from './image.ts';
 import { provideKeepalived } from './keepalived-image.ts';
 import { loadLocalChart, loadLocalFile, loadPublishedManifest } from './local-file.ts';
 import { type BinaryRequest, provideBinaries } from './binaries.ts';
@@ -50,7 +51,7 @@ export interface BuildOptions {
   readonly onDemand?: readonly string[];
   readonly packages: readonly OsPackageRequest[];
   readonly mirrors: readonly Mirror[];
-  /** SHA-256 checksums of binaries that the catalogue does not pin, or files that list them. */
+  /** SHA-256 checksums of binaries that the catalogue does not pin and of image manifests, or files that list them. */
   readonly programSums?: readonly string[] | undefined;
   /** The proxy for all downloads; by default that of the environment. */
   readonly proxy?: string | undefined;
@@ -134,7 +135,7 @@ async function runBuild(options: BuildOptions, listener: BuildListener, signal: 
     ...selectPublishedImages(addOns.flatMap(({ images }) => images)),
   ];
   const resolve = (requests: readonly ImageRequest[], concurrency: number) =>
-    concurrently(requests, concurrency, (image) => resolveImage(image, client, mirrors));
+    concurrently(requests, concurrency, (image) => resolveImage(image, { client, mirrors, trustedChecksums }));
   const needed = await resolve(imageRequests(userImages, published, options.archs), parallel);
   const mentioned = await resolveMentioned(
     sources,
@@ -226,11 +227,13 @@ async function runBuild(options: BuildOptions, listener: BuildListener, signal: 
     return url === undefined ? [] : [{ program: binary.component.name, version: binary.version, arch: binary.arch, url }];
   });
   const { doubts: sourceWarnings, ...summary } = summarizeSources(sources, bundled, mentioned.lookupErrors);
-  const unpinnedNames = [...new Set(unpinned.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`))];
-  const warnings = [
-    ...sourceWarnings,
-    ...(unpinnedNames.length > 0 ? [problem('build.unpinned', { programs: unpinnedNames })] : []),
-  ];
+  // the catalogue cannot know the user's own images
+  const catalogImages = new Set([
+    ...published.map(({ name }) => name),
+    ...sources.flatMap(({ part, images: named }) => (publishedManifests.some(({ url }) => url === part.source) ? named : [])),
+  ]);
+  const unpinnedImages = images.filter(({ part, isVerified }) => !isVerified && catalogImages.has(part.name));
+  const warnings = [...sourceWarnings, ...warnOfUnpinned(unpinned, unpinnedImages, mirrors)];
   return {
     files,
     parts: parts.length,
@@ -241,6 +244,23 @@ async function runBuild(options: BuildOptions, listener: BuildListener, signal: 
     unpinned,
     doubts: warnings,
   };
+}
+
+function warnOfUnpinned(
+  binaries: BuildSummary['unpinned'],
+  images: readonly ResolvedImage[],
+  mirrors: readonly Mirror[],
+): Problem[] {
+  const urls = [...binaries.map(({ url }) => new URL(url)), ...images.map(({ url }) => url)];
+  if (urls.length === 0) return [];
+  const distinct = (names: readonly string[]) => [...new Set(names)];
+  return [
+    problem('build.unpinned', {
+      programs: distinct(binaries.map(({ program, version, url }) => `${program} ${version} (${new URL(url).host})`)),
+      images: distinct(images.map(({ part }) => part.name)),
+      mirrors: distinct(urls.filter((url) => isOnMirror(url, mirrors)).map(({ host }) => host)),
+    }),
+  ];
 }
 
 /** Manifests are stored inline in `barque.json`, which has a size limit; 4 MiB of it are reserved for the other parts. */
@@ -265,7 +285,7 @@ function imageRequests(images: readonly string[], published: readonly PublishedI
   for (const { name } of published) names.delete(name);
   const userImages = [...names].map((name) => ({ name, licence: undefined, from: name }));
   return [...published, ...userImages].flatMap(({ name, licence, from = name }) =>
-    archs.map((arch) => ({ name, from: parseReference(from), arch, licence })),
+    archs.map((arch) => ({ name, from: parseReference(from), arch, licence, pinnedDigest: pinnedImageDigest(from, arch) })),
   );
 }
 

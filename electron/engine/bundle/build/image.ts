@@ -7,6 +7,7 @@ import { tryParseJson } from '../../../../shared/model/text/json.ts';
 import type { Cache, OnBytes, DownloadRequest } from '../fetch/cache.ts';
 import { type Client, redactUrl } from '../fetch/client.ts';
 import type { Mirror } from '../fetch/mirrors.ts';
+import { isLoopbackUrl } from './binaries.ts';
 import { blobUrl, fetchManifest, type FetchedManifest, type ImageManifest, mediaTypes, repositoryLocation } from './registry.ts';
 
 /** An image to include in a bundle. */
@@ -16,12 +17,25 @@ export interface ImageRequest {
   readonly from: ImageReference;
   readonly arch: Arch;
   readonly licence?: string | undefined;
+  /** The digest of its manifest for this architecture, if the catalogue has it. */
+  readonly pinnedDigest?: string | undefined;
+}
+
+interface Dependencies {
+  readonly client: Client;
+  readonly mirrors: readonly Mirror[];
+  /** The checksums that the user supplied. A manifest with one of them is accepted in place of the pinned one. */
+  readonly trustedChecksums?: ReadonlySet<string>;
 }
 
 /** A resolved image: the blobs to download, and its entry (`part`) in the bundle's manifest. */
 export interface ResolvedImage {
   readonly part: ImagePart;
   readonly manifest: Buffer;
+  /** Where the manifest came from. */
+  readonly url: URL;
+  /** Whether the catalogue or the user supplied the manifest's digest; otherwise the registry decided what the tag means. */
+  readonly isVerified: boolean;
   readonly blobs: readonly (DownloadRequest & { readonly size: number })[];
 }
 
@@ -29,22 +43,34 @@ const config = z.object({ architecture: z.string(), os: z.string() });
 const maxConfigBytes = 4 * 1024 * 1024;
 
 /**
- * Finds an image for an architecture, through manifest lists, and checks that it really is for that architecture. Downloads no
- * layers yet.
- * @throws {ProblemError} `build.no-platform`, `build.malformed`, `build.corrupt`, and those of the client
+ * Finds an image for an architecture, through manifest lists, and checks that it really is for that architecture and has its
+ * pinned digest. A loopback mirror is the user's own and may serve custom images. Downloads no layers yet.
+ * @throws {ProblemError} `build.image-differs`, `build.no-platform`, `build.malformed`, `build.corrupt`, and those of the client
  */
 export async function resolveImage(
-  { name, from, arch, licence }: ImageRequest,
-  client: Client,
-  mirrors: readonly Mirror[],
+  { name, from, arch, licence, pinnedDigest }: ImageRequest,
+  { client, mirrors, trustedChecksums }: Dependencies,
 ): Promise<ResolvedImage> {
   const location = repositoryLocation(from, mirrors);
-  const { fetched, image } = await selectPlatform(
-    await fetchManifest(client, location, from.tag),
-    arch,
-    formatImageReference(from),
-    (digest) => fetchManifest(client, location, digest),
-  );
+  const fetch = (reference: string) => fetchManifest(client, location, reference);
+  const expected = isLoopbackUrl(new URL(`${location.scheme}://${location.host}`)) ? undefined : pinnedDigest;
+  // by digest, because publishers move tags such as busybox's; if the registry lacks that, the tag shows what it has instead
+  const found = await fetch(expected ?? from.tag).catch((error: unknown) => {
+    if (expected === undefined || !(error instanceof ProblemError) || error.problems[0].code !== 'build.refused') throw error;
+    return fetch(from.tag);
+  });
+  const { fetched, image } = await selectPlatform(found, arch, formatImageReference(from), fetch);
+  const isVerified = fetched.digest === pinnedDigest || trustedChecksums?.has(fetched.digest) === true;
+  if (expected !== undefined && !isVerified)
+    throw new ProblemError(
+      problem('build.image-differs', {
+        image: formatImageReference(from),
+        arch,
+        host: location.host,
+        found: fetched.digest,
+        expected,
+      }),
+    );
   const foreign = image.layers.find(({ mediaType }) => /foreign|nondistributable/.test(mediaType));
   if (foreign)
     throw new ProblemError(
@@ -71,6 +97,8 @@ export async function resolveImage(
       ...(licence !== undefined && { licence }),
     },
     manifest: fetched.bytes,
+    url: fetched.url,
+    isVerified,
     blobs: blobs.map(({ digest, size }) => ({ url: blobUrl(location, digest), digest, size })),
   };
 }

@@ -30,7 +30,8 @@ export async function startServer(): Promise<TestServer> {
   const requests: string[] = [];
   const cutAfter = new Map<string, number>();
   const server = createServer((request, response) => {
-    const path = (request.url ?? '').split('?')[0] ?? '';
+    // as a proxy, it answers for every host itself
+    const path = (request.url ?? '').replace(/^http:\/\/[^/]+/, '').split('?')[0] ?? '';
     requests.push(`${request.method ?? ''} ${request.url ?? ''}`);
     if (testServer.handler?.(request, response)) return;
     const content = files.get(path);
