@@ -1,7 +1,8 @@
 import { mkdtemp, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { serveImage, startServer } from '../../engine/bundle/build/server.fixture.ts';
 import { smallDirectory } from '../../engine/bundle/bundle.fixture.ts';
 import { main } from '../main.ts';
 import { parsePartSize } from './bundle-arguments.ts';
@@ -28,6 +29,22 @@ async function barque(...args: string[]) {
   const text = printed.join('');
   return { code, text, contains: (words: string) => text.includes(words) };
 }
+
+it('says which mirror a build is waiting for', async () => {
+  const server = await startServer();
+  onTestFinished(server.close);
+  serveImage(server, 'app', '1', [Buffer.from('app')]);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  server.handler = ({ url = '' }) => {
+    if (url.includes('/manifests/')) vi.advanceTimersByTime(120_000);
+    return false;
+  };
+  const sources = ['--image', 'r.invalid/app:1', '--mirror', `r.invalid=http://${server.host}`, '--cache', join(dir, 'cache')];
+  const { code, text } = await barque('build', '--alone', ...sources, '-o', join(dir, 'app.barque'));
+  expect(text).toContain(`Waiting for the mirror ${server.host}`);
+  expect(code).toBe(0);
+});
 
 it('does not replace a key file that it cannot open', async () => {
   const keys = join(dir, 'ours');

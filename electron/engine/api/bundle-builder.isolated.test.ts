@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { BuildProgress, BundleRequest } from '../../../shared/contract/bundle-builds.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { openBundle } from '../bundle/bundle.ts';
@@ -93,6 +93,21 @@ describe('building a bundle', () => {
       state: 'finished',
       order: { out: request.out },
     });
+  });
+
+  it('reports a slow mirror for as long as it waits', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    server.handler = ({ url = '' }) => {
+      if (url.includes('/pause/manifests/')) vi.advanceTimersByTime(16_000);
+      return false;
+    };
+    const builder = new BundleBuilder(join(dir, 'config'));
+    const history = collectStates(builder);
+    await builder.start(request);
+    const reports = (await history).filter(({ stage }) => stage === 'resolve').map(({ slowMirrors }) => slowMirrors);
+    expect(reports).toContainEqual([server.host]);
+    expect(reports.at(-1)).toEqual([]);
   });
 
   it('refuses a second build while one is running', async () => {
