@@ -62,8 +62,14 @@ test.each<[string, ObservedHost, string[]]>([
     observedHost('m1', { certificates: [certificate('/pki/ca.crt', 200, { isCa: true })] }),
     ['yes yes yes', 'authority-expiring m1', 'authority-key-missing'],
   ],
-  ['swap in fstab', observedHost('w1', {}, 'swap'), ['yes yes no', 'swap-at-boot w1']],
-  ['swap that the kubelet accepts', observedHost('w1', { failsOnSwap: false }, 'swap'), ['yes yes yes']],
+  ['swap in fstab', observedHost('w1', {}, 'fstab /dev/b none swap sw 0 0'), ['yes yes no', 'swap-at-boot w1']],
+  ['swap with noauto', observedHost('w1', {}, 'fstab /dev/b none swap sw,noauto 0 0'), ['yes yes yes']],
+  [
+    'a swap partition that fstab does not list',
+    observedHost('w1', {}, 'swap Partition=dev-vda3.swap'),
+    ['yes yes no', 'swap-at-boot w1'],
+  ],
+  ['swap that the kubelet accepts', observedHost('w1', { failsOnSwap: false }, 'fstab /dev/b none swap sw 0 0'), ['yes yes yes']],
   [
     'a disabled kubelet',
     observedHost('w1', {}, 'unit kubelet.service UnitFileState=disabled'),

@@ -1,6 +1,7 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { address } from '../model/scalars.ts';
+import { listBootSwapEntries, parseSwapUnits } from '../model/swap.ts';
 
 /** A program's settings by flag name, without the dashes. */
 export type Flags = ReadonlyMap<string, string>;
@@ -146,7 +147,7 @@ export function parseProbe(output: string): HostProbe | undefined {
     kubeletVersion: findVersion(one('kubelet')),
     paths: all('path'),
     cni: one('cni'),
-    hasSwapAtBoot: all('swap').length > 0,
+    hasSwapAtBoot: listBootSwapEntries(all('fstab').join('\n')).length + parseSwapUnits(all('swap').join('\n')).length > 0,
     disks: [...new Map(disks.map(([used, mount]) => [mount, { mount, usedPercent: Number.parseInt(used, 10) || 0 }])).values()],
     processes,
     units: new Map(units.map((unit) => [unit.name, unit])),

@@ -196,13 +196,13 @@ export const adoptProblems = {
     en: (p) => ({
       what: 'This host would not rejoin the cluster after a reboot',
       found: list(p.findings),
-      expected: 'systemd units enabled at boot, valid certificates, and no swap in /etc/fstab',
+      expected: 'systemd units enabled at boot, valid certificates, and no swap at boot',
       remedies: ['Fix these assessment findings first, or reboot only the other nodes'],
     }),
     zh: (p) => ({
       what: '该主机重启后无法重新加入集群',
       found: list(p.findings, '、'),
-      expected: '各单元已设为开机启动、证书有效，且 /etc/fstab 中没有 swap',
+      expected: '各单元已设为开机启动、证书有效，且开机时不启用 swap',
       remedies: ['请先解决评估报告中的这些问题，或只重启其他节点'],
     }),
   }),

@@ -1,5 +1,6 @@
 // The shell scripts that run on the hosts of an adopted cluster. Values are passed as arguments, never as part of a script's text.
 import { barqueFiles, unitPath } from '../model/layout.ts';
+import { swapScript } from '../model/swap.ts';
 import { scheduledBackups } from '../templates/scheduled-backup.ts';
 
 /** A command line for a script. Its name becomes `$0`, by which `ps` and the simulator recognise it. */
@@ -27,7 +28,8 @@ for name in kubectl kubeadm etcdctl etcdutl ctr docker; do path=$(command -v $na
 say kubelet "$(timeout 10 kubelet --version 2>/dev/null)"
 for path; do [ ! -e "$path" ] || say path "$path"; done
 say cni "$(ls /etc/cni/net.d 2>/dev/null | grep -E '\.(conf|conflist|json)$' | head -n 1)"
-! grep -E '^[^#]+[[:space:]]swap[[:space:]]' /etc/fstab 2>/dev/null | grep -qv noauto || say swap
+grep -sE '[[:space:]]swap([[:space:]]|$)' /etc/fstab | sed 's/^/fstab /'
+(${swapScript}) | sed 's/^/swap /'
 df -P / /var/lib/kubelet /var/lib/etcd /var/lib/containerd /var/lib/docker 2>/dev/null | sed 1d | while read -r _ _ _ _ used mount; do
   say disk "$used" "$mount"
 done

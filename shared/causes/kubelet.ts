@@ -192,12 +192,15 @@ export const swapOn: KnownCause = {
       what: 'Swap is enabled',
       remedies: [
         'Resume the run: it turns swap off',
-        'If swap comes back on, remove it from `/etc/fstab` and from the systemd units (`systemctl --type swap`)',
+        'If swap comes back on, add `noauto` to its entry in `/etc/fstab`, or mask its systemd unit (`systemctl --type swap`)',
       ],
     }),
     zh: () => ({
       what: '交换分区（swap）已启用',
-      remedies: ['继续运行：会关闭 swap', '如果再次启用，请从 `/etc/fstab` 和 systemd 单元（`systemctl --type swap`）中去除'],
+      remedies: [
+        '继续运行：会关闭 swap',
+        '如果再次启用，请为 `/etc/fstab` 中的 swap 行添加 `noauto` 选项，或屏蔽其 systemd 单元（`systemctl --type swap`）',
+      ],
     }),
   },
   commands: () => ['swapon --show', 'swapoff --all'],

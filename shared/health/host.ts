@@ -3,6 +3,7 @@ import { evictionFreeFraction } from '../cluster/advice.ts';
 import { findMount } from '../cluster/facts/find-mount.ts';
 import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
+import { listBootSwapEntries } from '../model/swap.ts';
 import { assignmentPattern } from '../plan/resources/sysctl-conf.ts';
 import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
@@ -112,7 +113,7 @@ const configLines = (text = ''): string[] =>
 const bootEntries = ({ inspection }: ExaminedNode) =>
   configLines(inspection.texts.get(fstab))
     .map((line) => line.split(/\s+/))
-    .map(([source = '', path = '', type = '', options = '']) => ({ source, path: path.replace(/(?<=.)\/$/, ''), type, options }))
+    .map(([, path = '', , options = '']) => ({ path: path.replace(/(?<=.)\/$/, ''), options }))
     .filter(({ options }) => !options.split(',').includes('noauto'));
 
 function checkMounts(examined: ExaminedNode): Diagnosis[] {
@@ -136,8 +137,8 @@ function checkMounts(examined: ExaminedNode): Diagnosis[] {
 
 /** The fstab entries and systemd units that enable swap at boot, and /proc/swaps if swap is on now. */
 export function swapSources(examined: ExaminedNode): string[] {
-  const lines = bootEntries(examined).filter(({ type }) => type === 'swap');
-  const sources = [...lines.map(({ source }) => `${fstab}: ${source}`), ...examined.inspection.swapUnits]
+  const entries = listBootSwapEntries(examined.inspection.texts.get(fstab) ?? '');
+  const sources = [...entries.map((source) => `${fstab}: ${source}`), ...examined.inspection.swapUnits]
     .slice(0, 10)
     .map(sanitize);
   return [...sources, ...when(examined.node.facts.swapBytes > 0, () => '/proc/swaps')];

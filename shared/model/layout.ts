@@ -105,5 +105,5 @@ export const unitPath = (unit: string): string => `${layout.units}/${unit}`;
 /** The PATH of everything that Barque starts on a node. Barque's binaries come first. */
 export const nodePath = `${layout.bin}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
 
-/** The prefix that comments out lines in the host's files: swap in /etc/fstab, and sysctls. */
+/** The prefix that comments out lines in the host's files: sysctls, and up to 0.4.0 swap in /etc/fstab. */
 export const disabledLinePrefix = '# off for Kubernetes (Barque): ';

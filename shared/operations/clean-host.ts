@@ -4,6 +4,7 @@ import { clusterSubnets } from '../spec/dual-stack.ts';
 import { serviceRouteUnit } from '../templates/ipv6-service-route.ts';
 import { firewallPaths, firewallUnit } from '../components/firewall/resources.ts';
 import { layout, disabledLinePrefix } from '../model/layout.ts';
+import { swapMarkers } from '../model/swap.ts';
 import type { NoLeftoversResource } from '../plan/resources/no-leftovers.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import type { StepDraft } from './planner/step.ts';
@@ -117,8 +118,8 @@ const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...restoreOtherCnis(spec, node),
   // removes the SSH keys for root logins between nodes
   ...nodeSshSteps({ nodes: [node], nodeSshPublicKeys: undefined }).flatMap(({ resources }) => resources),
-  // re-enables the fstab and sysctl lines that Barque commented out
-  cleanUp('swap', disabledLinePrefix),
+  // re-enables the fstab and sysctl lines that Barque disabled
+  cleanUp('swap', disabledLinePrefix, swapMarkers.disabled, swapMarkers.added),
   cleanUp('lines', disabledLinePrefix, ...laterSysctlFiles(node.facts)),
   restoreOriginalFiles,
   restoreOriginalSysctls,

@@ -156,7 +156,7 @@ export function describeCleaning(name: string, openHost: () => Promise<ContractH
           queryResidue('mounts', [testPath('nowhere')]),
           queryResidue('cards', ['barque-none']),
           queryResidue('settings', []),
-          queryResidue('swap', ['# no such mark: ']),
+          queryResidue('swap', ['# no such mark: ', ',x-no-such-option', 'x-no-such-entry']),
         ],
         signal,
       );

@@ -84,7 +84,7 @@ test('the runbook script keeps swap off after a reboot: neither fstab nor a unit
     const run = () => spawnSync('sh', ['-s', 'm1'], { input: script, encoding: 'utf8' });
     expect([run(), run()].map(({ status, stderr }) => [status, stderr])).toEqual(Array(2).fill([0, '']));
     expect(readFileSync(join(dir, 'fstab'), 'utf8')).toBe(
-      '/dev/a / ext4 x 0 1\n# /dev/c none swap sw 0 0\n# off for Kubernetes (Barque): UUID=1\tnone\tswap\tsw 0 0\n',
+      '/dev/a / ext4 x 0 1\n# /dev/c none swap sw 0 0\nUUID=1\tnone\tswap\tsw,noauto,x-barque.disabled 0 0\n',
     );
     expect(readFileSync(join(dir, 'off'), 'utf8')).toBe('-a\n');
     expect(readdirSync(dir).filter((name) => name.endsWith('.swap'))).toEqual(['dev-zram0.swap']);

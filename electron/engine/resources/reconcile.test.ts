@@ -60,7 +60,7 @@ describe('reconciling a host', () => {
     expect(node.trips).toHaveLength(1);
     expect(node.text('/etc/x.conf')).toBe('key: value of k');
     expect(node.text('/etc/hosts')).toContain('127.0.0.1 localhost\n# BEGIN barque');
-    expect(node.text('/etc/fstab')).toBe('/dev/a / ext4 defaults 0 1\n# off for Kubernetes (Barque): /dev/b none swap sw 0 0\n');
+    expect(node.text('/etc/fstab')).toBe('/dev/a / ext4 defaults 0 1\n/dev/b none swap sw,noauto,x-barque.disabled 0 0\n');
     expect(node.text('/opt/barque/bin/kubeadm')).toBe('the program');
   });
 
@@ -76,6 +76,18 @@ describe('reconciling a host', () => {
     expect(await reconcile([{ kind: 'swap-off' }], context)).toBe('changed');
     expect(node.files.get(path)).toEqual({ type: 'link', to: '/dev/null' });
     expect(node.trips.flat()).toContain('swapoff');
+  });
+
+  it('keeps a GPT swap partition off on a host whose swap entry an earlier version commented out', async () => {
+    const before = '# off for Kubernetes (Barque): UUID=1 none swap sw 0 0\n';
+    node.put('/etc/fstab', before);
+    node.put('/proc/swaps', 'Filename Type Size Used Priority\n');
+    node.run = () => ({
+      status: 0,
+      output: /^[^#\n]* swap /m.test(node.text('/etc/fstab') ?? '') ? '' : 'Partition=dev-vda3.swap\nWhat=/dev/vda3\n',
+    });
+    expect(await reconcile([{ kind: 'swap-off' }], context)).toBe('changed');
+    expect(node.text('/etc/fstab')).toBe(`${before}/dev/vda3 none swap noauto,x-barque.added 0 0\n`);
   });
 
   it('uploads each blob once, and applies and observes adjacent quick resources in one round trip', async () => {

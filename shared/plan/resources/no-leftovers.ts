@@ -53,8 +53,9 @@ const manualCommands: Readonly<Record<CleanupKind, (targets: readonly string[]) 
   files: () => `cp -a ${quoted(`${backupDirectory}/.`)} /`,
   // reloads the host's sysctls
   settings: () => 'sysctl --system',
-  // `swap` and `lines` uncomment the lines that Barque disabled with `marker`
-  swap: ([marker = '']) => `sed -i ${commandLine([`s/^${marker}//`])} /etc/fstab\nswapon -a`,
+  swap: ([prefix = '', disabled = '', added = '']) =>
+    `sed -i ${quoted(`s/^${prefix}//; s/${disabled}//; /${added}/d`)} /etc/fstab\nsystemctl daemon-reload\nswapon -a`,
+  // uncomments the lines that Barque disabled with `marker`
   lines: ([marker = '', ...files]) =>
     files.map((file) => `[ ! -f ${quoted(file)} ] || sed -i ${commandLine([`s/^${marker}//`, file])}`).join('\n'),
 };

@@ -1,6 +1,7 @@
+import { swapMarkers } from '../../model/swap.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** Swap is off, and neither /etc/fstab nor a systemd swap unit turns it on again. */
+/** Swap is off, and neither /etc/fstab nor a systemd unit turns it on again. */
 export interface SwapResource {
   readonly kind: 'swap-off';
 }
@@ -10,8 +11,8 @@ export const swapOff: ResourceKind<SwapResource> = {
   format: () => 'swap off',
   action: { en: 'turns swap off', zh: '关闭 swap' },
   undoHint: {
-    en: 'Restore the swap entries in /etc/fstab, unmask the swap units in /etc/systemd/system, and run swapon -a.',
-    zh: '恢复 /etc/fstab 中的行，取消屏蔽 /etc/systemd/system 中的 swap 单元，并执行 swapon -a。',
+    en: `In /etc/fstab, remove "${swapMarkers.disabled}" and any line with "${swapMarkers.added}". Unmask the swap units in /etc/systemd/system, and run swapon -a.`,
+    zh: `删除 /etc/fstab 中的“${swapMarkers.disabled}”以及含“${swapMarkers.added}”的行，取消屏蔽 /etc/systemd/system 中的 swap 单元，并执行 swapon -a。`,
   },
   chineseTerms: {
     'swap areas': '交换空间',

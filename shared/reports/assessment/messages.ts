@@ -113,8 +113,11 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['有 systemd 单元未设置开机启动', '请用 systemctl enable 启用。'],
   },
   'swap-at-boot': {
-    en: ['Swap is turned on at boot, and the kubelet then refuses to start', 'Comment out the swap line in /etc/fstab.'],
-    zh: ['开机时会启用 swap，kubelet 将无法启动', '请注释掉 /etc/fstab 中的 swap 行。'],
+    en: [
+      'Swap is turned on at boot, and the kubelet then refuses to start',
+      'Add noauto to the swap entry in /etc/fstab, or mask the unit that turns swap on.',
+    ],
+    zh: ['开机时会启用 swap，kubelet 将无法启动', '请为 /etc/fstab 中的 swap 行添加 noauto 选项，或屏蔽启用 swap 的单元。'],
   },
   'certificates-expiring': {
     en: ['Certificates need renewal', 'Renew the certificates before components stop working.'],

@@ -89,7 +89,7 @@ export function buildHostSteps({ spec, nodes, masters, firstMaster }: ClassicSit
             `modprobe -a ${modules.join(' ')}`,
             'sysctl --system',
             'swapoff -a',
-            "sed -i '/^[^#].*\\sswap\\s/s/^/#/' /etc/fstab",
+            "sed -i -E '/noauto/!s/^\\s*[^#[:space:]]\\S*\\s+\\S+\\s+swap\\s+\\S+/&,noauto/' /etc/fstab",
           ],
         },
       ],

@@ -3,6 +3,7 @@ import { nodeSshKeyFile } from '../../model/key-files.ts';
 import { layout, nodePath } from '../../model/layout.ts';
 import { type NamedCluster, practiceLabels } from '../../bundle/practice/labels.ts';
 import type { Language } from '../../model/language.ts';
+import { swapMarkers, swapServices } from '../../model/swap.ts';
 import { proxyVariables } from '../../model/text/unit.ts';
 
 const messages = {
@@ -109,10 +110,22 @@ sysctl_at_least() {
   [ "$(sysctl -n "$1")" -ge "$2" ] || sysctl -w "$1=$2"
 }
 
-# FSTAB: swap off, now and after a restart: its lines are commented out, systemd's units for it are masked
+# FSTAB: swap off, now and after a reboot: its entries get noauto, and systemd's units for it are masked
 swap_off() {
-  systemctl show -p Id -p LoadState -p FragmentPath -p SourcePath -- '*.swap' 2>/dev/null |
+  entry='^[[:space:]]*[^#[:space:]][^[:space:]]*[[:space:]]+[^[:space:]]+[[:space:]]+swap'
+  touch "$1"
+  {
+    sed -E -e "s/($entry)[[:space:]]*\\$/\\\\1 defaults/" -e '/[[:space:],]noauto([[:space:],]|$)/b' \\
+      -e "s/$entry[[:space:]]+[^[:space:]]+/&${swapMarkers.disabled}/" "$1" | awk 1
+    # without any entry, systemd activates a swap partition of the root's disk
+    grep -Eq "$entry([[:space:]]|\\$)" "$1" ||
+      sed -n 's/^What=\\(.*\\)/\\1 none swap ${swapMarkers.added} 0 0/p' /run/systemd/generator.late/*.swap 2>/dev/null || :
+  } | put "$(stat -c %a "$1")" "$1"
+  systemctl daemon-reload
+  systemctl show -p Id -p LoadState -p UnitFileState -p FragmentPath -p SourcePath -- '*.swap' \\
+    ${swapServices.join(' ')} 2>/dev/null |
     awk 'BEGIN { RS = ""; FS = "\\n" }
+      /Id=[^\\n]*[.]service/ && !/UnitFileState=enabled/ { next }
       /LoadState=loaded/ && /FragmentPath=\\// && !/SourcePath=\\/etc\\/fstab/ { for (i = 1; i <= NF; i++) if ($i ~ /^Id=/) print substr($i, 4) }' |
     while IFS= read -r unit; do
       [ ! -f "${layout.units}/$unit" ] || mv -f "${layout.units}/$unit" "${layout.units}/$unit.before"
@@ -120,10 +133,6 @@ swap_off() {
     done
   swapoff -a
   systemctl daemon-reload
-  swap_line='^[[:space:]]*[^#[:space:]][^[:space:]]*[[:space:]]+[^[:space:]]+[[:space:]]+swap([[:space:]]|$)'
-  if [ -f "$1" ] && grep -Eq "$swap_line" "$1"; then
-    sed -E "s/$swap_line/# off for Kubernetes (Barque): &/" "$1" | put "$(stat -c %a "$1")" "$1"
-  fi
 }
 
 # PATH DIGEST none|gzip: a program from the bundle

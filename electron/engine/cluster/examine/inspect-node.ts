@@ -6,11 +6,12 @@ import { swapSources } from '../../../../shared/health/host.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod, type TrackedFile } from '../../../../shared/health/tracked.ts';
 import { findMount } from '../../../../shared/cluster/facts/find-mount.ts';
+import { parseSwapUnits } from '../../../../shared/model/swap.ts';
 import { modules as wantedModules } from '../../../../shared/templates/modules.ts';
 import { laterSysctlFiles, requiredSysctls } from '../../../../shared/templates/sysctl.ts';
 import type { Node } from '../../node/node.ts';
 import { queryModules, read, run, readSysctls, queryUnits } from '../../node/verbs.ts';
-import { parseSwapUnits, swapUnitsQuery } from '../../resources/swap-off.ts';
+import { swapUnitsQuery } from '../../resources/swap-off.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
 import { probeServices } from './service-probes.ts';
@@ -150,7 +151,7 @@ async function readNodeState(
     disabledSysctls: wantedSysctls.flatMap(({ key, value }, index) =>
       sysctlValues[index] === value || (key.includes('ip6') && sysctlValues[index] === undefined) ? [] : [key],
     ),
-    swapUnits: parseSwapUnits(swap),
+    swapUnits: parseSwapUnits(swap.output).map(({ name }) => name),
     mounted: new Set((mounts?.toString('utf8') ?? '').split('\n').flatMap((line) => line.split(' ')[1] ?? [])),
     isAddressDynamic: / dynamic /.test(address.output),
     // false if the API endpoint's name needs an entry in /etc/hosts and has none

@@ -281,7 +281,8 @@ clear_files() {
   # without two leading zeros, GNU chmod keeps a directory's setgid bit
   changed_modes | while IFS=' ' read -r owner mode path; do chown "$owner" "$path" && chmod "00$mode" "$path" || exit; done || return
   [ ! -d /run/systemd/system ] || systemctl daemon-reload || return
-  [ -z "$swaps" ] || systemctl start $swaps
+  # a generated unit may be gone by now, or be named after another device
+  for unit in $swaps; do ! systemctl cat -- "$unit" >/dev/null 2>&1 || systemctl start -- "$unit" || return; done
 }
 
 # Files that Barque wrote in full and somebody else has changed since. They are preserved.
@@ -336,11 +337,14 @@ restore_settings() {
   done
 }
 
-# MARK: lines of /etc/fstab that were commented out with this marker.
-left_swap() { grep -F "$1" /etc/fstab || :; }
+# PREFIX DISABLED ADDED: lines of /etc/fstab that were commented out with PREFIX, got the options DISABLED, or were added with the
+# options ADDED.
+left_swap() { grep -sF -e "$1" -e "${2:?}" -e "${3:?}" /etc/fstab || :; }
 clear_swap() {
-  cp -p /etc/fstab /etc/fstab.barque && sed "s/^$1//" /etc/fstab >/etc/fstab.barque && mv -f /etc/fstab.barque /etc/fstab &&
-    systemctl daemon-reload && swapon -a
+  cp -p /etc/fstab /etc/fstab.barque && sed -e "s/^$1//" -e "s/${2:?}//" -e "/${3:?}/d" /etc/fstab >/etc/fstab.barque &&
+    mv -f /etc/fstab.barque /etc/fstab && systemctl daemon-reload && swapon -a || return
+  # for a partition that only systemd knows; this fails if the administrator has masked the target
+  systemctl start --no-block swap.target 2>/dev/null || :
 }
 
 # MARK FILE...: the files with lines that were commented out with this marker.

@@ -14,7 +14,7 @@ verb_note() {
 
 verb_modprobe() { modprobe "$1"; }
 
-# Turns swap off, and reloads systemd so that it sees the swap units that were masked before.
+# Turns swap off, and reloads systemd so that it sees the masks and the fstab that were written before.
 verb_swapoff() { swapoff -a && { [ ! -d /run/systemd/system ] || systemctl daemon-reload; }; }
 
 # Sets the transient hostname; /etc/hostname makes it persistent.

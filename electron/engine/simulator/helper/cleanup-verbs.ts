@@ -50,11 +50,11 @@ const cleaners: Readonly<Record<CleanupKind, Cleaner>> = {
     clear: (helper) => listChangedSysctls(helper).forEach(([key, value]) => helper.machine.sysctls.set(key, value)),
   },
   swap: {
-    list: ({ machine }, [marker = '']) =>
-      splitLines(machine.files.text('/etc/fstab') ?? '').filter((line) => line.startsWith(marker)),
-    clear: ({ machine }, [marker = '']) => {
-      const lines = splitLines(machine.files.text('/etc/fstab') ?? '');
-      machine.files.write('/etc/fstab', 0o644, lines.map((line) => line.replace(marker, '')).join('\n'));
+    list: ({ machine }, markers) =>
+      splitLines(machine.files.text('/etc/fstab') ?? '').filter((line) => markers.some((marker) => line.includes(marker))),
+    clear: ({ machine }, [prefix = '', disabled = '', added = '']) => {
+      const lines = splitLines(machine.files.text('/etc/fstab') ?? '').filter((line) => !line.includes(added));
+      machine.files.write('/etc/fstab', 0o644, lines.map((line) => line.replace(prefix, '').replace(disabled, '')).join('\n'));
       machine.swapKib = swapSize;
     },
   },

@@ -1,3 +1,4 @@
+import { swapScript } from '../../../../shared/model/swap.ts';
 import { firewallPaths } from '../../../../shared/components/firewall/resources.ts';
 import { execute } from '../program/execute.ts';
 import type { Call, Program } from '../program/program.ts';
@@ -24,6 +25,8 @@ const expansions: readonly (readonly [string, (arg0: string) => string])[] = [
  */
 export const sh: Program = async (call) => {
   if (call.argv[1] === firewallPaths.script) return openFirewall(call);
+  // simulated hosts have swap only in /etc/fstab
+  if (call.argv[2] === swapScript) return 0;
   const [, , script = '', arg0 = '', ...args] = call.argv;
   const expand = (word: string) =>
     expansions.reduce((text, [pattern, expansion]) => text.replaceAll(pattern, expansion(arg0)), word);

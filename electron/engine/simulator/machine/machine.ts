@@ -184,7 +184,7 @@ export class Machine {
       const [key = '', value = ''] = line.split('=').map((part) => part.trim());
       if (this.sysctls.has(key.replaceAll('.', '/'))) this.sysctls.set(key.replaceAll('.', '/'), value);
     }
-    this.swapKib = /^\/dev\/\S+ none swap /m.test(this.files.text('/etc/fstab') ?? '') ? swapSize : 0;
+    this.swapKib = /^\/dev\/\S+ none swap (?!\S*noauto)/m.test(this.files.text('/etc/fstab') ?? '') ? swapSize : 0;
   }
 
   /** The settings in the files of a directory, without comments. */
