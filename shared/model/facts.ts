@@ -145,7 +145,7 @@ export const hostFacts = z.strictObject({
   sysctlFiles: z.array(text).optional(),
   /** The host has Debian's /etc/chrony/chrony.conf, and that does not read /etc/chrony/sources.d. */
   chronyWithoutSources: z.literal(true).optional(),
-  /** The memory page size. This and the next five facts are gathered only on hosts that belong to no cluster. */
+  /** The memory page size. This and the next six facts are gathered only on hosts that belong to no cluster. */
   pageBytes: count.optional(),
   /** The options that kubeadm requires and the kernel was built without; absent if its configuration is unreadable. */
   missingKernelOptions: z.array(text).optional(),
@@ -157,6 +157,8 @@ export const hostFacts = z.strictObject({
   expiring: z.array(z.strictObject({ user: text, days: count })).optional(),
   /** The mean latency of a synced write to the queried disk. */
   syncMs: z.number().min(0).optional(),
+  /** `unfinished`: the writes ran out of time, and `syncMs` is a lower bound. `failed`: the latency is unknown. */
+  syncOutcome: z.enum(['unfinished', 'failed']).optional(),
   /** The uid of the Barque cluster that this host belongs to (written by the first step), if there is one. */
   cluster: text.optional(),
   /** The result of testing the external registry, if the spec has one. */

@@ -7,13 +7,18 @@ import { type HostCheck, warning } from './check.ts';
  */
 const maxSyncMs = 10;
 
-/** Warns if etcd's disk on a new master is clearly too slow. */
+/** Warns if etcd's disk on a new master is clearly too slow, or could not be measured. */
 export const diskSpeed: HostCheck = {
   id: 'disk-speed',
   name: { en: 'etcd disk latency', zh: 'etcd 磁盘速度' },
+  appliesTo: ({ masters }) => masters.some(({ facts }) => facts.cluster === undefined),
   run: ({ masters }) =>
-    masters.flatMap(({ name: host, storage, facts: { syncMs: ms = 0 } }) =>
-      // `syncMs`: the mean latency of a synced write; `mostMs`: its limit
-      ms > maxSyncMs ? [warning(problem('check.slow-disk', { path: storage.etcd, ms, mostMs: maxSyncMs }, { host }))] : [],
-    ),
+    masters.flatMap(({ name: host, storage: { etcd: path }, facts: { syncMs: ms, syncOutcome } }) => {
+      if (syncOutcome === 'failed') return [warning(problem('check.disk-unmeasured', { path, mostMs: maxSyncMs }, { host }))];
+      // the disk of a master that is in the cluster already is not measured
+      if (ms === undefined || ms <= maxSyncMs) return [];
+      // `ms`: the mean latency of a synced write; `mostMs`: its limit
+      const params = { path, ms, mostMs: maxSyncMs, ...(syncOutcome === 'unfinished' && { bound: 'lower' as const }) };
+      return [warning(problem('check.slow-disk', params, { host }))];
+    }),
 };

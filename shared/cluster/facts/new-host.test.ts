@@ -38,7 +38,12 @@ test.each<[Record<string, string>, object]>([
   [chage('password must be changed'), { expiring: [{ user: 'ops', days: 0 }] }],
   [dd(50, '115000 bytes (115 kB, 112 KiB) copied, 0.0601 s, 1.9 MB/s'), { syncMs: 1.2 }],
   [dd(20, '46000 bytes (46 kB) copied, 1.0002 s, 46 kB/s'), { syncMs: 50 }],
-  [dd(0, '0 bytes copied, 0.0002 s, 0.0 kB/s'), {}],
+  [dd(0, '0 bytes copied, 0.0002 s, 0.0 kB/s\nstatus 1'), { syncOutcome: 'failed' }],
+  [{ 'synced-writes': '\nstatus 127\n' }, { syncOutcome: 'failed' }],
+  [dd(20, '46000 bytes (46 kB) copied, 1.0002 s, 46 kB/s\nstatus 124'), { syncMs: 50 }],
+  [dd(0, '0 bytes copied, 1.2 s, 0.0 kB/s\nstatus 124'), { syncMs: 20, syncOutcome: 'unfinished' }],
+  // uutils' dd prints nothing when it is interrupted
+  [{ 'synced-writes': '\nstatus 124\n' }, { syncMs: 20, syncOutcome: 'unfinished' }],
 ])('parses the probe output %j', (sections, facts) => {
   expect(parseNewHostFacts(new Map(Object.entries(sections)), query, Date.UTC(2026, 2, 1, 12))).toEqual(facts);
 });

@@ -18,7 +18,9 @@ const knownAgents = {
   traps_pmd: 'Cortex XDR',
 };
 
-type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
+type SyncLatency = Pick<HostFacts, 'syncMs' | 'syncOutcome'>;
+type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring'> &
+  SyncLatency;
 
 /**
  * Parses the facts that are collected only on a host without a cluster, from the sections of the probe's output.
@@ -37,7 +39,7 @@ export function parseNewHostFacts(sections: Sections, { accounts = [] }: FactsQu
     ...(expiring.length > 0 && { expiring }),
     ...parseKernelOptions(sections),
     ...parseIptables(sections),
-    ...parseSyncLatency(sectionLines(sections, 'synced-writes').map(oneLine).join('\n')),
+    ...(sections.has('synced-writes') && parseSyncLatency(sectionLines(sections, 'synced-writes').map(oneLine).join('\n'))),
   };
 }
 
@@ -73,9 +75,13 @@ function parseIptables(sections: Sections): Pick<HostFacts, 'iptables'> {
   return version === undefined ? {} : { iptables: { version, backEnd: nft === undefined ? 'legacy' : 'nft', hiddenDrops } };
 }
 
-/** The latency of a synced write, from dd's summary. */
-function parseSyncLatency(output: string): Pick<HostFacts, 'syncMs'> {
+/** The probe has one second for 50 writes. */
+const unfinishedSyncMs = 1000 / 50;
+
+/** The latency of a synced write, from dd's summary and the status of `timeout`. */
+function parseSyncLatency(output: string): SyncLatency {
   const writes = wholeNumber(/^(\d+)\+\d+ records out$/m.exec(output)?.[1]);
   const seconds = / copied, (\d{1,4}(?:\.\d{1,12})?) s/.exec(output)?.[1];
-  return writes === 0 || seconds === undefined ? {} : { syncMs: Math.round((Number(seconds) * 10_000) / writes) / 10 };
+  if (writes > 0 && seconds !== undefined) return { syncMs: Math.round((Number(seconds) * 10_000) / writes) / 10 };
+  return /^status 124$/m.test(output) ? { syncMs: unfinishedSyncMs, syncOutcome: 'unfinished' } : { syncOutcome: 'failed' };
 }

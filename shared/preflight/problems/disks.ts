@@ -108,19 +108,37 @@ export const diskProblems = {
       ],
     }),
   }),
-  'check.slow-disk': kind<{ path: string; ms: number; mostMs: number }>({
+  'check.slow-disk': kind<{ path: string; ms: number; mostMs: number; bound?: 'lower' }>({
     retry: true,
-    en: ({ path, ms: latencyMs, mostMs: maxLatencyMs }) => ({
+    en: ({ path, ms: latencyMs, mostMs: maxLatencyMs, bound }) => ({
       what: 'The disk is too slow for etcd',
-      found: `a write with fsync for ${path} took ${latencyMs} ms on average`,
+      found: `a write with fsync for ${path} took ${bound === 'lower' ? 'more than ' : ''}${latencyMs} ms on average`,
       expected: `${maxLatencyMs} ms or less: on slower disks etcd loses its leader under load`,
       remedies: ["Store etcd's data on an SSD (`storage.etcd`)", 'If the disk was only temporarily busy, run the check again'],
     }),
-    zh: ({ path, ms: latencyMs, mostMs: maxLatencyMs }) => ({
+    zh: ({ path, ms: latencyMs, mostMs: maxLatencyMs, bound }) => ({
       what: '磁盘速度达不到 etcd 的要求',
-      found: `${path} 所在磁盘的同步写入平均耗时 ${latencyMs} ms`,
+      found: `${path} 所在磁盘的同步写入平均耗时${bound === 'lower' ? '超过' : ''} ${latencyMs} ms`,
       expected: `不超过 ${maxLatencyMs} ms：磁盘过慢时，etcd 在高负载下会频繁换主`,
       remedies: ['将 etcd 数据放到 SSD 上（`storage.etcd`）', '如果磁盘只是暂时繁忙，请重新检查'],
+    }),
+  }),
+  'check.disk-unmeasured': kind<{ path: string; mostMs: number }>({
+    retry: true,
+    en: ({ path, mostMs: maxLatencyMs }) => ({
+      what: 'The latency of etcd’s disk is unknown',
+      found: `the test writes for ${path} could not be measured`,
+      expected: `${maxLatencyMs} ms or less for a write with fsync`,
+      remedies: [
+        'Check that the file system is writable and has free space',
+        'Or measure the disk yourself, for example with fio',
+      ],
+    }),
+    zh: ({ path, mostMs: maxLatencyMs }) => ({
+      what: 'etcd 磁盘的延迟未知',
+      found: `无法测量 ${path} 所在磁盘的写入耗时`,
+      expected: `同步写入不超过 ${maxLatencyMs} ms`,
+      remedies: ['确认该文件系统可写且有剩余空间', '或自行测量磁盘（例如使用 fio）'],
     }),
   }),
   'check.audit-space': kind<{ path: string; free: number; needed: number }>({

@@ -121,12 +121,13 @@ new_host() {
 } 2>/dev/null
 
 # PATH: prints dd's statistics for small synchronous writes like etcd's, on the file system of that future directory. It stops after a
-# second. The file is unlinked first, so that nothing is left behind.
+# second, with the status 124; only GNU's dd prints statistics then. The file is unlinked first, so that nothing is left behind.
 synced_writes() (
   ancestor=$1
   while [ ! -d "$ancestor/" ]; do ancestor=${ancestor%/*}; done
   file=$(mktemp "$ancestor/.barque.XXXXXX") && exec 5>"$file" && rm -f "$file" &&
     timeout --foreground -s INT 1 dd if=/dev/zero of=/proc/self/fd/5 bs=2300 count=50 oflag=dsync 2>&1
+  printf '\nstatus %s\n' $?
 )
 
 # Whether the kernel module $1 is neither built in nor installed, or is disabled (`install MODULE /bin/false`). Without /lib/modules this is
