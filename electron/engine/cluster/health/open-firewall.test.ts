@@ -158,6 +158,30 @@ esac`),
     expect((await runScript('firewalld', [])).calls).toEqual([`firewall-cmd --zone=public --remove-rich-rule=${richRule(2380)}`]);
   });
 
+  test.each([
+    ['with an empty line between zones, up to 2.5.0', '\n'],
+    ['without one, in later versions', ''],
+  ])('tells the zones apart, and similar names in them: %s', async (_, separator) => {
+    const zones = [
+      'block\n  interfaces: mycni0 cni01\n  rich rules: \n',
+      `public (default, active)\n  interfaces: eth0 cni0\n  rich rules: \n\t${richRule(2380)}\n`,
+      'public-2\n  interfaces: \n  rich rules: \n',
+      'trusted (active)\n  sources: 110.244.0.0/16\n  rich rules: \n',
+    ];
+    await fakeBinary('firewall-cmd', withCallLog(`case $* in *--list-all-zones) echo '${zones.join(separator)}' ;; esac`));
+    await mkdir(join(dir, 'added'));
+    await writeFile(join(dir, 'added/firewalld'), 'tcp 2380 10.0.0.12/31\nrouted eth0 cni0\nfrom - 10.244.0.0/16\n');
+    expect((await runScript('firewalld', [])).calls.filter((call) => !call.includes('--permanent'))).toEqual([
+      'firewall-cmd --zone=public --remove-interface=cni0',
+      `firewall-cmd --zone=public --remove-rich-rule=${richRule(2380)}`,
+    ]);
+  });
+
+  test('fails the check if firewalld does not list its zones', async () => {
+    await fakeBinary('firewall-cmd', 'case $* in *--list-all-zones) exit 1 ;; esac');
+    expect((await runScript('firewalld', ['tcp 2379 10.0.0.12/31'], 'check')).status).toBe(1);
+  });
+
   test('removes an unwanted rule from the permanent configuration while firewalld is stopped', async () => {
     await fakeBinary('firewall-cmd', 'exit 252');
     await fakeBinary(

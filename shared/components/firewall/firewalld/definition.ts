@@ -8,12 +8,22 @@ import type { Firewall } from '../firewall.ts';
  * pods' NIC joins the zone of the host's NIC, unless it is in a zone already.
  *
  * In the script, `places` lists the configurations to change (`now` is the runtime one), and `kept` is the flag that selects the
- * current one. `used` has the active zones, `has` a zone's settings, and `own` the zone of the host's NIC.
+ * current one. `used` has the active zones, `has` a zone's items, and `own` the zone of the host's NIC.
+ * A zone ends at the next line that is not indented: after 2.5.0, `--list-all-zones` prints no empty line between zones.
  */
 export const firewalld: Firewall = {
   id: 'firewalld',
   units: ['firewalld.service'],
-  functions: `# missing|add|remove, for the rules that it reads
+  functions: `# The items of the zones that it reads, a line each, as options name them: |interface=eth0|
+firewalld_items() {
+  while read -r key value; do
+    case $key in
+      interfaces: | sources:) printf '%s\\n' "$value" | tr -s ' ' '\\n' | sed "s/.*/|\${key%s:}=&|/" ;;
+      rule) printf '%s\\n' "|rich-rule=rule $value|" ;;
+    esac
+  done
+}
+# missing|add|remove, for the rules that it reads
 firewalld_rules() {
   verb=$1
   rules=$(cat)
@@ -28,10 +38,14 @@ firewalld_rules() {
   used="trusted $default"
   for kept in $places; do
     [ "$kept" != now ] || kept=
-    zones=$($tool $kept --list-all-zones) || return
+    if ! zones=$($tool $kept --list-all-zones); then
+      # without an answer no rule counts as present
+      [ "$verb" != missing ] || printf '%s\\n' "$rules"
+      return 1
+    fi
     used="$used $(printf '%s\\n' "$zones" | sed -n 's/ (.*active).*//p' | tr '\\n' ' ')"
     for zone in $(printf '%s\\n' "$zones" | sed -n 's/^\\([^[:space:]]\\{1,\\}\\).*/\\1/p'); do
-      has=$(printf '%s\\n' "$zones" | sed -n -e "/^$zone\\$/,/^\\$/p" -e "/^$zone (/,/^\\$/p")
+      has=$(printf '%s\\n' "$zones" | sed -n -e '/^[^[:space:]]/{s/ .*//;h;}' -e G -e "s|\\\\n$zone\\$||p" | firewalld_items)
       set --
       while read -r protocol port net; do
         [ -n "$net" ] || continue
@@ -43,7 +57,7 @@ firewalld_rules() {
           *,routed)
             option=interface= rule=$net
             if [ "$verb" != remove ]; then
-              case $zones in *" $net"*) continue ;; esac
+              ! printf '%s\\n' "$zones" | grep '^ *interfaces:' | firewalld_items | grep -qxF "|interface=$net|" || continue
               # each call takes a second, so once for all zones
               [ -n "$own" ] || own=$($tool --get-zone-of-interface="$port" 2>/dev/null) || own=$default
               [ "$zone" = "$own" ] || continue
@@ -55,8 +69,8 @@ firewalld_rules() {
           *) option=rich-rule= rule="$rule port port=\\"$port\\" protocol=\\"$protocol\\" accept" ;;
         esac
         case $verb,$has in
-          remove,*"$rule"*) ;;
-          remove,* | *,*"$rule"*) continue ;;
+          remove,*"|$option$rule|"*) ;;
+          remove,* | *,*"|$option$rule|"*) continue ;;
           *) case " $used " in *" $zone "*) ;; *) continue ;; esac ;;
         esac
         case $verb,$option in
