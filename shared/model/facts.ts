@@ -145,6 +145,8 @@ export const hostFacts = z.strictObject({
   sysctlFiles: z.array(text).optional(),
   /** The host has Debian's /etc/chrony/chrony.conf, and that does not read /etc/chrony/sources.d. */
   chronyWithoutSources: z.literal(true).optional(),
+  /** Which of these two the host uses; absent if its units do not tell. */
+  timeService: z.enum(['chrony', 'timesyncd']).optional(),
   /** The memory page size. This and the next six facts are gathered only on hosts that belong to no cluster. */
   pageBytes: count.optional(),
   /** The options that kubeadm requires and the kernel was built without; absent if its configuration is unreadable. */

@@ -22,6 +22,18 @@ describe("the sections of the host probe's output", () => {
   });
 });
 
+it.each([
+  ['enabled inactive', 'enabled active', 'chrony'],
+  ['disabled active', 'enabled inactive', 'timesyncd'],
+  ['disabled active', 'disabled inactive', 'chrony'],
+  ['disabled inactive', 'masked inactive', 'chrony'],
+  ['disabled inactive', 'disabled inactive', undefined],
+])('with chronyd %s and timesyncd %s, the time service is %s', (chronyd, timesyncd, expected) => {
+  const unit = (name: string, states: string) => `Id=${name}.service\nUnitFileState=${states.replace(' ', '\nActiveState=')}\n`;
+  const units = `${unit('chronyd', chronyd)}\n${unit('systemd-timesyncd', timesyncd)}`;
+  expect(facts({ 'time-services': units }).timeService).toBe(expected);
+});
+
 describe('the host’s clock', () => {
   it('is parsed with or without nanoseconds', () => {
     expect(parseClockMs('1795358624123456789\n')).toBe(1_795_358_624_123);

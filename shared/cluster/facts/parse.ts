@@ -73,6 +73,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
         .slice(-64),
     }),
     ...(sections.has('chrony-without-sources') && { chronyWithoutSources: true as const }),
+    ...detectTimeService(sections),
     listeners: parseListeners(sections),
     clockMs: clock.hostMs,
     skewMs: Math.round(clock.hostMs - (clock.sentMs + clock.receivedMs) / 2),
@@ -218,6 +219,21 @@ function detectFirewalls(sections: Sections): string[] {
   return firewalls
     .filter(({ id, units }) => (id === 'ufw' ? isUfwOn : units.some((unit) => active.has(unit))))
     .map(({ id }) => id);
+}
+
+/**
+ * The time service that runs after a boot, or else the one that runs now. If both are enabled, chronyd wins: its unit has the
+ * `Conflicts=` (systemd.unit(5)). A masked timesyncd cannot be started at all.
+ */
+function detectTimeService(sections: Sections): Pick<HostFacts, 'timeService'> {
+  const units = (sections.get('time-services') ?? '').split(/\n\s*\n/).map((block) => block.split('\n'));
+  const has = (unit: string, property: string): boolean =>
+    units.some((lines) => lines.includes(`Id=${unit}.service`) && lines.includes(property));
+  for (const property of ['UnitFileState=enabled', 'ActiveState=active']) {
+    if (has('chronyd', property) || has('chrony', property)) return { timeService: 'chrony' };
+    if (has('systemd-timesyncd', property)) return { timeService: 'timesyncd' };
+  }
+  return has('systemd-timesyncd', 'UnitFileState=masked') ? { timeService: 'chrony' } : {};
 }
 
 /** Sizes from df with the types from /proc/mounts, where a space is written as \040. */

@@ -69,6 +69,7 @@ verb_facts() {
   heading cni && ls /etc/cni/net.d 2>/dev/null
   heading sysctl-files && ls /etc/sysctl.d 2>/dev/null
   [ ! -f /etc/chrony/chrony.conf ] || grep -qE '^sourcedir.*/etc/chrony/sources\.d' /etc/chrony/chrony.conf || heading chrony-without-sources
+  heading time-services && systemctl show -p Id -p UnitFileState -p ActiveState chronyd.service chrony.service systemd-timesyncd.service 2>/dev/null
   heading no-module
   for module in overlay br_netfilter nf_conntrack vxlan ipip; do ! is_module_missing "$module" || echo "$module"; done
   heading programs

@@ -42,7 +42,7 @@ export const time = preparation({
   },
 });
 
-type TimeFacts = Pick<ComponentNode['facts'], 'present'> & Pick<HostFacts, 'chronyWithoutSources'>;
+type TimeFacts = Pick<ComponentNode['facts'], 'present'> & Pick<HostFacts, 'chronyWithoutSources' | 'timeService'>;
 type TimeSettings = z.output<typeof time.schema>;
 
 /** Undoes the time configuration that a previous spec applied to a node. */
@@ -54,7 +54,8 @@ export function undoTimeSettings(
   if (source === 'first-master' && name === firstMaster.name)
     return [{ kind: 'no-service', unit: `${ntpServerUnitName}.service` }];
   // the host may have another time service by now
-  return facts.present?.includes(timesyncd) ? timesyncdDropIn('') : resetChronyServers(facts);
+  const usesTimesyncd = facts.present?.includes(timesyncd) && detectChrony(facts) === undefined;
+  return usesTimesyncd ? timesyncdDropIn('') : resetChronyServers(facts);
 }
 
 /** Removes the cluster's servers from the host's own chronyd. */
@@ -78,8 +79,8 @@ interface Chrony {
 }
 
 /** The host's chronyd, if that is its time service. */
-export function detectChrony({ present: existingPaths = [], chronyWithoutSources }: TimeFacts): Chrony | undefined {
-  if (existingPaths.includes(timesyncd)) return undefined;
+export function detectChrony({ present: existingPaths = [], chronyWithoutSources, timeService }: TimeFacts): Chrony | undefined {
+  if (existingPaths.includes(timesyncd) && timeService !== 'chrony') return undefined;
   if (existingPaths.includes(chronyConfig)) return { path: chronyConfig, unit: 'chronyd.service', options: 'iburst' };
   // a package that was removed leaves its configuration
   if (!existingPaths.includes(debianChronyConfig) || !existingPaths.includes(chronyd)) return undefined;
@@ -112,7 +113,7 @@ const ntpServerUnitName = 'barque-time';
 /** The NTP server on the first master, and the client on the others. */
 export const chronyd = '/usr/sbin/chronyd';
 export const timesyncd = '/usr/lib/systemd/systemd-timesyncd';
-/** Where chronyd has its settings on Red Hat-like systems, which have no systemd-timesyncd. */
+/** Where chronyd has its settings on Red Hat-like systems. */
 const chronyConfig = '/etc/chrony.conf';
 const debianChronyConfig = '/etc/chrony/chrony.conf';
 const chronySources = '/etc/chrony/sources.d/barque.sources';

@@ -86,3 +86,16 @@ describe("Debian's and Ubuntu's chrony", () => {
     expect(resetChronyServers({ present })).toEqual([]);
   });
 });
+
+test.each([
+  ['chrony', 'chronyd.service'],
+  ['timesyncd', 'systemd-timesyncd.service'],
+  [undefined, 'systemd-timesyncd.service'],
+] as const)('on a host that has both time services and uses %s, only %s is configured and undone', (timeService, unit) => {
+  const settings = { source: 'servers' as const, servers: ['10.0.0.1'] };
+  const present = ['/usr/lib/systemd/systemd-timesyncd', '/usr/sbin/chronyd', '/etc/chrony.conf'];
+  const facts = { present, ...(timeService && { timeService }) };
+  const { steps } = planSite(buildTestSite({ spec: { time: settings }, facts: { w1: facts } }));
+  expect(steps.find(({ id }) => id === stepId(time.step, { name: 'w1' }))?.resources).toMatchObject([{}, { unit }]);
+  expect(undoTimeSettings(settings, { name: 'm1' }, { name: 'w1', facts })).toMatchObject([{}, { unit }]);
+});
