@@ -58,6 +58,11 @@ function defineTests(shell: string): void {
     expect(await stat(join(home, '.ssh/authorized_keys'))).toMatchObject({ uid: nobody, mode: 0o100600 });
   });
 
+  it.each(['authorizedkeysfile', 'AuthorizedKeysFile'])('go into the file that sshd names as %s', async (keyword) => {
+    await runHelper(`sshd() { echo '${keyword} %h/keys-%u'; }\nfind_authorized_keys ops\ntrust 10.0.0.1 "ssh-ed25519 BBBB"`);
+    expect(await readdir(home)).toEqual(['keys-ops']);
+  });
+
   it('create authorized_keys and .ssh if these are missing, and remove them again', async () => {
     await runHelper('trust 10.0.0.1 "ssh-ed25519 BBBB"');
     expect(await readAuthorizedKeys()).toMatch(/ barque-relay-ab-made-both\n$/);

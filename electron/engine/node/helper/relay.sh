@@ -27,7 +27,8 @@ find_authorized_keys() {
   home=${entry%:*} && home=${home##*:}
   [ -d "$home" ] || return
   owner=$(printf '%s\n' "$entry" | cut -d : -f 3,4)
-  keys=$(sshd -T -C "user=$1,host=localhost,addr=127.0.0.1" 2>/dev/null | sed -n 's/^authorizedkeysfile //p')
+  # newer versions of OpenSSH print the keyword in mixed case
+  keys=$(sshd -T -C "user=$1,host=localhost,addr=127.0.0.1" 2>/dev/null | sed -n 's/^[Aa]uthorized[Kk]eys[Ff]ile //p')
   keys=${keys%% *}
   case ${keys:=.ssh/authorized_keys} in *%h*) keys=${keys%%"%h"*}$home${keys#*"%h"} ;; esac
   case $keys in *%u*) keys=${keys%%"%u"*}$1${keys#*"%u"} ;; esac
