@@ -368,6 +368,15 @@ export function describeNode(name: string, openHost: () => Promise<ContractHost>
       expect(listing.output.split('\n').filter((n) => n.startsWith('.') || n === wrong.slice(7))).toEqual([]);
     });
 
+    it('installs a blob again where it is installed already', async () => {
+      const content = randomBytes(100);
+      const path = testPath('bin/twice');
+      await query(verbs.uploadBlob(sha256(content), 'none', payload(content)));
+      await query(verbs.install(path, sha256(content), 'own', 0o600));
+      await query(verbs.install(path, sha256(content), 'own', 0o755));
+      expect(await query(verbs.statPaths([path]))).toMatchObject([{ digest: sha256(content), mode: 0o755 }]);
+    });
+
     it('notices that a large file has changed, although it caches digests', async () => {
       const large = randomBytes(1_500_000);
       await node.request(

@@ -137,10 +137,11 @@ verb_install() {
   new=${1%/*}/.barque.$$
   locate_blob "$2"
   make_parent "$1" && chmod "$4" "$blob" && { ln "$blob" "$new" 2>/dev/null || cp -p "$blob" "$new"; } &&
-    { [ "$3" != keep ] || { back_up_original "$1" && record_written "$1" "$hex"; }; } && mv -f "$new" "$1" && restore_label "$1" &&
+    { [ "$3" != keep ] || { back_up_original "$1" && record_written "$1" "$hex"; }; } &&
+    { { [ ! -L "$1" ] && [ "$new" -ef "$1" ]; } || mv -f "$new" "$1"; } && restore_label "$1" &&
     { [ "$1" -ef "$blob" ] || cache_digest "$1" "$hex"; } # a hard link shares the blob's cached digest
   failed=$?
-  [ ! -e "$new" ] || rm -f "$new" # rename leaves both names of one file
+  [ ! -e "$new" ] || rm -f "$new" # it was installed already, and some versions of mv refuse two names of one file
   return $failed
 }
 
