@@ -8,6 +8,7 @@ import {
   readFileSync,
   readlinkSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -128,6 +129,7 @@ test('the runbook script writes files, managed blocks and secrets, backs up exis
     );
     expect(readFileSync(join(dir, 'hosts.before'), 'utf8')).toBe('127.0.0.1 localhost\n');
     expect(readFileSync(join(dir, 'new/it\'s "$x"'), 'utf8')).toBe('a `b` $c\nS0VZCg==\n');
+    expect(statSync(join(dir, 'new')).mode & 0o777).toBe(0o755);
     rmSync(join(dir, 'values/pki.ca.key'));
     rmSync(join(dir, 'new'), { recursive: true });
     expect(run().status).toBe(1);

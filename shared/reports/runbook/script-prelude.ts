@@ -59,7 +59,8 @@ ${header.map((line) => `# ${line}`.trimEnd()).join('\n')}
 set -eu
 umask 077
 PATH=${nodePath}
-export PATH
+LC_ALL=C
+export PATH LC_ALL
 unset ${proxyVariables.join(' ')}
 BLOBS=\${BLOBS:-/root/barque/blobs/sha256}
 VALUES=\${VALUES:-/root/barque/values}
@@ -67,6 +68,9 @@ NODE=\${1-}
 [ "$(id -u)" = 0 ] || { echo '${msg.root}' >&2; exit 1; }
 
 say() { printf '%s\\n' "$*"; }
+
+# services that do not run as root, such as systemd-timesyncd, must reach their files
+mkdir() { (umask 022 && command mkdir "$@"); }
 
 # NAME...: each is there before anything is changed
 need() {
@@ -114,9 +118,10 @@ sysctl_at_least() {
 swap_off() {
   entry='^[[:space:]]*[^#[:space:]][^[:space:]]*[[:space:]]+[^[:space:]]+[[:space:]]+swap'
   touch "$1"
+  entries=$(sed -E -e "s/($entry)[[:space:]]*\\$/\\\\1 defaults/" -e '/[[:space:],]noauto([[:space:],]|$)/b' \\
+    -e "s/$entry[[:space:]]+[^[:space:]]+/&${swapMarkers.disabled}/" "$1")
   {
-    sed -E -e "s/($entry)[[:space:]]*\\$/\\\\1 defaults/" -e '/[[:space:],]noauto([[:space:],]|$)/b' \\
-      -e "s/$entry[[:space:]]+[^[:space:]]+/&${swapMarkers.disabled}/" "$1" | awk 1
+    say "$entries"
     # without any entry, systemd activates a swap partition of the root's disk
     grep -Eq "$entry([[:space:]]|\\$)" "$1" ||
       sed -n 's/^What=\\(.*\\)/\\1 none swap ${swapMarkers.added} 0 0/p' /run/systemd/generator.late/*.swap 2>/dev/null || :
