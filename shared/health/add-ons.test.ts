@@ -25,7 +25,9 @@ function assess(answers: Partial<Inspection>, isProxyReady = true) {
     faults: health.diagnoses.flatMap(({ severity, problem }) =>
       severity === 'critical' ? `${problem.host} ${problem.code}` : [],
     ),
-    unchecked: health.diagnoses.flatMap(({ problem }) => (problem.code === 'health.services-not-checked' ? problem.params : [])),
+    unchecked: health.diagnoses
+      .filter(({ problem }) => problem.code === 'health.services-not-checked')
+      .map(({ problem }) => problem.params),
     repair: planRepair(site, health, { requestedAt: '20260101-000000', hasBundle: false })
       .steps.flatMap(({ resources }) => resources)
       .map((one) => (one.kind === 'command' ? one.argv.slice(-6).join(' ') : one.kind)),

@@ -31,7 +31,11 @@ test('an architecture that only workers have needs nothing of the control plane'
       ...b,
       parts: [
         ...b.parts,
-        ...b.parts.flatMap((part) => ('arch' in part && !ofMasters.test(part.name) ? [{ ...part, arch: 'arm64' as const }] : [])),
+        ...b.parts.flatMap((part) =>
+          (part.kind === 'binary' || part.kind === 'image') && !ofMasters.test(part.name)
+            ? [{ ...part, arch: 'arm64' as const }]
+            : [],
+        ),
       ],
     }),
   });

@@ -82,13 +82,22 @@ export const rootProblems = {
       remedies: [
         'Check the host’s output',
         'Check that the user has a login shell and that its profile does not exit or block when there is no terminal',
+        ...(method === 'sudo' && exit === 'timeout'
+          ? ['Add the host’s name to its /etc/hosts: otherwise sudo waits for every nameserver that does not respond']
+          : []),
       ],
     }),
     zh: ({ how: method, exit }) => ({
       what: '无法在主机上启动 root shell',
       found: `${method}：${exit === 'timeout' ? '未及时应答' : `提前结束（${exit}）`}`,
       expected: '以 root 身份运行的 /bin/sh',
-      remedies: ['查看主机的输出', '检查该用户有登录 shell，且其 profile 在没有终端时不会退出或等待'],
+      remedies: [
+        '查看主机的输出',
+        '检查该用户有登录 shell，且其 profile 在没有终端时不会退出或等待',
+        ...(method === 'sudo' && exit === 'timeout'
+          ? ['把主机名加入该主机的 /etc/hosts：否则 sudo 会等待每个无应答的 DNS 服务器']
+          : []),
+      ],
     }),
   }),
   'root.shell-ended': kind<{ exit: string }>({

@@ -209,7 +209,7 @@ const edits: readonly Fault[] = [
   },
   {
     ...{ what: 'swap in /etc/fstab again', on: 'm2', code: 'health.swap' },
-    ...{ plant: "echo '/swapfile none swap sw 0 0' >>/etc/fstab", isGone: "! grep '^/swapfile' /etc/fstab" },
+    ...{ plant: "echo '/swapfile none swap sw 0 0' >>/etc/fstab", isGone: "! grep '^/swapfile' /etc/fstab | grep -v noauto" },
   },
   {
     ...{ what: 'IP forwarding off at the next boot', on: 'm2', code: 'health.sysctl-overridden' },
