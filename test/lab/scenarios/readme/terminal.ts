@@ -31,12 +31,16 @@ export async function runInTerminal(
   });
   const promptCounts = new Map<RegExp, number>();
   let [screen, unanswered] = ['', ''];
+  let stuck: NodeJS.Timeout | undefined;
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     onText(chunk);
     screen += chunk;
     unanswered += chunk;
     const last = stripVTControlCharacters(unanswered.slice(unanswered.lastIndexOf('\n') + 1));
     const [question, ...texts] = answers.find(([one]) => one.test(last)) ?? [];
+    clearTimeout(stuck);
+    // a reworded question would otherwise wait until the scenario's time is over
+    if (!question && last.endsWith(': ')) stuck = setTimeout(() => child.kill(), 30_000);
     if (!question) return;
     const promptCount = promptCounts.get(question) ?? 0;
     promptCounts.set(question, promptCount + 1);
@@ -44,6 +48,7 @@ export async function runInTerminal(
     child.stdin.write(`${texts[promptCount] ?? texts.at(-1) ?? ''}\r`);
   });
   await once(child, 'close');
+  clearTimeout(stuck);
   const text = stripVTControlCharacters(screen).replaceAll('\r', '');
   assert.equal(child.exitCode, 0, text.split('\n').slice(-50).join('\n'));
   return text;

@@ -18,9 +18,9 @@ const answersFor = ([first = '', ...others]: readonly string[]): Answers => [
   [/^SSH user.*: $/, 'ops'],
   [/^Virtual IP.*: $/, vipAddress(1)],
   [/\[y\/N\] $/, 'y'],
-  [/passphrase.*: $|^confirm the passphrase: $/, 'the passphrase of the lab'],
-  [/^secret ".*: $/, password],
-  [/^(Cluster name|Kubernetes version|Log in with|Spec file name).*\]: $/, ''],
+  [/passphrase.*: $/i, 'the passphrase of the lab'],
+  [/(secret|password).*[^\]]: $/i, password],
+  [/\]: $/, ''],
 ];
 
 /** A user who has arrived at the site with a bundle. */
