@@ -63,6 +63,14 @@ describe.each(['perl', 'python3'])('the connector in %s', (interpreter) => {
     expect(String(await buffer(await dial(greeter, signal)))).toBe('hello');
   });
 
+  it('closes the stream of a connection that the peer has reset', async () => {
+    const peer = await listen((socket) => socket.once('data', () => socket.resetAndDestroy()));
+    const socket = await (await start()).dial(peer, signal);
+    socket.resume().write('ping');
+    await once(socket, 'close');
+    expect(socket.writable).toBe(false);
+  });
+
   it('closes a connection whose peer does not read, and serves the others', async () => {
     const [frozen, greeter] = [await listen((socket) => socket.pause()), await listen((socket) => socket.end('hello'))];
     const { dial } = await start();

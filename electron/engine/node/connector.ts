@@ -92,6 +92,8 @@ export class Connector {
         if (this.#connections.delete(number)) this.#send('C', number);
       };
       const socket = new Duplex({
+        // TLS would otherwise keep writing to a connection that the peer has reset
+        allowHalfOpen: false,
         read: () => undefined,
         write: (chunk: Buffer, _, done) => {
           for (let at = 0; at < chunk.length; at += MAX_PAYLOAD_BYTES)
