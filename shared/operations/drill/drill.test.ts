@@ -10,6 +10,7 @@ import { drill } from './drill.ts';
 import { supportedFaults } from './faults.ts';
 import { buildDrillProbes } from './probes.ts';
 import type { DrillRequest } from './request.ts';
+import { isolateHost } from './scripts.ts';
 import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
 import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
@@ -159,4 +160,9 @@ describe('a failover drill with LVS', () => {
     expect(refusals({}, {}, withDirectors([3]))).toEqual(['check.one-director']);
     expect(refusals({}, {}, withDirectors([3, 4], [3]))).toEqual(['drill.degraded']);
   });
+});
+
+test('a host is isolated without the names of protocols, which a minimal host cannot look up', () => {
+  const { inject, undo } = isolateHost([22], ['10.244.0.0/16'], 15);
+  expect(new Set([...inject, ...undo].join().match(/proto \w+/g))).toEqual(new Set(['proto 6']));
 });

@@ -45,8 +45,9 @@ export function isolateHost(sshPorts: readonly number[], podSubnets: readonly st
   const everything = (family: string) => (isIpv6Family(family) ? '::/0' : '0.0.0.0/0');
   const any = 'src 0.0.0.0/0 dst 0.0.0.0/0';
   const allowed = [
+    // TCP by its number, because a minimal host has no /etc/protocols
     ...sshPorts.flatMap((port) =>
-      ['in', 'out'].flatMap((dir) => ['sport', 'dport'].map((end) => `${any} proto tcp ${end} ${port} dir ${dir}`)),
+      ['in', 'out'].flatMap((dir) => ['sport', 'dport'].map((end) => `${any} proto 6 ${end} ${port} dir ${dir}`)),
     ),
     ...podSubnets.flatMap((pods) => [
       `src ${pods} dst ${everything(pods)} dir in`,

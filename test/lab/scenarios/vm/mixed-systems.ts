@@ -57,7 +57,7 @@ export const mixedSystems: Scenario = {
       assert.deepEqual(await swapDevices(), ['', '']);
     });
     await verifyClusterExternally(stage, cluster);
-    await check('status is healthy', async () => void (await waitForHealthyStatus(stage, operator)));
+    await step('status is healthy', () => waitForHealthyStatus(stage, operator));
 
     await step('reset', () => expectSuccess(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
     await check('every host is back in its initial state', async () => {
