@@ -55,6 +55,20 @@ test('a health check fails after four times its timeout, even with progress', as
   expect(await waitForPods((minutes) => minutes)).toMatchObject({ end: { code: 'proof.failed' }, minutes: 16 });
 });
 
+test('a pod network test fails at its timeout, although its pods name other failures in every round', async () => {
+  const { node, context } = createReconcileFixture();
+  node.speed = new WithoutPauses();
+  let minutes = 0;
+  node.run = (argv) => {
+    if (!argv.includes('--tail=1')) return { status: 0, output: argv.includes('pods') ? 'proof-1 Running False m1\n' : '' };
+    vi.advanceTimersByTime(60_000);
+    return { status: 0, output: `[pod/proof-1/proof] failed: 10.244.1.${++minutes}\n` };
+  };
+  const check = { name: 'pod-network', nodes: ['m1'], image: 'busybox', dnsDomain: 'cluster.local' } as const;
+  const end = await firstProblemOf(runHealthCheck({ kind: 'health-check', check, timeoutSeconds: 120 }, context, new Map()));
+  expect({ end, minutes }).toMatchObject({ end: { code: 'proof.failed' }, minutes: 2 });
+});
+
 test('the slow-host factor multiplies the timeout', async () => {
   expect(await waitForPods(() => 29, 3)).toMatchObject({ end: { params: { seconds: 720 } }, minutes: 12 });
 });

@@ -27,6 +27,8 @@ const pollIntervalMs = 500;
 /** The implementation of a health check. */
 interface HealthCheckRunner {
   readonly probe: HealthProbe;
+  /** The state whose change counts as progress, if that is not what the probe returns. */
+  readonly progress?: () => string;
   /** Collects diagnostics after the timeout. */
   readonly diagnose?: Diagnose;
   /** Finds the network layer that failed, after the timeout; undefined if it is unknown. */
@@ -103,7 +105,7 @@ export async function runHealthCheck(
 ): Promise<void> {
   const { check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
-  const { probe, diagnose, findLayer, cleanUp } = createHealthCheckRunner(check, node, nodes);
+  const { probe, progress, diagnose, findLayer, cleanUp } = createHealthCheckRunner(check, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
   try {
     for (let lastReported = ''; ;) {
@@ -117,7 +119,7 @@ export async function runHealthCheck(
       const what = waitingFor(unmet);
       if (what !== lastReported) emit({ type: 'step-waiting', what });
       lastReported = what;
-      deadline.recordState([...unmet, ...observations].join());
+      deadline.recordState(progress?.() ?? [...unmet, ...observations].join());
       if (deadline.passed) {
         // failing diagnostics must not hide the original failure
         const evidence = await diagnose?.(unmet, signal).catch(() => []);

@@ -60,6 +60,7 @@ export function podNetwork(
   hosts: Nodes = new Map(),
 ): {
   probe: HealthProbe;
+  progress: () => string;
   diagnose: Diagnose;
   findLayer: (signal: AbortSignal) => Promise<LayerFailure | undefined>;
   cleanUp: (signal: AbortSignal) => Promise<void>;
@@ -70,6 +71,7 @@ export function podNetwork(
   let applied = false;
   let factor = 1;
   let hasPodResults = false;
+  let podStates = '';
   let watchRequests: ReturnType<typeof watchPod> = [];
   return {
     probe: async (signal, report) => {
@@ -94,6 +96,7 @@ export function podNetwork(
       const [pods] = await node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
       if (pods.status !== 0) return [apiServerUnresponsive()];
       report?.(`${namespace}: ${formatReadyCount(pods.output)}`);
+      podStates = pods.output;
       const waiting = podsNotReady(pods.output);
       const missing = targetNodes.length - pods.output.trim().split('\n').length;
       if (waiting.length === 0 && missing === 0) return [];
@@ -109,6 +112,8 @@ export function podNetwork(
       hasPodResults ||= unreached.length > 0;
       return unreached.length > 0 ? unreached : [...waiting, ...(missing > 0 ? [podsNotCreated(missing)] : [])];
     },
+    // in a broken network the pods' logs name other failures in every round
+    progress: () => podStates,
     diagnose: (reasons, signal) => diagnosePods(node, namespaces ? [namespaces.next] : [])(reasons, signal),
     findLayer: async (signal) =>
       namespaces && hasPodResults ? tryLayers(node, namespaces.next, targetNodes.length, factor, signal) : undefined,
