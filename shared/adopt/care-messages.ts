@@ -64,10 +64,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
 
 /** What the operator has to know before an operation. */
 export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
-  'api-interrupted': {
-    en: 'An API server is unavailable while it restarts. Running pods are not affected.',
-    zh: 'API server 重启期间无法应答。正在运行的 Pod 不受影响。',
-  },
+  'api-interrupted': { en: 'An API server is unavailable while it restarts.', zh: 'API server 重启期间无法应答。' },
   'copied-kubeconfigs': {
     en: 'Copies of admin.conf outside /root/.kube keep their old certificate: replace them with the new admin.conf.',
     zh: '/root/.kube 以外的 admin.conf 副本仍使用旧证书，请重新复制。',

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { RotationPhase } from '../cluster/certificates/ca-change.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import * as core from '../plan/steps/core.ts';
 import { drain } from '../plan/steps/node-lifecycle.ts';
 import * as settings from '../plan/steps/settings.ts';
+import { faultStep } from './drill/steps.ts';
 import { type Impact, impactLines, nameGuard, type PlanFacts } from './impact.ts';
 import { reboot } from './reboot/steps.ts';
 import { allOperations, type AnyRequest, operationOf } from './requests.ts';
@@ -23,7 +25,7 @@ function impactOf(request: AnyRequest, steps: PlanFacts['steps'] = [], facts: Pa
     masters: ['m1', 'm2', 'm3'],
     takesBackup: false,
     isNewCluster: false,
-    isApiUp: true,
+    isAllAtOnce: false,
     typicalSeconds: 30,
     ...facts,
   };
@@ -35,6 +37,7 @@ function impactOf(request: AnyRequest, steps: PlanFacts['steps'] = [], facts: Pa
 const apply: AnyRequest = { operation: 'deploy', bundle: 'b', accepted: [] };
 const upgrade: AnyRequest = { operation: 'upgrade', bundle: 'b', accepted: [] };
 const ordered = '20260101-000000';
+const rotation = (phase: RotationPhase): AnyRequest => ({ operation: 'rotate-ca', phase, requestedAt: ordered });
 const rebooting = (...nodes: string[]) => [...on(drain, ...nodes), ...on(reboot, ...nodes)];
 
 test('every operation that asks for confirmation declares its impact', () => {
@@ -56,6 +59,8 @@ describe('the guard follows the risk', () => {
     ['rebooting all nodes', impactOf({ operation: 'reboot', ordered }, rebooting('m1', 'm2', 'm3')), 'prod'],
     ['removing a node', impactOf({ operation: 'leave', nodes: ['w1'] }), 'w1'],
     ['removing two nodes', impactOf({ operation: 'leave', nodes: ['w1', 'w2'] }), 'prod'],
+    ['trusting new CAs', impactOf(rotation('trust')), undefined],
+    ['switching to them', impactOf(rotation('switch')), 'prod'],
     ['a restore', impactOf({ operation: 'restore', backup: ordered, ordered, cluster: 'prod' }), 'prod'],
   ])('%s', (_, impact, name) => expect(nameGuard(impact, 'prod', 'en')?.name).toBe(name));
 });
@@ -86,4 +91,16 @@ test('a reset promises a new backup only if its plan takes one', () => {
   const kept = (takesBackup: boolean) => impactOf({ operation: 'reset' }, [], { takesBackup }).kept.en;
   expect(kept(true)).toContain('a new one taken before the deletion');
   expect(kept(false)).toContain('no new one is taken');
+});
+
+test('the switch to new CAs says that older kubeconfigs lose the API, and does not promise to keep them', () => {
+  const { lost, kept } = impactOf(rotation('switch'));
+  expect(lost?.en).toContain('kubeconfigs from before the rotation');
+  expect(kept.en).not.toMatch(/(existing|all) kubeconfigs/i);
+});
+
+test('a drill names the nodes that it stops, and unreachable pods only if it isolates a node', () => {
+  const downtime = (steps: PlanFacts['steps']) => impactOf({ operation: 'drill', ordered, reboot: 'w1' }, steps).interrupted?.en;
+  expect(downtime(on(faultStep('worker-network'), 'prod'))).toMatch(/unreachable.* All pods on w1 stop/);
+  expect(downtime([])).not.toContain('unreachable');
 });

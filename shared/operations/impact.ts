@@ -36,8 +36,8 @@ export interface PlanFacts {
   readonly takesBackup: boolean;
   /** Whether the run creates the cluster. */
   readonly isNewCluster: boolean;
-  /** Whether the Kubernetes API serves requests now. */
-  readonly isApiUp: boolean;
+  /** Whether all masters restart at the same time, as they must with expired certificates. */
+  readonly isAllAtOnce: boolean;
   /** The duration of the plan's critical path, by the typical durations of its steps. */
   readonly typicalSeconds: number;
 }
@@ -93,6 +93,15 @@ export const rollingApiRestart = ({ masters }: Pick<PlanFacts, 'masters'>): Loca
   masters.length < 3
     ? { en: 'The API is unavailable while a master restarts its control plane.', zh: 'master 重启控制平面期间 API 不可用。' }
     : { en: 'The API servers restart one at a time, so the API stays available.', zh: 'API server 逐个重启，API 保持可用。' };
+
+/** What new certificates on the masters mean for the API. */
+export const controlPlaneRestarts = (plan: Pick<PlanFacts, 'masters' | 'isAllAtOnce'>): LocalizedText =>
+  plan.isAllAtOnce
+    ? {
+        en: 'All masters restart their control plane at once, and the API is unavailable meanwhile.',
+        zh: '所有 master 同时重启控制平面，期间 API 不可用。',
+      }
+    : rollingApiRestart(plan);
 
 const messages = {
   en: {

@@ -7,44 +7,51 @@ import { provideBrowser } from './prerequisites.ts';
 const browser = await provideBrowser();
 
 describe.skipIf(browser === undefined)('changing the CAs of a simulated cluster (needs chromium)', () => {
-  test('offers only the phases that may follow, and the drop needs the cluster’s name', { timeout: 480_000 }, async () => {
-    const { page, api, pageErrors, close } = await openUi(browser ?? '');
-    const panel = page.getByRole('region', { name: 'Certificate authorities' });
-    const dialog = page.getByRole('dialog');
-    const expectButtons = async (...names: string[]) => {
-      await openPage(page, 'Certificates');
-      await expect.poll(() => panel.getByRole('button').allInnerTexts()).toEqual(names);
-    };
-    const preview = async (name: string) => {
-      await panel.getByRole('button', { name }).click();
-      await page.locator(plannedSteps).waitFor();
-    };
-    const confirm = async (name: string, result: string) => {
-      await dialog.getByRole('button', { name, exact: true }).click();
-      await page.getByRole('heading', { name: result }).waitFor({ timeout: 180_000 });
-    };
-    try {
-      await openStep(page, await deployPracticeCluster(api, 1, 1));
-      await expectButtons('Extend the CAs…', 'Rotate the CAs…');
-      await preview('Rotate the CAs…');
-      await confirm('Trust new CAs', 'Old and new CAs are trusted');
-      await expectButtons('Switch to the new CAs…', 'Undo the rotation…');
-      await captureScreen(page, 'ca-paused', '.banner.warn');
-      expect(await findSeriousA11yViolations(page)).toEqual([]);
-      await preview('Switch to the new CAs…');
-      await confirm('Switch to the new CAs', 'Switched to the new CAs');
-      await expectButtons('Drop the old CAs…', 'Switch back to the old CAs…');
-      await preview('Drop the old CAs…');
-      await captureScreen(page, 'ca-drop', plannedSteps);
-      expect(await dialog.getByRole('button', { name: 'Drop the old CAs', exact: true }).isEnabled()).toBe(false);
-      await dialog.getByRole('textbox', { name: /practice/ }).fill('practice');
-      await confirm('Drop the old CAs', 'CAs rotated');
-      await expectButtons('Extend the CAs…', 'Rotate the CAs…');
-      await preview('Extend the CAs…');
-      await confirm('Extend the CAs', 'CAs extended');
-      expect(pageErrors).toEqual([]);
-    } finally {
-      await close();
-    }
-  });
+  test(
+    'offers only the phases that may follow, and the switch and the drop need the cluster’s name',
+    { timeout: 480_000 },
+    async () => {
+      const { page, api, pageErrors, close } = await openUi(browser ?? '');
+      const panel = page.getByRole('region', { name: 'Certificate authorities' });
+      const dialog = page.getByRole('dialog');
+      const expectButtons = async (...names: string[]) => {
+        await openPage(page, 'Certificates');
+        await expect.poll(() => panel.getByRole('button').allInnerTexts()).toEqual(names);
+      };
+      const preview = async (name: string) => {
+        await panel.getByRole('button', { name }).click();
+        await page.locator(plannedSteps).waitFor();
+      };
+      const confirm = async (name: string, result: string) => {
+        await dialog.getByRole('button', { name, exact: true }).click();
+        await page.getByRole('heading', { name: result }).waitFor({ timeout: 180_000 });
+      };
+      try {
+        await openStep(page, await deployPracticeCluster(api, 1, 1));
+        await expectButtons('Extend the CAs…', 'Rotate the CAs…');
+        await preview('Rotate the CAs…');
+        await confirm('Trust new CAs', 'Old and new CAs are trusted');
+        await expectButtons('Switch to the new CAs…', 'Undo the rotation…');
+        await captureScreen(page, 'ca-paused', '.banner.warn');
+        expect(await findSeriousA11yViolations(page)).toEqual([]);
+        await preview('Switch to the new CAs…');
+        expect((await dialog.innerText()).match(/\bLost\b/g)).toHaveLength(1);
+        expect(await dialog.getByRole('button', { name: 'Switch to the new CAs', exact: true }).isEnabled()).toBe(false);
+        await dialog.getByRole('textbox', { name: /practice/ }).fill('practice');
+        await confirm('Switch to the new CAs', 'Switched to the new CAs');
+        await expectButtons('Drop the old CAs…', 'Switch back to the old CAs…');
+        await preview('Drop the old CAs…');
+        await captureScreen(page, 'ca-drop', plannedSteps);
+        expect(await dialog.getByRole('button', { name: 'Drop the old CAs', exact: true }).isEnabled()).toBe(false);
+        await dialog.getByRole('textbox', { name: /practice/ }).fill('practice');
+        await confirm('Drop the old CAs', 'CAs rotated');
+        await expectButtons('Extend the CAs…', 'Rotate the CAs…');
+        await preview('Extend the CAs…');
+        await confirm('Extend the CAs', 'CAs extended');
+        expect(pageErrors).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+  );
 });

@@ -7,16 +7,21 @@ import { jsonLine } from '../json-lines.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { buildPlanLine } from './plan.ts';
-import { impactLines } from '../../../shared/operations/impact.ts';
+import { type Impact, impactLines } from '../../../shared/operations/impact.ts';
 
-/** `--dry-run`: prints what a request would do, and changes nothing. */
+/**
+ * `--dry-run`: prints what a request would do, and changes nothing.
+ * @param overallImpact of a command with several runs; it is shown instead of this run's own
+ */
 export async function dryRun(
   { arguments: args, console, signal }: Invocation,
   session: Session,
   baseRequest: AnyRequest,
+  overallImpact?: Impact,
 ): Promise<Exit> {
   const request = args['skip-backup'] ? withoutBackup(baseRequest) : baseRequest;
-  const result = await planRun({ ...session, request, allowUnsigned: args['allow-unsigned'] }, {}, signal);
+  const planned = await planRun({ ...session, request, allowUnsigned: args['allow-unsigned'] }, {}, signal);
+  const result = { ...planned, impact: overallImpact ?? planned.impact };
   const { language } = console;
   console.warnings(result.warnings);
   if (args.json) console.print(jsonLine(buildPlanLine(result)));

@@ -3,6 +3,7 @@ import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { repairRequest } from '../../engine/use-cases/run-requests.ts';
 import { replacementRuns } from '../../engine/use-cases/remove-node.ts';
+import { rollbackImpact } from '../../../shared/operations/rollback-impact.ts';
 import { planRollback } from '../../engine/use-cases/restore.ts';
 import { type Arguments, missingArgumentError } from '../arguments.ts';
 import { exit } from '../exit.ts';
@@ -87,13 +88,21 @@ export const restore: Command = async (invocation) => {
   if (bundle === undefined) return operationCommand(() => unconfirmed)(invocation);
   const session = await openSession(args, console, false, signal);
   const confirmed = { ...unconfirmed, cluster: await confirmClusterName(invocation, session, unconfirmed) };
-  const { runs, notices } = await planRollback({ ...session, allowUnsigned: args['allow-unsigned'] }, confirmed, bundle, signal);
+  const { runs, notices, startsWithReset } = await planRollback(
+    { ...session, allowUnsigned: args['allow-unsigned'] },
+    confirmed,
+    bundle,
+    signal,
+  );
   console.problems(notices);
   for (const [index, { request, ...spec }] of runs.entries()) {
+    // the reset's own impact would say that the cluster is gone for good
+    const overallImpact = startsWithReset && index === 0 ? rollbackImpact({ skipsBackup: args['skip-backup'] }) : undefined;
     // the later runs can be planned only after the first
-    if (args['dry-run']) return dryRun(invocation, { ...session, ...spec }, request);
+    if (args['dry-run']) return dryRun(invocation, { ...session, ...spec }, request, overallImpact);
     const exitCode = await runInTerminal(invocation, { ...session, ...spec }, request, {
       hasMoreRuns: index < runs.length - 1,
+      overallImpact,
     });
     if (exitCode !== exit.success) return exitCode;
   }

@@ -79,6 +79,19 @@ test('each operation prints its plan summary and its result', async () => {
   });
 });
 
+test('each phase of a CA rotation states its impact once, and `--yes` is enough to start it', async () => {
+  expect((await barque('apply', '-b', practice.hosts.bundle)).code).toBe(exit.success);
+  for (const [phase, lost] of [
+    ['trust', 'Lost: Nothing.'],
+    ['switch', 'Lost: API access'],
+  ] as const) {
+    const { code, printed } = await barque('certs', 'rotate-ca', phase);
+    expect(code).toBe(exit.success);
+    expect(printed.match(/^(Lost|Kept|Duration|Interrupted):/gm)).toEqual(['Lost:', 'Kept:', 'Duration:']);
+    expect(printed).toContain(lost);
+  }
+});
+
 test('a shutdown in a terminal still starts after a yes, as scripts for earlier releases expect', async () => {
   expect((await barque('apply', '-b', practice.hosts.bundle)).code).toBe(exit.success);
   const { signal } = new AbortController();

@@ -10,7 +10,7 @@ import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
-import { impactLines } from '../../../shared/operations/impact.ts';
+import { type Impact, impactLines } from '../../../shared/operations/impact.ts';
 
 const messages = {
   en: {
@@ -57,6 +57,8 @@ interface TerminalOptions {
   readonly until?: Date | undefined;
   /** Whether the command has further runs after this one, which `resume` would not start. */
   readonly hasMoreRuns?: boolean;
+  /** The impact of all the command's runs, which is shown instead of this run's own. */
+  readonly overallImpact?: Impact | undefined;
 }
 
 /** Runs a request in the terminal: prints its plan summary, asks for confirmation, and shows progress and the result. */
@@ -64,7 +66,7 @@ export async function runInTerminal(
   { arguments: args, console, signal }: Invocation,
   session: Session,
   baseRequest: AnyRequest,
-  { skipped, until, speed, hasMoreRuns = false }: TerminalOptions = {},
+  { skipped, until, speed, hasMoreRuns = false, overallImpact }: TerminalOptions = {},
 ): Promise<Exit> {
   const { language } = console;
   const msg = messages[language];
@@ -86,7 +88,7 @@ export async function runInTerminal(
       console.problems(excludedHostProblems);
       for (const line of summary(language)) progress.note(line);
       // next to the question: a long list of paths or steps scrolls out of the terminal
-      if (impact) for (const line of impactLines(impact, language)) progress.note(line);
+      if (impact) for (const line of impactLines(overallImpact ?? impact, language)) progress.note(line);
     },
     confirm: async () => args.yes || (console.interactive && (await console.confirm(msg.start, signal))),
     event: (event) => {

@@ -1,6 +1,6 @@
 import type { CarePreview, CareRequest, Notice, StepName } from '../../../shared/adopt/care.ts';
 import { noticeTexts } from '../../../shared/adopt/care-messages.ts';
-import { everythingKept, type Impact, lostByDrain, sentences } from '../../../shared/operations/impact.ts';
+import { everythingKept, type Impact, lostByDrain, podsKeepRunning, sentences } from '../../../shared/operations/impact.ts';
 
 /** Typical durations in seconds; other steps take a moment. A reboot is that of a physical server. */
 const stepSeconds: Partial<Record<StepName, number>> = {
@@ -14,6 +14,10 @@ const interruptions: readonly Notice[] = ['api-down', 'api-interrupted', 'not-dr
 const keptByRestore = {
   en: 'The data in persistent volumes, which is not restored, and etcd’s current data, next to the restored data.',
   zh: '持久卷中的数据（不会恢复），以及 etcd 当前的数据（保留在恢复后的数据旁）。',
+};
+const dataBeforeRestores = {
+  en: 'The previous etcd data that restores have kept on the hosts, if there is any.',
+  zh: '历次恢复在主机上保留的 etcd 原数据（如有）。',
 };
 const podsEvicted = { en: 'Evicted pods restart on other nodes.', zh: '被驱逐的 Pod 将在其他节点上重新启动。' };
 const memberBlocked = {
@@ -31,9 +35,18 @@ export function withImpact(request: CareRequest, { steps, notices }: CarePreview
     steps,
     notices: notices.filter((one) => !losses.includes(one) && !interruptions.includes(one)),
     impact: {
-      lost: sentences(...textsOf(losses), drains && lostByDrain('losePods' in request ? request : {})),
+      lost: sentences(
+        ...textsOf(losses),
+        drains && lostByDrain('losePods' in request ? request : {}),
+        count('remove-leftovers') > 0 && dataBeforeRestores,
+      ),
       kept: request.action === 'restore' ? keptByRestore : everythingKept,
-      interrupted: sentences(drains && podsEvicted, count('defragment') > 0 && memberBlocked, ...textsOf(interruptions)),
+      interrupted: sentences(
+        drains && podsEvicted,
+        count('defragment') > 0 && memberBlocked,
+        ...textsOf(interruptions),
+        count('restart') > 0 && podsKeepRunning,
+      ),
       seconds: steps.reduce((sum, { step }) => sum + (stepSeconds[step] ?? 2), 0),
       risk: textsOf(losses).length > 0 ? 'data-loss' : disruptsWorkloads ? 'outage' : undefined,
     },

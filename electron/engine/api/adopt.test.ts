@@ -297,7 +297,10 @@ test('a confirmation says what is lost, and asks for the name only if data or se
   ]);
   const drain = await site.impactOf({ action: 'drain', nodes: ['worker-1'], losePods: true });
   expect([drain?.lost?.en, drain?.risk]).toEqual([expect.stringContaining('Pods without a controller'), undefined]);
-  expect((await site.impactOf({ action: 'reboot', nodes: [] }))?.risk).toBe('outage');
+  const reboot = await site.impactOf({ action: 'reboot', nodes: [] });
+  expect(reboot?.risk).toBe('outage');
+  expect(reboot?.interrupted?.en).not.toMatch(/not affected|keep running/);
+  expect((await site.impactOf({ action: 'release' }))?.lost?.en).toContain('previous etcd data');
   await site.care({ action: 'schedule-backup', schedule: { interval: '6h', retention: 3 } });
   expect((await site.impactOf({ action: 'release' }))?.risk).toBe('data-loss');
 });

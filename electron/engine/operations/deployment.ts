@@ -55,6 +55,8 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
   /** How the run changes the cluster record. */
   readonly recordTransition: RecordTransition;
   readonly plan: Plan;
+  /** Set if the plan restarts all masters at the same time to replace their certificates. */
+  readonly isAllAtOnce?: boolean;
   /** Findings that do not prevent the deployment: warnings, and accepted blockers. */
   readonly warnings: readonly Finding[];
   /** The diffs of each step's resources, in the order of the resources. */

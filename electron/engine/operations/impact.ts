@@ -1,5 +1,4 @@
 import type { Impact } from '../../../shared/operations/impact.ts';
-import { states } from '../../../shared/operations/operation.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { estimateDuration, typicalMs } from '../../../shared/operations/time-left.ts';
 import { criticalPathMs } from '../../../shared/plan/plan.ts';
@@ -8,7 +7,7 @@ import { type Deployment, isSatisfied, listChangingSteps } from './deployment.ts
 
 /** Describes a plan's impact (downtime, data loss, duration) for the confirmation prompt; undefined if there is nothing to do. */
 export function describeImpact(request: AnyRequest, deployment: Deployment): Impact | undefined {
-  const { plan, diffs, site, state } = deployment;
+  const { plan, diffs, site, isAllAtOnce = false } = deployment;
   const pending = new Set(plan.steps.filter((step) => !isSatisfied(diffs, step)));
   if (pending.size === 0) return undefined;
   const longestChainMs = criticalPathMs(plan.steps.map((step) => ({ ...step, ms: pending.has(step) ? typicalMs(step) : 0 })));
@@ -17,7 +16,7 @@ export function describeImpact(request: AnyRequest, deployment: Deployment): Imp
     masters: site.masters.map(({ name }) => name),
     takesBackup: plan.steps.some(({ title }) => title === saveBackup.title),
     isNewCluster: site.scope.kind === 'create',
-    isApiUp: state.kind === states.running || state.kind === states.degraded,
+    isAllAtOnce,
     // with many hosts, the concurrency limits make the run longer than its critical path
     typicalSeconds: Math.max(longestChainMs, estimateDuration([...pending])) / 1000,
   });

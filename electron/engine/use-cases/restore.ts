@@ -35,6 +35,8 @@ export interface RollbackPlan {
   readonly runs: readonly Pick<PlanOptions, 'request' | 'spec' | 'yaml'>[];
   /** Notices to show before the first run. */
   readonly notices: readonly Problem[];
+  /** Set if the first run deletes the current cluster. */
+  readonly startsWithReset?: true;
 }
 
 /**
@@ -94,7 +96,11 @@ export async function planRollback(
           request: { operation: 'reset', cluster: restore.cluster } as const,
         };
         // the notice `restore.way-back` announces the rollback
-        return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: backup.name, version })] };
+        return {
+          runs: [reset, deploy, restoreRun],
+          startsWithReset: true,
+          notices: [problem('restore.way-back', { name: backup.name, version })],
+        };
       }),
     );
   } finally {

@@ -36,7 +36,14 @@ export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<
   const steps = spec && outlineRenewal(spec, selectedGroups, node);
   const masters = spec?.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name) ?? [];
   const updatedMasters = masters.filter((name) => steps?.some(({ hosts }) => hosts.includes(name)));
-  const isApiUp = useLiveStatus().snapshot?.status.state.kind !== states.credentialsRejected;
+  const status = useLiveStatus().snapshot?.status;
+  // the masters reject each other once the serving certificate of an API server or etcd member has expired
+  const isAllAtOnce =
+    status?.state.kind === states.credentialsRejected ||
+    (status?.health?.findings ?? []).some(
+      ({ problem: { code, params } }) =>
+        code === 'health.certificate-expired' && /\/(api)?server\.crt$/.test(String(params['path'])),
+    );
   const renew = useAction(async (engine, signal) => {
     const groups = selectedGroups.length < leafGroups.length ? { groups: [...selectedGroups] } : {};
     const nodes = node === null ? {} : { nodes: [node] };
@@ -48,7 +55,7 @@ export function RenewDialog({ dialogRequest: { isResume }, close }: DialogProps<
   return (
     <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <ImpactSummary impact={renewalImpact({ masters, isApiUp }, updatedMasters.length)} />
+        <ImpactSummary impact={renewalImpact({ masters, isAllAtOnce }, updatedMasters.length)} />
         <p className="quiet">{messages.lead}</p>
         {!isResume && spec !== undefined && (
           <Select

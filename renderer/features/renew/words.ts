@@ -4,7 +4,7 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const renewDialogMessages = dictionary({
   en: {
     title: 'Renew certificates',
-    lead: 'The cluster’s CAs sign new certificates, which are rolled out to one master at a time.',
+    lead: 'The cluster’s CAs sign new certificates, which replace those on the nodes.',
     certificates: 'Certificates',
     nodes: 'Nodes',
     allNodes: 'all nodes',
@@ -28,7 +28,7 @@ export const renewDialogMessages = dictionary({
   },
   zh: {
     title: '证书续期',
-    lead: '由集群现有的 CA 签发新证书，并逐台更新到各 master。',
+    lead: '由集群现有的 CA 签发新证书，替换各节点上的原证书。',
     certificates: '范围',
     nodes: '节点',
     allNodes: '所有节点',

@@ -33,7 +33,7 @@ import {
   publishedMarker,
   signerUpdate,
 } from './node-resources.ts';
-import { checkCaChange, describeImpact, preflightQueries } from './preflight.ts';
+import { checkCaChange, preflightQueries } from './preflight.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
 import * as kinds from './steps.ts';
 
@@ -52,6 +52,8 @@ export interface CaState {
 export interface PlannedCaChange extends PlannedOperation {
   /** The leaf certificates to reissue. */
   readonly leaves: readonly Leaf[];
+  /** Whether all masters restart at the same time. */
+  readonly isAllAtOnce: boolean;
 }
 
 /**
@@ -83,7 +85,7 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
       ...checkCaChange(cluster, request, { ...caState, isAllAtOnce }, resultOf),
       leaves,
       steps: ignoreUnmanagedNodes(cluster, [...steps, ...healthChecksAfter(cluster, steps)]),
-      notes: () => describeImpact(phase, isAllAtOnce),
+      isAllAtOnce,
       // etcd's data is not touched; the backup is for the state from before the whole rotation
       backup: phase === 'trust' && !isAllAtOnce ? 'if-possible' : 'none',
       recordOnSuccess: (record) => record,

@@ -68,12 +68,12 @@ export const phaseTexts: Readonly<Record<RotationPhase, Readonly<Record<Language
     en: {
       action: 'Switch to the new CAs',
       result: 'Switched to the new CAs',
-      next: 'The old credentials still work. Check your workloads, and restart pods that read their token only once. Then drop the old CAs.',
+      next: 'Clients that trust only the old CA can no longer connect. Check your workloads, and restart pods that read their token only once. Then drop the old CAs.',
     },
     zh: {
       action: '切换到新 CA',
       result: '已切换到新 CA',
-      next: '旧凭据仍然有效。请检查业务，重启只在启动时读取令牌的 Pod，然后移除旧 CA。',
+      next: '只信任旧 CA 的客户端已无法连接。请检查业务，重启只在启动时读取令牌的 Pod，然后移除旧 CA。',
     },
   },
   drop: {

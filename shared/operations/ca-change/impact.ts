@@ -1,36 +1,58 @@
 import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
-import type { LocalizedText } from '../../model/language.ts';
-import { type DescribeImpact, everythingKept, podsKeepRunning, rollingApiRestart, sentences } from '../impact.ts';
+import { controlPlaneRestarts, type DescribeImpact, everythingKept, type Impact, podsKeepRunning, sentences } from '../impact.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
 
-const lost: Readonly<Partial<Record<CaPhase, LocalizedText>>> = {
-  drop: {
-    en: 'Kubeconfigs, certificates and service account tokens signed with the old keys stop working.',
-    zh: '由旧密钥签发的 kubeconfig、证书和 ServiceAccount 令牌将失效。',
+const allCredentials = { en: 'All kubeconfigs and tokens keep working.', zh: '所有 kubeconfig 和令牌继续有效。' };
+
+/** What each phase means for the cluster's clients. */
+const credentials: Readonly<Record<CaPhase, Pick<Impact, 'lost' | 'kept' | 'risk'>>> = {
+  extend: {
+    kept: {
+      en: 'The CAs’ keys. Existing kubeconfigs and running pods have the previous CA certificate, so they work until it expires at the latest.',
+      zh: 'CA 的密钥。现有的 kubeconfig 和运行中的 Pod 仍使用原 CA 证书，最多可用到该证书到期。',
+    },
   },
-  undo: { en: 'Kubeconfigs that were issued during the rotation stop working.', zh: '轮换期间签发的 kubeconfig 将失效。' },
+  trust: { kept: allCredentials },
+  switch: {
+    lost: {
+      en: 'API access for clients that trust only the old CA: kubeconfigs from before the rotation, and pods that were not restarted since the new CAs were trusted.',
+      zh: '只信任旧 CA 的客户端将无法访问 API，包括轮换之前的 kubeconfig，以及信任新 CA 之后未重启的 Pod。',
+    },
+    kept: {
+      en: 'Kubeconfigs that were issued during the rotation. The old keys, so that you can switch back.',
+      zh: '轮换期间签发的 kubeconfig。旧密钥也会保留，因此可以切回。',
+    },
+    risk: 'outage',
+  },
+  drop: {
+    lost: {
+      en: 'The old keys. Kubeconfigs, certificates and service account tokens that they signed stop working.',
+      zh: '旧密钥。由其签发的 kubeconfig、证书和 ServiceAccount 令牌将失效。',
+    },
+    kept: { en: 'Kubeconfigs that were issued during the rotation.', zh: '轮换期间签发的 kubeconfig。' },
+    risk: 'irreversible',
+  },
+  'switch-back': { kept: allCredentials },
+  undo: {
+    lost: {
+      en: 'The new keys. Kubeconfigs that were issued during the rotation stop working, as do certificates and tokens that the new keys signed.',
+      zh: '新密钥。轮换期间签发的 kubeconfig，以及由新密钥签发的证书和令牌将失效。',
+    },
+    kept: { en: 'Kubeconfigs and tokens from before the rotation.', zh: '轮换之前的 kubeconfig 和令牌。' },
+  },
 };
 
 /** What a phase of a CA extension or rotation loses, keeps and interrupts, for its confirmation prompt. */
 export const caChangeImpact: DescribeImpact<CaChangeRequest> = (request, plan) => {
-  const phase = phaseOf(request);
+  const { kept, ...loss } = credentials[phaseOf(request)];
   return {
-    lost: lost[phase],
-    kept: sentences(
-      everythingKept,
-      lost[phase] === undefined && {
-        en: 'Existing kubeconfigs and tokens work until they expire.',
-        zh: '现有的 kubeconfig 和令牌在到期前仍然有效。',
-      },
-    ),
+    ...loss,
+    kept: sentences(everythingKept, kept),
     interrupted: sentences(
-      plan.isApiUp
-        ? rollingApiRestart(plan)
-        : { en: 'All masters restart their control plane at once.', zh: '所有 master 同时重启控制平面。' },
-      { en: 'Kubelets and system pods restart.', zh: 'kubelet 和系统 Pod 会重启。' },
+      controlPlaneRestarts(plan),
+      { en: 'The kubelets, kube-proxy, the CNI and CoreDNS restart.', zh: 'kubelet、kube-proxy、CNI 和 CoreDNS 会重启。' },
       podsKeepRunning,
     ),
     seconds: plan.typicalSeconds,
-    risk: phase === 'drop' ? 'irreversible' : undefined,
   };
 };

@@ -2,7 +2,6 @@ import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
 import { isUnresponsive, unavailableNodes, wipedHosts } from '../../cluster/state.ts';
 import { resolveNetwork } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
-import type { LocalizedText } from '../../model/language.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { listKubeNodes } from '../planner/drain.ts';
@@ -112,39 +111,3 @@ export function checkCaChange(
     ],
   };
 }
-
-const losses: Readonly<Record<CaPhase, LocalizedText>> = {
-  extend: {
-    en: 'Lost: nothing. Existing kubeconfigs and running pods work until the previous expiry date.',
-    zh: '丢失：无。现有的 kubeconfig 和运行中的 Pod 在原到期时间之前仍然可用。',
-  },
-  trust: { en: 'Lost: nothing. All credentials keep working.', zh: '丢失：无。所有凭据继续有效。' },
-  switch: {
-    en: 'Lost: API access for clients that trust only the old CA, such as users of older kubeconfigs and pods that were not restarted.',
-    zh: '丢失：只信任旧 CA 的客户端将无法连接，包括此前的 kubeconfig 和未重启的 Pod。',
-  },
-  drop: {
-    en: 'Lost: the old keys, and every certificate and token that they signed. This cannot be undone.',
-    zh: '丢失：旧密钥，以及由其签发的所有证书和令牌。此操作无法撤销。',
-  },
-  'switch-back': { en: 'Lost: nothing. Both CAs stay trusted.', zh: '丢失：无。新旧 CA 仍然都受信任。' },
-  undo: {
-    en: 'Lost: the new keys, and the kubeconfigs and tokens that they signed.',
-    zh: '丢失：新密钥，以及由其签发的 kubeconfig 和令牌。',
-  },
-};
-
-/** What a phase loses, keeps and interrupts. */
-export const describeImpact = (phase: CaPhase, isAllAtOnce: boolean): LocalizedText[] => [
-  losses[phase],
-  { en: 'Kept: all data and workloads. No node is drained.', zh: '保留：所有数据和业务。不会排空节点。' },
-  isAllAtOnce
-    ? {
-        en: 'Interrupted: certificates have expired or the API is down, so all masters restart at the same time.',
-        zh: '中断：证书已过期或 API 不可用，因此所有 master 同时重启。',
-      }
-    : {
-        en: 'Interrupted: the control plane restarts one master at a time; then the kubelets, kube-proxy, the CNI and CoreDNS restart.',
-        zh: '中断：控制平面逐台 master 重启，随后依次重启 kubelet、kube-proxy、CNI 和 CoreDNS。',
-      },
-];

@@ -1,7 +1,7 @@
 import { clusterOperation, states } from '../operation.ts';
 import { drillRequest } from './request.ts';
-import { drillSteps } from './steps.ts';
-import { everythingKept, sentences } from '../impact.ts';
+import { drillSteps, faultStep } from './steps.ts';
+import { everythingKept, nameNodes, sentences, targetsOf } from '../impact.ts';
 
 /** The failover drill: injects faults into a running cluster, and measures each outage. */
 export const drillOperation = clusterOperation(drillRequest, {
@@ -18,8 +18,10 @@ export const drillOperation = clusterOperation(drillRequest, {
     const { formatFaultResult } = await import('./verdict.ts');
     return (event, language) => (event.type === 'fault-measured' ? formatFaultResult(event.result, language) : undefined);
   },
-  impact: ({ reboot, unplug }, { typicalSeconds }) => {
-    const stopsHost = (reboot ?? unplug) !== undefined;
+  impact: ({ reboot, unplug }, plan) => {
+    const stopped = [...new Set([reboot ?? [], unplug ?? []].flat())];
+    const stopsHost = stopped.length > 0;
+    const partitions = (['master-network', 'backend-network', 'worker-network'] as const).map(faultStep);
     return {
       kept: everythingKept,
       interrupted: sentences(
@@ -27,12 +29,16 @@ export const drillOperation = clusterOperation(drillRequest, {
           en: 'Each fault may interrupt the API, DNS or pod traffic for a few seconds.',
           zh: '每个故障都可能使 API、DNS 或 Pod 通信中断数秒。',
         },
+        targetsOf(plan, ...partitions).length > 0 && {
+          en: 'Pods on an isolated node keep running, but are unreachable until its fault ends.',
+          zh: '被隔离节点上的 Pod 继续运行，但在故障结束前无法访问。',
+        },
         stopsHost && {
-          en: 'A node goes down without being drained, so its pods stop.',
-          zh: '一个节点将不经排空直接停机，其上的 Pod 随之停止。',
+          en: `All pods on ${nameNodes(stopped).en} stop, without a drain.`,
+          zh: `${nameNodes(stopped).zh}不会先排空，其上所有 Pod 都将停止。`,
         },
       ),
-      seconds: typicalSeconds,
+      seconds: plan.typicalSeconds,
       rollback: {
         en: 'Cancelling the run reverts the injected fault immediately. A timer on the host also reverts it.',
         zh: '取消运行会立即恢复已注入的故障；主机上的定时器也会自动恢复。',

@@ -225,8 +225,6 @@ const deleteProbeResources = (layout: HostLayout): Resource[] => [
 ];
 
 function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): LocalizedText[] {
-  const hosts = (...names: FaultName[]) => faults.filter(({ fault }) => names.includes(fault)).flatMap((one) => one.hosts);
-  const stoppedHosts = [...new Set(hosts('reboot', 'unplug'))].join(', ');
   return [
     {
       en: `Each fault lasts ${seconds} s. A timer on the host reverts it, even if Barque is killed or this computer disconnects.`,
@@ -236,29 +234,8 @@ function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], w
       en: `Downtime budgets: ${budget.apiSeconds} s for the API, ${budget.workloadSeconds} s for DNS, Services and the pod network.`,
       zh: `中断上限：API ${budget.apiSeconds} 秒；DNS、Service 和 Pod 网络 ${budget.workloadSeconds} 秒。`,
     },
-    ...(hosts('master-network', 'backend-network').length > 0
-      ? [
-          {
-            en: 'Pods on an isolated master are unreachable for the duration of the fault.',
-            zh: '被隔离的 master 上的 Pod 在此期间无法访问。',
-          },
-        ]
+    ...(worker && faults.some(({ fault }) => fault === 'worker-network')
+      ? [{ en: `The worker that is isolated: ${worker.name}`, zh: `将被隔离的 worker：${worker.name}` }]
       : []),
-    ...(worker && hosts('worker-network').length > 0
-      ? [
-          {
-            en: `Pods on ${worker.name} are unreachable for ${seconds} s. They keep running, and are not evicted.`,
-            zh: `${worker.name} 上的 Pod 将有 ${seconds} 秒无法访问，但会继续运行，不会被驱逐。`,
-          },
-        ]
-      : []),
-    ...(stoppedHosts === ''
-      ? []
-      : [
-          {
-            en: `All pods on ${stoppedHosts} stop, without a drain.`,
-            zh: `${stoppedHosts}：不会先排空，其上所有 Pod 都将停止。`,
-          },
-        ]),
   ];
 }

@@ -1,21 +1,15 @@
-import { everythingKept, type Impact, type PlanFacts, podsKeepRunning, rollingApiRestart, sentences } from '../impact.ts';
+import { controlPlaneRestarts, everythingKept, type Impact, type PlanFacts, podsKeepRunning, sentences } from '../impact.ts';
 
 /**
  * What a certificate renewal keeps and interrupts. It needs no plan, because the dialog shows it before any host is contacted.
  * @param updatedMasters the number of masters that get certificates
  */
-export const renewalImpact = (cluster: Pick<PlanFacts, 'masters' | 'isApiUp'>, updatedMasters: number): Impact => ({
+export const renewalImpact = (cluster: Pick<PlanFacts, 'masters' | 'isAllAtOnce'>, updatedMasters: number): Impact => ({
   kept: sentences(everythingKept, {
     en: 'The CAs do not change, so existing kubeconfigs work until they expire.',
     zh: 'CA 保持不变，现有的 kubeconfig 在到期前仍然有效。',
   }),
-  interrupted: sentences(
-    updatedMasters > 0 &&
-      (cluster.isApiUp
-        ? rollingApiRestart(cluster)
-        : { en: 'All masters restart their control plane at once.', zh: '所有 master 同时重启控制平面。' }),
-    podsKeepRunning,
-  ),
+  interrupted: sentences(updatedMasters > 0 && controlPlaneRestarts(cluster), podsKeepRunning),
   // measured in the lab test `renew`
   seconds: Math.max(30, 50 * updatedMasters),
 });

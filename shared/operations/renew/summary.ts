@@ -1,6 +1,5 @@
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { Language } from '../../model/language.ts';
-import type { RenewalStrategy } from './renew.ts';
 import type { Problem } from '../../problems/problem.ts';
 
 /** What a certificate renewal will do, before it starts. */
@@ -9,8 +8,6 @@ interface RenewalOutline {
   readonly leaves: readonly Leaf[];
   /** The start time of the interrupted renewal that is resumed, if any. */
   readonly begun: string | undefined;
-  /** `in-turns`: a rolling update; `together`: all masters at once. */
-  readonly manner: RenewalStrategy;
   /** One problem for each worker that is skipped because it is unreachable. */
   readonly unreached: readonly Problem[];
 }
@@ -21,7 +18,6 @@ interface Texts {
   readonly workspace: string;
   readonly resuming: (startedAt: string) => string;
   readonly skippedHost: (host: string) => string;
-  readonly strategies: Readonly<Record<RenewalStrategy, string>>;
   readonly nothing: string;
 }
 
@@ -32,10 +28,6 @@ const texts: Readonly<Record<Language, Texts>> = {
     workspace: 'this workspace',
     resuming: (startedAt) => `Resuming the renewal started at ${startedAt}. The new certificates were already issued.`,
     skippedHost: (host) => `  ${host} is unreachable and is skipped. When it is back, run: barque certs renew --node ${host}`,
-    strategies: {
-      'in-turns': 'Rolling update: one at a time, each master is taken out of service and restarted with new certificates.',
-      together: 'The cluster rejects all credentials, so all masters get their certificates and restart at the same time.',
-    },
     nothing: 'There is nothing to renew.',
   },
   zh: {
@@ -44,17 +36,13 @@ const texts: Readonly<Record<Language, Texts>> = {
     workspace: '本工作区',
     resuming: (startedAt) => `继续 ${startedAt} 开始的续期：新证书已经生成。`,
     skippedHost: (host) => `  ${host} 不可达，本次跳过。恢复后请执行：barque certs renew --node ${host}`,
-    strategies: {
-      'in-turns': '逐台 master 进行：先让出虚拟 IP 和 etcd 的 leader 身份，用新证书启动后再重新加入。',
-      together: '集群已不接受任何凭据，因此所有 master 同时更换证书并重新启动。',
-    },
     nothing: '没有需要更换的证书。',
   },
 };
 
 /** Lists the certificates that will be signed, with their subjects and SANs. */
 export function renewalSummary(
-  { leaves, begun: startedAt, manner: strategy, unreached: unreachable }: RenewalOutline,
+  { leaves, begun: startedAt, unreached: unreachable }: RenewalOutline,
   language: Language,
 ): string[] {
   const messages = texts[language];
@@ -72,6 +60,5 @@ export function renewalSummary(
     messages.heading(leaves.length, hosts.size),
     ...lines,
     ...skipped,
-    messages.strategies[strategy],
   ];
 }

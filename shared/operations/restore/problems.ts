@@ -134,8 +134,7 @@ export const restoreProblems = {
     isNotice: true,
     en: (p) => ({
       what: `Rolling back to ${p.version} has three stages: reset all hosts, redeploy, and restore ${p.name}`,
-      found:
-        'All pods are down until the rollback completes. Changes to Kubernetes objects since the backup are lost, and so are images that are not in the bundle',
+      found: 'A restore alone does not change the installed Kubernetes version',
       expected: 'Barque has verified that the hosts are reachable, and that the bundle and the backup are intact',
       remedies: [
         'If the rollback is interrupted, run the same command again',
@@ -144,7 +143,7 @@ export const restoreProblems = {
     }),
     zh: (p) => ({
       what: `回退到 ${p.version} 分三次运行：重置全部主机、重新部署、恢复备份 ${p.name}`,
-      found: '结束之前所有 Pod 都会停止。备份之后写入 Kubernetes 的内容，以及离线包中没有的镜像都会丢失',
+      found: '仅恢复备份不会改变已安装的 Kubernetes 版本',
       expected: '各主机均可连接，离线包和备份均完好',
       remedies: ['中断后再次执行同一命令即可继续', '完成后请修改您自己保存的配置中的 kubernetes.version'],
     }),
@@ -292,19 +291,17 @@ export const restoreProblems = {
         ui: 'All Kubernetes objects revert to their state in the backup',
       },
       found:
-        'Objects created or changed since the backup are lost, pods started since then are stopped, and deleted objects are restored. Data in volumes is not changed' +
-        (joinedNodes.length === 0 ? '' : `; nodes that joined after the backup and will re-register: ${list(joinedNodes)}`) +
-        (removedNodes.length === 0 ? '' : `; nodes that were removed after the backup and stay removed: ${list(removedNodes)}`),
-      expected: 'API downtime until all etcd members are restored; containers on the nodes keep running',
+        `nodes that joined after the backup and will re-register: ${list(joinedNodes) || 'none'}; ` +
+        `nodes that were removed after the backup and stay removed: ${list(removedNodes) || 'none'}`,
+      expected: 'the objects of the backup, on the current nodes',
       remedies: [`The current etcd data is kept on each master until you delete it: ${list(previousDataPaths)}`],
     }),
     zh: ({ made: backupTime, joined: joinedNodes, gone: removedNodes, kept: previousDataPaths }) => ({
       what: { cli: `Kubernetes 中的全部内容将回到 ${backupTime} 的状态`, ui: 'Kubernetes 中的全部内容将回到备份时的状态' },
       found:
-        '此后创建或更改的内容会丢失，此后启动的 Pod 会终止，此后删除的对象会重新出现；存储卷中的数据保持不变' +
-        (joinedNodes.length === 0 ? '' : `；此后加入并将重新注册的节点：${list(joinedNodes, '、')}`) +
-        (removedNodes.length === 0 ? '' : `；此后移除、不会恢复的节点：${list(removedNodes, '、')}`),
-      expected: '在所有 etcd 成员数据一致之前 API 不可用；节点上的容器继续运行',
+        `备份之后加入并将重新注册的节点：${list(joinedNodes, '、') || '无'}；` +
+        `备份之后移除、不会恢复的节点：${list(removedNodes, '、') || '无'}`,
+      expected: '在当前节点上恢复备份中的对象',
       remedies: [`当前数据保留在每台 master 上，确认后请自行删除：${list(previousDataPaths, '、')}`],
     }),
   }),

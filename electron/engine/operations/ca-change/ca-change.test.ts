@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { RotationPhase } from '../../../../shared/cluster/certificates/ca-change.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
+import type { AnyRequest } from '../../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { collectCertificateInventory } from '../../cluster/certificates/inventory.ts';
@@ -18,6 +19,7 @@ import type { OperateOptions, Practice } from '../../simulator/practice.fixture.
 import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { blockSsh, collectProblemCodes, copyWorkspace } from '../../simulator/two-operators.fixture.ts';
 import { readCaChange } from '../../workspace/ca-change.ts';
+import { describeImpact } from '../impact.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
 const hosts = [...masters, 'worker-1'];
@@ -123,6 +125,20 @@ describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
 });
 
 describe('an extension', () => {
+  it('announces an API outage if one master’s certificates have expired, although the API is up; so does a renewal', async () => {
+    ({ practice, spec } = await savedCluster(3, 1));
+    practice.onHost('master-3').expireCertificates();
+    const downtimes: unknown[] = [];
+    const announce = (request: AnyRequest): OperateOptions => ({
+      onPlanned: (deployment) => void downtimes.push(describeImpact(request, deployment)?.interrupted?.en),
+    });
+    expect(await extend(announce({ operation: 'extend-ca', requestedAt: nextRequestTime() }))).toMatchObject(success);
+    practice.onHost('master-3').expireCertificates();
+    for (const request of [{ operation: 'renew' }, { operation: 'renew' }] as const)
+      await practice.operate(request, { spec, ...announce(request) });
+    expect(downtimes).toEqual(['at once', 'at once', 'one at a time'].map((text): unknown => expect.stringContaining(text)));
+  });
+
   it('is what status advises before the CAs expire, and skips an unreachable worker with a warning', async () => {
     ({ practice, spec } = await savedCluster(3, 1));
     await setCaExpiry(practice, new Date(Date.now() + 5 * DAY));

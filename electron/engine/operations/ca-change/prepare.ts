@@ -88,6 +88,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     ...prepared,
     deployment: {
       ...deployment,
+      isAllAtOnce: prepared.intent.isAllAtOnce,
       warnings: [
         ...deployment.warnings,
         ...(rotationGenerations && phase === 'switch' ? oldKubeconfigWarnings(stored, rotationGenerations) : []),

@@ -100,6 +100,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
       }),
     },
     plan,
+    isAllAtOnce: strategy === allAtOnce,
     diffs,
     // rechecks the cluster's state with the latest observation
     confirm: (latest) => {
@@ -118,7 +119,6 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const outline = {
     leaves,
     begun: startedAt,
-    manner: strategy,
     unreached: fleet.unreachable,
   };
   return {
