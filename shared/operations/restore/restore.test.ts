@@ -104,7 +104,21 @@ describe('the plan of a restore', () => {
     expect(some.filter((id) => id.startsWith('stop-control-plane/'))).toHaveLength(3);
     const all = stepIds(cluster, planWith(restore, cluster, request, respondRestored(true, true, true)));
     expect(all.filter((id) => /^(bring|stop|restore)-/.test(id))).toEqual([]);
-    expect(all).toEqual(expect.arrayContaining(['start-etcd/m1', 'start-control-plane/m3', 'restart-kubelet/w1']));
+    expect(all).toEqual(
+      expect.arrayContaining(['start-etcd/m1', 'start-control-plane/m3', 'publish-ca/m1', 'restart-kubelet/w1']),
+    );
+  });
+
+  test('does not wait for the cluster’s CA in pods if the spec gives them another file', () => {
+    const waitsForCa = (cluster: ObservedCluster) =>
+      JSON.stringify(planWith(restore, cluster, request, noneRestored).steps.map(({ resources }) => resources)).includes(
+        '"name":"ca-published"',
+      );
+    const cluster = buildCluster();
+    const { merge } = cluster.spec;
+    const controllerManager = { extraArgs: [{ name: 'root-ca-file', value: '/etc/kubernetes/pki/site.crt' }] };
+    const spec = { ...cluster.spec, merge: { ...merge, kubeadm: { ...merge.kubeadm, cluster: { controllerManager } } } };
+    expect([waitsForCa(cluster), waitsForCa({ ...cluster, spec })]).toEqual([true, false]);
   });
 
   test('continues without a master that has no files of the cluster, and reports it', () => {

@@ -14,7 +14,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { initialTaints } from '../../templates/kubeadm.ts';
 import { publishCaStep } from '../planner/publish-ca.ts';
-import { type Backup, parseBackupTime, snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
+import { type Backup, snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
 import type { ObservedCluster } from '../operation.ts';
 import { previousDataPath, restoreMemberCommand } from './new-member.ts';
@@ -96,12 +96,9 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
   ];
 
   const apiReady = [...stepIds(steps.startControlPlane, masters), ...stepIds(updateSystemAddresses, updatesAddresses)];
-  // the CAs may have been extended or rotated since the backup, which has the old ones in its ConfigMaps
-  const publishCa =
-    (cluster.record.renewedAt ?? 0) > parseBackupTime(backup.name)
-      ? [{ ...publishCaStep(cluster, coordinator, requestedAt), needs: apiReady }]
-      : [];
-  const objectsUpdated = [...apiReady, ...publishCa.map(({ kind, node }) => stepId(kind, node))];
+  // the CAs may have changed since the backup; a record that was created anew cannot tell, so the step compares them
+  const publishCa = { ...publishCaStep(cluster, coordinator, requestedAt, { onlyIfOutdated: true }), needs: apiReady };
+  const objectsUpdated = [...apiReady, stepId(publishCa.kind, coordinator)];
 
   const all = [
     ...stepsOn(steps.sendSnapshot, pending, [], () => [
@@ -151,7 +148,7 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ]),
     ...stepsOn(updateSystemAddresses, updatesAddresses, stepIds(steps.startControlPlane, masters), () => [addresses.update]),
     ...stepsOn(awaitSystemPods, updatesAddresses, stepIds(steps.restartKubelet, nodes), () => [addresses.finish]),
-    ...publishCa,
+    publishCa,
     ...stepsOn(steps.restartKubelet, nodes, objectsUpdated, (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },

@@ -14,6 +14,7 @@ import { writeUserKubeconfig } from '../../cluster/user-kubeconfig.ts';
 import { DAY } from '../../secrets/pki/certificate.ts';
 import { splitPem } from '../../secrets/pki/inspect.ts';
 import { setCaExpiry } from '../../simulator/ca-expiry.fixture.ts';
+import { kubectl } from '../../simulator/cluster-view.fixture.ts';
 import { runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
 import type { OperateOptions, Practice } from '../../simulator/practice.fixture.ts';
 import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
@@ -241,6 +242,33 @@ describe('a rotation', () => {
     for (const name of [pkiNames.admin.certificate, pkiNames.apiServer('master-1').certificate])
       expect(isSignedBy(certificates[name] ?? '', read('master-1', `${pki}/ca.crt`)), name).toBe(true);
     expect(await copy.renew({ spec })).toMatchObject(success);
+  });
+
+  it('is not reversed by a backup from before the drop, restored into a newly deployed cluster', async () => {
+    ({ practice, spec } = await savedCluster(1, 0));
+    const backup = '20260131-093005';
+    await rotate('trust');
+    expect(await practice.operate({ operation: 'back-up', name: backup }, { spec })).toMatchObject(success);
+    await rotate('switch');
+    await rotate('drop');
+    expect(await practice.operate({ operation: 'reset', cluster: spec.name }, { spec })).toMatchObject(success);
+    expect((await practice.deploy({ spec })).result).toMatchObject(success);
+    const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: spec.name } as const;
+    expect((await practice.operate(restore, { spec, ...cancelAt('start-control-plane') })).outcome).toBe('cancelled');
+    expect(await practice.operate(restore, { spec })).toMatchObject(success);
+    const { output } = await kubectl(
+      practice,
+      'master-1',
+      '--namespace',
+      'kube-public',
+      'get',
+      'configmap',
+      'cluster-info',
+      '-o',
+      'json',
+    );
+    const [, published = ''] = /certificate-authority-data: ([\w+/=]+)/.exec(output) ?? [];
+    expect(Buffer.from(published, 'base64').toString()).toBe(read('master-1', `${pki}/ca.crt`));
   });
 
   it('does not keep a workspace from deploying again after a reset', async () => {

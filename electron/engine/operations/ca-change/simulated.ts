@@ -3,12 +3,15 @@ import { z } from 'zod';
 import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
 import type { KubectlArgs } from '../../simulator/kubernetes/kubectl-args.ts';
 import { layout } from '../../../../shared/model/layout.ts';
+import { isPublishedScript } from '../../../../shared/operations/planner/publish-ca.ts';
+import { execute } from '../../simulator/program/execute.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
 
 /** The simulator's implementation of the commands that a CA extension or rotation runs. */
 export const caChangeCommands: readonly SimulatedCommand[] = [
   { program: 'sed', matches: ([, option]) => option === '-i', run: substitute },
+  { program: 'sh', matches: ([, , script]) => script === isPublishedScript, run: isPublished },
   { program: 'kubectl', matches: (argv) => argv.includes('kube-root-ca.crt'), run: withApiServer(printPublishedCa) },
   {
     program: 'kubectl',
@@ -24,6 +27,16 @@ function patchClusterInfo({ machine: { files }, cluster }: Call, { etcd: { store
   store.put({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...metadata, ...identity }, data }, cluster.clock.now());
   cluster.notify();
   return 0;
+}
+
+/** The simulated API server has no `extension-apiserver-authentication`, so only `cluster-info` is compared. */
+async function isPublished(call: Call): Promise<number> {
+  const [, , , requestedAt = '', pki = '', ...kubectl] = call.argv;
+  let output = '';
+  const query = ['--namespace', 'kube-public', 'get', 'configmap', 'cluster-info', '--ignore-not-found', '-o', 'json'];
+  const status = await execute({ ...call, argv: [...kubectl, ...query], print: (text) => void (output += text.toString()) });
+  const ca = Buffer.from(call.machine.files.text(`${pki}/ca.crt`) ?? '').toString('base64');
+  return status === 0 && (output.trim() === '' || output.includes(`"${requestedAt}"`) || output.includes(` ${ca}\\n`)) ? 0 : 1;
 }
 
 const strings = z.record(z.string(), z.string());
