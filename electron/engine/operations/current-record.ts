@@ -1,3 +1,4 @@
+import type { Leaf } from '../../../shared/cluster/certificates/leaves.ts';
 import {
   recordsDiffer,
   checkRecordIsCurrent,
@@ -11,6 +12,8 @@ import { moveNode } from '../../../shared/plan/steps/node-lifecycle.ts';
 import { problem, throwAll } from '../../../shared/problems/problem.ts';
 import { recordedMasterNames, readReplicas } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
+import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
+import { describeCertificate } from '../secrets/pki/inspect.ts';
 import { refuseUnfinishedCaChange } from '../workspace/ca-change.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
@@ -78,9 +81,34 @@ export async function refuseUnfinishedChange(workspace: Workspace): Promise<void
   refuseUnfinishedAddressChange(await readRecord(workspace.dir));
 }
 
+function listMovingMasters(record: ClusterRecord | undefined): ClusterRecord['nodes'] {
+  const { nodes = [], left: pendingSteps = [] } = record ?? {};
+  return nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
+}
+
 /** @throws {ProblemError} `health.move-unfinished` for each master with an unfinished IP address change */
 export function refuseUnfinishedAddressChange(record: ClusterRecord | undefined): void {
-  const { nodes = [], left: pendingSteps = [] } = record ?? {};
-  const moving = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
-  throwAll(moving.map(({ name: host }) => problem('health.move-unfinished', {}, { host })));
+  throwAll(listMovingMasters(record).map(({ name: host }) => problem('health.move-unfinished', {}, { host })));
+}
+
+/**
+ * During an unfinished move, adds the names of the stored certificates to the leaves. The spec has one address for each node and
+ * for the endpoint, but clients may use both the old and the new one, and the move has put both into the certificates.
+ */
+export function withAddressesInUse(
+  leaves: readonly Leaf[],
+  { certificates }: ClusterPki,
+  record: ClusterRecord,
+): readonly Leaf[] {
+  if (listMovingMasters(record).length === 0) return leaves;
+  return leaves.map((leaf) => {
+    const pem = certificates[leaf.names.certificate];
+    const stored = pem === undefined ? [] : describeCertificate(pem).sans;
+    const merged = (names: readonly string[], pattern: RegExp) =>
+      [...new Set([...names, ...stored.flatMap((san) => pattern.exec(san)?.[1] ?? [])])].sort();
+    const { dns, ip } = leaf.identity.sans;
+    // a move changes no IPv6 address in a certificate
+    const sans = { dns: merged(dns, /^DNS:(.+)$/), ip: merged(ip, /^IP Address:([\d.]+)$/) };
+    return { ...leaf, identity: { ...leaf.identity, sans } };
+  });
 }

@@ -27,6 +27,7 @@ import {
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { prepareClusterOperation } from '../cluster-operation.ts';
+import { refuseUnfinishedAddressChange, withAddressesInUse } from '../current-record.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { refuseRenamedHosts, refuseWrongClock } from '../renew/renew.ts';
@@ -72,9 +73,15 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     return { secrets, certificates: { ...certificates, [signingCertificate]: signer } };
   };
   const planner = caChangePlanner({ isExpired: wasExpired, isResumed, lacksEtcdKey, trustedAt: change?.trustedAt });
+  const planPhase: typeof planner.plan = (cluster, ...rest) => {
+    const planned = planner.plan(cluster, ...rest);
+    // a move cannot be finished with expired certificates, and perhaps not with those of half a phase
+    if (!planned.isAllAtOnce && !isResumed) refuseUnfinishedAddressChange(cluster.record);
+    return { ...planned, leaves: withAddressesInUse(planned.leaves, stored, cluster.record) };
+  };
   const { deployment, ...prepared } = await prepareClusterOperation(
     clusterOperationOf(request),
-    planner,
+    { ...planner, plan: planPhase },
     request,
     context,
     signal,

@@ -52,8 +52,10 @@ async function prepareRolling<Request extends RollingRequest>(
   signal: AbortSignal,
 ): Promise<PreparedRun> {
   const { workspace } = context;
-  await refuseUnfinishedCaChange(workspace);
   const stored = await readMovableRecord(workspace);
+  const hasBegun = isPending(stored, request);
+  // the next phase of a CA change waits for a move that has begun, so that move must not wait for the CA change
+  if (!hasBegun) await refuseUnfinishedCaChange(workspace);
   const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   let pki = storedPki;
@@ -72,7 +74,6 @@ async function prepareRolling<Request extends RollingRequest>(
   );
   const { site, followUps } = intent;
   const { fleet, plan, recordTransition } = deployment;
-  const hasBegun = isPending(stored, request);
   if ('endpoint' in request && !hasBegun) await refuseUsedVip(site, fleet, signal);
   const edits = await findOverwrittenEdits({ ...deployment, site }, stored, signal);
   if (!request.discardEdits && !hasBegun) throwAll(edits);

@@ -1,11 +1,15 @@
+import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { type RotationPhase, rotationPhases } from '../../../../shared/cluster/certificates/ca-change.ts';
 import { keepalivedPaths } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
+import { DAY } from '../../secrets/pki/certificate.ts';
+import { setCaExpiry } from '../../simulator/ca-expiry.fixture.ts';
 import { createSentinel, kubectl, readClusterView } from '../../simulator/cluster-view.fixture.ts';
 import { listInterruptedSteps, runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
 import { type OperateOptions, type Practice, startPractice } from '../../simulator/practice.fixture.ts';
@@ -158,6 +162,75 @@ it('keeps the old VIP on request, refuses other changes meanwhile, and can go ba
   expect(await move()).toMatchObject(success);
   await expectHealthy();
   expect(listFilesWith(oldVip)).toEqual([]);
+});
+
+describe('a CA change during an unfinished move', () => {
+  const requestedAt = '20270101-000000';
+  const extend = async () => practice.operate({ operation: 'extend-ca', requestedAt }, { spec: await currentSpec() });
+  const rotate = async (phase: RotationPhase) =>
+    practice.operate(
+      { operation: 'rotate-ca', phase, requestedAt: `20270101-0000${10 + rotationPhases.indexOf(phase)}` },
+      { spec: await currentSpec() },
+    );
+  const renew = async () => practice.renew({ spec: await currentSpec() });
+  const expectBothVips = () => {
+    const { subjectAltName = '' } = new X509Certificate(
+      practice.onHost('master-2').readFile(`${layout.kubernetesPki}/apiserver.crt`) ?? '',
+    );
+    expect(subjectAltName.split(', ')).toEqual(expect.arrayContaining([oldVip, newVip].map((vip) => `IP Address:${vip}`)));
+  };
+  async function interruptMove(step = 'update-system-addresses/'): Promise<void> {
+    const abort = new AbortController();
+    const observer: OperateOptions['observer'] = (event) => {
+      if (event.type === 'step-finished' && event.step.startsWith(step)) abort.abort();
+    };
+    expect((await move({ vip: newVip }, { observer, signal: abort.signal })).outcome).toBe('cancelled');
+  }
+  const keepOldVip = () => move({ vip: newVip, keepOldEndpoint: true });
+  async function expire(what: 'CAs' | 'leaves'): Promise<void> {
+    const hosts = practice.hosts.all.map(({ name }) => practice.onHost(name));
+    for (const host of hosts) host.cutPower();
+    for (const host of hosts) host.expireCertificates();
+    if (what === 'CAs') await setCaExpiry(practice, new Date(Date.now() - DAY));
+    for (const host of hosts) await host.start();
+  }
+
+  it('is refused until the move is finished', async () => {
+    await start();
+    await interruptMove();
+    for (const attempt of [extend, () => rotate('trust')]) expect(await refusals(attempt())).toContain('health.move-unfinished');
+    expect(await move()).toMatchObject(success);
+    expect(await extend()).toMatchObject(success);
+  });
+
+  it.each([
+    ['an extension after an interruption', interruptMove, 'CAs', extend],
+    ['a renewal while the old VIP is being removed', () => interruptMove('remove-old-endpoint/'), 'leaves', renew],
+    ['an extension while the old VIP is kept', keepOldVip, 'CAs', extend],
+    ['a renewal while the old VIP is kept', keepOldVip, 'leaves', renew],
+  ] as const)('keeps both VIPs in certificates that had expired: %s', async (_, beginMove, expired, rescue) => {
+    await start();
+    await beginMove();
+    await expire(expired);
+    expect(await rescue()).toMatchObject(success);
+    expectBothVips();
+    expect(await move()).toMatchObject(success);
+    await expectHealthy();
+    expect(listFilesWith(oldVip)).toEqual([]);
+  });
+
+  it('lets the move finish if a rotation has begun after expiry', async () => {
+    await start();
+    await keepOldVip();
+    await expire('leaves');
+    expect(await rotate('trust')).toMatchObject(success);
+    expectBothVips();
+    expect(await refusals(rotate('switch'))).toContain('health.move-unfinished');
+    expect(await move()).toMatchObject(success);
+    expect(await refusals(move({ vip: oldVip }))).toEqual(['ca.change-unfinished']);
+    for (const phase of ['switch', 'drop'] as const) expect(await rotate(phase)).toMatchObject(success);
+    await expectHealthy();
+  });
 });
 
 it('refuses before it changes anything', async () => {

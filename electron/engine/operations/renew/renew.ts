@@ -18,7 +18,7 @@ import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
 import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
-import { refuseUnfinishedAddressChange } from '../current-record.ts';
+import { refuseUnfinishedAddressChange, withAddressesInUse } from '../current-record.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 // the stored names of the strategies
@@ -65,7 +65,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const { record, site, deriveState } = found;
   const now = new Date();
   refuseWrongClock([...found.observation.facts.values()]);
-  const leaves = renewedLeaves(site, renewal);
+  const leaves = withAddressesInUse(renewedLeaves(site, renewal), storedPki, record);
   // certificates that were issued with a wrong clock, or have expired since, must be reissued
   const isIssued = resumed !== undefined && hasValidCertificates(storedPki, leaves, now);
   // certificates may have expired since a rolling renewal began

@@ -1,4 +1,6 @@
+import { parseBackupTime } from '../../../cluster/backups/backup.ts';
 import type { Leaf } from '../../../cluster/certificates/leaves.ts';
+import type { ClusterRecord } from '../../../cluster/record.ts';
 import type { Site, SiteNode } from '../../../cluster/site.ts';
 import { unavailableNodes } from '../../../cluster/state.ts';
 import { componentImages, endpointNames, resolveEndpoint, resolveNetwork } from '../../../components/chosen.ts';
@@ -47,11 +49,19 @@ import { endpointSteps } from './steps.ts';
 const marker = `${barqueFiles.move}/endpoint`;
 const markerQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['cat', marker] });
 
+/**
+ * What a move's markers hold, so that a resumed run skips the stages that are done. A renewal or a CA change in between, which is
+ * allowed after expiry, writes the recorded endpoint again. That must void the markers.
+ */
+const markerIdOf = ({ ordered }: ChangeEndpointRequest, { renewedAt = 0 }: ClusterRecord): string =>
+  renewedAt > parseBackupTime(ordered) ? `${ordered} ${renewedAt}` : ordered;
+
 /** The cluster with its old and with its new endpoint. */
 interface Change {
   readonly old: Site;
   readonly site: Site;
   readonly request: ChangeEndpointRequest;
+  readonly markerId: string;
   readonly leaves: readonly Leaf[];
   readonly answerTo: QueryResultLookup;
 }
@@ -82,8 +92,9 @@ export const changeEndpoint: Planner<ChangeEndpointRequest, RollingPlan> = {
     ];
     if (refused.length > 0) return refusedPlan(site, refused);
 
-    const change = { old, site, request, leaves: listNewLeaves(old, site), answerTo };
-    const isRemoving = site.masters.some((node) => answerTo(markerQuery(node)).output.trim() === request.ordered);
+    const markerId = markerIdOf(request, cluster.record);
+    const change = { old, site, request, markerId, leaves: listNewLeaves(old, site), answerTo };
+    const isRemoving = site.masters.some((node) => answerTo(markerQuery(node)).output.trim() === markerId);
     const keepsOld = request.keepOldEndpoint === true && !isRemoving;
     const switching = isRemoving ? [] : switchClients(change, startNewEndpoint(change));
     const steps = [...switching, ...(keepsOld ? [] : removeOldEndpoint(change, switching))];
@@ -190,7 +201,7 @@ function endpointReachable({ spec }: Site, { layout: { kubectl, kubernetesPki } 
 }
 
 /** Restarts the kubelets, which leaves their pods running, and then rolls out kube-proxy and the CNI. */
-function switchClients({ old, site, request, leaves, answerTo }: Change, before: readonly StepDraft[]): StepDraft[] {
+function switchClients({ old, site, markerId, leaves, answerTo }: Change, before: readonly StepDraft[]): StepDraft[] {
   const { spec, nodes, masters, workers, first } = site;
   const ownFiles = planOwnFiles(site, [], answerTo);
   const dropIn = kubeletDropIn(spec) === kubeletDropIn(old.spec) ? [] : [layout.kubeletDropIn];
@@ -214,7 +225,7 @@ function switchClients({ old, site, request, leaves, answerTo }: Change, before:
   const { namespaces, daemonSet, apiWatchers = [] } = resolveNetwork(spec.network.plugin);
   const daemonSets = ['kube-proxy', ...(daemonSet === undefined ? [] : [daemonSet])];
   const objects = stepsOn(updateSystemAddresses, [first], kubelets, () => [
-    { ...systemAddresses(site, [], request.ordered).update, restartedApps: [...new Set([...daemonSets, ...apiWatchers])] },
+    { ...systemAddresses(site, [], markerId).update, restartedApps: [...new Set([...daemonSets, ...apiWatchers])] },
   ]);
   const rollout = stepsOn(awaitSystemPods, [first], objects, () => [
     healthCheck({ name: 'rolled-out', namespaces: ['kube-system', ...namespaces], only: daemonSets }, 240 + 15 * nodes.length),
@@ -223,7 +234,7 @@ function switchClients({ old, site, request, leaves, answerTo }: Change, before:
 }
 
 /** On all nodes at once: VRRP peers must agree on the VIP. */
-function removeOldEndpoint({ old, site, request, answerTo }: Change, after: readonly StepDraft[]): StepDraft[] {
+function removeOldEndpoint({ old, site, request, markerId, answerTo }: Change, after: readonly StepDraft[]): StepDraft[] {
   const { nodeLists } = planOwnFiles(site, [], answerTo);
   const absent = (path: string): Resource => ({ kind: 'absent', path });
   const uninstall = (node: SiteNode, pods = podsOn(old, node)): Resource[] =>
@@ -245,7 +256,7 @@ function removeOldEndpoint({ old, site, request, answerTo }: Change, after: read
           ),
         ];
   return stepsOn(endpointSteps.removeOld, site.nodes, after, (node) => [
-    ...(node.master ? [{ kind: 'file', path: marker, mode: 0o600, content: `${request.ordered}\n` } as const] : []),
+    ...(node.master ? [{ kind: 'file', path: marker, mode: 0o600, content: `${markerId}\n` } as const] : []),
     ...(changesKind(request) ? [...uninstall(node), ...nodeLists(node)] : [...nodeLists(node), ...restartBalancers(node)]),
   ]);
 }
