@@ -10,7 +10,7 @@ import { minor } from '../templates/kubeadm.ts';
 import { listIpv6Addresses } from '../cluster/dual-stack.ts';
 import { laterSysctlFiles, requiredSysctls } from '../templates/sysctl.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
-import { dataDirectories, type ExaminedNode, fstab, hostnameFile, stateMarkerFiles, mountUnitPath } from './inspection.ts';
+import { dataDirectories, type ExaminedNode, fstab, hostnameFile, stateMarkerFiles, possibleMountUnits } from './inspection.ts';
 
 const sanitize = (text: string): string => hostText(100).parse(text);
 
@@ -116,20 +116,27 @@ const bootEntries = ({ inspection }: ExaminedNode) =>
     .map(([, path = '', , options = '']) => ({ path: path.replace(/(?<=.)\/$/, ''), options }))
     .filter(({ options }) => !options.split(',').includes('noauto'));
 
+/** The mounts that the host is configured to have, in /etc/fstab or by a systemd mount unit. A masked unit has an empty file. */
+const configuredMounts = (examined: ExaminedNode): { readonly path: string; readonly unit?: string }[] => [
+  ...bootEntries(examined).filter(({ path }) => path.startsWith('/')),
+  ...possibleMountUnits(examined.node).filter(({ file }) => (examined.inspection.files.get(file)?.size ?? 0) > 0),
+];
+
 function checkMounts(examined: ExaminedNode): Diagnosis[] {
   const { node, inspection } = examined;
-  const listed = bootEntries(examined).filter(({ path }) => path.startsWith('/'));
+  const listed = configuredMounts(examined);
   const absent = dataDirectories(node)
     .flatMap((directory) => findMount(directory, listed) ?? [])
     .filter(({ path }) => path !== '/' && !inspection.mounted.has(path));
   // in a container the runtime mounts the disks, and ZFS mounts its own
   const transient = (inspection.files.has(stateMarkerFiles.container) ? [] : dataMounts(examined)).filter(
-    ({ path, type }) =>
-      path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path) && !inspection.files.has(mountUnitPath(path)),
+    ({ path, type }) => path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path),
   );
   return [
-    ...[...new Set(absent)].map(({ path }) =>
-      critical('works', problem('health.mount-missing', { path: sanitize(path) }), { blocksRestart: true }),
+    ...[...new Set(absent)].map(({ path, unit }) =>
+      critical('works', problem('health.mount-missing', { path: sanitize(path), ...(unit !== undefined && { unit }) }), {
+        blocksRestart: true,
+      }),
     ),
     ...transient.map(({ path }) => warning('reboot', problem('health.mount-transient', { path: sanitize(path) }))),
   ];

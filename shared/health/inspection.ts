@@ -81,9 +81,22 @@ export const dataDirectories = ({ storage, master }: SiteNode): string[] => [
   ...(master ? [storage.etcd] : []),
 ];
 
-/** The file of the unit that would mount a path (systemd-escape --path). */
-export const mountUnitPath = (path: string): string =>
-  `${barqueFiles.units}/${path.slice(1).replaceAll('-', '\\x2d').replaceAll('/', '-')}.mount`;
+/** The name of the unit that would mount a path (systemd-escape --path). */
+const mountUnitName = (path: string): string =>
+  `${path
+    .slice(1)
+    .replace(/^\.|[^\w./]/g, (character) => `\\x${character.charCodeAt(0).toString(16)}`)
+    .replaceAll('/', '-')}.mount`;
+
+/** The mount units that could hold a node's data: one for each data directory, and for each directory above it. */
+export function possibleMountUnits(node: SiteNode): { readonly path: string; readonly unit: string; readonly file: string }[] {
+  const paths = dataDirectories(node).flatMap((directory) =>
+    directory.split('/').map((_, index, parts) => parts.slice(0, index + 1).join('/')),
+  );
+  return [...new Set(paths)]
+    .filter((path) => path !== '')
+    .map((path) => ({ path, unit: mountUnitName(path), file: `${barqueFiles.units}/${mountUnitName(path)}` }));
+}
 
 export const isActive = ({ units }: Pick<Inspection, 'units'>, unit: string): boolean => units.get(unit)?.active === 'active';
 

@@ -221,18 +221,22 @@ export const hostHealthProblems = {
       '用 `dmesg` 查看磁盘错误，检查文件系统后以读写方式重新挂载',
     ],
   ),
-  'health.mount-missing': finding<{ path: string }>(
+  'health.mount-missing': finding<{ path: string; unit?: string }>(
     (p) => [
       'A disk for the cluster’s data is not mounted',
-      `/etc/fstab has ${p.path}.`,
+      p.unit === undefined ? `/etc/fstab has ${p.path}.` : `The host has a systemd mount unit for ${p.path}.`,
       'The services that store their data on this disk cannot start.',
-      `Mount it: \`mount ${p.path}\``,
+      p.unit === undefined
+        ? `Mount it: \`mount ${p.path}\``
+        : `Mount it: \`systemctl start '${p.unit}'\`. If the disk is no longer used, delete the unit`,
     ],
     (p) => [
       '存放集群数据的磁盘未挂载',
-      `/etc/fstab 中有 ${p.path}。`,
+      p.unit === undefined ? `/etc/fstab 中有 ${p.path}。` : `主机上有 ${p.path} 的 systemd mount 单元。`,
       '数据位于该处的服务无法启动。',
-      `请挂载：\`mount ${p.path}\``,
+      p.unit === undefined
+        ? `请挂载：\`mount ${p.path}\``
+        : `请挂载：\`systemctl start '${p.unit}'\`。如果不再使用该磁盘，请删除此单元`,
     ],
   ),
   'health.mount-transient': finding<{ path: string }>(

@@ -42,7 +42,7 @@ export const healthSamples = {
   'health.hosts-entry': [{ name: 'kube-api.internal' }],
   'health.disk-low': [{ path: '/var', free: 2e9, size: 100e9 }],
   'health.disk-read-only': [{ path: '/var' }],
-  'health.mount-missing': [{ path: '/var/lib/etcd' }],
+  'health.mount-missing': [{ path: '/var/lib/etcd' }, { path: '/var/lib/etcd', unit: 'var-lib-etcd.mount' }],
   'health.mount-transient': [{ path: '/var/lib/etcd' }],
   'health.clock': [{ seconds: -600 }],
   'health.swap': [{ sources: ['/etc/fstab: /swap.img'] }],

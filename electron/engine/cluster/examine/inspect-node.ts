@@ -5,7 +5,6 @@ import { editedFiles, strayManifests } from '../../../../shared/health/drift.ts'
 import { swapSources } from '../../../../shared/health/host.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod, type TrackedFile } from '../../../../shared/health/tracked.ts';
-import { findMount } from '../../../../shared/cluster/facts/find-mount.ts';
 import { parseSwapUnits } from '../../../../shared/model/swap.ts';
 import { modules as wantedModules } from '../../../../shared/templates/modules.ts';
 import { laterSysctlFiles, requiredSysctls } from '../../../../shared/templates/sysctl.ts';
@@ -70,9 +69,7 @@ async function readNodeState(
 ): Promise<inspection.Inspection> {
   const { facts, nodeAddress, hostname } = node;
   const wantedSysctls = requiredSysctls(spec);
-  const mountUnits = inspection
-    .dataDirectories(node)
-    .map((path) => inspection.mountUnitPath(findMount(path, facts.mounts)?.path ?? '/'));
+  const mountUnits = inspection.possibleMountUnits(node).map(({ file }) => file);
   // untracked files whose existence or size reveals the host's state
   const indicatorPaths = [...Object.values(inspection.stateMarkerFiles), ...mountUnits, inspection.etcdDatabase(node)];
   const pathsWithCertificate = (format: TrackedFile['certificate']): string[] =>

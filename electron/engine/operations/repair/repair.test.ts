@@ -170,6 +170,29 @@ describe('a repair', () => {
   });
 });
 
+it('an etcd member whose disk is not mounted is not rebuilt, whether fstab or a mount unit names the disk', async () => {
+  const { on, health, faults } = await setUpCluster();
+  on(m1).cutPower();
+  on(m1).emptyDirectory('/var/lib/etcd');
+  await on(m1).start();
+  const damaged = `${m1} health.etcd-member-damaged`;
+  await vi.waitFor(async () => expect(await faults()).toContain(damaged), { timeout: 20_000 });
+  for (const [file, text, params] of [
+    ['/etc/fstab', '/dev/vdb /var/lib/etcd ext4 defaults 0 2\n', { path: '/var/lib/etcd' }],
+    ['/etc/systemd/system/var-lib-etcd.mount', '[Mount]\n', { path: '/var/lib/etcd', unit: 'var-lib-etcd.mount' }],
+    ['/etc/systemd/system/var-lib.mount', '[Mount]\n', { path: '/var/lib', unit: 'var-lib.mount' }],
+  ] as const) {
+    on(m1).writeFile(file, text);
+    const problems = (await health()).findings.map(({ problem }) => problem);
+    expect(problems.filter(({ code }) => /mount-|member-damaged/.test(code))).toMatchObject([
+      { code: 'health.mount-missing', params },
+    ]);
+    on(m1).writeFile(file, '');
+  }
+  // an empty unit is masked
+  expect(await faults()).toContain(damaged);
+});
+
 describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (topology) => {
   const database = '/var/lib/etcd/member/snap/db';
   async function damage(testCluster: Awaited<ReturnType<typeof setUpCluster>>, host: string) {
