@@ -175,6 +175,8 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
     ...caCertificate('kube-apiserver', `${pki}/front-proxy-ca.crt`),
     ...credential('kube-apiserver', `${pki}/sa.key`, `${pki}/sa.pub`),
     ...credential('kube-controller-manager', `${pki}/ca.key`, ...(spec.certificates.parent ? [layout.kubernetesAnchor] : [])),
+    // exists during a CA rotation only; it is public, so the baseline keeps a copy to repair it from
+    ...optional(config('kube-controller-manager', `${pki}/ca-signer.crt`)),
     ...hardened.flatMap((one) => {
       if (one.kind !== 'file') return [];
       const files = (containsSecret(one.content) ? credential : config)('kube-apiserver', one.path);

@@ -187,6 +187,19 @@ describe('a rotation', () => {
     expect(await practice.operate({ operation: 'back-up', name: '20270102-000000' }, { spec })).toMatchObject(success);
   });
 
+  it('has its signing certificate repaired, without which the controller manager does not start', async () => {
+    ({ practice, spec } = await savedCluster(1, 0));
+    await rotate('trust');
+    await rotate('switch');
+    const path = `${pki}/ca-signer.crt`;
+    const signer = read('master-1', path);
+    await practice.run('master-1', 'rm', '-rf', path);
+    expect(await practice.operate({ operation: 'repair' }, { spec })).toMatchObject(success);
+    expect(read('master-1', path)).toBe(signer);
+    await rotate('drop');
+    await expectSettled();
+  });
+
   it('is refused while a worker is unreachable, since it would be locked out', async () => {
     ({ practice, spec } = await savedCluster(3, 1));
     blockSsh(practice, new Set(['worker-1']));
