@@ -1,10 +1,13 @@
+import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
+import type { ClusterRecord } from '../../cluster/record.ts';
 import type { Site } from '../../cluster/site.ts';
 import type { Assessment, Evidence } from '../../health/assess.ts';
 import type { Diagnosis, Fix } from '../../health/diagnosis.ts';
 import { stateMarkerFiles } from '../../health/inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod } from '../../health/tracked.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
+import { listUnmovedNodes } from '../move/targets.ts';
 import { stepIds } from '../planner/components.ts';
 import { images } from '../planner/images.ts';
 import { healthCheck } from '../planner/restart.ts';
@@ -215,10 +218,12 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     cleanupSteps,
   ].filter(({ length }) => length > 0);
   return {
-    // the marker file shows that a restore has stopped this node's API server and not finished
+    // the marker file shows that a restore or a move has stopped this node's API server and not finished
     refused: health.nodes
       .filter(({ inspection }) => inspection.files.has(stateMarkerFiles.restore))
-      .map(({ node }) => problem('repair.restore-unfinished', {}, { host: node.name })),
+      .map(({ node }) =>
+        problem(isStoppedByMove(health.record) ? 'health.move-unfinished' : 'repair.restore-unfinished', {}, { host: node.name }),
+      ),
     warnings,
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
     leaves: [...new Set(repairs.flatMap(({ fixes }) => fixes.flatMap((fix) => (fix.kind === 'file' && fix.file.leaf) || [])))],
@@ -289,3 +294,9 @@ export const healthGate = (
   risk: 'read-only',
   resources: [healthCheck({ name: 'cluster-healthy', excused: skippedHosts }, seconds)],
 });
+
+/** Whether a move is unfinished, and no restore was started after it. A move records its request time as `renewedAt`. */
+function isStoppedByMove(record: ClusterRecord): boolean {
+  const { restore, renewedAt = 0 } = record;
+  return listUnmovedNodes(record).some(({ master }) => master) && (!restore || parseBackupTime(restore.ordered) < renewedAt);
+}

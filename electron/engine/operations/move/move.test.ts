@@ -341,3 +341,15 @@ it.each([
   await expectMoved(before);
   expect(listOldFiles()).toEqual([]);
 });
+
+it('a repair during an unfinished move points to the move, not to a restore', async () => {
+  await start();
+  await relocate();
+  const abort = new AbortController();
+  const observer: OperateOptions['observer'] = (event) => {
+    if (event.type === 'step-finished' && event.step.startsWith('restore-etcd/')) abort.abort();
+  };
+  expect((await move({ prefixes }, { observer, signal: abort.signal })).outcome).toBe('cancelled');
+  const codes = await refusals(practice.operate({ operation: 'repair' }, { spec: await currentSpec() }));
+  expect([...new Set(codes)]).toEqual(['health.move-unfinished']);
+});
