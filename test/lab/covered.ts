@@ -150,7 +150,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   power: units,
   shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],
   move: [
-    ...shared('operations/move', 'cluster/system-addresses.ts'),
+    ...shared('operations/move', 'cluster/system-addresses.ts', 'cluster/etcd-lineage.ts'),
     ...engine('operations/move', 'resources/system-addresses.ts'),
   ],
   'cluster-states': clusterState,

@@ -1,8 +1,9 @@
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { layout } from '../../../shared/model/layout.ts';
 import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
 import { writeData } from './etcd/data-directory.ts';
-import { createEtcd } from './cluster/etcd.ts';
+import { createEtcd, Etcd } from './cluster/etcd.ts';
+import { deserializeStore, savedStore, serializeStore } from './cluster/saved-store.ts';
 import { findRunningMember, reconcileEtcd } from './etcd/members.ts';
 import { readPodSettings, readUnitSettings } from './etcd/settings.ts';
 import { fillDatabase } from './etcd/space.ts';
@@ -49,6 +50,8 @@ export interface FaultInjector {
   readonly startUnit: (unit: string) => Promise<void>;
   /** Replaces the host's etcd with a new, empty single-member cluster. @throws {RangeError} if the host has no etcd */
   readonly replaceEtcd: () => void;
+  /** Lets the host's member go on alone with its data, as `--force-new-cluster` does. @throws {RangeError} if no member runs */
+  readonly forceNewEtcdCluster: () => void;
   /**
    * Fills the host's etcd with current values and old revisions, each as a fraction of its quota. A sum of 1 or more raises
    * NOSPACE. @throws {RangeError} if no member runs
@@ -119,6 +122,7 @@ export const createFaultInjector = (host: Host): FaultInjector => {
     stopUnit: (unit) => stopUnit(host, unit),
     startUnit: (unit) => startUnit(host, unit),
     replaceEtcd: () => change(() => replaceEtcd(host)),
+    forceNewEtcdCluster: () => change(() => forceNewCluster(host)),
     fillEtcd: (shares) =>
       change(() => {
         const local = findRunningMember(cluster, machine);
@@ -129,6 +133,17 @@ export const createFaultInjector = (host: Host): FaultInjector => {
     expireCertificates: () => change(() => expireCertificates(machine)),
   };
 };
+
+/** The member keeps its ID and the cluster's. The others go on as if they had been out of its reach. */
+function forceNewCluster({ machine, cluster }: Host): void {
+  const local = findRunningMember(cluster, machine);
+  if (!local || !machine.etcd) throw new RangeError(`no etcd on ${machine.config.name}`);
+  const { id, token, term, store } = local.etcd;
+  const state = { key: randomUUID(), id, token, term, born: [local.member.id], served: true };
+  cluster.etcds.set(state.key, new Etcd(state, [local.member], deserializeStore(savedStore.parse(serializeStore(store)))));
+  writeData(machine.files, machine.etcd.dataDir, { etcd: state.key, member: local.member.id });
+  machine.etcd = undefined;
+}
 
 function replaceEtcd({ machine, cluster }: Host): void {
   const settings = readUnitSettings(machine) ?? readPodSettings(machine);

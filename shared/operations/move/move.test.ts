@@ -11,7 +11,6 @@ import { planWith, type Respond } from '../queries.fixture.ts';
 import { parseAddressList } from './address-list.ts';
 import { readdressApiServer, readdressEtcd } from './kubeadm-files.ts';
 import { move } from './move.ts';
-import { chooseNewestLog } from './recover-etcd.ts';
 import { applyEntries, locationOf, recordWithTargets } from './targets.ts';
 
 const ordered = '20260131-103005';
@@ -151,15 +150,4 @@ describe('kubeadm’s files', () => {
     expect(readdressEtcd(etcdManifest('10.0.0.11', oldMembers), m1, [m1, m2])).toBe(expected);
     expect(readdressEtcd(expected, m1, [m1, m2])).toBe(expected);
   });
-});
-
-test.each([
-  [['4 100\n', '4 102\n', '4 101\n'], 'm2'],
-  // a deposed leader has entries that were never acknowledged
-  [['4 900\n', '5 101\n', '5 102\n'], 'm3'],
-  [['failed\nwal: crc mismatch\n', '4 100\n', '4 100\n'], 'm2'],
-  // the one readable member may have missed acknowledged writes
-  [['failed\n', '', '4 100\n'], undefined],
-])('of the logs %j, the newest is that of %s', (results, expected) => {
-  expect(chooseNewestLog(new Map(results.map((result, index) => [`m${index + 1}`, result])))).toBe(expected);
 });

@@ -306,6 +306,7 @@ function startControlPlane(
       recoverMemberCommand({
         ...{ node, requestedAt, size, data: previousDataPath(node, requestedAt) },
         image: isStacked ? findEtcdImage(node, answerTo) : undefined,
+        isChosen: pending.length < masters.length,
         own: oldAddress(node),
         peers: masters.filter((other) => other !== node).map(oldAddress),
       }),

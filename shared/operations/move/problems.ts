@@ -340,6 +340,29 @@ export const moveProblems = {
       ],
     }),
   }),
+  'move.etcd-undecided': kind<{ lineages: readonly string[]; recorded: string; unreadable: readonly string[]; path: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Cannot tell which etcd data is the cluster’s',
+      found: list([...p.lineages, ...p.unreadable.map((host) => `${host}: unreadable`)], '; '),
+      expected: `exactly one history with what Barque last saw (${p.recorded}), readable on a majority of its members`,
+      remedies: [
+        ...(p.unreadable.length > 0 ? ['Fix the error shown in the output of the unreadable masters, and resume the run'] : []),
+        `To choose, run \`touch ${p.path}\` as root on one master whose data is right, and resume the run. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
+        'If none of the data is right, restore a backup, and then finish the address change',
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法确定哪份 etcd 数据属于本集群',
+      found: list([...p.lineages, ...p.unreadable.map((host) => `${host}: 无法读取`)], '；'),
+      expected: `恰有一份数据包含 Barque 上次看到的内容（${p.recorded}），且其多数成员可读取`,
+      remedies: [
+        ...(p.unreadable.length > 0 ? ['根据无法读取的 master 的输出排除故障后继续'] : []),
+        `如需自行选择，在数据正确的一台 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于其他数据中的写入不会进入集群，但仍保留在 etcd 目录下的 barque-before-* 中`,
+        '如果各份数据都不正确，请恢复备份，然后完成 IP 更换',
+      ],
+    }),
+  }),
   'move.balancer': kind<{ address: string; masters: readonly string[] }>({
     retry: false,
     isNotice: true,
@@ -475,6 +498,14 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
   'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
   'move.no-majority': [{ hosts: ['m2', 'm3'], masters: 3 }],
+  'move.etcd-undecided': [
+    {
+      lineages: ['m1: revision 9120, kube-system 5f0c1d2e', 'm2: revision 8433, kube-system 5f0c1d2e'],
+      recorded: 'revision 8007, kube-system 5f0c1d2e',
+      unreadable: ['m3'],
+      path: '/var/lib/barque/snapshots/move-20260131-103005/keep',
+    },
+  ],
   'move.balancer': [{ address: '10.78.0.5', masters: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
   'move.custom-network': [{}],
   'move.old-settings': [{ settings: ['time: 10.77.0.1'] }],

@@ -1,7 +1,11 @@
 // etcd's members know each other by the peer URLs in their data, so they cannot form a quorum at new addresses. Neither their
 // database files nor `--force-new-cluster` have the end of the Raft log, where the last acknowledged writes are after a power cut.
 // See docs/operations/move.md, and section 5.4 of https://raft.github.io/raft.pdf.
+import { z } from 'zod';
 import { snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
+import type { MemberData } from '../../cluster/etcd-lineage.ts';
+import { parseEtcdctlJson, uint64Text } from '../../cluster/health/etcd-json.ts';
+import { parseEtcdMembers } from '../../cluster/health/etcd-members.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
@@ -9,8 +13,18 @@ import type { CommandResource } from '../../plan/resources/command.ts';
 /** The files of one move's recovery on a master. */
 export function recoveryPaths(requestedAt: string) {
   const directory = `${barqueFiles.snapshots}/move-${requestedAt}`;
-  return { directory, snapshot: `${directory}/snapshot.db`, result: `${directory}/result`, newest: `${directory}/newest.db` };
+  return {
+    directory,
+    snapshot: `${directory}/snapshot.db`,
+    result: `${directory}/result`,
+    newest: `${directory}/newest.db`,
+    /** Created by the operator, to choose this master's lineage. */
+    keep: `${directory}/keep`,
+  };
 }
+
+/** The first line of a `result`. Release 0.4.0 wrote none, and only the term and the index. */
+export const resultHeader = 'version 2';
 
 /** Runs a command with a network and mounts of its own. */
 export const isolated = ['unshare', '--net', '--mount'] as const;
@@ -20,8 +34,11 @@ export const countStandIns = (members: number): number => Math.floor(members / 2
 
 /**
  * Runs a copy of a member at the old addresses, on a loopback device that nothing else can reach. Empty members stand in for its
- * peers and elect it, so it commits its whole log. `result` gets the term and index of the log's last entry, or the reason for a
- * failure: a minority of damaged members must not prevent the move.
+ * peers and elect it, so it commits its whole log. `result` gets the term and index of the log's last entry, the revision, the uid
+ * of kube-system and the member list, or the reason for a failure: a minority of damaged members must not prevent the move.
+ *
+ * After a restore that left masters out, the copy has fewer peers than there are masters. etcdctl 3.5 cannot list them without a
+ * quorum, but a stand-in that is given the wrong ones names the right ones as it exits.
  *
  * A stacked member's binary comes from a container that is never started. `ctr images mount` would not do: containerd 2 mounts
  * in its own mount namespace.
@@ -46,16 +63,30 @@ start() {
   echo $! >"$name.pid"
 }
 client() { "$etcdctl" --endpoints="http://$own:2379" "$@"; }
+stand_in() {
+  listed=$(grep -s 'error validating peerURLs' "$address.log" | grep -o 'PeerURLs:\[https://[0-9.]*' | sed 's|.*/||')
+  [ -z "$listed" ] || members=$(echo $listed)
+  rm -rf "$address"
+  start "$address" --initial-cluster-state=existing \
+    --initial-cluster="$(printf '%s\n' $members "$address" | sort -u | sed 's|.*|&=https://&:2380|' | paste -s -d ,)"
+}
+describe() {
+  echo "$position"
+  client get health -w json | sed -n 's/.*"revision":\([0-9]*\).*/revision \1/p' | grep . || return
+  client get /registry/namespaces/kube-system --print-value-only >namespace || return
+  echo "uid $(LC_ALL=C grep -aoE '[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}' namespace | head -n 1)"
+  client member list -w json
+}
 recover() {
   if [ "$image" != - ]; then
     containerd containers delete barque-recover-etcd 2>/dev/null
     containerd containers create "$image" barque-recover-etcd || return
     containerd snapshots mounts "$work/run/image" barque-recover-etcd | sh && etcd=$work/run/image/usr/local/bin/etcd || return
   fi
-  members=
+  members="$own $*"
   ip link set lo up || return
   for address in "$own" "$@"; do
-    ip address add "$address/32" dev lo && members=$members,$address=https://$address:2380 || return
+    ip address add "$address/32" dev lo || return
   done
   # without a log, etcd would bootstrap an empty member
   ls "$data"/wal/*.wal >/dev/null && cp -R "$data" copy/member || return
@@ -66,21 +97,25 @@ recover() {
     runs copy && [ "$(date +%s)" -lt "$deadline" ] || return
     sleep 0.2
     position=$(sed -n 's/.*newRaft .* lastindex: \([0-9]*\), lastterm: \([0-9]*\)\].*/\2 \1/p' copy.log)
-    count=0
+    count=0 peers= others=
     for address in "$@"; do
-      [ -n "$position" ] && [ $((count += 1)) -le "$stand_ins" ] && ! runs "$address" || continue
-      rm -rf "$address"
-      start "$address" --initial-cluster-state=existing --initial-cluster="${'$'}{members#,}"
+      case " $members " in *" $address "*) peers="$peers $address" ;; *) others="$others $address" ;; esac
+    done
+    for address in $peers $others; do
+      [ -n "$position" ] && [ $((count += 1)) -le "$stand_ins" ] && ! runs "$address" && stand_in
     done
   done
-  client del --prefix /registry/masterleases/ &&
+  describe >description &&
+    client del --prefix /registry/masterleases/ &&
     client del /registry/leases/kube-system/kube-controller-manager &&
     client del /registry/leases/kube-system/kube-scheduler &&
     client snapshot save "$work/snapshot.db"
 }
 if recover "$@" >output 2>&1; then
-  echo "$position"
+  echo '${resultHeader}'
+  cat description
 else
+  echo '${resultHeader}'
   echo failed
   tail -n 5 output *.log
 fi >"$work/result.new" 2>&1
@@ -106,10 +141,13 @@ export interface MemberRecovery {
   /** The old addresses of this member and of the others. */
   readonly own: string;
   readonly peers: readonly string[];
+  /** Whether a member has been restored from one of the snapshots. */
+  readonly isChosen: boolean;
 }
 
 /** Saves a snapshot of a stopped member that has every entry of its log. */
-export function recoverMemberCommand({ node, requestedAt, data, size, image, own, peers }: MemberRecovery): CommandResource {
+export function recoverMemberCommand(recovery: MemberRecovery): CommandResource {
+  const { node, requestedAt, data, size, image, own, peers, isChosen } = recovery;
   const { etcd, etcdctl, ctr, containerdSocket } = node.layout;
   const { directory, result } = recoveryPaths(requestedAt);
   const seconds = snapshotTimeoutSeconds(size, 120);
@@ -128,36 +166,30 @@ export function recoverMemberCommand({ node, requestedAt, data, size, image, own
     kind: 'command',
     unit: 'recover-etcd',
     argv: [...isolated, 'sh', '-c', script, 'recover-etcd', ...settings.map(String), own, ...peers],
-    // never repeated: members that were restored from different snapshots would diverge
-    done: ['test', '-f', result],
+    // members that were restored from different snapshots would diverge; until then, a result without a lineage is made again
+    done: isChosen ? ['test', '-f', result] : ['grep', '-q', `^${resultHeader}$`, result],
     timeoutSeconds: 3 * seconds,
     undo: 'none-needed',
   };
 }
 
-/** The last entry of a member's Raft log. */
-interface LogPosition {
-  readonly term: bigint;
-  readonly index: bigint;
-}
-
-/** Parses a member's `result`; undefined if its recovery has failed. */
-export function parseLogPosition(result: string): LogPosition | undefined {
-  const [, term, index] = /^(\d{1,20}) (\d{1,20})\n?$/.exec(result) ?? [];
-  return term === undefined || index === undefined ? undefined : { term: BigInt(term), index: BigInt(index) };
-}
+const memberList = z.object({ header: z.object({ cluster_id: uint64Text }) });
 
 /**
- * The master whose log Raft would elect: the one with the highest term, and then the highest index. A committed entry is on a
- * majority, so the newest log of any majority has it. The highest revision would not do: a deposed leader may have more entries.
- * @param results each master's `result`, in the same order at every call
- * @returns undefined without a majority
+ * Parses a master's `result`; undefined if its recovery has failed.
+ * @param masters the names of all masters, which release 0.4.0 took for the members
  */
-export function chooseNewestLog(results: ReadonlyMap<string, string>): string | undefined {
-  const logs = [...results].flatMap(([host, result]) => {
-    const position = parseLogPosition(result);
-    return position ? [{ host, ...position }] : [];
-  });
-  if (logs.length <= results.size / 2) return undefined;
-  return logs.toSorted((a, b) => Number(b.term - a.term) || Number(b.index - a.index))[0]?.host;
+export function parseRecoveredMember(host: string, result: string, masters: readonly string[]): MemberData | undefined {
+  const hasHeader = result.startsWith(`${resultHeader}\n`);
+  const pattern = hasHeader
+    ? /^.*\n(\d{1,20}) (\d{1,20})\nrevision (\d{1,20})\nuid ([\w-]{0,64})\n/
+    : /^(\d{1,20}) (\d{1,20})\n?$/;
+  const [, term, index, revision, uid] = pattern.exec(result) ?? [];
+  if (term === undefined || index === undefined) return undefined;
+  const log = { term: BigInt(term), index: BigInt(index) };
+  if (revision === undefined) return { host, log, members: masters.map((id) => ({ id, learner: false })) };
+  const members = parseEtcdMembers(result);
+  const clusterId = memberList.safeParse(parseEtcdctlJson(result)).data?.header.cluster_id;
+  if (members === undefined || clusterId === undefined) return undefined;
+  return { host, clusterId, members, log, revision: BigInt(revision), uid: uid === '' ? undefined : uid };
 }

@@ -1,7 +1,7 @@
 import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A copy of the snapshot from the etcd member with the newest Raft log. That member is determined during the run. */
+/** A copy of the snapshot from the newest etcd member of the cluster's lineage. That member is determined during the run. */
 export interface NewestSnapshotResource {
   readonly kind: 'newest-snapshot';
   readonly path: string;
@@ -14,5 +14,5 @@ export const newestSnapshot: ResourceKind<NewestSnapshotResource> = {
   label: { en: 'newest snapshot', zh: '最新快照' },
   action: { en: 'copies the newest etcd snapshot from a master', zh: '从 master 复制最新的 etcd 快照' },
   chineseTerms: { snapshot: '快照', 'not copied in this run': '本次运行尚未复制', copied: '已复制' },
-  shell: ({ path, masters }) => comment(`${path}: copy the snapshot with the highest term and index among ${masters.join(', ')}`),
+  shell: ({ path, masters }) => comment(`${path}: copy the newest snapshot of this cluster's etcd among ${masters.join(', ')}`),
 };

@@ -1,4 +1,6 @@
-import { chooseNewestLog, parseLogPosition, recoveryPaths } from '../../../../shared/operations/move/recover-etcd.ts';
+import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
+import { chooseSnapshot } from '../../../../shared/operations/move/choose-snapshot.ts';
+import { parseRecoveredMember, recoveryPaths } from '../../../../shared/operations/move/recover-etcd.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import type { Node } from '../../node/node.ts';
@@ -12,30 +14,35 @@ const maxResultBytes = 16 * 1024;
 
 /** Returns the handler that gives a master the newest member's snapshot. It passes through this process, and is not stored. */
 export const copyNewestSnapshot =
-  ({ nodes }: Pick<Fleet, 'nodes'>, requestedAt: string): NonNullable<ResourceHandlers['newest-snapshot']> =>
+  (
+    { nodes }: Pick<Fleet, 'nodes'>,
+    requestedAt: string,
+    seen: ClusterRecord['seen'],
+  ): NonNullable<ResourceHandlers['newest-snapshot']> =>
   async ({ path, masters }, { node, signal, emit }) => {
-    const { directory, snapshot, result } = recoveryPaths(requestedAt);
+    const { directory, snapshot, result, keep } = recoveryPaths(requestedAt);
     const members = masters.flatMap((name) => nodes.get(name) ?? []);
     const readResult = async (member: Node) => {
-      const [content] = await member.request([read(result, maxResultBytes)], signal);
-      return [member.host, content?.toString('utf8') ?? ''] as const;
+      const [content, [marker]] = await member.request([read(result, maxResultBytes), statPaths([keep])], signal);
+      const text = content?.toString('utf8') ?? '';
+      return { member, text, data: parseRecoveredMember(member.host, text, masters), isKept: marker?.type === 'file' };
     };
-    const results = new Map(await Promise.all(members.map(readResult)));
-    const source = nodes.get(chooseNewestLog(results) ?? '');
-    const failed = [...results].filter(([, text]) => parseLogPosition(text) === undefined);
-    if (source === undefined) {
+    const results = await Promise.all(members.map(readResult));
+    const choice = chooseSnapshot({
+      ...{ masters, seen, keepPath: keep },
+      data: results.flatMap(({ data }) => data ?? []),
+      kept: results.filter(({ isKept }) => isKept).map(({ member }) => member.host),
+    });
+    if ('refused' in choice) {
       // no member was restored yet, so a resumed run may try this one again
-      const isOwnFailure = failed.some(([host]) => host === node.host);
-      if (isOwnFailure) await node.request([remove(result, 'own')], signal);
-      const params = { hosts: failed.map(([host]) => host), masters: masters.length };
-      const evidence = isOwnFailure ? extractEvidence(results.get(node.host) ?? '', 30) : [];
-      throw new ProblemError(problem('move.no-majority', params, { host: node.host, evidence }));
+      const ownFailure = results.find(({ member, data }) => member.host === node.host && data === undefined);
+      if (ownFailure) await node.request([remove(result, 'own')], signal);
+      const evidence = ownFailure ? extractEvidence(ownFailure.text, 30) : [];
+      throw new ProblemError({ ...choice.refused, host: node.host, evidence });
     }
-    for (const [host, text] of results) {
-      const position = parseLogPosition(text);
-      const state = position ? `term ${position.term}, index ${position.index}` : 'unreadable';
-      emit({ type: 'step-output', line: `${host}: ${state}${host === source.host ? ' (newest)' : ''}` });
-    }
+    for (const line of choice.lines) emit({ type: 'step-output', line });
+    const source = nodes.get(choice.source);
+    if (source === undefined) throw new Error('a result was read from a master that is not connected');
     if (source === node) {
       await node.request([remove(path, 'own'), runMutatingCommand(['ln', snapshot, path])], signal);
       return;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
+import { recoveryPaths } from '../../../../shared/operations/move/recover-etcd.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { caPaths, setCaExpiry } from '../../simulator/ca-expiry.fixture.ts';
@@ -54,6 +55,17 @@ async function buildRequest(input: MoveInput, given?: ClusterSpec) {
 
 const move = async (input: MoveInput = { prefixes }, options: OperateOptions = {}) =>
   practice.operate(await buildRequest(input, options.spec), { spec: await currentSpec(), ...options });
+
+/** Starts a move, and cancels it once a step has finished. */
+async function moveUntil(step: string) {
+  const [request, abort] = [await buildRequest({ prefixes }), new AbortController()];
+  const observer: OperateOptions['observer'] = (event) => {
+    if (event.type === 'step-finished' && event.step === step) abort.abort();
+  };
+  const end = await practice.operate(request, { spec: await currentSpec(), signal: abort.signal, observer });
+  expect(end.outcome).toBe('cancelled');
+  return request;
+}
 
 const refusals = (work: Promise<unknown>) =>
   work.then(
@@ -144,6 +156,61 @@ describe.each(['external', 'stacked'] as const)('a cluster with %s etcd', (topol
       ]),
     );
     await expectMoved(before);
+  });
+});
+
+describe('with etcd data of several lineages', () => {
+  const createNamespace = (name: string) => applyObject({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
+
+  /** Restores master-1 alone, and writes to it. The other masters are off, and keep the old data. */
+  async function restoreAlone(): Promise<void> {
+    const [backup, spec] = ['20260131-093005', await currentSpec()];
+    expect(await practice.operate({ operation: 'back-up', name: backup }, { spec })).toMatchObject(success);
+    for (const host of ['master-2', 'master-3']) practice.onHost(host).cutPower();
+    const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' } as const;
+    expect(await practice.operate(restore, { spec })).toMatchObject(success);
+    await createNamespace('after-restore');
+  }
+
+  async function relocateAll(): Promise<void> {
+    await relocate();
+    for (const host of ['master-2', 'master-3']) await practice.onHost(host).start();
+  }
+
+  const listNamespaces = async () => (await readClusterView(practice, 'master-2'))?.namespaces;
+
+  it('keeps the writes of a master that was restored alone, though the other two are a majority', async () => {
+    await start();
+    await restoreAlone();
+    await relocateAll();
+    expect(await move()).toMatchObject(success);
+    expect(await listNamespaces()).toContain('after-restore');
+    await expectHealthy();
+  });
+
+  it('does not choose by results of release 0.4.0 while no member is restored from them', async () => {
+    await start();
+    await restoreAlone();
+    await relocateAll();
+    const request = await moveUntil('recover-etcd/master-1');
+    for (const [host, result] of Object.entries({ 'master-1': '2 5\n', 'master-2': '3 18\n', 'master-3': '3 18\n' }))
+      practice.onHost(host).writeFile(recoveryPaths(request.ordered).result, result);
+    expect(await move()).toMatchObject(success);
+    expect(await listNamespaces()).toContain('after-restore');
+  });
+
+  it('shows both if the record does not settle it, and then takes the one that the operator marks', async () => {
+    await start({ topology: 'stacked' });
+    practice.onHost('master-1').forceNewEtcdCluster();
+    await createNamespace('alone');
+    await relocate();
+    const { outcome, problems } = await move();
+    const lineages = [/^master-1: revision \d+/, /^master-2, master-3: revision \d+/].map((one): unknown => expect.stringMatching(one));
+    expect([outcome, problems[0]]).toMatchObject(['failed', { code: 'move.etcd-undecided', params: { lineages } }]);
+    practice.onHost('master-1').writeFile(String(problems[0]?.params['path']), '');
+    expect(await move()).toMatchObject(success);
+    expect(await listNamespaces()).toContain('alone');
+    await expectHealthy();
   });
 });
 

@@ -157,7 +157,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
       return atFirstStep;
     },
     extension: {
-      handlers: { 'newest-snapshot': copyNewestSnapshot(fleet, request.ordered) },
+      handlers: { 'newest-snapshot': copyNewestSnapshot(fleet, request.ordered, stored.seen) },
       verdict: (result) => result,
       stop: () => undefined,
     },

@@ -3,6 +3,8 @@ import { addressFieldManager } from '../../../../shared/cluster/system-addresses
 import { etcdPeerUrl } from '../../../../shared/model/etcd-member.ts';
 import { json, type Json } from '../../../../shared/model/scalars.ts';
 import { tryParseJson } from '../../../../shared/model/text/json.ts';
+import { resultHeader } from '../../../../shared/operations/move/recover-etcd.ts';
+import { type Etcd, idToBigInt } from '../../simulator/cluster/etcd.ts';
 import { kubeObjectSchema } from '../../simulator/cluster/kube-store.ts';
 import { buildSnapshot } from '../../simulator/etcd/snapshot.ts';
 import type { KubeView } from '../../simulator/kubernetes/kube-view.ts';
@@ -31,17 +33,28 @@ async function recoverMember(call: Call): Promise<number> {
   const identity = memberData.safeParse(tryParseJson(machine.files.text(`${data}/snap/db`) ?? '')).data;
   const etcd = identity && cluster.etcds.get(identity.etcd);
   const isRecovered =
-    etcd?.findByPeerUrl(etcdPeerUrl(own))?.id === identity?.member &&
-    etcd?.members.length === peers.length + 1 &&
-    peers.every((address) => etcd.findByPeerUrl(etcdPeerUrl(address)));
+    etcd !== undefined &&
+    etcd.findByPeerUrl(etcdPeerUrl(own))?.id === identity?.member &&
+    etcd.members.every(({ peerUrls }) => [own, ...peers].some((address) => peerUrls.includes(etcdPeerUrl(address))));
+  machine.files.removeTree(directory);
   if (isRecovered) machine.files.write(`${directory}/snapshot.db`, 0o600, buildSnapshot(etcd.store));
-  machine.files.write(
-    `${directory}/result`,
-    0o600,
-    isRecovered ? `${etcd.term} ${etcd.store.revision}\n` : 'failed\nno quorum\n',
-  );
+  const lines = isRecovered ? describeData(etcd) : ['failed', 'no quorum'];
+  machine.files.write(`${directory}/result`, 0o600, `${[resultHeader, ...lines].join('\n')}\n`);
   machine.touch();
   return 0;
+}
+
+function describeData({ id, term, members, store }: Etcd): string[] {
+  const list = members.map((member) => ({
+    ...{ ID: String(idToBigInt(member.id)), name: member.name },
+    ...{ peerURLs: member.peerUrls, isLearner: member.learner },
+  }));
+  return [
+    `${term} ${store.revision}`,
+    `revision ${store.revision}`,
+    `uid ${store.object('Namespace', undefined, 'kube-system')?.uid ?? ''}`,
+    JSON.stringify({ header: { cluster_id: String(idToBigInt(id)) }, members: list }),
+  ];
 }
 
 const operations = z.array(z.object({ op: z.string(), path: z.string(), value: json.optional() }));
