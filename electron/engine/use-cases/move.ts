@@ -30,7 +30,7 @@ import { readMovableRecord } from '../operations/move/prepare.ts';
 import {
   findUnfinishedRollingMove,
   hasOtherIpv6,
-  hasQuorum,
+  isClusterRunning,
   type RollingOptions,
   rollingRequest,
 } from '../operations/move/rolling-request.ts';
@@ -80,7 +80,7 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   const strategy = unfinished?.strategy ?? chooseStrategy(record, targets);
   const canBeRolling = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
   const isClusterUp = () =>
-    withVault(workspace, access, () => hasQuorum(withTargets(spec, targets), targets, connectOptions, signal));
+    withVault(workspace, access, () => isClusterRunning(withTargets(spec, targets), record, targets, connectOptions, signal));
   if (unfinishedRolling || changesKind || (canBeRolling && (await isClusterUp()))) {
     const namesEndpoint = input.endpointKind !== undefined || entries.some((entry) => 'name' in entry && entry.name === vipName);
     return rollingRequest(workspace, record, { hosts: targets.hosts, endpoint, namesEndpoint }, input, unfinishedRolling);

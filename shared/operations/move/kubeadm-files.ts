@@ -25,13 +25,14 @@ export const readdressKubeletFlags = (
     (old) => nodeAddressV6 ?? old,
   );
 
+const etcdAddress = /(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=https:\/\/([\d.]+)/;
+
+/** The address that a member advertises to its peers. */
+export const parseEtcdAddress = (settings: string): string | undefined => etcdAddress.exec(settings)?.[1];
+
 /** A stacked member's manifest, or the environment file of an external member. */
 export const readdressEtcd = (settings: string, { nodeAddress }: Peer, masters: readonly Peer[]): string | undefined =>
-  replaceOwnAddress(
-    settings,
-    /(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=https:\/\/([\d.]+)/,
-    nodeAddress,
-  )
+  replaceOwnAddress(settings, etcdAddress, nodeAddress)
     // a member with data ignores the list, but it must stay valid
     ?.replace(/(?<=--initial-cluster=|^ETCD_INITIAL_CLUSTER=)[^\s"']+/m, (members) =>
       members

@@ -103,6 +103,12 @@ describe('the plan of a move', () => {
     expect(titles.filter((title) => title.endsWith('-etcd'))).toEqual(['start-etcd', 'start-etcd', 'start-etcd']);
   });
 
+  test('restores etcd if a master has no data, though no master’s address changes', () => {
+    const respond: Respond = ({ host, argv }) => (host === 'm1' && argv[0] === 'stat' ? { status: 1, output: '' } : undefined);
+    const { steps } = planMove({ list: 'vip 10.0.0.6', respond });
+    expect(steps.find(({ id }) => id === 'start-etcd/m1')?.needs).toContain('restore-etcd/m1');
+  });
+
   test('says what is interrupted, kept and lost', () => {
     const notes = planMove().planned.notes?.(0) ?? [];
     expect(notes.flatMap(({ en }) => /^\w+(?=:)|barque-before/.exec(en) ?? [])).toEqual([

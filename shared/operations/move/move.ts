@@ -26,11 +26,12 @@ import type { StepDraft } from '../planner/step.ts';
 import { systemAddresses } from '../planner/system-addresses.ts';
 import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { remainingSite } from '../remaining-nodes.ts';
-import { listMemberFilesQuery, parseRestoredPeers, previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
+import { previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
 
+import { type EtcdState, inspectEtcd, listEtcdQueries } from './etcd-state.ts';
 import { findEtcdImage, kubeletService, nodeFileQueries, planOwnFiles, readdressFiles } from './node-files.ts';
-import { checkDiskSpace, checkIdentities, checkNewNetwork } from './preflight.ts';
-import { isolated, recoverMemberCommand, recoveryPaths } from './recover-etcd.ts';
+import { checkIdentities, checkNewNetwork } from './preflight.ts';
+import { recoverMemberCommand, recoveryPaths } from './recover-etcd.ts';
 import type { MoveRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { changesNodeAddress, listUnmovedNodes } from './targets.ts';
@@ -44,19 +45,8 @@ function moveId({ ordered, hosts, endpoint }: MoveRequest, { nodes }: Site['spec
   return `${ordered} ${hashRevision([endpoint.to, ...hosts.map(({ to }) => to.nodeAddress), ...ipv6].join())}`;
 }
 
-const markerQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['cat', markers.files] });
-
-const etcdQueries = (node: SiteNode, { ordered }: MoveRequest) => {
-  const databases = [`${node.storage.etcd}/member`, previousDataPath(node, ordered)].map((data) => `${data}/snap/db`);
-  const query = (...argv: readonly string[]): HostQuery => ({ host: node.name, argv });
-  return {
-    files: query(...listMemberFilesQuery(node)),
-    sizes: query('stat', '-L', '-c', '%s %n', ...databases),
-    previous: query('test', '-e', previousDataPath(node, ordered)),
-    etcdutl: query('test', '-f', node.layout.etcdutl),
-    namespace: query(...isolated, 'true'),
-  };
-};
+/** Prints the `moveId` of the latest move that has written a node's files. */
+export const markerQuery = ({ name }: Pick<SiteNode, 'name'>): HostQuery => ({ host: name, argv: ['cat', markers.files] });
 
 /** The names of the nodes that a request stops and rewrites. */
 export function listMovingNodes(record: ClusterRecord, { strategy }: MoveRequest): Set<string> {
@@ -83,7 +73,7 @@ export const move: Planner<MoveRequest> = {
     cluster.nodes.flatMap((node) => [
       markerQuery(node),
       ...nodeFileQueries(cluster, node),
-      ...(node.master ? Object.values(etcdQueries(node, request)) : []),
+      ...(node.master ? listEtcdQueries(node, cluster.record, request) : []),
     ]),
   plan: (cluster, request, answerTo) => {
     const { record, spec } = cluster;
@@ -96,7 +86,7 @@ export const move: Planner<MoveRequest> = {
     const strangers = checkIdentities(site);
     if (strangers.length > 0) return refusal(strangers);
     const network = checkNewNetwork(site);
-    const etcd = request.strategy === 'all-at-once' ? inspectEtcd(site, request, answerTo) : undefined;
+    const etcd = request.strategy === 'all-at-once' ? inspectEtcd(site, record, request, answerTo) : undefined;
     const edits = new Map(nodes.map((node) => [node, readdressFiles(site, node, answerTo)]));
     const refused = [...network.refused, ...(etcd?.refused ?? []), ...[...edits.values()].flatMap((one) => one.refused)];
     if (refused.length > 0) return refusal(refused);
@@ -124,47 +114,6 @@ export const move: Planner<MoveRequest> = {
 
 function missingSite(): never {
   throw new Error('a move is planned only if all masters are reachable');
-}
-
-/** What the masters' data directories show. */
-interface EtcdState {
-  /** Whether the members are restored with new peer URLs. They only restart if no master's address changes. */
-  readonly isRebuilt: boolean;
-  /** The masters that do not have their new data yet. */
-  readonly pending: readonly SiteNode[];
-  /** The size of the largest database, in bytes. */
-  readonly size: number;
-  readonly refused: readonly Problem[];
-}
-
-function inspectEtcd({ masters }: Site, request: MoveRequest, answerTo: QueryResultLookup): EtcdState {
-  const found = masters.map((node) => {
-    const queries = etcdQueries(node, request);
-    return {
-      node,
-      peers: parseRestoredPeers(answerTo(queries.files).output, request.ordered),
-      sizes: [...answerTo(queries.sizes).output.matchAll(/^\d{1,12}(?= )/gm)].map(Number),
-      succeeds: (name: keyof typeof queries) => answerTo(queries[name]).status === 0,
-    };
-  });
-  const isMaster = (name: string) => masters.some((master) => master.name === name);
-  const isRebuilt =
-    request.hosts.some((host) => isMaster(host.name) && changesNodeAddress(host)) ||
-    found.some(({ succeeds }) => succeeds('previous'));
-  // data beside the old is this move's, or that of a backup which was restored after it had failed
-  const pending = found.filter(({ succeeds }) => isRebuilt && !(succeeds('previous') && succeeds('files')));
-  const size = Math.max(0, ...found.flatMap(({ sizes }) => sizes));
-  const addresses = masters.map(({ nodeAddress }) => nodeAddress).join();
-  const otherPeers = found.find(({ peers }) => peers !== undefined && peers.join() !== addresses)?.peers;
-  const refused = [
-    ...(otherPeers ? [problem('move.unfinished', { addresses: otherPeers })] : []),
-    ...pending.flatMap(({ node, succeeds }) => [
-      ...(succeeds('etcdutl') ? [] : [problem('restore.no-etcdutl', { path: node.layout.etcdutl }, { host: node.name })]),
-      ...(succeeds('namespace') ? [] : [problem('move.unsupported', { reason: 'no-namespace' }, { host: node.name })]),
-      ...checkDiskSpace(node, masters.length, size),
-    ]),
-  ];
-  return { isRebuilt, pending: pending.map(({ node }) => node), size, refused };
 }
 
 interface StepContext {
@@ -211,6 +160,11 @@ function planSteps(context: StepContext): StepDraft[] {
   const isStacked = spec.etcd.topology === 'stacked';
   const pods = [...(isStacked ? ['etcd'] : []), 'kube-apiserver', ...controllers];
   const isPending = (node: SiteNode) => etcd?.pending.includes(node) === true;
+  const setAside = (node: SiteNode): Resource => ({
+    kind: 'moved-path',
+    from: `${node.storage.etcd}/member`,
+    to: `${previousDataPath(node, request.ordered)}${etcd?.bootstrapped.includes(node) ? '-bootstrapped' : ''}`,
+  });
   const toStop = new Set(nodes.filter((node) => isPending(node) || answerTo(markerQuery(node)).output.trim() !== id));
   const ownFiles = planOwnFiles(site, record.left ?? [], answerTo);
   const leaves = listMovedLeaves(site, record, request);
@@ -231,9 +185,7 @@ function planSteps(context: StepContext): StepDraft[] {
         ? [{ kind: 'no-containers', but: [{ namespace: 'kube-system', container: 'kube-apiserver' }] } as const]
         : []),
       // without its data, the old member cannot start again and accept writes that the snapshot lacks
-      ...(isPending(node)
-        ? [{ kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, request.ordered) } as const]
-        : []),
+      ...(isPending(node) ? [setAside(node)] : []),
       ...editedFiles(node).map((file) => {
         const pod = toStop.has(node) ? pods.find((name) => manifestPath(node.layout, name) === file.path) : undefined;
         return pod === undefined ? file : { ...file, path: stoppedManifestPath(pod) };

@@ -39,6 +39,7 @@ import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { registryResources } from '../renew/resources.ts';
 
 import {
+  parseEtcdAddress,
   parseImage,
   readdressApiServer,
   readdressCniManifest,
@@ -86,6 +87,12 @@ function readFile(node: SiteNode, wanted: string, answerTo: QueryResultLookup): 
   const paths = [wanted, ...(pod === undefined ? [] : [stoppedManifestPath(pod)])];
   const path = paths.find((one) => answerTo(readQuery(node, one)).status === 0);
   return path === undefined ? { path: wanted, text: '' } : { path, text: answerTo(readQuery(node, path)).output };
+}
+
+/** Whether a member's settings still have another address than its master. */
+export function hasOldEtcdAddress({ spec }: Site, node: SiteNode, answerTo: QueryResultLookup): boolean {
+  const address = parseEtcdAddress(readFile(node, etcdSettingsPath(spec, layout), answerTo).text);
+  return address !== undefined && address !== node.nodeAddress;
 }
 
 export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>

@@ -319,6 +319,27 @@ export const moveProblems = {
       remedies: ['为 master 配置这些 IP 并完成该次更换，然后再更换一次'],
     }),
   }),
+  'move.begun-elsewhere': kind<{ by: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'Another copy of the workspace has begun an address change',
+      found: `etcd members without their data at the new addresses; the record was last changed by ${p.by}`,
+      expected: 'the workspace that began the address change, because only it has etcd’s old addresses',
+      remedies: [
+        { cli: `In that workspace, ${moveAgain.en.cli}`, ui: `In that workspace, ${moveAgain.en.ui}` },
+        'If that workspace is lost, and every master has a directory barque-before-* from this address change under etcd’s directory, restore a backup, and then finish the address change here. Writes since the backup are lost',
+      ],
+    }),
+    zh: (p) => ({
+      what: '工作区的另一个副本已开始更换 IP',
+      found: `部分 etcd 成员尚无新 IP 上的数据；集群记录最后由 ${p.by} 更改`,
+      expected: '使用开始此次更换的工作区：只有它保存了 etcd 的原有 IP',
+      remedies: [
+        { cli: `在该工作区中${moveAgain.zh.cli}`, ui: `打开该工作区，${moveAgain.zh.ui}` },
+        '如果该工作区已丢失，且每台 master 的 etcd 目录下都有此次更换留下的 barque-before-* 目录，请恢复备份，然后在此完成 IP 更换。备份之后的写入会丢失',
+      ],
+    }),
+  }),
   'move.no-majority': kind<{ hosts: readonly string[]; masters: number }>({
     retry: true,
     en: (p) => ({
@@ -497,6 +518,7 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.skipped': [{}],
   'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
   'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
+  'move.begun-elsewhere': [{ by: 'ops@laptop' }],
   'move.no-majority': [{ hosts: ['m2', 'm3'], masters: 3 }],
   'move.etcd-undecided': [
     {

@@ -36,6 +36,9 @@ const markerName = (requestedAt: string, members: readonly Member[]): string =>
 /** The command that lists the files in a member's data directory. */
 export const listMemberFilesQuery = ({ storage }: SiteNode): string[] => ['ls', `${storage.etcd}/member`];
 
+/** Parses the output of `listMemberFilesQuery` into the request time of the restore that made the data, if one did. */
+export const parseRestoreTime = (listing: string): string | undefined => /^barque-restore-([\d-]{15,19})@/m.exec(listing)?.[1];
+
 /** Parses the output of `listMemberFilesQuery` into the restored peers' addresses; undefined if this restore has not restored the member. */
 export const parseRestoredPeers = (listing: string, requestedAt: string): readonly string[] | undefined =>
   listing

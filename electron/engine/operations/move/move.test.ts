@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { recoveryPaths } from '../../../../shared/operations/move/recover-etcd.ts';
@@ -13,6 +14,7 @@ import { listInterruptedSteps, runWithInterruptions } from '../../simulator/inte
 import { type OperateOptions, type Practice, startPractice } from '../../simulator/practice.fixture.ts';
 import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { hostFile } from '../../simulator/saved/format.ts';
+import { copyWorkspace } from '../../simulator/two-operators.fixture.ts';
 import { type MoveInput, moveRequest } from '../../use-cases/move.ts';
 import { parseSpecOrThrow } from '../../workspace/spec-text.ts';
 
@@ -205,12 +207,59 @@ describe('with etcd data of several lineages', () => {
     await createNamespace('alone');
     await relocate();
     const { outcome, problems } = await move();
-    const lineages = [/^master-1: revision \d+/, /^master-2, master-3: revision \d+/].map((one): unknown => expect.stringMatching(one));
+    const lineages = [/^master-1: revision \d+/, /^master-2, master-3: revision \d+/].map((one): unknown =>
+      expect.stringMatching(one),
+    );
     expect([outcome, problems[0]]).toMatchObject(['failed', { code: 'move.etcd-undecided', params: { lineages } }]);
     practice.onHost('master-1').writeFile(String(problems[0]?.params['path']), '');
     expect(await move()).toMatchObject(success);
     expect(await listNamespaces()).toContain('alone');
     await expectHealthy();
+  });
+});
+
+describe('a move of stacked etcd that has stopped before the members are restored', () => {
+  async function stopAndCopy(step: string): Promise<{ own: Practice; copy: Practice }> {
+    const [own, copy] = [practice, await copyWorkspace(practice)];
+    await relocate();
+    await moveUntil(step);
+    await copy.sync(await currentSpec());
+    return { own, copy };
+  }
+
+  it.each(['stop-for-move/master-1', 'recover-etcd/master-1'])(
+    'is refused in another copy of the workspace, and goes on in its own (after %s)',
+    async (step) => {
+      await start({ topology: 'stacked' });
+      const before = await readClusterView(practice, 'master-2');
+      const { own, copy } = await stopAndCopy(step);
+      practice = copy;
+      expect(await refusals(move({}))).toEqual(['move.begun-elsewhere']);
+      practice = own;
+      expect(await move({})).toMatchObject(success);
+      await expectMoved(before);
+    },
+  );
+
+  it('is finished by another copy of the workspace after a restore', async () => {
+    await start({ topology: 'stacked' });
+    const backup = '20260131-093005';
+    expect(await practice.operate({ operation: 'back-up', name: backup }, { spec: await currentSpec() })).toMatchObject(success);
+    practice = (await stopAndCopy('recover-etcd/master-1')).copy;
+    const restore = { operation: 'restore', backup, ordered: formatBackupName(new Date()), cluster: 'practice' } as const;
+    expect(await practice.operate(restore, { spec: await currentSpec() })).toMatchObject(success);
+    expect(await move({})).toMatchObject(success);
+    await expectHealthy();
+  });
+
+  it('replaces a member that has bootstrapped itself meanwhile', async () => {
+    await start({ topology: 'stacked' });
+    const before = await readClusterView(practice, 'master-2');
+    await relocate();
+    await moveUntil('recover-etcd/master-1');
+    practice.onHost('master-1').writeFile('/var/lib/etcd/member/snap/db', 'an empty database');
+    expect(await move({})).toMatchObject(success);
+    await expectMoved(before);
   });
 });
 

@@ -1,7 +1,8 @@
-import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import { formatBackupName, parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import { componentImages } from '../../../../shared/components/chosen.ts';
 import type { DrainFields } from '../../../../shared/operations/drain-fields.ts';
+import { markerQuery } from '../../../../shared/operations/move/move.ts';
 import { isSameEndpoint } from '../../../../shared/operations/move/rolling/choose.ts';
 import { isPending, listChanges } from '../../../../shared/operations/move/rolling/plan.ts';
 import {
@@ -23,18 +24,35 @@ import { type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
 import { latestDeployRequest, listPastRuns } from '../../workspace/journal/run-request.ts';
 import { hasChangedHosts } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
+import { runQueries } from '../cluster-operation.ts';
 import { expectMovedKeys } from './host-keys.ts';
 
 type Endpoint = ClusterSpec['endpoint'];
 
 export type RollingOptions = DrainFields & Pick<ChangeEndpointRequest, 'bundle' | 'keepOldEndpoint' | 'discardEdits'>;
 
-/** Whether an etcd member has a leader. Only the masters are contacted, at their new addresses. */
-export function hasQuorum(spec: ClusterSpec, { hosts }: Targets, options: ConnectOptions, signal: AbortSignal): Promise<boolean> {
+/**
+ * Whether an etcd member has a leader, and not just because another copy of the workspace has begun to move all nodes at once. Only
+ * the masters are contacted, at their new addresses.
+ */
+export function isClusterRunning(
+  spec: ClusterSpec,
+  record: ClusterRecord,
+  { hosts }: Targets,
+  options: ConnectOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
   const masters = { ...spec, nodes: spec.nodes.filter(({ roles }) => roles.includes('master')) };
   return withFleet(masters, { ...options, hostKeys: expectMovedKeys(options.hostKeys, hosts) }, signal, async (fleet) => {
     const { observed } = await observeCluster(masters, fleet, signal);
-    return observed.hosts.some(({ etcd }) => etcd?.hasLeader);
+    // a rolling move has at most one master pending, or writes another marker
+    const pending = listUnmovedNodes(record).filter(({ master }) => master);
+    const queries = pending.length === masters.nodes.length ? pending.map(markerQuery) : [];
+    const answerTo = await runQueries(queries, fleet, signal);
+    const isUnfinished = queries.some(
+      (query) => parseBackupTime(answerTo(query).output.split(' ')[0] ?? '') === record.renewedAt,
+    );
+    return !isUnfinished && observed.hosts.some(({ etcd }) => etcd?.hasLeader);
   });
 }
 
