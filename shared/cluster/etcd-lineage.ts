@@ -1,6 +1,7 @@
 // Decides which etcd data is the cluster's. A restore, a forced new cluster or a bootstrap on an empty directory starts another
 // lineage, whose terms, indexes and revisions say nothing about the others. So lineages are compared only with the record.
 // See docs/internals/cluster-state.md.
+import type { Observed } from '../model/observed.ts';
 import type { ClusterRecord } from './record.ts';
 
 /** The last entry of a member's Raft log. */
@@ -26,6 +27,14 @@ export interface Lineage {
   readonly hosts: readonly string[];
   readonly newest: MemberData;
 }
+
+/** The data of the running members that have a quorum. The others do not list their members. */
+export const listServedData = ({ hosts }: Observed): MemberData[] =>
+  hosts.flatMap(({ host, etcd, api }) =>
+    etcd?.members
+      ? [{ host, members: etcd.members, revision: BigInt(etcd.revision), uid: api?.kind === 'answers' ? api.uid : undefined }]
+      : [],
+  );
 
 const listMemberIds = ({ members }: MemberData): string => String(members.map(({ id }) => id).toSorted());
 

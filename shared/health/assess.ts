@@ -1,3 +1,4 @@
+import { chooseLineage, describeLineages, listLineages, listServedData } from '../cluster/etcd-lineage.ts';
 import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
 import { deriveClusterState, wipedHosts } from '../cluster/state.ts';
@@ -85,6 +86,7 @@ export function assessHealth(evidence: Evidence): Assessment {
     ? {
         diagnoses: [
           critical(availability, problem('health.cluster-state', { state: displayState })),
+          ...(isSplitBrain ? lineageFindings(evidence) : []),
           // a cluster is often shut down to be relocated, and then does not start with its new IP addresses
           ...movedHostFindings(evidence.moved, record),
           ...evidence.nodes.flatMap((one) => missingAddressFindings(one).map((found) => onHost(one.node.name, found))),
@@ -127,15 +129,22 @@ export const preventsReboot = ({
   blocksReboot: outlastsReboot,
 }: Diagnosis): boolean => (category === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
 
-/** The single master whose etcd has formed a separate cluster, while the other masters still form the recorded cluster. */
+/** The single master whose etcd data the record shows not to be the cluster's, while the other masters still form the cluster. */
 function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
-  if (status.state.kind !== 'split' || record.nodes.filter(({ master }) => master).length < 3) return undefined;
-  const { seen: lastObserved } = record;
-  const hasDiverged = ({ etcd, api }: HostView): boolean =>
-    etcd?.members?.length === 1 || (api?.kind === 'answers' && api.uid !== lastObserved?.uid);
-  const [only, ...more] = observed.hosts.filter(hasDiverged);
-  const others = { ...observed, hosts: observed.hosts.map((view) => (view === only ? withoutControlPlane(view) : view)) };
-  return more.length === 0 && isWorking(deriveClusterState(cluster, record, others)) ? only?.host : undefined;
+  if (status.state.kind !== 'split') return undefined;
+  const data = listServedData(observed);
+  const { hosts: current = [] } = chooseLineage(listLineages(data), record.seen) ?? {};
+  const [only, ...more] = data.map(({ host }) => host).filter((host) => !current.includes(host));
+  if (current.length < 2 || more.length > 0) return undefined;
+  const hosts = observed.hosts.map((view) => (view.host === only ? withoutControlPlane(view) : view));
+  return isWorking(deriveClusterState(cluster, record, { ...observed, hosts })) ? only : undefined;
+}
+
+function lineageFindings({ record, observed }: Evidence): Diagnosis[] {
+  const lineages = listLineages(listServedData(observed));
+  return when(lineages.length > 1, () =>
+    critical(availability, problem('health.etcd-lineages', describeLineages(lineages, record.seen))),
+  );
 }
 
 const withoutControlPlane = (view: HostView): HostView => ({ ...view, etcd: undefined, api: undefined });

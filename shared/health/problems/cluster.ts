@@ -58,6 +58,28 @@ export const clusterHealthProblems = {
       stateRemedies.zh[p.state],
     ],
   ),
+  'health.etcd-lineages': finding<{ lineages: readonly string[]; recorded: string }>(
+    (p) => [
+      'The masters run separate etcd clusters',
+      `${list(p.lineages, '; ')}. Barque last saw ${p.recorded}.`,
+      'Each may have writes that the others lack, so no member is rebuilt. A higher revision does not show which is right.',
+      {
+        cli: 'Compare the objects on each master’s own API server. Power off the masters whose data is wrong, and replace them: `barque node replace`',
+        ui: 'Compare the objects on each master’s own API server. Power off the masters whose data is wrong, and replace them on the “Nodes” page',
+      },
+      'Or restore a backup. Do that too if the right data has another kube-system or a lower revision than Barque last saw',
+    ],
+    (p) => [
+      '各 master 运行着不同的 etcd 集群',
+      `${list(p.lineages, '；')}。Barque 上次看到的是 ${p.recorded}。`,
+      '每份数据都可能包含其他数据没有的写入，因此不会重建任何成员。revision 较高并不表示数据正确。',
+      {
+        cli: '通过各 master 自己的 API server 比较对象，将数据不正确的 master 关机并替换：`barque node replace`',
+        ui: '通过各 master 自己的 API server 比较对象，将数据不正确的 master 关机，并在“节点”页面替换它们',
+      },
+      '或者恢复备份。如果正确数据的 kube-system 与 Barque 上次看到的不同，或 revision 更低，也请恢复备份',
+    ],
+  ),
   'health.api-down': finding(
     () => [
       'No API server is responding',

@@ -64,6 +64,12 @@ export const healthSamples = {
   'health.cluster-state': (['shut-down', 'locked-out', 'split', 'foreign', 'upgrade-paused'] as const).map((state) => ({
     state,
   })),
+  'health.etcd-lineages': [
+    {
+      lineages: ['m1: revision 9120, kube-system 5f0c1d2e', 'm2, m3: revision 8433, kube-system 5f0c1d2e'],
+      recorded: 'revision 8007, kube-system 5f0c1d2e',
+    },
+  ],
   'health.api-down': [{}],
   'health.endpoint-down': [{ address: '10.0.0.5:6443' }],
   'health.vip-split': [{ address: '10.0.0.5', holders: ['m1', 'm2'] }],

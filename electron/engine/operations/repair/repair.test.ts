@@ -222,6 +222,22 @@ describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (
   });
 });
 
+it.each([[[m1]], [[m2, m3]]])(
+  'rebuilds no member after one has gone on alone, and lets the operator replace %j',
+  async (wrong) => {
+    const { practice, spec, faults, refusal, on } = await setUpCluster();
+    on(m1).forceNewEtcdCluster();
+    await vi.waitFor(async () => expect(await faults()).toContain('- health.etcd-lineages'), { timeout: 20_000 });
+    expect(await refusal({ operation: 'repair' })).toEqual(['- health.cluster-state', '- health.etcd-lineages']);
+    for (const host of wrong) on(host).cutPower();
+    for (const host of wrong)
+      expect(await practice.operate({ operation: 'leave', nodes: [host], gone: 'replaced' }, { spec })).toMatchObject(succeeded);
+    for (const host of wrong) await on(host).reinstall();
+    expect((await practice.deploy({ spec })).result).toMatchObject(succeeded);
+    expect(await faults()).toEqual([]);
+  },
+);
+
 describe('a manual edit of a managed file', () => {
   async function setUpEditedCluster() {
     const testCluster = await setUpCluster();
