@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { move as moveLab, networks, newNetwork, onNode } from '../lab.ts';
+import { move as moveLab, networks, newNetwork, off, onNode } from '../lab.ts';
 import type { BarqueResult } from './barque.ts';
 import { deploy, expectSuccess, fromParts } from './deploy.ts';
 import { runDrill } from './drill/measured.ts';
@@ -34,6 +34,9 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
   ): SharingScenario => ({
     ...{ name: `${name}/${title}`, shows, minutes: 30, expectedSeconds },
     ...how,
+  });
+  const afterRestore = part('after-restore', 'one master was restored alone, and the other two boot with the old data', 360, {
+    run: async (stage) => moveAfterRestore(stage, await deploy(stage, { etcd, masters: 3, workers: 0 })),
   });
   return {
     name,
@@ -65,6 +68,7 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
         520,
         onStandardCluster(etcd, 'changed', moveAndRestore),
       ),
+      ...(etcd === 'external' ? [afterRestore] : []),
     ]),
   };
 }
@@ -202,4 +206,23 @@ async function moveAndRestore(stage: Stage, deployed: Cluster): Promise<void> {
   await check('the drill passes', async () => {
     await expectSuccess(runDrill(stage, cluster));
   });
+}
+
+async function moveAfterRestore(stage: Stage, deployed: Cluster): Promise<void> {
+  const { lab, step, check, say } = stage;
+  const { operator, version } = deployed;
+  await step('barque backup', () => expectSuccess(operator.operate(['backup']).ended));
+  const restore = ['restore', await newestBackup(operator), '--confirm', 'lab', '--skip-backup'];
+  await step('m2 and m3 lose power', () => Promise.all(['m2', 'm3'].map((name) => off(lab, name))));
+  await step('barque restore, on m1 alone', () => expectSuccess(operator.operate(restore).ended));
+  const kubectl = await kubectlOutside(stage, operator, version);
+  const create = async () => kubectl(['create', 'namespace', 'after-restore', '-o', 'jsonpath={.metadata.uid}']);
+  const uid = await step('a namespace is created', () => until('the API at the VIP', 60, create, stage.signal));
+  await relocate(stage, deployed);
+  const { events } = await step('barque move', () => expectSuccess(operator.operate(toNewNetwork).ended));
+  for (const event of events) if (event.type === 'step-output' && event.step === 'restore-etcd/m1') say(`        ${event.line}`);
+  await check('the namespace from after the restore is there', async () => {
+    assert.equal(await kubectl(['get', 'namespace', 'after-restore', '-o', 'jsonpath={.metadata.uid}']), uid);
+  });
+  await checkHealthy(stage, deployed, 'after the move', 120);
 }
