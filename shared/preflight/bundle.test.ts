@@ -24,7 +24,7 @@ test('reports each part that is missing or only there for another architecture',
 });
 
 test('an architecture that only workers have needs nothing of the control plane', () => {
-  const ofMasters = /^etcd|^helm$|kube-(apiserver|controller-manager|scheduler)|keepalived/;
+  const ofMasters = /^etcd|^helm$|kube-(apiserver|controller-manager|scheduler)/;
   const withArm64 = (host: string): SiteOverrides => ({
     facts: { [host]: { arch: 'arm64' } },
     bundle: (b) => ({

@@ -36,7 +36,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   drill: [
     ...endpoint,
     ...shared('operations/drill'),
-    ...engine('operations/drill', 'cluster/availability', 'node/dialer.ts', 'node/connector.ts', 'node/helper/connector.*'),
+    ...engine('operations/drill', 'cluster/availability', 'node/dialer.ts', 'node/connector.ts', 'node/helper/connector.pl'),
   ],
   smoke: [...deployment, ...shared('catalog'), ...engine('bundle/fetch')],
   stacked: deployment,

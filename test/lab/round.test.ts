@@ -119,7 +119,9 @@ describe('the scenarios of the lab', () => {
   });
 
   test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, manual installation)', () => {
-    expect(names(forRelease).join(' ')).toBe('readme selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded classic');
+    expect(names(forRelease).join(' ')).toBe(
+      'readme readme-cluster mixed-systems selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded classic',
+    );
     expect(rotating[0]?.name).toBe('smoke');
   });
 });

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import { helperParts, helperText } from './helper-text.ts';
 
-it('the node helper script includes every file of helper/, and calls main only on its last line', () => {
-  const files = readdirSync(new URL('helper/', import.meta.url));
+it('the node helper script includes every shell file of helper/, and calls main only on its last line', () => {
+  const files = readdirSync(new URL('helper/', import.meta.url)).filter((name) => name.endsWith('.sh'));
   expect(helperParts.map((part) => `${part}.sh`).toSorted()).toEqual(files.toSorted());
   expect(helperText().toString('utf8')).toMatch(/\nmain "\$@"\n$/);
   expect(
