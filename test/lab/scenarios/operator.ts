@@ -17,6 +17,8 @@ export interface Operator {
   readonly adminConf: string;
   readonly bundle: string;
   readonly secrets: string;
+  /** Flags for every command. */
+  readonly flags?: readonly string[];
   readonly writeSpec: (spec: Spec) => Promise<void>;
   /** Starts `apply` or `plan` with the spec and the bundle. */
   readonly start: (command: 'apply' | 'plan', options?: BarqueOptions) => Barque;
@@ -25,7 +27,7 @@ export interface Operator {
   readonly operate: (args: readonly string[], options?: BarqueOptions) => Barque;
   readonly startInWorkspace: (command: 'resume' | 'verify', options?: BarqueOptions) => Barque;
   /** The same operator with some of these changed. */
-  readonly with: (other: { bundle?: string; secrets?: string; workspace?: string }) => Operator;
+  readonly with: (other: { bundle?: string; secrets?: string; workspace?: string; flags?: readonly string[] }) => Operator;
 }
 
 /** A new operator with a new workspace, for a spec and the lab's bundle of a version. */
@@ -43,14 +45,14 @@ export async function newOperator(stage: Stage, version: string, spec: Spec, arc
   return operator;
 }
 
-type OperatorFiles = Pick<Operator, 'directory' | 'workspace' | 'bundle' | 'secrets'>;
+type OperatorFiles = Pick<Operator, 'directory' | 'workspace' | 'bundle' | 'secrets' | 'flags'>;
 
 /** Creates an operator for these files. Its commands are aborted with the stage. */
 export function createOperator(stage: Pick<Stage, 'lab' | 'signal'>, files: OperatorFiles): Operator {
   const { lab, signal } = stage;
-  const { directory, workspace, bundle: path, secrets } = files;
+  const { directory, workspace, bundle: path, secrets, flags = [] } = files;
   const specFile = join(directory, 'cluster.yaml');
-  const access = ['-w', workspace, '--secrets', secrets, '--yes'];
+  const access = ['-w', workspace, '--secrets', secrets, '--yes', ...flags];
   const operator: Operator = {
     ...files,
     specFile,

@@ -14,8 +14,8 @@ export type Finding = z.infer<typeof finding>;
 export type Health = z.infer<typeof statusLine>['health'] & { readonly exitStatus: number };
 
 /** The health in `barque status --json`. */
-export async function readHealth({ lab, signal }: Stage, { workspace, secrets }: Operator): Promise<Health> {
-  const argv = [process.execPath, program, 'status', '-w', workspace, '--secrets', secrets, '--json'];
+export async function readHealth({ lab, signal }: Stage, { workspace, secrets, flags = [] }: Operator): Promise<Health> {
+  const argv = [process.execPath, program, 'status', '-w', workspace, '--secrets', secrets, '--json', ...flags];
   const lines = (await inLab(lab, ['sh', '-c', '"$@"; echo $?', 'sh', ...argv], { signal })).trim().split('\n');
   return parseHealth(lines, Number(lines.at(-1)));
 }

@@ -27,8 +27,9 @@ export const mixedSystems: Scenario = {
     const { lab, step, check, say, signal } = stage;
     const names = Object.keys(systems);
     const images = Object.fromEntries(Object.entries(systems).map(([name, [image]]) => [name, image]));
-    const cluster = await prepareLab(stage, { masters: 1, workers: 2, images, cpus: 2 });
-    const { operator } = cluster;
+    const cluster = await prepareLab(stage, { masters: 1, workers: 2, images });
+    // firewall-cmd takes 4 s on an emulated processor, and Barque measures a host's speed only where it runs kubectl
+    const operator = cluster.operator.with({ flags: ['--timeout-factor', '5'] });
     const onAll = (hosts: readonly string[], command: string) =>
       Promise.all(hosts.map((name) => onNode(lab, name, command, { signal })));
     const swapDevices = () => onAll(vms, 'sed 1d /proc/swaps | cut -d" " -f1');
