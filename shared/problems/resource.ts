@@ -2,6 +2,9 @@ import { kind, list } from './define.ts';
 import { translateProperty, translateResourceName } from '../plan/resources/translate.ts';
 import { raiseTimeoutsRemedy } from './slow-hosts.ts';
 
+/** The state of a unit that has reported no error, and may only be slow. */
+const stillStarting = 'activating (start)';
+
 /** Problems while reconciling a host with the plan. */
 export const resourceProblems = {
   // `aspect` is the property of the resource that differs
@@ -89,13 +92,18 @@ export const resourceProblems = {
       remedies: [
         `Fix the error shown in its log (full log: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
+        ...(p.state === stillStarting ? [raiseTimeoutsRemedy.en] : []),
       ],
     }),
     zh: (p) => ({
       what: `服务无法启动：${p.unit}`,
       found: `其状态为 ${p.state}，日志末尾见下`,
       expected: '服务正在运行',
-      remedies: [`根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`, '然后继续运行：该服务会再次启动'],
+      remedies: [
+        `根据日志排除故障（在主机上用 \`journalctl -u ${p.unit}\` 查看完整日志）`,
+        '然后继续运行：该服务会再次启动',
+        ...(p.state === stillStarting ? [raiseTimeoutsRemedy.zh] : []),
+      ],
     }),
   }),
   // the unit is active, but its readiness probe fails

@@ -68,6 +68,23 @@ test('docs/systems.md lists the published facts of each OS and the newest Kubern
   });
   await expect(`# Operating systems
 
+## What ran
+
+All are nodes of [the lab](../test/lab/README.md#awkward-nodes); [lab results](lab-results.md) has each scenario's last run. No physical server was used.
+
+| system | as | with | scenario |
+|---|---|---|---|
+| Debian 12, amd64 | masters and workers, in containers | systemd 252, cgroup v1, NetworkManager | nearly all |
+| Debian 11, amd64 | a master, in a container | systemd 247, cgroup v1; not its own kernel | \`mixed-systems\` |
+| Debian 13, amd64 | a one-node cluster, a worker and LVS directors, emulated | AppArmor or SELinux, systemd-resolved | \`readme\`, \`selinux\`, \`lvs\` |
+| Debian 13, arm64 | a worker, emulated | Linux 6.12 with 4 KiB pages, swap on a GPT partition, cross-compiled binaries | \`mixed-systems\` |
+| Debian testing, amd64 | a worker, emulated | Linux 7.2, systemd 262, uutils 0.12, sudo-rs 0.2.15, firewalld 2.5.2, NetworkManager, swap on a GPT partition | \`mixed-systems\` |
+
+\`mixed-systems\` deploys its three hosts from one bundle, reboots and resets them, with \`--timeout-factor 5\` for the emulated ones.
+An arm64 master, and a kernel with 64 KiB pages such as Kylin's, have never run.
+
+## Published facts
+
 What others have published about real hosts of each system. **A question mark means that it was never seen** in these sources. The newest
 Kubernetes is what Barque offers for that kernel and cgroup version; it does not say that anybody has run it there.
 Made from \`${folder}\` by \`npx vitest run test/unit/real-hosts -u\`.

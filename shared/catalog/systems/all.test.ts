@@ -44,6 +44,10 @@ test('only Kylin V10 overrides the cgroup driver, since a change would restart t
   expect(Object.keys(systems).filter((id) => systems[id]?.cgroupDriver)).toEqual(['kylinV10']);
 });
 
-test('only Debian 12 and 13 are marked as tested operating systems', () => {
-  expect(Object.keys(systems).filter((id) => systems[id]?.isTested)).toEqual(['debian12', 'debian13']);
+test('only Debian 11 to 13 are marked as tested operating systems', () => {
+  expect(
+    Object.keys(systems)
+      .filter((id) => systems[id]?.isTested)
+      .sort(),
+  ).toEqual(['debian11', 'debian12', 'debian13']);
 });

@@ -18,7 +18,7 @@ export const debian = defineVersions('debian', [12, 13, 11] as const, (version) 
   const [main, security] = suite in supportEndDates ? ['archive', 'archive'] : ['deb', 'security'];
   return {
     name: `Debian ${version}`,
-    ...([12, 13].includes(version) && ({ isTested: true } as const)),
+    isTested: true,
     repositories: [
       deb(`https://${main}.debian.org/debian`, suite, 'main'),
       deb(`https://${security}.debian.org/debian-security`, `${suite}-security`, 'main'),

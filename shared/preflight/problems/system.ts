@@ -161,13 +161,13 @@ export const systemProblems = {
     en: (p) => ({
       what: 'Support for this operating system is experimental',
       found: p.os,
-      expected: 'Debian 12 or 13, on which Barque is tested',
+      expected: 'Debian 11, 12 or 13, on which Barque is tested',
       remedies: ['Test a deployment on a few spare hosts with the same OS first'],
     }),
     zh: (p) => ({
       what: '对该操作系统的支持是实验性的',
       found: p.os,
-      expected: 'Debian 12 或 13：Barque 在这些系统上经过测试',
+      expected: 'Debian 11、12 或 13：Barque 在这些系统上经过测试',
       remedies: ['先在几台使用相同系统的备用主机上部署'],
     }),
   }),
