@@ -81,3 +81,8 @@ test('a stage in which something did not fit is incomplete, and no failure', asy
   expect(row('slow tests')).toContain('INCOMPLETE');
   expect(lines.at(-1)).toBe('123 passed, 0 failed, 7 skipped');
 });
+
+test('the scenarios get 10 minutes at most, also if no slow test had to run', async () => {
+  const { commands } = await runCi({ 'test:changed': { minutes: 0 } });
+  expect(commands.at(-1)).toBe('test:lab -- --skip-unable --within 600');
+});

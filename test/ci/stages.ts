@@ -37,13 +37,15 @@ const cleanUpSeconds = 3 * minutes;
 const leastSeconds = 5 * minutes;
 /** The slow tests' part of that time; the scenarios get the rest. */
 const slowTestsShare = 0.6;
+/** Nearly every change makes some scenario outdated, so without a limit every run would take the whole time. */
+const mostScenarioSeconds = 10 * minutes;
 
 interface Stage {
   readonly name: string;
   /** The arguments of `npm run`. */
   readonly args: readonly string[];
   /** The time limit, or the part of the remaining time that the command is told to stay within. */
-  readonly time: { readonly limit: number } | { readonly share: (hasLab: boolean) => number };
+  readonly time: { readonly limit: number } | { readonly share: (hasLab: boolean) => number; readonly most?: number };
   /** What its output must report, besides exit status 0. */
   readonly expects?: (counts: Counts) => boolean;
   readonly lab?: 'builds' | 'needs';
@@ -69,7 +71,7 @@ const stages: readonly Stage[] = [
   {
     name: 'lab scenarios',
     args: ['test:lab', '--', '--skip-unable'],
-    time: { share: () => 1 },
+    time: { share: () => 1, most: mostScenarioSeconds },
     expects: () => true,
     lab: 'needs',
   },
@@ -111,7 +113,7 @@ export async function runStages({ run, elapsedSeconds }: Machine): Promise<Stage
       if (stage.lab === 'builds') endSeconds = Math.min(goalSeconds + elapsedSeconds() - began, coldGoalSeconds);
       endSeconds = Math.min(Math.max(endSeconds, elapsedSeconds() + leastSeconds), limitSeconds - cleanUpSeconds);
     } else {
-      const within = Math.floor(Math.max(0, endSeconds - began) * time.share(hasLab));
+      const within = Math.min(Math.floor(Math.max(0, endSeconds - began) * time.share(hasLab)), time.most ?? Infinity);
       ended = await run([...stage.args, '--within', String(within)], Math.min(within + cleanUpSeconds, limitSeconds - began));
     }
     if (stage.lab === 'builds') hasLab = ended.status !== labUnavailableStatus;
