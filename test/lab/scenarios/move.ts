@@ -220,7 +220,9 @@ async function moveAfterRestore(stage: Stage, deployed: Cluster): Promise<void> 
   const uid = await step('a namespace is created', () => until('the API at the VIP', 60, create, stage.signal));
   await relocate(stage, deployed);
   const { events } = await step('barque move', () => expectSuccess(operator.operate(toNewNetwork).ended));
-  for (const event of events) if (event.type === 'step-output' && event.step === 'restore-etcd/m1') say(`        ${event.line}`);
+  for (const event of events)
+    if (event.type === 'step-output' && event.step === 'restore-etcd/m1' && /^m\d: /.test(event.line))
+      say(`        ${event.line}`);
   await check('the namespace from after the restore is there', async () => {
     assert.equal(await kubectl(['get', 'namespace', 'after-restore', '-o', 'jsonpath={.metadata.uid}']), uid);
   });
