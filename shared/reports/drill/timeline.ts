@@ -9,7 +9,8 @@ import { type Svg, svg } from '../topology/svg.ts';
 import { drillMessages } from './messages.ts';
 
 const width = 900;
-const plot = { left: 200, right: 740, top: 34 };
+/** The text on its right must also fit in bold DejaVu Sans, the widest of the fallback fonts. */
+const plot = { left: 200, right: 716, top: 34 };
 const row = { height: 18, bar: 10 };
 const colours = { fault: '#e4edfb', ok: '#bfe3cd', errors: '#e9a23b', outage: '#b3261e' } as const;
 
