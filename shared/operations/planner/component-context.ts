@@ -7,8 +7,8 @@ import { archOf } from '../../bundle/resources.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
 /** The self-signed CA certificate on a master. The controller manager publishes it to pods. */
-export const trustAnchorPath = ({ certificates }: ClusterSpec): string =>
-  certificates.parent ? layout.kubernetesAnchor : `${layout.kubernetesPki}/ca.crt`;
+export const trustAnchorPath = ({ certificates }: ClusterSpec, pkiDirectory: string = layout.kubernetesPki): string =>
+  certificates.parent ? layout.kubernetesAnchor : `${pkiDirectory}/ca.crt`;
 
 /** Narrows a site (spec, host facts and bundle) to what components, such as the CNI or Keepalived, plan with. */
 export const componentContext = ({

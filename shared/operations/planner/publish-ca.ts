@@ -88,7 +88,9 @@ data:
         timeoutSeconds: 60,
         undo: 'none-needed',
       },
-      ...(overridesRootCa(spec) ? [] : [healthCheck({ name: 'ca-published', path: trustAnchorPath(spec), namespaces }, 180)]),
+      ...(overridesRootCa(spec)
+        ? []
+        : [healthCheck({ name: 'ca-published', path: trustAnchorPath(spec, layout.kubernetesPki), namespaces }, 180)]),
     ],
   };
 }
