@@ -3,9 +3,16 @@ import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { handover } from '../plan/steps/core.ts';
-import { moveNode } from '../plan/steps/node-lifecycle.ts';
 import { findChangePolicy, isMutableSetting } from './mutability.ts';
-import { type ClusterRecord, type Generation, maxGenerations, isDeployed } from './record.ts';
+import {
+  type ClusterRecord,
+  type Generation,
+  isDeployed,
+  listMovingMasters,
+  maxGenerations,
+  type RecordedOperations,
+  withOperations,
+} from './record.ts';
 import { diffSpecs } from './spec-differences.ts';
 
 // The record is what a workspace knows of its cluster: the nodes and the last applied spec. Each version of it is a generation.
@@ -18,6 +25,13 @@ export interface Replica {
   readonly generation?: Generation | 'unreadable' | undefined;
   /** The spec that was applied last. Earlier releases write only this. */
   readonly applied?: ClusterSpec | undefined;
+  readonly operations?: RecordedOperations | undefined;
+}
+
+/** Returns the record with the newest list of unfinished runs. At the same revision a master's counts: the other was never sent. */
+export function withNewestOperations(record: ClusterRecord, replicas: readonly Replica[]): ClusterRecord {
+  const [newest] = [...replicas, record].flatMap(({ operations }) => operations ?? []).sort((a, b) => b.revision - a.revision);
+  return newest ? withOperations(record, newest) : record;
 }
 
 export const generationOf = (record: ClusterRecord | undefined): Generation | undefined => record?.generations?.at(-1);
@@ -155,9 +169,10 @@ export function checkRecordIsCurrent(record: ClusterRecord, replicas: readonly R
   return [problem('workspace.stale', params), ...unrecordedMembers(record, observed)];
 }
 
-function unrecordedMembers({ nodes, left: pendingSteps = [] }: ClusterRecord, { hosts }: Observed): Problem[] {
+function unrecordedMembers(record: ClusterRecord, { hosts }: Observed): Problem[] {
+  const { nodes } = record;
   // while a master's IP address is being changed, the record has the new address before etcd does
-  const readdressedMasters = nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
+  const readdressedMasters = listMovingMasters(record);
   const names = hosts
     .flatMap(({ etcd }) => etcd?.members ?? [])
     .filter(({ peerAddresses }) => !nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)))

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { nodeIdentity, type NodeIdentity } from '../model/identity.ts';
 import { address, hostname } from '../model/scalars.ts';
+import { stepId } from '../plan/step-draft.ts';
+import { moveNode } from '../plan/steps/node-lifecycle.ts';
 import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 
 /** A cluster's identity and etcd revision as last observed, to recognise another cluster or older etcd data. */
@@ -26,6 +28,24 @@ export type Generation = z.infer<typeof generation>;
 /** How many generations a record stores. */
 export const maxGenerations = 100;
 
+/** A run that has begun to change the cluster, and has not succeeded or has only ended a phase. */
+const unfinishedRun = z.object({
+  operation: z.string().regex(/^[a-z-]{1,40}$/),
+  /** It names the phase, if the operation has several. Operations are a higher layer, which parses it. */
+  request: z.record(z.string(), z.unknown()),
+  ...generation.pick({ run: true, by: true }).shape,
+  /** In ms since the epoch. */
+  startedAt: z.int().min(0).max(8e15),
+  /** Whether the phase has ended, so that the operation waits for the operator. */
+  isPaused: z.boolean(),
+});
+export type UnfinishedRun = z.infer<typeof unfinishedRun>;
+
+/** The list has a revision of its own, because a finished run that has changed nothing else must not make other copies stale. */
+export const recordedOperations = z.object({ revision: z.int().min(1), unfinished: z.array(unfinishedRun).max(5000) });
+export type RecordedOperations = z.infer<typeof recordedOperations>;
+
+/** The version of a record without `operations`. */
 export const recordSchema = 'barque-cluster-record/v2';
 
 /**
@@ -35,8 +55,8 @@ export const recordSchema = 'barque-cluster-record/v2';
  * - `standing`: a deployment has finished; the cluster is running.
  */
 export const clusterRecord = z.strictObject({
-  /** v1 has no `generations`, `restore` and `renewedAt`. It is converted to v2 when it is next saved. */
-  schema: z.enum(['barque-cluster-record/v1', recordSchema]),
+  /** v1 has no `generations`, `restore` and `renewedAt`, and is converted when it is next saved. v3 adds `operations`. */
+  schema: z.enum(['barque-cluster-record/v1', recordSchema, 'barque-cluster-record/v3']),
   /** The record's history of generations, oldest first; the last is the current one. */
   generations: z.array(generation).min(1).max(maxGenerations).optional(),
   stage: z.enum(['preparing', 'founding', 'standing']),
@@ -61,8 +81,20 @@ export const clusterRecord = z.strictObject({
   renewedAt: z.int().optional(),
   /** The cluster's uid and etcd revision when it was last observed. */
   seen: uidAndRevisionSchema.optional(),
+  /** The unfinished runs, oldest first. */
+  operations: recordedOperations.optional(),
 });
 export type ClusterRecord = z.infer<typeof clusterRecord>;
+
+/** Returns a record with another list of unfinished runs, or with none, in the version that this needs. */
+export function withOperations(record: ClusterRecord, operations: RecordedOperations | undefined): ClusterRecord {
+  const { operations: _, ...rest } = record;
+  return operations ? { ...rest, schema: 'barque-cluster-record/v3', operations } : { ...rest, schema: recordSchema };
+}
+
+/** The masters on which a change of an IP address or of the endpoint is unfinished. */
+export const listMovingMasters = ({ nodes, left: pendingSteps = [] }: ClusterRecord): NodeIdentity[] =>
+  nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
 
 /** Whether a deployment of the cluster has finished. */
 export const isDeployed = <R extends Pick<ClusterRecord, 'stage'>>(record: R | undefined): record is R & { stage: 'standing' } =>

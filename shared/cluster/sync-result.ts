@@ -22,8 +22,7 @@ const messages = {
     added: (names: readonly string[]) => `Nodes added: ${names.join(', ')}`,
     removed: (names: readonly string[]) => `Nodes removed: ${names.join(', ')}`,
     settings: (paths: readonly string[]) => `Settings changed: ${paths.join(', ')}`,
-    unfinished:
-      'A change started from another copy of the workspace is incomplete. Ask the owner of that copy to resume it. Applying from this workspace would overwrite that change.',
+    unfinished: 'An operation is unfinished. The status says which one, and how to continue it from this workspace.',
   },
   zh: {
     current: '工作区已是最新。',
@@ -31,7 +30,7 @@ const messages = {
     added: (names: readonly string[]) => `新增的节点：${names.join('、')}`,
     removed: (names: readonly string[]) => `已移除的节点：${names.join('、')}`,
     settings: (paths: readonly string[]) => `已更改的设置：${paths.join('、')}`,
-    unfinished: '另一份副本有尚未完成的更改。请让其操作者继续完成：从这里执行 apply 会取代该更改。',
+    unfinished: '有操作尚未完成。集群状态会说明是哪个操作，以及如何在此工作区继续。',
   },
 };
 

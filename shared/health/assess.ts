@@ -7,7 +7,7 @@ import { resolveEndpoint } from '../components/chosen.ts';
 import type { HostView, KubeNode, Observed } from '../model/observed.ts';
 import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
-import { problem } from '../problems/problem.ts';
+import { type Problem, problem } from '../problems/problem.ts';
 import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
@@ -49,6 +49,8 @@ export interface Evidence {
   readonly endpointAnswers: boolean | undefined;
   /** The nodes that were found at a new IP address. */
   readonly moved?: readonly MovedHost[];
+  /** What is said about each unfinished operation. It is advice, because the run that continues it checks the health too. */
+  readonly unfinished?: readonly Problem[];
 }
 
 export interface Assessment {
@@ -95,7 +97,10 @@ export function assessHealth(evidence: Evidence): Assessment {
         plane: undefined,
       }
     : diagnose(evidence, diverged);
-  const sorted = diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
+  const unfinished = (evidence.unfinished ?? []).map((one) => advice(maintenance, one));
+  const sorted = [...unfinished, ...diagnoses].toSorted(
+    (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+  );
   const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
   const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
   const availabilityFindings = sorted.filter(

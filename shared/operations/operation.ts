@@ -16,6 +16,7 @@ import type { DescribeImpact } from './impact.ts';
 import type { Monitoring } from './run/availability.ts';
 import type { QueryResultLookup, HostQuery } from './queries.ts';
 import type { ClusterCondition } from '../cluster/condition.ts';
+import type { UnfinishedTraits } from './unfinished/declaration.ts';
 import type { RunEvent } from './run/event.ts';
 
 /**
@@ -136,7 +137,7 @@ export interface RunEffects {
 }
 
 /** The definition of an operation, such as apply, upgrade or backup. A run is one execution of an operation. */
-export interface Operation<Request> {
+export interface Operation<Request> extends UnfinishedTraits<Request> {
   readonly titles: Readonly<Record<Language, Titles>>;
   /** Alternative titles, keyed by the name that `variantOf` returns for a request. */
   readonly variants?: Readonly<Record<string, Readonly<Record<Language, Titles>>>>;
@@ -166,8 +167,6 @@ export interface Operation<Request> {
   readonly keepsEarlierRunsResumable?: true;
   /** What the operation restarts. It is refused if the health check shows that the nodes would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
-  /** It regenerates the control plane's manifests or installs certificates, so it is refused while the CAs or a master's address are being changed. */
-  readonly blockedByCaOrAddressChange?: true;
   /** After its success no earlier run can be resumed, because that would undo it. */
   readonly supersedesEarlierRuns?: true;
   /** A host that is lost during the run is waited for as long as a boot may take. */

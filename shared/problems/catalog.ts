@@ -42,6 +42,7 @@ import { upgradePathProblems, upgradePathSamples } from '../operations/upgrade/p
 import { upgradeSettingsProblems, upgradeSettingsSamples } from '../operations/upgrade/problems/settings.ts';
 import { upgradePreflightProblems, upgradePreflightSamples } from '../operations/upgrade/problems/preflight.ts';
 import { deltaBundleProblems, deltaBundleSamples } from '../operations/upgrade/problems/delta.ts';
+import { unfinishedProblems, unfinishedSamples } from '../operations/unfinished/problems.ts';
 import { vaultProblems } from './vault.ts';
 import { workspaceOwnerProblems } from './workspace-owner.ts';
 import { workspaceProblems } from './workspace.ts';
@@ -84,6 +85,7 @@ export const catalog = {
   ...recoverProblems,
   ...resourceProblems,
   ...runProblems,
+  ...unfinishedProblems,
   ...rootProblems,
   ...specProblems,
   ...specValueProblems,
@@ -111,6 +113,7 @@ export const featureSamples = {
   ...restoreSamples,
   ...shutdownSamples,
   ...startSamples,
+  ...unfinishedSamples,
   ...upgradePathSamples,
   ...upgradeSettingsSamples,
   ...upgradePreflightSamples,

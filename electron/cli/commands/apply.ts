@@ -44,7 +44,7 @@ async function promptForSpecFile({ console, signal }: Invocation, bundle: string
 
 /**
  * `barque resume`: continues the latest run with the spec and bundle that it was started with, whether by the command line or the
- * wizard. Finished work is recognised on the hosts.
+ * wizard, or an operation that another copy of the workspace left unfinished. Finished work is recognised on the hosts.
  */
 export const resume: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
@@ -53,7 +53,7 @@ export const resume: Command = async (invocation) => {
   const { skip, bundle, 'skip-backup': skipBackup } = args;
   const { request, spec, yaml, skipped } = await resumeRequest(
     session.workspace,
-    { skip, skipBackup, bundle, askName: (prompt) => promptClusterName(invocation, prompt) },
+    { skip, skipBackup, bundle, access: session, askName: (prompt) => promptClusterName(invocation, prompt) },
     signal,
   );
   if (until !== undefined && !operationOf(request).stopsAtWindowEnd)

@@ -8,7 +8,8 @@ import {
 import type { ValidityMatch } from '../../../shared/cluster/certificates/validity.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { findCaChange, listCertificates, unfinishedCaChange } from '../../engine/use-cases/certificates.ts';
+import { unfinishedCaChange } from '../../../shared/cluster/certificates/ca-change.ts';
+import { findCaChange, listCertificates } from '../../engine/use-cases/certificates.ts';
 import { notifyOfExpiry } from '../../engine/use-cases/notifications.ts';
 import { type Arguments, invalidValueError } from '../arguments.ts';
 import { formatTable } from '../columns.ts';

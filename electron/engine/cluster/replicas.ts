@@ -1,7 +1,17 @@
+import { isDeepStrictEqual } from 'node:util';
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { recordsDiffer, generationOf, nextGeneration, type Replica } from '../../../shared/cluster/generation.ts';
-import { type ClusterRecord, clusterRecord, type Generation, generation } from '../../../shared/cluster/record.ts';
+import {
+  type ClusterRecord,
+  clusterRecord,
+  type Generation,
+  generation,
+  type RecordedOperations,
+  recordedOperations,
+  type UnfinishedRun,
+  withOperations,
+} from '../../../shared/cluster/record.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { tryParseJson } from '../../../shared/model/text/json.ts';
@@ -24,6 +34,7 @@ export interface LoadedReplica extends Replica {
 
 /** Later record formats keep this field, so that this release can still detect that the workspace's record is stale. */
 const withGenerations = z.object({ generations: z.array(generation).min(1) });
+const withUnfinishedRuns = z.object({ operations: recordedOperations });
 
 /**
  * Reads the record replicas on the reachable masters that have the cluster's marker, in one round trip each.
@@ -55,6 +66,7 @@ export async function readReplicas(
         host,
         generation: record && (withGenerations.safeParse(json).data?.generations.at(-1) ?? 'unreadable'),
         applied: applied && parseSpec(applied.toString('utf8')),
+        operations: withUnfinishedRuns.safeParse(json).data?.operations,
         record: () => clusterRecord.safeParse(json).data,
       },
     ];
@@ -83,6 +95,7 @@ export const recordedMasterNames = ({ nodes }: ClusterRecord): string[] =>
 /** Stores the record during one run: in the workspace first, then on the masters. */
 export class RecordStore {
   #current: ClusterRecord | undefined;
+  #operations: RecordedOperations | undefined;
 
   constructor(
     private readonly workspace: Workspace,
@@ -91,18 +104,37 @@ export class RecordStore {
     initial: ClusterRecord | undefined,
   ) {
     this.#current = initial;
+    this.#operations = initial?.operations;
   }
 
   get current(): ClusterRecord | undefined {
     return this.#current;
   }
 
+  get unfinished(): readonly UnfinishedRun[] {
+    return this.#operations?.unfinished ?? [];
+  }
+
+  /** Takes over the unfinished runs of a record that was compared with the masters' under their leases. */
+  adoptOperations({ operations }: ClusterRecord): void {
+    this.#operations = operations;
+  }
+
+  /** Changes the unfinished runs of the records that are saved from now on. */
+  setUnfinished(unfinished: UnfinishedRun[]): void {
+    if (!isDeepStrictEqual(unfinished, this.unfinished))
+      this.#operations = { revision: (this.#operations?.revision ?? 0) + 1, unfinished };
+  }
+
   /** Saves a record in the workspace, as a new generation if the change must reach the other copies. */
-  async save(record: ClusterRecord): Promise<void> {
+  async save(planned: ClusterRecord): Promise<void> {
+    const record = withOperations(planned, this.#operations);
     const generations = this.#current?.generations;
-    const next = recordsDiffer(this.#current, record)
-      ? nextGeneration(record, generations ?? [], this.author)
-      : { ...record, ...(generations && { generations }) };
+    // only a record with a generation is replicated
+    const next =
+      recordsDiffer(this.#current, record) || (record.operations && !generations)
+        ? nextGeneration(record, generations ?? [], this.author)
+        : { ...record, ...(generations && { generations }) };
     await saveRecord(this.workspace.dir, next);
     this.#current = next;
   }
@@ -117,8 +149,11 @@ export class RecordStore {
     const latest = generationOf(record);
     if (record === undefined || latest === undefined) return [];
     const content = Buffer.from(recordText(record));
-    const isBehind = ({ generation: replicaGeneration }: Replica): boolean =>
-      typeof replicaGeneration !== 'object' || replicaGeneration.number !== latest.number || replicaGeneration.run !== latest.run;
+    const isBehind = ({ generation: replicaGeneration, operations }: Replica): boolean =>
+      typeof replicaGeneration !== 'object' ||
+      replicaGeneration.number !== latest.number ||
+      replicaGeneration.run !== latest.run ||
+      operations?.revision !== record.operations?.revision;
     const results = await Promise.all(
       recordedMasterNames(record).map(async (host): Promise<readonly Problem[] | undefined> => {
         try {

@@ -14,6 +14,9 @@ import type { Workspace } from '../workspace/workspace.ts';
 import { readClusterCondition, recordClusterRestarted } from '../workspace/condition.ts';
 import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
+import { withNewestOperations } from '../../../shared/cluster/generation.ts';
+import { describeUnfinished, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
+import { readReplicas, recordedMasterNames } from './replicas.ts';
 import { findMovedHosts } from './moved-hosts.ts';
 import { collectStatusDetails } from './status-details.ts';
 import { examineCluster } from './examine/examine.ts';
@@ -62,7 +65,7 @@ export async function checkCluster(
     new Set(fleet.nodes.keys()),
     async (hosts) => {
       const observation = hosts === fleet && known?.observation ? known.observation : await observeCluster(spec, hosts, signal);
-      const record = known?.record ?? (await loadOrDeriveRecord(workspace, observation));
+      const record = known?.record ?? (await loadCurrentRecord(workspace, observation, hosts, signal));
       // sequentially: concurrent requests would open a second session, with its own sudo, on every host
       const collected = await collectStatusDetails(spec, hosts, observation, signal);
       const examined = isDeployed(record) ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
@@ -83,9 +86,22 @@ export async function checkCluster(
   const status = { ...baseStatus, ...(condition && { condition }) };
   if (record === undefined || examined === undefined) return { status, health: undefined };
   const moved = await findMovedHosts(workspace, record, status.problems);
-  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed, moved };
+  const unfinished = listOpenRuns(record).map(describeUnfinished);
+  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed, moved, unfinished };
   const assessment = assessHealth(evidence);
   return { status: { ...status, health: assessment.report }, health: { ...evidence, ...assessment } };
+}
+
+/** The workspace's record, with the runs that other copies have left unfinished. */
+async function loadCurrentRecord(
+  workspace: Workspace,
+  observation: Observation,
+  fleet: Fleet,
+  signal: AbortSignal,
+): Promise<ClusterRecord | undefined> {
+  const record = await loadOrDeriveRecord(workspace, observation);
+  if (!isDeployed(record)) return record;
+  return withNewestOperations(record, await readReplicas(workspace.cluster.uid, recordedMasterNames(record), fleet, signal));
 }
 
 /** Finds the first to expire among the workspace's certificates that a renewal covers. */

@@ -36,7 +36,7 @@ import { removeNodesFromSpec, saveUpgraded } from '../workspace/save-applied.ts'
 import { writeAdminKubeconfig } from './handover.ts';
 import { findCluster, loadSpecWithAccess } from './existing-cluster.ts';
 import { keyFingerprint, readEncryptionKey } from '../cluster/material/encryption-key.ts';
-import { type RecordTransition, refuseUnfinishedChange, refuseUnsafeRecordChange } from './current-record.ts';
+import { type RecordTransition, refuseUnsafeRecordChange } from './current-record.ts';
 import { checkCluster } from '../cluster/status.ts';
 import { healthWarnings, isAlreadyReported } from './health.ts';
 import { listDeletionWarnings } from './deletions.ts';
@@ -60,7 +60,6 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, connectOptions, stage } = context;
   const { allowedIn = [], titles } = operation;
-  if (operation.blockedByCaOrAddressChange) await refuseUnfinishedChange(workspace);
   const extraHosts = planner.targetNodes?.(request) ?? [];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not

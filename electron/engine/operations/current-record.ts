@@ -4,18 +4,15 @@ import {
   checkRecordIsCurrent,
   unknownGenerations,
   checkSafeToChange,
+  withNewestOperations,
 } from '../../../shared/cluster/generation.ts';
-import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed, listMovingMasters } from '../../../shared/cluster/record.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
-import { stepId } from '../../../shared/plan/step-draft.ts';
-import { moveNode } from '../../../shared/plan/steps/node-lifecycle.ts';
-import { problem, throwAll } from '../../../shared/problems/problem.ts';
+import { throwAll } from '../../../shared/problems/problem.ts';
 import { recordedMasterNames, readReplicas } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
-import { refuseUnfinishedCaChange } from '../workspace/ca-change.ts';
-import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Node } from '../node/node.ts';
 
@@ -37,17 +34,19 @@ export const changesRecord = ({ stored, atBegin, atEnd }: RecordTransition, omit
 
 /**
  * Compares the workspace's record with the masters' replicas.
+ * @returns the record, with the runs that other copies have left unfinished
  * @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable`
  */
 export async function refuseStaleRecord(
   { cluster }: Workspace,
-  record: ClusterRecord | undefined,
+  record: ClusterRecord,
   fleet: Pick<Fleet, 'nodes'>,
   observed: Observed,
   signal: AbortSignal,
-): Promise<void> {
-  if (record)
-    throwAll(checkRecordIsCurrent(record, await readReplicas(cluster.uid, recordedMasterNames(record), fleet, signal), observed));
+): Promise<ClusterRecord> {
+  const replicas = await readReplicas(cluster.uid, recordedMasterNames(record), fleet, signal);
+  throwAll(checkRecordIsCurrent(record, replicas, observed));
+  return withNewestOperations(record, replicas);
 }
 
 /**
@@ -69,26 +68,6 @@ export async function refuseSupersededRecord(
   if (record === undefined || !recordedMasterNames(record).includes(node.host)) return;
   const replicas = await readReplicas(cluster.uid, [node.host], { nodes: new Map([[node.host, node]]) }, signal);
   if (unknownGenerations(record, replicas).length > 0) throwAll(checkRecordIsCurrent(record, replicas, { at: 0, hosts: [] }));
-}
-
-/**
- * Refuses to regenerate certificates or manifests while the CAs, a master's address or the endpoint are being changed: the
- * generated ones would lack the old CA or address.
- * @throws {ProblemError} `ca.*`, `health.move-unfinished`
- */
-export async function refuseUnfinishedChange(workspace: Workspace): Promise<void> {
-  await refuseUnfinishedCaChange(workspace);
-  refuseUnfinishedAddressChange(await readRecord(workspace.dir));
-}
-
-function listMovingMasters(record: ClusterRecord | undefined): ClusterRecord['nodes'] {
-  const { nodes = [], left: pendingSteps = [] } = record ?? {};
-  return nodes.filter((node) => node.master && pendingSteps.includes(stepId(moveNode, node)));
-}
-
-/** @throws {ProblemError} `health.move-unfinished` for each master with an unfinished IP address change */
-export function refuseUnfinishedAddressChange(record: ClusterRecord | undefined): void {
-  throwAll(listMovingMasters(record).map(({ name: host }) => problem('health.move-unfinished', {}, { host })));
 }
 
 /**

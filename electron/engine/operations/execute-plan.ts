@@ -32,11 +32,14 @@ import { RecordStore } from '../cluster/replicas.ts';
 import { changesRecord, refuseSupersededRecord, refuseStaleRecord, refuseUnsafeRecordChange } from './current-record.ts';
 import { readAdminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
 import { Baselines } from '../cluster/examine/baselines.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
+import { listRefusals, RunEntry } from './unfinished.ts';
 import type { ResourceContext } from '../resources/context.ts';
 
 /** The options for executing a plan. */
 export interface ExecutionOptions {
   readonly run: string;
+  readonly request: AnyRequest;
   /** Who starts the run, as shown to other operators: `user@machine`. */
   readonly who: string;
   readonly maskSecrets: Mask;
@@ -79,8 +82,10 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   if (blobs.length > 0) await verifyRequiredBlobs(bundle, blobs, { signal });
 
   const nodes = [...fleet.nodes.values()];
-  const needsLease = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));
   const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recordTransition.stored);
+  const entry = new RunEntry(store, options.request, options);
+  const changesCluster = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));
+  const needsLease = changesCluster || entry.endsEarlierRuns(recordTransition.stored);
   const acquireLease = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
   const releaseLeases = () =>
     Promise.allSettled(
@@ -91,10 +96,17 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     if (needsLease) {
       await concurrently(nodes, nodes.length, (node) => acquireLease(node, signal));
       const latest = await observeCluster(site.spec, fleet, signal);
-      await refuseStaleRecord(workspace, recordTransition.stored, fleet, latest.observed, signal);
+      const { stored } = recordTransition;
+      const current = stored && (await refuseStaleRecord(workspace, stored, fleet, latest.observed, signal));
+      // another copy of the workspace may have begun an operation while this one was confirmed
+      if (current && current.operations?.revision !== stored.operations?.revision) {
+        throwAll((await listRefusals(workspace, options.request, current))(deployment.isAllAtOnce === true));
+        store.adoptOperations(current);
+      }
       await deployment.confirm(latest);
       refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), latest.observed);
       await savePreviousRecord(workspace, options.run);
+      if (changesCluster) entry.atStart(recordTransition.atBegin);
       await store.save(recordTransition.atBegin);
       throwAll(await store.replicate(signal));
     }
@@ -151,6 +163,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       reconnector,
       { blobDeliveries: distributor, handlers: extension?.handlers },
       store,
+      entry,
     );
     const stepsPastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
@@ -174,6 +187,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
             const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
             const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
+            if (needsLease && record) entry.onSuccess(record);
             await (record === undefined ? archiveRecord(workspace, options.run) : store.save(record));
             // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
             return {
@@ -258,6 +272,7 @@ function createStepRunner(
   reconnector: Reconnector,
   contextExtras: Pick<ResourceContext, 'blobDeliveries' | 'handlers'>,
   store: RecordStore,
+  entry: RunEntry,
 ) {
   const { diffs, contextOf } = deployment;
   const skips = resolveSkips(deployment.plan.steps, options.skipped ?? []);
@@ -273,6 +288,7 @@ function createStepRunner(
       emit({ type: 'step-skipped', step: step.id, by: skip.by, decided: skip.at });
       return 'skipped';
     }
+    if (step.risk !== 'read-only') await entry.beforeChange(step, signal);
     // the cluster may hold data from here on, so record the start of the bootstrap before kubeadm runs
     if (step.title === init.title) {
       await store.save({ ...deployment.recordTransition.atBegin, stage: initStartedStage });

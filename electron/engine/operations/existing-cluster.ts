@@ -53,12 +53,12 @@ export async function findCluster(
 ): Promise<ExistingCluster | { readonly state: ClusterState }> {
   const observation = await observeCluster(spec, fleet, signal);
   refuseForeignHosts(workspace, observation.facts);
-  const record = (await loadOrDeriveRecord(workspace, observation)) ?? deletedRecord;
+  const stored = (await loadOrDeriveRecord(workspace, observation)) ?? deletedRecord;
   const { uid } = workspace.cluster;
-  const state = deriveClusterState(uid, record, observation.observed);
-  if (record === undefined) return { state };
-  if (!record.nodes.some(({ name, master }) => master && observation.facts.has(name))) throwAll(fleet.unreachable);
-  await refuseStaleRecord(workspace, record, fleet, observation.observed, signal);
+  const state = deriveClusterState(uid, stored, observation.observed);
+  if (stored === undefined) return { state };
+  if (!stored.nodes.some(({ name, master }) => master && observation.facts.has(name))) throwAll(fleet.unreachable);
+  const record = await refuseStaleRecord(workspace, stored, fleet, observation.observed, signal);
   const knownState = { record, first: pickMasterToQuery(observation.observed, record) };
   const site = assembleSite(
     withCurrentAccess(record.spec, spec, extraHosts),

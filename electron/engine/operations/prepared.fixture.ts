@@ -67,7 +67,14 @@ export class Operator {
     const defaults = { who: 'ops@laptop', maskSecrets: (text: string) => text, observer: () => undefined };
     return executePlan(
       deployment,
-      { ...defaults, forcePodNetworkTest: false, reconnectPolicy: fastReconnect, ...overrides, run },
+      {
+        ...defaults,
+        request: { operation: 'deploy', bundle: this.practice.hosts.bundle, accepted: [] },
+        forcePodNetworkTest: false,
+        reconnectPolicy: fastReconnect,
+        ...overrides,
+        run,
+      },
       signal,
     );
   }

@@ -3,7 +3,7 @@ import { acceptedFor } from '../../../shared/preflight/accept.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
@@ -21,6 +21,7 @@ import { prepareRequest } from './preparers.ts';
 import { isDelta } from '../../../shared/bundle/delta.ts';
 import type { Impact } from '../../../shared/operations/impact.ts';
 import { describeImpact } from './impact.ts';
+import { findRefusals, type Refusals } from './unfinished.ts';
 
 export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'workspace' | 'spec' | 'yaml'> {
   readonly request: AnyRequest;
@@ -69,7 +70,7 @@ export function executeOperation(
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
   const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
   return withContext(options, { ...listener, saveRequest, bootWait }, signal, async (context) => {
-    const prepared = await prepare(options.request, context, signal);
+    const prepared = await prepareIfAllowed(prepare, options.request, context, signal);
     listener.planned?.(
       prepared,
       prepared.start === 'if-confirmed' ? describeImpact(options.request, prepared.deployment) : undefined,
@@ -92,7 +93,36 @@ export const planOperation = <T>(
   signal: AbortSignal,
   read: (prepared: PreparedRun) => Promise<T>,
 ): Promise<T> =>
-  withContext(options, listener, signal, async (context) => read(await prepareRequest(options.request, context, signal)));
+  withContext(options, listener, signal, async (context) =>
+    read(await prepareIfAllowed(prepareRequest, options.request, context, signal)),
+  );
+
+/**
+ * Prepares a request unless an unfinished operation forbids it. That is decided once the masters are connected, or after
+ * planning if it depends on expired certificates.
+ */
+async function prepareIfAllowed(
+  prepare: Prepare<AnyRequest>,
+  request: AnyRequest,
+  context: PrepareContext,
+  signal: AbortSignal,
+): Promise<PreparedRun> {
+  let refusals: Refusals | undefined;
+  const connect: PrepareContext['connect'] = async (...args) => {
+    const fleet = await context.connect(...args);
+    refusals ??= await findRefusals(context.workspace, request, fleet, signal);
+    throwAll(refusals(true));
+    return fleet;
+  };
+  const prepared = await prepare(request, { ...context, connect }, signal).catch((error: unknown) => {
+    // the unfinished operation may be the cause
+    const deferred = refusals?.(true).length === 0 ? refusals(false) : [];
+    if (error instanceof ProblemError && deferred.length > 0) throwAll([...deferred, ...error.problems]);
+    throw error;
+  });
+  throwAll(refusals?.(prepared.deployment.isAllAtOnce === true) ?? []);
+  return prepared;
+}
 
 interface Hooks extends PlanListener {
   readonly saveRequest?: (request: AnyRequest) => Promise<void>;

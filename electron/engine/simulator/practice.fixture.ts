@@ -8,6 +8,8 @@ import type { ClusterState } from '../../../shared/cluster/state.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
+import { throwAll } from '../../../shared/problems/problem.ts';
+import { findRefusals } from '../operations/unfinished.ts';
 import { executePlan } from '../operations/execute-plan.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { prepareDeployment } from '../operations/apply/plan.ts';
@@ -150,8 +152,10 @@ export class Practice {
     const { workspace } = this;
     const fleet = await this.connect(spec);
     try {
+      const request: AnyRequest = { operation: 'deploy', bundle: this.hosts.bundle, accepted: [] };
       const bundle = await openBundle(this.hosts.bundle, signal);
       const options = { workspace, spec, bundle, fleet, secrets: this.#secrets, addToMask: () => undefined, accepted: [] };
+      throwAll((await findRefusals(workspace, request, fleet, signal))(false));
       const deployment = await prepareDeployment(options, signal);
       onPlanned();
       const run = await workspace.newRun();
@@ -159,6 +163,7 @@ export class Practice {
         deployment,
         {
           run,
+          request,
           who: 'ops@laptop',
           maskSecrets: (text) => text,
           forcePodNetworkTest: false,

@@ -4,7 +4,7 @@ import { collectCertificateInventory } from '../cluster/certificates/inventory.t
 import { withFleet } from '../hosts/fleet.ts';
 import { loadCertificates } from '../cluster/material/cluster-material.ts';
 import type { CaChange } from '../../../shared/cluster/certificates/ca-change.ts';
-import { readCaChange, unfinishedCaChange } from '../workspace/ca-change.ts';
+import { readCaChange } from '../workspace/ca-change.ts';
 import { readRenewal } from '../workspace/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
@@ -28,8 +28,6 @@ export async function findCaChange({ dir }: Workspace): Promise<CaChange | undef
   const change = await readCaChange(dir);
   return change && { phase: change.phase, isPaused: change.isPaused, startedAt: change.startedAt };
 }
-
-export { unfinishedCaChange };
 
 /** Every certificate in the workspace and on the reachable hosts. @throws {ProblemError} `certificates.none` */
 export async function listCertificates(

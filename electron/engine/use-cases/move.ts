@@ -18,6 +18,7 @@ import {
   type Targets,
   withTargets,
 } from '../../../shared/operations/move/targets.ts';
+import { changeOf, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { normalizeInput } from '../../../shared/spec/draft/normalize.ts';
@@ -40,6 +41,7 @@ import { hasChangedHosts } from '../workspace/record.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { ClusterAccess } from './session.ts';
+import { readUnfinishedRequest } from './unfinished.ts';
 
 // `barque move` changes the IP addresses of a cluster's nodes and of its API endpoint. "Move" means such an address change here.
 
@@ -62,7 +64,8 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   const { workspace, connectOptions } = access;
   const { skipUnreachable = false, discardEdits = false } = input;
   const record = await readMovableRecord(workspace);
-  const unfinished = await findUnfinishedMove(workspace, record);
+  const recorded = await findRecordedMove(workspace, record);
+  const unfinished = recorded ? (isAllAtOnce(recorded) ? recorded : undefined) : await findUnfinishedMove(workspace, record);
   const spec = await loadSpecWithAccess(workspace, access.spec);
   const initial = await listInitialTargets(access, record, unfinished);
   const search = { spec, hosts: initial.hosts, connectOptions, skipUnreachable };
@@ -76,7 +79,12 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   throwAll(checkTargets({ ...record.spec, endpoint }, checked));
   parseSpecOrThrow(yaml(withTargets({ ...record.spec, endpoint }, checked)));
 
-  const unfinishedRolling = await findUnfinishedRollingMove(workspace, record);
+  const unfinishedRolling =
+    recorded === undefined
+      ? await findUnfinishedRollingMove(workspace, record)
+      : recorded.operation === 'move'
+        ? undefined
+        : recorded;
   const strategy = unfinished?.strategy ?? chooseStrategy(record, targets);
   const canBeRolling = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
   const isClusterUp = () =>
@@ -133,7 +141,17 @@ function parseInput({ list = '', prefixes = [], vip = '' }: MoveInput, { nodes }
   return [...options, ...entries, ...(to === '' ? [] : [{ line: 0, kind: 'named', name: vipName, to } as const])];
 }
 
-/** The latest all-at-once address change, if it has changed the workspace and has not finished. */
+const isAllAtOnce = (request: AnyMoveRequest): request is MoveRequest =>
+  request.operation === 'move' && request.strategy === 'all-at-once';
+
+/** The move that the record lists as unfinished. After its pause, an all-at-once move is followed by another request. */
+async function findRecordedMove(workspace: Workspace, record: ClusterRecord): Promise<AnyMoveRequest | undefined> {
+  const run = listOpenRuns(record).findLast((one) => changeOf(one) === 'addresses');
+  const { data: request } = anyMoveRequest.safeParse(run && (await readUnfinishedRequest(workspace, run)));
+  return request?.operation === 'move' && run?.isPaused ? undefined : request;
+}
+
+/** The latest all-at-once address change by the journal, for one that an earlier release began, or that stopped before its first step. */
 async function findUnfinishedMove(workspace: Workspace, record: ClusterRecord): Promise<MoveRequest | undefined> {
   const hasUnmovedMaster = listUnmovedNodes(record).some(({ master }) => master);
   for await (const { run, request, outcome } of listPastRuns(workspace)) {

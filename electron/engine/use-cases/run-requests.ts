@@ -11,6 +11,8 @@ import { decideSkips, mergeSkips } from '../workspace/journal/skips.ts';
 import type { RunOptions } from '../operations/runner.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import type { ClusterAccess } from './session.ts';
+import { findRequestToResume } from './unfinished.ts';
 
 /** The path of the bundle for a cluster: the one in the draft, or the one of its latest deployment. */
 export async function findBundle(workspace: Workspace): Promise<string | undefined> {
@@ -59,6 +61,8 @@ export interface ResumeOptions {
   readonly skipBackup: boolean;
   /** Replaces the run's bundle. */
   readonly bundle?: string | undefined;
+  /** With it, an operation that the masters list as unfinished comes before the workspace's latest run. */
+  readonly access?: ClusterAccess;
   /** Asks for the cluster's name, if the run needs it again. */
   readonly askName: (prompt: LocalizedText) => Promise<string>;
 }
@@ -69,10 +73,10 @@ export interface ResumeOptions {
  */
 export async function resumeRequest(
   workspace: Workspace,
-  { skip, skipBackup, bundle, askName }: ResumeOptions,
+  { skip, skipBackup, bundle, askName, access }: ResumeOptions,
   signal: AbortSignal,
 ): Promise<Pick<RunOptions, 'request' | 'spec' | 'yaml'> & { readonly skipped: Skip[] }> {
-  let request = await latestRequest(workspace);
+  let request = await (access ? findRequestToResume(access, bundle, signal) : latestRequest(workspace));
   if (request === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
   const skipped = mergeSkips(request.skipped, await decideSkips(workspace, skip, currentUser(), Date.now(), signal));
   const spec = parseSpecOrThrow(request.spec);

@@ -1,12 +1,9 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { type CaChange, caChange, nextPhases } from '../../../shared/cluster/certificates/ca-change.ts';
-import { pkiNames } from '../../../shared/model/pki-names.ts';
-import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { isRotationBundle } from '../secrets/pki/inspect.ts';
+import { caChange } from '../../../shared/cluster/certificates/ca-change.ts';
 import { syncDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
-import { readOwnedFile, readOwnedJson } from '../util/owned-file.ts';
+import { readOwnedJson } from '../util/owned-file.ts';
 import type { Workspace } from './workspace.ts';
 
 const schema = 'barque-ca-change/v1';
@@ -46,22 +43,4 @@ export async function deleteCaChange({ dir, vault }: Workspace): Promise<void> {
   const path = fileOf(dir);
   await rm(path, { force: true }).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
   await syncDirectory(dir);
-}
-
-export const unfinishedCaChange = (change: CaChange): Problem =>
-  problem('ca.change-unfinished', {
-    phase: change.phase,
-    state: change.isPaused ? 'paused' : 'unfinished',
-    next: nextPhases(change),
-  });
-
-/**
- * Refuses an operation that would install CAs or regenerate the control plane's manifests while the CAs are being changed.
- * @throws {ProblemError} `ca.change-unfinished`, `ca.rotation-elsewhere`
- */
-export async function refuseUnfinishedCaChange({ dir, pki }: Workspace): Promise<void> {
-  const change = await readCaChange(dir);
-  if (change) throw new ProblemError(unfinishedCaChange(change));
-  const trusted = await readOwnedFile(join(pki, pkiNames.kubernetesAuthority.certificate));
-  if (isRotationBundle(trusted ?? '')) throw new ProblemError(problem('ca.rotation-elsewhere', {}));
 }

@@ -1,6 +1,6 @@
 import { rename, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type ClusterRecord, clusterRecord, recordSchema } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, clusterRecord, withOperations } from '../../../shared/cluster/record.ts';
 import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 import type { Workspace } from './workspace.ts';
@@ -16,7 +16,7 @@ const legacyFile = (dir: string) => join(dir, 'applied.json');
 export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnedJson(fileOf(dir), clusterRecord);
 
 export const recordText = (record: ClusterRecord): string =>
-  `${JSON.stringify({ ...record, schema: recordSchema }, undefined, 2)}\n`;
+  `${JSON.stringify(withOperations(record, record.operations), undefined, 2)}\n`;
 
 export const saveRecord = (dir: string, record: ClusterRecord): Promise<void> =>
   writeDurably(fileOf(dir), recordText(record), 0o600);

@@ -2,7 +2,6 @@ import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { leafGroups, renewalStrategies } from '../../../shared/cluster/certificates/leaf-groups.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { syncDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 
@@ -43,13 +42,4 @@ export async function deleteRenewal(dir: string): Promise<void> {
   const path = fileOf(dir);
   await rm(path, { force: true }).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));
   await syncDirectory(dirname(path));
-}
-
-/**
- * Refuses other operations during an unfinished renewal: they would install the new certificates on all masters at once.
- * @throws {ProblemError} `certificates.renewal-unfinished`
- */
-export async function refuseUnfinishedRenewal(dir: string): Promise<void> {
-  const unfinished = await readRenewal(dir);
-  if (unfinished) throw new ProblemError(problem('certificates.renewal-unfinished', { begun: unfinished.begun }));
 }

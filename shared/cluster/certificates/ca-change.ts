@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { type Problem, problem } from '../../problems/problem.ts';
 
 /**
  * The phases of a CA rotation. Each is a rolling update that leaves the cluster in this state:
@@ -38,3 +39,10 @@ export const nextPhases = (change: Pick<CaChange, 'phase' | 'isPaused'> | undefi
 
 /** Whether both the old and the new CAs are trusted after a phase. */
 export const trustsBoth = (phase: CaPhase): boolean => phase === 'trust' || phase === 'switch' || phase === 'switch-back';
+
+export const unfinishedCaChange = (change: Pick<CaChange, 'phase' | 'isPaused'>): Problem =>
+  problem('ca.change-unfinished', {
+    phase: change.phase,
+    state: change.isPaused ? 'paused' : 'unfinished',
+    next: nextPhases(change),
+  });

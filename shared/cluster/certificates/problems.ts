@@ -9,13 +9,13 @@ export const certificateProblems = {
       what: 'A certificate renewal is incomplete',
       found: `a renewal that was started at ${p.begun}`,
       expected:
-        'no renewal in progress: applying the spec would replace the certificates on all masters at once, not one master at a time',
+        'no renewal in progress: another operation could replace the certificates on all masters at once, not one master at a time',
       remedies: [{ cli: 'Complete the renewal: barque certs renew', ui: 'Resume the renewal on the “Certificates” page' }],
     }),
     zh: (p) => ({
       what: '证书续期尚未完成',
       found: `有一次续期开始于 ${p.begun}`,
-      expected: '没有未完成的续期：续期逐台 master 进行，而部署会同时更换所有 master 的证书',
+      expected: '没有未完成的续期：续期逐台 master 进行，而其他操作可能同时更换所有 master 的证书',
       remedies: [{ cli: '继续完成续期：barque certs renew', ui: '在“证书”页面继续续期' }],
     }),
   }),

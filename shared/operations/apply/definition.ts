@@ -24,6 +24,13 @@ const request = z.object({
 /** Reconciles the cluster with its spec. What may change in which state of the cluster is decided in cluster/changes.ts. */
 export const applyOperation = engineOperation(request, {
   resumable: 'always',
+  leaves: {
+    change: 'settings',
+    isOver: (_, { attempted = [], nodes }) => attempted.length === 0 && nodes.every(({ joined }) => joined),
+  },
+  // it takes back an upgrade or a reset; its own checks refuse hosts that these have changed too far
+  runsDuring: ['versions', 'deletion'],
+  settles: () => ['versions', 'deletion'],
   stopsAtWindowEnd: true,
   installsBundle: true,
   impact: applyImpact,

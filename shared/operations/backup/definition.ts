@@ -1,11 +1,13 @@
 import { clusterOperation, states } from '../operation.ts';
 import { backUpRequest } from './request.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const backUpOperation = clusterOperation(backUpRequest, {
   planner: async () => (await import('./back-up.ts')).backUp,
   allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive],
   readOnly: true,
   resumable: 'until-done',
+  runsDuring: [...whileDataIsWhole, 'deletion', 'other'],
   // `fetch` downloads a scheduled snapshot, which keeps its own name
   backupName: ({ fetch, name }) => (fetch ? undefined : name),
   impact: (_, { typicalSeconds }) => ({

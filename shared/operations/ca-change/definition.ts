@@ -1,18 +1,32 @@
-import type { RotationPhase } from '../../cluster/certificates/ca-change.ts';
+import { type RotationPhase, trustsBoth, unfinishedCaChange } from '../../cluster/certificates/ca-change.ts';
 import type { Language, LocalizedText } from '../../model/language.ts';
 import { clusterOperation, states, type Titles } from '../operation.ts';
-import { extendCaRequest, rotateCaRequest } from './request.ts';
+import { type CaChangeRequest, extendCaRequest, phaseOf, rotateCaRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { caChangeImpact } from './impact.ts';
+import { type UnfinishedTraits, whileDataIsWhole } from '../unfinished/declaration.ts';
 
 // with an expired CA, and halfway through its extension, no API server answers
 const allowedIn = [states.running, states.degraded, states.credentialsRejected, states.unresponsive];
 const planner = async () => (await import('./ca-change.ts')).caChangePlanner();
 
+const unfinished: UnfinishedTraits<CaChangeRequest> = {
+  leaves: {
+    change: 'cas',
+    isPausedAfter: (request) => trustsBoth(phaseOf(request)),
+    refusal: (request, { isPaused }) => [unfinishedCaChange({ phase: phaseOf(request), isPaused })],
+  },
+  // every certificate is reissued
+  runsDuring: ['certificates'],
+  settles: () => ['certificates'],
+  recoversExpiryDuring: whileDataIsWhole,
+};
+
 /** Signs the CAs again with the same keys and a later expiry. */
 export const extendCaOperation = clusterOperation(extendCaRequest, {
   planner,
   allowedIn,
+  ...unfinished,
   steps: Object.values(steps),
   resumable: 'until-done',
   impact: caChangeImpact,
@@ -120,6 +134,7 @@ const nextCommands: Readonly<Partial<Record<RotationPhase, string>>> = {
 export const rotateCaOperation = clusterOperation(rotateCaRequest, {
   planner,
   allowedIn,
+  ...unfinished,
   impact: caChangeImpact,
   titles: titles(phaseTexts.trust),
   variants: byPhase(titles),

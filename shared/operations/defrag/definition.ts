@@ -1,10 +1,14 @@
 import { clusterOperation, states } from '../operation.ts';
 import { defragRequest } from './request.ts';
 import { everythingKept, sentences } from '../impact.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const defragOperation = clusterOperation(defragRequest, {
   planner: async () => (await import('./defrag.ts')).defrag,
   allowedIn: [states.running, states.degraded, states.unresponsive],
+  leaves: { change: 'nothing' },
+  // a full etcd may be what has stopped another operation
+  runsDuring: whileDataIsWhole,
   impact: (_, { masters, typicalSeconds }) => ({
     lost: {
       en: 'Old etcd revisions. Clients that are watching from one of them must relist.',

@@ -12,6 +12,7 @@ export const drillOperation = clusterOperation(drillRequest, {
   readOnly: true,
   // no fault is injected without a new confirmation
   resumable: 'never',
+  runsDuring: ['pause'],
   rebootsHosts: true,
   hasReport: true,
   eventFormatter: async () => {

@@ -2,12 +2,18 @@ import { engineOperation } from '../operation.ts';
 import { moveImpact } from './impact.ts';
 import { moveRequest } from './request.ts';
 import * as steps from './steps.ts';
+import { anyChange } from '../unfinished/declaration.ts';
+import { leavesAddresses } from './unfinished.ts';
 
 /** Gives a cluster the new addresses of its hosts. The cluster's state says little: it is observed at addresses that it has not had. */
 export const moveOperation = engineOperation(moveRequest, {
   steps: Object.values(steps),
   // earlier requests have the old addresses
   supersedesEarlierRuns: true,
+  leaves: leavesAddresses,
+  // no other operation reaches hosts that have lost their addresses
+  runsDuring: anyChange,
+  settles: ({ strategy }) => (strategy === 'all-at-once' ? ['certificates'] : []),
   impact: moveImpact,
   titles: {
     en: {

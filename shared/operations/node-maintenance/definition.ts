@@ -2,6 +2,7 @@ import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { maintenanceRequest } from './request.ts';
 import { everythingKept, lostByDrain } from '../impact.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 const en = {
   cordon: ['Cordon', 'No new pods are scheduled on the node. Running pods stay.'],
@@ -20,6 +21,8 @@ const zh = {
 export const maintenanceOperation = clusterOperation(maintenanceRequest, {
   planner: async () => (await import('./maintenance.ts')).maintenance,
   allowedIn: [states.running, states.degraded],
+  leaves: { change: 'nothing' },
+  runsDuring: whileDataIsWhole,
   impact: (request, { typicalSeconds }) => ({
     kept: everythingKept,
     seconds: typicalSeconds,

@@ -11,6 +11,8 @@ export const rebootOperation = clusterOperation(rebootRequest, {
   allowedIn: [states.running, states.degraded, states.unresponsive],
   steps: Object.values(steps),
   rebootsHosts: true,
+  leaves: { change: 'nothing' },
+  runsDuring: ['settings', 'versions', 'pause'],
   restarts: 'hosts',
   stopsAtWindowEnd: true,
   impact: rebootImpact,

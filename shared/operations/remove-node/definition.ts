@@ -2,12 +2,21 @@ import { losePodsField } from '../drain-fields.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { removeNodeRequest } from './request.ts';
 import { removeNodeImpact } from './impact.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const removeNodeOperation = clusterOperation(removeNodeRequest, {
   planner: async () => (await import('./remove-node.ts')).removeNodes,
   allowedIn: [states.running, states.degraded],
   // resuming an earlier deployment would bring the nodes back
   supersedesEarlierRuns: true,
+  leaves: {
+    change: 'removal',
+    // a node that was only drained can be uncordoned
+    from: ({ risk }) => risk === 'irreversible',
+    isOver: ({ nodes }, record) => !record.nodes.some(({ name }) => nodes.includes(name)),
+  },
+  // the way on for an operation that waits for a lost host
+  runsDuring: whileDataIsWhole,
   // the request's `gone` is true for a permanently lost host, and `replaced` if another host takes its place
   successMessage: ({ gone: hostLoss }) =>
     hostLoss === 'replaced'

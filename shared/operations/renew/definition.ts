@@ -4,6 +4,7 @@ import { engineOperation, states } from '../operation.ts';
 import { renew } from '../../plan/steps/renewal.ts';
 import { targetsOf } from '../impact.ts';
 import { renewalImpact } from './impact.ts';
+import { problem } from '../../problems/problem.ts';
 
 const request = z.object({
   operation: z.literal('renew'),
@@ -18,6 +19,12 @@ export const renewOperation = engineOperation(request, {
   allowedIn: [states.running, states.degraded, states.credentialsRejected],
   // an interrupted renewal can be resumed whatever has run since
   resumable: 'until-done',
+  leaves: {
+    change: 'certificates',
+    refusal: (_, { startedAt }) => [problem('certificates.renewal-unfinished', { begun: new Date(startedAt).toISOString() })],
+  },
+  runsDuring: ['settings', 'versions'],
+  recoversExpiryDuring: ['addresses', 'removal'],
   impact: (_, plan) => renewalImpact(plan, targetsOf(plan, renew).filter((name) => plan.masters.includes(name)).length),
   titles: {
     en: {

@@ -4,6 +4,7 @@ import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation, states } from '../operation.ts';
 import * as steps from './steps.ts';
 import { everythingKept, manualEditsLost, sentences, targetsOf } from '../impact.ts';
+import { anyChange } from '../unfinished/declaration.ts';
 
 export const repairRequest = z.object({
   operation: z.literal('repair'),
@@ -40,6 +41,9 @@ export const repairOperation = engineOperation(repairRequest, {
   resumable: 'never',
   // an earlier failed run can still be resumed after a repair
   keepsEarlierRunsResumable: true,
+  // the health check tells what an unfinished operation has changed from damage
+  runsDuring: anyChange,
+  settles: () => ['deletion'],
   display: { restoresHealth: true },
   successMessage: () => ({ en: 'The cluster is healthy.', zh: '集群健康。' }),
 });

@@ -2,6 +2,7 @@ import { problem } from '../../problems/problem.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { resetRequest } from './request.ts';
 import { resetImpact } from './impact.ts';
+import { anyChange } from '../unfinished/declaration.ts';
 
 export const resetOperation = clusterOperation(resetRequest, {
   planner: async () => (await import('./reset.ts')).reset,
@@ -16,6 +17,8 @@ export const resetOperation = clusterOperation(resetRequest, {
   ],
   // if a reset was cancelled and the cluster was used afterwards, a resume must not delete the cluster
   resumable: 'until-used',
+  leaves: { change: 'deletion', from: ({ risk }, { nodes }) => nodes === undefined && risk === 'irreversible' },
+  runsDuring: anyChange,
   confirmByName: {
     prompt: (name) => ({
       en: `This deletes the cluster ${name} with all its data. Type its name to continue: `,

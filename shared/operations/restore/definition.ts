@@ -3,6 +3,8 @@ import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import { clusterOperation, states } from '../operation.ts';
 import { restoreRequest } from './request.ts';
 import { restoreImpact } from './impact.ts';
+import { anyChange } from '../unfinished/declaration.ts';
+import { stopControlPlane } from '../../plan/steps/backup.ts';
 
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
@@ -15,6 +17,9 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     states.unresponsive,
     states.dataDiverged,
   ],
+  leaves: { change: 'data', from: ({ title }) => title === stopControlPlane.title },
+  runsDuring: anyChange,
+  settles: () => ['deletion'],
   confirmByName: {
     prompt: (name) => ({
       en: `Everything that was written to the cluster ${name} since the backup will be lost. Type its name to continue: `,

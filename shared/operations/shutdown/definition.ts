@@ -2,6 +2,7 @@ import { clusterOperation, states } from '../operation.ts';
 import { shutDownRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { everythingKept } from '../impact.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const shutDownOperation = clusterOperation(shutDownRequest, {
   planner: async () => (await import('./shut-down.ts')).shutDown,
@@ -10,6 +11,10 @@ export const shutDownOperation = clusterOperation(shutDownRequest, {
   button: { request: { operation: 'shut-down' }, shownIn: [states.running, states.degraded, states.credentialsRejected] },
   steps: Object.values(steps),
   shutsDown: true,
+  // not recorded: masters that it powers off would never learn that it has ended
+  leaves: { change: 'nothing', from: () => false },
+  // a power cut does not wait
+  runsDuring: whileDataIsWhole,
   impact: (_, { typicalSeconds }) => ({
     lost: { en: 'Any data that pods hold only in memory.', zh: 'Pod 仅保存在内存中的内容。' },
     kept: everythingKept,

@@ -2,6 +2,7 @@ import { clusterOperation, states } from '../operation.ts';
 import { startRequest } from './request.ts';
 import { startNode } from './steps.ts';
 import { everythingKept } from '../impact.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const startOperation = clusterOperation(startRequest, {
   planner: async () => (await import('./start.ts')).start,
@@ -9,6 +10,8 @@ export const startOperation = clusterOperation(startRequest, {
   // if no API server answers, the overview's advice has the button
   button: { request: { operation: 'start' }, shownIn: [states.degraded] },
   steps: [startNode],
+  leaves: { change: 'nothing' },
+  runsDuring: whileDataIsWhole,
   impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),
   titles: {
     en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The cluster did not start' },

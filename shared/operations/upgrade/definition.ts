@@ -7,6 +7,7 @@ import { stageRequest, unstageRequest, type UpgradeRequest, upgradeRequest } fro
 import * as steps from './steps.ts';
 import { upgradeImpact } from './impact.ts';
 import { everythingKept } from '../impact.ts';
+import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 const fields: NonNullable<Dialog<UpgradeRequest>['fields']> = [
   {
@@ -46,7 +47,9 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   supersedesEarlierRuns: true,
   stopsAtWindowEnd: true,
   restarts: 'kubelets',
-  blockedByCaOrAddressChange: true,
+  leaves: { change: 'versions' },
+  // some settings can only be corrected by an upgrade; its preflight refuses the others
+  runsDuring: ['settings'],
   installsBundle: true,
   usesDraftMerge: true,
   // a refused upgrade has changed nothing
@@ -86,6 +89,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
   allowedIn: [states.running, states.degraded],
   readOnly: true,
   resumable: 'until-used',
+  runsDuring: whileDataIsWhole,
   // for the upgrade's preflight; staging itself restarts nothing
   restarts: 'kubelets',
   usesDraftMerge: true,
@@ -127,6 +131,7 @@ export const stageUpgradeOperation = clusterOperation(stageRequest, {
 
 export const unstageUpgradeOperation = clusterOperation(unstageRequest, {
   planner: async () => (await import('./staging.ts')).unstageUpgrade,
+  runsDuring: whileDataIsWhole,
   allowedIn: [states.running, states.degraded],
   readOnly: true,
   resumable: 'until-used',

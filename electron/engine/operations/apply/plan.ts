@@ -26,7 +26,7 @@ import { signatureFindings } from '../../bundle/signature/trust.ts';
 import { pickMasterToQuery } from '../existing-cluster.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import { abandonCaChange } from '../../cluster/material/ca-generations.ts';
-import { deleteRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
+import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import {
   ensureClusterPki,
   saveClusterPki,
@@ -51,13 +51,7 @@ import { refuseIfKeysErased } from '../../workspace/key-custody/erase-keys.ts';
 import { saveConnectivityCheck } from '../../workspace/connectivity-checks.ts';
 import { saveRecord, readRecord } from '../../workspace/record.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
-import {
-  changesRecord,
-  type RecordTransition,
-  refuseStaleRecord,
-  refuseUnfinishedChange,
-  refuseUnsafeRecordChange,
-} from '../current-record.ts';
+import { changesRecord, type RecordTransition, refuseStaleRecord, refuseUnsafeRecordChange } from '../current-record.ts';
 import { deferredForUnreachable } from '../../../../shared/operations/planner/scope.ts';
 import {
   listChangingSteps,
@@ -123,11 +117,11 @@ export async function prepareDeployment(
     return { observation, fleet };
   });
   enterStage('check');
-  const storedRecord = await loadOrDeriveRecord(workspace, observation);
+  const localRecord = await loadOrDeriveRecord(workspace, observation);
   // The record is the workspace's stored state of the cluster. A workspace of an older release has none, so it is derived from
   // the stored spec. Save it now, because that spec is replaced when the run begins.
-  if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
-  await refuseStaleRecord(workspace, storedRecord, fleet, observation.observed, signal);
+  if (localRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, localRecord);
+  const storedRecord = localRecord && (await refuseStaleRecord(workspace, localRecord, fleet, observation.observed, signal));
   const spec = withFrozenDefaults(requestedSpec, storedRecord);
   if (!isDeployed(storedRecord)) throwAll(fleet.unreachable);
   const determineChanges = ({ observed }: Observation, record: ClusterRecord | undefined) => {
@@ -136,9 +130,7 @@ export async function prepareDeployment(
   };
   // `scope` says what the apply changes; `refused` lists the problems that forbid it
   const { state, scope, refused } = determineChanges(observation, storedRecord);
-  // the renewal of a deleted cluster can never finish, so it must not block
-  if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
-  await (state.kind === 'absent' ? abandonCaChange(workspace) : refuseUnfinishedChange(workspace));
+  if (state.kind === 'absent') await abandonCaChange(workspace);
   const { status, health } = (await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal)) ?? {};
   const mayRepair = health !== undefined && !options.isVerifyOnly && mayRepairInApply(health);
   const repair = mayRepair

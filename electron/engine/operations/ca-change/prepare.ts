@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type CaPhase, nextPhases, trustsBoth } from '../../../../shared/cluster/certificates/ca-change.ts';
+import { type CaPhase, nextPhases, trustsBoth, unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-change.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { isUserCertificate, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { caChangePlanner, type PlannedCaChange } from '../../../../shared/operations/ca-change/ca-change.ts';
@@ -14,20 +14,12 @@ import { type Generations, loadGenerations } from '../../cluster/material/ca-gen
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { hasValidCertificates } from '../../cluster/material/reissue.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { splitPem } from '../../secrets/pki/inspect.ts';
-import {
-  type CaChangeRecord,
-  deleteCaChange,
-  readCaChange,
-  refuseUnfinishedCaChange,
-  rotationKeyName,
-  saveCaChange,
-  unfinishedCaChange,
-} from '../../workspace/ca-change.ts';
+import { isRotationBundle, splitPem } from '../../secrets/pki/inspect.ts';
+import { type CaChangeRecord, deleteCaChange, readCaChange, rotationKeyName, saveCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { prepareClusterOperation } from '../cluster-operation.ts';
-import { refuseUnfinishedAddressChange, withAddressesInUse } from '../current-record.ts';
+import { withAddressesInUse } from '../current-record.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { refuseRenamedHosts, refuseWrongClock } from '../renew/renew.ts';
@@ -53,7 +45,9 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   const change = await readCaChange(workspace.dir);
   const wasExpired = hasExpiredCa(stored, now) || (change?.wasExpired === true && !change.isPaused);
   refuseOutOfOrder(change, phase, wasExpired);
-  if (phase === 'extend' && !change) await refuseUnfinishedCaChange(workspace);
+  // an extension would drop the second CA
+  if (phase === 'extend' && !change && isRotationBundle(stored.certificates[kubernetesAuthority.certificate] ?? ''))
+    throw new ProblemError(problem('ca.rotation-elsewhere', {}));
   const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
   const lacksEtcdKey =
     (phase === 'extend' || !signsWithNewCa(phase)) && !(etcdAuthority.key in (rotationGenerations?.old ?? stored).secrets);
@@ -75,8 +69,6 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   const planner = caChangePlanner({ isExpired: wasExpired, isResumed, lacksEtcdKey, trustedAt: change?.trustedAt });
   const planPhase: typeof planner.plan = (cluster, ...rest) => {
     const planned = planner.plan(cluster, ...rest);
-    // a move cannot be finished with expired certificates, and perhaps not with those of half a phase
-    if (!planned.isAllAtOnce && !isResumed) refuseUnfinishedAddressChange(cluster.record);
     return { ...planned, leaves: withAddressesInUse(planned.leaves, stored, cluster.record) };
   };
   const { deployment, ...prepared } = await prepareClusterOperation(

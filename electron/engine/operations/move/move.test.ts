@@ -3,6 +3,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import { withOperations } from '../../../../shared/cluster/record.ts';
+import { readRecord, saveRecord } from '../../workspace/record.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { recoveryPaths } from '../../../../shared/operations/move/recover-etcd.ts';
@@ -228,18 +230,29 @@ describe('a move of stacked etcd that has stopped before the members are restore
   }
 
   it.each(['stop-for-move/master-1', 'recover-etcd/master-1'])(
-    'is refused in another copy of the workspace, and goes on in its own (after %s)',
+    'is finished by another copy of the workspace (after %s)',
     async (step) => {
       await start({ topology: 'stacked' });
       const before = await readClusterView(practice, 'master-2');
-      const { own, copy } = await stopAndCopy(step);
-      practice = copy;
-      expect(await refusals(move({}))).toEqual(['move.begun-elsewhere']);
-      practice = own;
+      practice = (await stopAndCopy(step)).copy;
       expect(await move({})).toMatchObject(success);
       await expectMoved(before);
     },
   );
+
+  it('is refused in another copy and goes on in its own, if a release without the request in its record began it', async () => {
+    await start({ topology: 'stacked' });
+    const before = await readClusterView(practice, 'master-2');
+    const { own, copy } = await stopAndCopy('recover-etcd/master-1');
+    const record = withOperations((await readRecord(own.workspace.dir)) ?? expect.unreachable(), undefined);
+    for (const { workspace } of [own, copy]) await saveRecord(workspace.dir, record);
+    for (const { name, master } of record.nodes) if (master) own.onHost(name).writeFile(layout.record, JSON.stringify(record));
+    practice = copy;
+    expect(await refusals(move({}))).toEqual(['move.begun-elsewhere']);
+    practice = own;
+    expect(await move({})).toMatchObject(success);
+    await expectMoved(before);
+  });
 
   it('is finished by another copy of the workspace after a restore', async () => {
     await start({ topology: 'stacked' });

@@ -24,7 +24,6 @@ import { observeForPreflight } from '../../cluster/observe.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
-import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
 import { prepareClusterOperation } from '../cluster-operation.ts';
 import type { Prepare, PrepareContext, PreparedRun } from '../prepared-run.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
@@ -54,8 +53,6 @@ async function prepareRolling<Request extends RollingRequest>(
   const { workspace } = context;
   const stored = await readMovableRecord(workspace);
   const hasBegun = isPending(stored, request);
-  // the next phase of a CA change waits for a move that has begun, so that move must not wait for the CA change
-  if (!hasBegun) await refuseUnfinishedCaChange(workspace);
   const storedPki = await loadClusterPki(workspace);
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   let pki = storedPki;

@@ -88,7 +88,7 @@ export async function rollingRequest(
     const request = { operation: 'change-endpoint', ordered: at, hosts, endpoint, discardEdits, keepOldEndpoint } as const;
     if (endpoint.from.kind === endpoint.to.kind || componentImages(endpoint.to.kind).length === 0) return request;
     const { bundle = '', accepted = [] } = (await latestDeployRequest(workspace)) ?? {};
-    const earlier = unfinished && 'bundle' in unfinished ? unfinished.bundle : undefined;
+    const earlier = unfinished && 'bundle' in unfinished && unfinished.bundle !== '' ? unfinished.bundle : undefined;
     const path = givenBundle ?? earlier ?? bundle;
     if (path === '') throw new ProblemError(problem('move.endpoint-unsupported', { reason: 'no-bundle' }));
     return { ...request, bundle: path, accepted };

@@ -11,6 +11,7 @@ import { type ClusterRecord, identityOf } from '../../../../shared/cluster/recor
 import { answeringMasters, deriveClusterState } from '../../../../shared/cluster/state.ts';
 import type { SyncResult } from '../../../../shared/cluster/sync-result.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
+import { changeOf, listOpenRuns } from '../../../../shared/operations/unfinished/rules.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, nodeSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { assembleSite } from '../../../../shared/cluster/site.ts';
@@ -29,7 +30,7 @@ import { savePreviousRecord, saveRecord, markSynced } from '../../workspace/reco
 import type { Workspace } from '../../workspace/workspace.ts';
 import { loadSpecWithAccess } from '../existing-cluster.ts';
 import { writeAdminKubeconfig } from '../handover.ts';
-import { saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
+import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { readPkiFromMasters } from './read-pki.ts';
@@ -88,6 +89,9 @@ export async function syncWorkspace(
     const summary = summarizeSync(localRecord, record, true);
     const hasNewCertificates = (record.renewedAt ?? 0) !== (localRecord?.renewedAt ?? 0);
     await importMasterPki(workspace, record, { removed: summary.removed, hasNewCertificates }, fleet, observation, signal);
+    // another copy has finished or replaced the renewal that this one began
+    if (record.operations?.unfinished.some((one) => changeOf(one) === 'certificates') === false)
+      await deleteRenewal(workspace.dir);
     const deployed = await latestDeployRequest(workspace);
     const { bundle = '', accepted = [] } = (await workspace.readDraft()) ?? deployed ?? {};
     await saveApplied(workspace, formatSpecYaml(specWithJoiningNodes(record, currentSpec)), { bundle, accepted });
@@ -232,6 +236,6 @@ function summarizeSync(previous: ClusterRecord | undefined, next: ClusterRecord,
     added: onlyIn(next, previous),
     removed: onlyIn(previous, next),
     settings: previous ? changedSettingPaths(previous.spec, next.spec) : [],
-    unfinished: (next.attempted ?? []).length > 0 || next.nodes.some(({ joined }) => !joined),
+    unfinished: (next.attempted ?? []).length > 0 || next.nodes.some(({ joined }) => !joined) || listOpenRuns(next).length > 0,
   };
 }

@@ -17,8 +17,7 @@ import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
 import { healthWarnings } from '../health.ts';
 import { reissueLeafCertificates, hasValidCertificates } from '../../cluster/material/reissue.ts';
-import { refuseUnfinishedCaChange } from '../../workspace/ca-change.ts';
-import { refuseUnfinishedAddressChange, withAddressesInUse } from '../current-record.ts';
+import { withAddressesInUse } from '../current-record.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 // the stored names of the strategies
@@ -35,7 +34,6 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   { workspace, spec, connectOptions, connect, stage },
   signal,
 ) => {
-  await refuseUnfinishedCaChange(workspace);
   const unfinished = await readRenewal(workspace.dir);
   const { made: hasIssuedCertificates } = unfinished ?? {};
   const resumed = hasIssuedCertificates ? unfinished : undefined;
@@ -70,8 +68,6 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const isIssued = resumed !== undefined && hasValidCertificates(storedPki, leaves, now);
   // certificates may have expired since a rolling renewal began
   const strategy = previousStrategy === allAtOnce ? previousStrategy : chooseStrategy(found);
-  // an unfinished IP address change blocks only a rolling renewal, because it cannot be finished with expired certificates
-  if (strategy === rolling) refuseUnfinishedAddressChange(record);
   // an unresponsive master may first need repair by an apply, which an unfinished renewal would block
   if (!resumed && strategy === rolling && hasUnresponsiveMaster(found))
     throw new ProblemError(problem('cluster.master-silent', {})); // a master does not answer

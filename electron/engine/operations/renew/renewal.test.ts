@@ -5,12 +5,11 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
-import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { buildTestSpec } from '../../../../test/fixtures/site.ts';
 import { type ClusterPki, ensurePki, type DesiredPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate as inspect } from '../../secrets/pki/inspect.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
-import { deleteRenewal, saveRenewal, readRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
+import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 import { selectLeavesToIssue } from '../../../../shared/cluster/certificates/wanted-leaves.ts';
 import { clusterFromSpec } from '../../../../shared/cluster/certificates/cluster-from-spec.ts';
 
@@ -95,14 +94,10 @@ describe('the record of an unfinished certificate renewal', () => {
   afterEach(() => rm(dir, { recursive: true }));
   const record = { begun: '2026-12-01T08:00:00.000Z', groups: ['etcd' as const], nodes: ['m1'], made: true };
 
-  test('blocks other operations until it is deleted', async () => {
-    await refuseUnfinishedRenewal(dir);
+  test('is read back until it is deleted', async () => {
     await saveRenewal(dir, record);
     expect(await readRenewal(dir)).toEqual(record);
-    const error: unknown = await refuseUnfinishedRenewal(dir).catch((caught: unknown) => caught);
-    expect(error instanceof ProblemError && error.problems[0].code).toBe('certificates.renewal-unfinished');
     await deleteRenewal(dir);
     expect(await readRenewal(dir)).toBeUndefined();
-    await refuseUnfinishedRenewal(dir);
   });
 });

@@ -18,6 +18,7 @@ import type { Node } from '../../node/node.ts';
 import { statPaths, read, remove, run } from '../../node/verbs.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
+import { withOperations } from '../../../../shared/cluster/record.ts';
 import { readRecordAt } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
 import { ensureBackupKey, backupFolder, saveBackupMetadata, readBackup, snapshotFile } from './backups.ts';
@@ -59,7 +60,7 @@ export function createSnapshotStore(
     }
     const backup = { ...planned, name: names.get(planned.name) ?? planned.name };
     // use the cluster record from the time of the snapshot: a scheduled snapshot may predate the latest changes
-    const record = (await readRecordAt(workspace, backup.name)) ?? existingCluster.record;
+    const record = withOperations((await readRecordAt(workspace, backup.name)) ?? existingCluster.record, undefined);
     const member = source.etcd ?? observed.hosts.find(({ host }) => host === node.host)?.etcd;
     const kubeSystem = kubeSystemUid(existingCluster);
     const etcd = { version: member?.version ?? '', revision: member?.revision ?? '0' };

@@ -51,10 +51,15 @@ export const confirmationValidityMs = 60 * 60_000;
  * Undefined if there is none. The confirming cluster name is cleared if the run was cancelled or the confirmation has expired.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
-export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
+export const latestRequest = async (workspace: Workspace, now?: number): Promise<RunRequest | undefined> =>
+  (await latestRun(workspace, now))?.request;
+
+/** The run of `latestRequest`. */
+export async function latestRun(workspace: Workspace, now: number = Date.now()): Promise<PastRun | undefined> {
   // whether a later run has changed the cluster, and whether any later run has succeeded
   let [wasChanged, hasLaterSuccess] = [false, false];
-  for await (const { request, outcome, at, isOutdated } of listPastRuns(workspace)) {
+  for await (const past of listPastRuns(workspace)) {
+    const { request, outcome, at, isOutdated } = past;
     const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, keepsEarlierRunsResumable } = operationOf(request);
     // such an operation only restores the previous state, so earlier runs stay resumable
     if (keepsEarlierRunsResumable && !isOutdated) continue;
@@ -65,7 +70,7 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
     const canResume = { never: false, 'until-used': !hasLaterSuccess, 'until-changed': !wasChanged, 'until-done': true };
     if (resumable === 'always' || (!succeeded && canResume[resumable])) {
       const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationValidityMs;
-      return 'cluster' in request && !isConfirmed ? { ...request, cluster: '' } : request;
+      return 'cluster' in request && !isConfirmed ? { ...past, request: { ...request, cluster: '' } } : past;
     }
     hasLaterSuccess ||= succeeded;
     wasChanged ||= succeeded && !readOnly;

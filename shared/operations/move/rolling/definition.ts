@@ -2,6 +2,7 @@ import { engineOperation, states } from '../../operation.ts';
 import { changeEndpointImpact, moveNodesImpact } from '../impact.ts';
 import { changeEndpointRequest, moveNodesRequest } from './request.ts';
 import { endpointSteps, nodeSteps } from './steps.ts';
+import { leavesAddresses } from '../unfinished.ts';
 
 /** A node that has lost its old address makes the cluster degraded, and so does an interrupted run. */
 const allowedIn = [states.running, states.degraded];
@@ -9,6 +10,9 @@ const allowedIn = [states.running, states.degraded];
 export const moveNodesOperation = engineOperation(moveNodesRequest, {
   allowedIn,
   steps: Object.values(nodeSteps),
+  leaves: leavesAddresses,
+  // these may be waiting for a node whose address has changed
+  runsDuring: ['settings', 'certificates', 'versions', 'removal'],
   impact: moveNodesImpact,
   supersedesEarlierRuns: true,
   titles: {
@@ -33,6 +37,8 @@ export const moveNodesOperation = engineOperation(moveNodesRequest, {
 export const changeEndpointOperation = engineOperation(changeEndpointRequest, {
   allowedIn,
   steps: Object.values(endpointSteps),
+  leaves: leavesAddresses,
+  runsDuring: ['settings'],
   impact: changeEndpointImpact,
   supersedesEarlierRuns: true,
   titles: {

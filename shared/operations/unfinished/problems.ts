@@ -1,0 +1,122 @@
+import type { FrontEndMessage } from '../../model/front-end-message.ts';
+import type { Language } from '../../model/language.ts';
+import { kind, type SamplesOf } from '../../problems/define.ts';
+
+type Ways = Readonly<Record<string, readonly FrontEndMessage[]>>;
+
+const resume = {
+  en: { cli: 'To finish it, run `barque resume`', ui: 'To finish it, resume its run, or start the same operation again' },
+  zh: { cli: '如需完成该操作，执行 `barque resume`', ui: '如需完成该操作，继续该运行，或重新发起同一操作' },
+} as const;
+
+const lostHost = {
+  en: {
+    cli: 'If it needs a host that is permanently lost, first run `barque node remove NODE --gone`',
+    ui: 'If it needs a host that is permanently lost, first remove that node on the “Nodes” page',
+  },
+  zh: {
+    cli: '如果它需要的主机已永久失效，先执行 `barque node remove 节点 --gone`',
+    ui: '如果它需要的主机已永久失效，先在“节点”页面移除该节点',
+  },
+} as const;
+
+/** The way on and the way back, by what is half changed. */
+const ways: Readonly<Record<Language, Ways>> = {
+  en: {
+    settings: [resume.en, 'To go back, apply the previous spec', lostHost.en],
+    certificates: [resume.en, 'No way back is needed: the old and the new certificates have the same CAs', lostHost.en],
+    cas: [{ cli: 'See the next phases: `barque certs list`', ui: 'Continue or undo it on the “Certificates” page' }],
+    addresses: [
+      { cli: 'To finish it, run `barque move`', ui: 'To finish it, click “Change addresses…” on the “Overview” page' },
+      'To go back, move to the previous addresses',
+    ],
+    versions: [
+      resume.en,
+      'To go back while no master runs the new version, apply the spec with the previous bundle. Later, restore the backup from before the upgrade with that bundle',
+      lostHost.en,
+    ],
+    removal: [resume.en, 'To have the node back, finish its removal and add it again'],
+    data: [resume.en, 'To go back, restore the backup that was taken just before this restore'],
+    deletion: [resume.en, 'To keep the cluster, repair it or apply its spec. If etcd’s data is deleted, restore a backup'],
+    nothing: [resume.en, 'Other operations may run instead'],
+    other: [resume.en, 'If a later version of Barque began it, finish it with that version'],
+  },
+  zh: {
+    settings: [resume.zh, '如需回退，应用之前的配置', lostHost.zh],
+    certificates: [resume.zh, '无需回退：新旧证书由相同的 CA 签发', lostHost.zh],
+    cas: [{ cli: '查看后续阶段：`barque certs list`', ui: '在“证书”页面继续或撤销' }],
+    addresses: [
+      { cli: '如需完成该操作，执行 `barque move`', ui: '如需完成该操作，在“概览”页面选择“更换 IP…”' },
+      '如需回退，更换回原来的 IP',
+    ],
+    versions: [
+      resume.zh,
+      '如需回退：尚无 master 运行新版本时，用之前的离线包应用配置；此后，用该离线包恢复升级前的备份',
+      lostHost.zh,
+    ],
+    removal: [resume.zh, '如需保留该节点，先完成移除，再重新添加'],
+    data: [resume.zh, '如需回退，恢复此次恢复之前自动创建的备份'],
+    deletion: [resume.zh, '如需保留集群，执行修复或应用配置；如果 etcd 数据已删除，请恢复备份'],
+    nothing: [resume.zh, '也可以改为执行其他操作'],
+    other: [resume.zh, '如果它由更新版本的 Barque 发起，请用该版本完成'],
+  },
+};
+
+interface UnfinishedParams {
+  readonly operation: string;
+  /** The operation's name in each language. */
+  readonly en: string;
+  readonly zh: string;
+  readonly change: string;
+  readonly state: 'paused' | 'unfinished';
+  readonly nodes: readonly string[];
+  /** Empty if it is not known. */
+  readonly by: string;
+  readonly begun: string;
+  readonly [key: string]: string | readonly string[];
+}
+
+/** Problems with operations that have begun and not ended. */
+export const unfinishedProblems = {
+  'operation.unfinished': kind<UnfinishedParams>({
+    retry: false,
+    en: (p) => ({
+      what: `An operation is ${p.state === 'paused' ? 'between two phases' : 'unfinished'}: ${p.en}`,
+      found: `${p.by === '' ? 'it was begun' : `${p.by} began it`} at ${p.begun}${p.state === 'paused' ? '' : '; it is still running, or was interrupted'}`,
+      expected: 'it to end before operations that depend on it',
+      remedies: [...(ways.en[p.change] ?? [])],
+    }),
+    zh: (p) => ({
+      what: `有操作${p.state === 'paused' ? '处于两个阶段之间' : '尚未完成'}：${p.zh}`,
+      found: `${p.by === '' ? '' : `${p.by} `}于 ${p.begun} 发起${p.state === 'paused' ? '' : '；可能仍在执行，也可能已中断'}`,
+      expected: '先结束该操作，再执行依赖它的操作',
+      remedies: [...(ways.zh[p.change] ?? [])],
+    }),
+  }),
+  'operation.bundle-needed': kind<{ manifest: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The unfinished operation was begun on another computer, and needs its bundle',
+      found: 'this workspace names no bundle, or another one',
+      expected: `the bundle whose manifest has the digest ${p.manifest}`,
+      remedies: [{ cli: 'Run `barque resume -b BUNDLE`', ui: 'Start the operation again, and choose that bundle' }],
+    }),
+    zh: (p) => ({
+      what: '未完成的操作是在另一台电脑上发起的，需要它所用的离线包',
+      found: '此工作区未指定离线包，或指定的是另一个',
+      expected: `清单摘要为 ${p.manifest} 的离线包`,
+      remedies: [{ cli: '执行 `barque resume -b 离线包`', ui: '重新发起该操作，并选择该离线包' }],
+    }),
+  }),
+};
+
+const sample = { by: 'ops@laptop', begun: '2026-01-02T03:04:05.678Z', state: 'unfinished' } as const;
+
+export const unfinishedSamples: SamplesOf<typeof unfinishedProblems> = {
+  'operation.unfinished': [
+    { ...sample, operation: 'upgrade', en: 'Upgrade', zh: '升级', change: 'versions', nodes: [] },
+    { ...sample, operation: 'restore', en: 'Restore', zh: '恢复', change: 'data', nodes: [] },
+    { ...sample, operation: 'leave', en: 'Remove nodes: m3', zh: '移除节点：m3', change: 'removal', nodes: ['m3'] },
+  ],
+  'operation.bundle-needed': [{ manifest: `sha256:${'0'.repeat(64)}` }],
+};
