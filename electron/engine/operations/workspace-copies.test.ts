@@ -143,8 +143,9 @@ describe.each([
     expect(await a.deploy()).toMatchObject({ changes: 0, result: succeeded });
     const running = (await listRunningComponents(a)).filter((line) => !line.includes('worker-2'));
     await a.operate({ operation: 'leave', nodes: ['worker-2'] });
-    expect(generationOf(await readRecord(a.workspace.dir))).toMatchObject({ number: 1 });
-    expect(a.onHost('master-1').readFile(layout.record)).toContain('barque-cluster-record/v2');
+    // one when the removal has begun, and one for its result
+    expect(generationOf(await readRecord(a.workspace.dir))).toMatchObject({ number: 2 });
+    expect(a.onHost('master-1').readFile(layout.record)).toContain('barque-cluster-record/v3');
     expect(await listRunningComponents(a)).toEqual(running);
   });
 

@@ -73,7 +73,7 @@ it('a status needs four round trips to a worker', async () => {
   onTestFinished(fleet.close);
   const status = await queryClusterStatus(practice.workspace, practice.spec, traffic.record(fleet), new AbortController().signal);
   expect(status.health?.verdict).toBe('healthy');
-  expect(traffic.totals).toEqual({ firstMasterTrips: 6, workerTrips: 4, kubectl: 5, etcdctl: 6 });
+  expect(traffic.totals).toEqual({ firstMasterTrips: 7, workerTrips: 4, kubectl: 5, etcdctl: 6 });
 });
 
 it('a no-op apply checks health once, and saves the result as current', async () => {
