@@ -8,7 +8,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-baseline': 1,
   'barque-bundle': 1,
   'barque-checks': 1, // saved preflight results
-  'barque-cluster-record': 2,
+  'barque-cluster-record': 3,
   'barque-draft': 1,
   'barque-evicted': 1, // Ready replicas before a drain, in a Node annotation
   'barque-handed-over': 1, // a workspace's handover marker
