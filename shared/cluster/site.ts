@@ -170,6 +170,23 @@ export function assembleSite(
   };
 }
 
+/** Returns the site with some of its nodes treated as unreachable, so that no step is planned on them. */
+export function excludeNodes<S extends Pick<Site, 'nodes' | 'masters' | 'workers' | 'first' | 'unreachable'>>(
+  site: S,
+  isExcluded: (node: SiteNode) => boolean,
+): S {
+  const { nodes, masters, workers, first, unreachable } = site;
+  const remains = (node: SiteNode) => !isExcluded(node);
+  return {
+    ...site,
+    nodes: nodes.filter(remains),
+    masters: masters.filter(remains),
+    workers: workers.filter(remains),
+    first: [first, ...masters].find(remains) ?? first,
+    unreachable: [...unreachable, ...nodes.filter(isExcluded)],
+  };
+}
+
 /** Whether a node joins an existing cluster. */
 export const isJoining = ({ scope }: Pick<Site, 'scope'>, { name }: Pick<SiteNode, 'name'>): boolean =>
   scope.kind === 'reconcile' && scope.joining.has(name);

@@ -173,6 +173,12 @@ function findUnavailableNodes(hosts: readonly HostView[], identities: readonly N
     });
 }
 
+/** Returns the observation without the etcd members and API servers of some hosts, whose data is not the cluster's. */
+export const withoutControlPlanes = (observed: Observed, isExcluded: (host: string) => boolean): Observed => ({
+  ...observed,
+  hosts: observed.hosts.map((view) => (isExcluded(view.host) ? { ...view, etcd: undefined, api: undefined } : view)),
+});
+
 /** Whether a member votes and has a quorum. */
 export const isServing = (member: EtcdView | undefined): boolean => member !== undefined && member.hasLeader && !member.learner;
 

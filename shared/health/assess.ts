@@ -1,7 +1,8 @@
 import { chooseLineage, describeLineages, listLineages, listServedData } from '../cluster/etcd-lineage.ts';
 import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
+import { isLeftBehind } from '../cluster/left-behind.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
-import { deriveClusterState, wipedHosts } from '../cluster/state.ts';
+import { deriveClusterState, wipedHosts, withoutControlPlanes } from '../cluster/state.ts';
 import { type ClusterStatus, endpointHostStatuses, etcdWarnings, isWorking, deriveDisplayState } from '../cluster/status.ts';
 import { resolveEndpoint } from '../components/chosen.ts';
 import type { HostView, KubeNode, Observed } from '../model/observed.ts';
@@ -141,8 +142,8 @@ function findDivergedMaster({ cluster, status, record, observed }: Evidence): st
   const { hosts: current = [] } = chooseLineage(listLineages(data), record.seen) ?? {};
   const [only, ...more] = data.map(({ host }) => host).filter((host) => !current.includes(host));
   if (current.length < 2 || more.length > 0) return undefined;
-  const hosts = observed.hosts.map((view) => (view.host === only ? withoutControlPlane(view) : view));
-  return isWorking(deriveClusterState(cluster, record, { ...observed, hosts })) ? only : undefined;
+  const others = withoutControlPlanes(observed, (host) => host === only);
+  return isWorking(deriveClusterState(cluster, record, others)) ? only : undefined;
 }
 
 function lineageFindings({ record, observed }: Evidence): Diagnosis[] {
@@ -210,13 +211,15 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
 
   const nodeFindings = perNode.flatMap(({ examinedNode, findings, running: componentHealth }) => {
     const { name } = examinedNode.node;
+    // its other faults end with its move
+    if (isLeftBehind(record, examinedNode.node)) return missingAddressFindings(examinedNode).map((found) => onHost(name, found));
     // an unmounted disk looks like lost data
     const damage =
       name === diverged
         ? 'diverged'
         : findings.some((other) => other.problem.code === 'health.mount-missing')
           ? undefined
-          : diagnoseEtcdDamage(examinedNode);
+          : diagnoseEtcdDamage(examinedNode, isWorking(status.state) ? members : undefined);
     const others = controlPlane.masters.filter(({ host }) => host !== name);
     const canRebuild =
       damage === 'learner'

@@ -3,6 +3,7 @@ import type { Answer } from '../cluster/health-report.ts';
 import { isServing } from '../cluster/state.ts';
 import { findCauses } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
+import type { EtcdMember } from '../model/observed.ts';
 import { problem } from '../problems/problem.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning } from './diagnosis.ts';
@@ -115,12 +116,16 @@ const damageByCause: Readonly<Record<string, EtcdDamage>> = {
 
 /**
  * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence of damage: that needs a missing
- * database file or a matching log line.
+ * database file, a matching log line, or a member list without it.
+ * @param members as a member with a quorum lists them
  */
-export function diagnoseEtcdDamage(examined: ExaminedNode): EtcdDamage | undefined {
+export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly EtcdMember[] | undefined): EtcdDamage | undefined {
   const { spec, node, view, inspection } = examined;
   if (!node.master || !usesRecordedDirectory(examined)) return undefined;
   if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
+  // during a change of its address, a member is listed at the other one
+  const isOwn = ({ name, peerAddresses }: EtcdMember) => name === node.hostname || peerAddresses.includes(node.nodeAddress);
+  if (members?.some(isOwn) === false && !isServing(view.etcd)) return 'removed';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);

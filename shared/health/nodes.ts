@@ -1,4 +1,5 @@
 import { type ClusterStatus, endpointHostStatuses } from '../cluster/status.ts';
+import { isLeftBehind } from '../cluster/left-behind.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
 import { stepId } from '../plan/step-draft.ts';
 import { moveNode } from '../plan/steps/node-lifecycle.ts';
@@ -50,13 +51,17 @@ export interface MovedHost {
 }
 
 /** Reports the nodes with a new IP address, and those that an address change (`barque move`) has skipped or not finished. */
-export function movedHostFindings(moved: readonly MovedHost[] = [], { nodes, left: pendingSteps }: ClusterRecord): Diagnosis[] {
+export function movedHostFindings(moved: readonly MovedHost[] = [], record: ClusterRecord): Diagnosis[] {
+  const { nodes, left: pendingSteps } = record;
   const pending = new Set(pendingSteps);
   return [
     ...moved.map(({ host, ...params }) => critical('works', problem('health.host-moved', params, { host }))),
     ...nodes
       .filter((node) => pending.has(stepId(moveNode, node)))
       .map(({ name: host }) => warning('upkeep', problem('health.move-unfinished', {}, { host }))),
+    ...nodes
+      .filter((node) => isLeftBehind(record, node))
+      .map(({ name: host }) => critical('redundancy', problem('health.master-left-behind', {}, { host }), { blocksRestart: true })),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { type Problem, problem } from '../problems/problem.ts';
-import type { SiteNode } from '../cluster/site.ts';
+import { excludeNodes } from '../cluster/site.ts';
 import type { ObservedCluster } from './operation.ts';
 
 /**
@@ -7,17 +7,9 @@ import type { ObservedCluster } from './operation.ts';
  * files, so an operation has nothing to start or change there.
  */
 export function excludeWipedHosts(cluster: ObservedCluster): ObservedCluster {
-  const { nodes, masters, workers, unreachable, first: firstMaster, observed } = cluster;
-  const hostsWithFiles = new Set(observed.hosts.filter(({ signs: nodeFiles }) => nodeFiles.length > 0).map(({ host }) => host));
-  const hasFiles = ({ name }: SiteNode) => hostsWithFiles.has(name);
-  return {
-    ...cluster,
-    nodes: nodes.filter(hasFiles),
-    masters: masters.filter(hasFiles),
-    workers: workers.filter(hasFiles),
-    first: [firstMaster, ...masters].find(hasFiles) ?? firstMaster,
-    unreachable: [...unreachable, ...nodes.filter((node) => !hasFiles(node))],
-  };
+  const { hosts } = cluster.observed;
+  const hostsWithFiles = new Set(hosts.filter(({ signs: nodeFiles }) => nodeFiles.length > 0).map(({ host }) => host));
+  return excludeNodes(cluster, ({ name }) => !hostsWithFiles.has(name));
 }
 
 /** Returns a warning for each host whose disk was wiped. */

@@ -314,8 +314,8 @@ export const options = define({
   },
   'skip-unreachable': {
     about: {
-      en: 'skip unreachable workers; run `barque move` again later to update them',
-      zh: '跳过无法连接的 worker，之后可再次执行以完成',
+      en: 'skip unreachable nodes; run `barque move` again later to update them',
+      zh: '跳过无法连接的节点，之后可再次执行以完成',
     },
   },
   'discard-edits': {

@@ -21,9 +21,9 @@ import { moveDialogMessages } from './words.ts';
 
 type Plan = Extract<OperationPreview, { type: 'plan' }>;
 
-/** The options that override a refused plan, each with the code of the problem that it overrides. */
+/** The options that override a refused plan, each with the codes of the problems that it overrides. */
 const overrides = [
-  ['skipUnreachable', 'move.worker-missing'],
+  ['skipUnreachable', 'move.worker-missing', 'move.master-missing'],
   ['discardEdits', 'drift.edit-overwritten'],
   ['losePods', 'leave.bare-pods'],
 ] as const;
@@ -104,8 +104,8 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
         {spec !== undefined && <EndpointFields current={spec.endpoint} input={input} edit={edit} />}
         <ProblemList problems={refusals} />
         {overrides.map(
-          ([option, code]) =>
-            refusals.some((refusal) => refusal.code === code) && (
+          ([option, ...codes]) =>
+            refusals.some((refusal) => codes.some((code) => refusal.code === code)) && (
               <Button key={option} variant="default" onClick={() => startCheck({ [option]: true })}>
                 {messages[option]}
               </Button>

@@ -15,7 +15,7 @@ export const moveDialogMessages = dictionary({
     endpointHint: (address: string) =>
       `Currently ${address}. Leave empty if the endpoint does not change or is already in the list above.`,
     check: 'Check the addresses',
-    skipUnreachable: 'Continue without these workers',
+    skipUnreachable: 'Continue without these nodes',
     discardEdits: 'Discard the manual edits',
     confirm: 'Change the addresses',
   },
@@ -31,7 +31,7 @@ export const moveDialogMessages = dictionary({
     losePods: '允许丢失这些 Pod',
     endpointHint: (address) => `当前为 ${address}。保持不变或已包含在列表中时请留空。`,
     check: '检查 IP',
-    skipUnreachable: '跳过这些 worker 并继续',
+    skipUnreachable: '跳过这些节点并继续',
     discardEdits: '放弃手工修改',
     confirm: '更换 IP',
   },

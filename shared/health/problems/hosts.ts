@@ -175,6 +175,28 @@ export const hostHealthProblems = {
       { cli: '再次执行 `barque move`', ui: '在“概览”页面再次选择“更换 IP…”' },
     ],
   ),
+  'health.master-left-behind': finding(
+    () => [
+      'This master is not part of the cluster at its new addresses',
+      'The address change went on without this master.',
+      'Its etcd member and its API server do not serve, and the etcd data on its disk is out of date.',
+      {
+        cli: 'When the host is reachable, run `barque move` again: the master rejoins while the cluster runs',
+        ui: 'When the host is reachable, click “Change addresses…” on the “Overview” page again: the master rejoins while the cluster runs',
+      },
+      replaceNodeRemedy.en,
+    ],
+    () => [
+      '此 master 尚未加入新 IP 上的集群',
+      '更换 IP 时跳过了此 master。',
+      '其 etcd 成员和 API server 不提供服务，磁盘上的 etcd 数据已过时。',
+      {
+        cli: '主机恢复后再次执行 `barque move`：它会在集群运行期间重新加入',
+        ui: '主机恢复后，在“概览”页面再次选择“更换 IP…”：它会在集群运行期间重新加入',
+      },
+      replaceNodeRemedy.zh,
+    ],
+  ),
   'health.address-dynamic': finding<{ address: string }>(
     (p) => [
       'The node’s IP address is assigned by DHCP',

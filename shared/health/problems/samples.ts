@@ -38,6 +38,7 @@ export const healthSamples = {
   'health.address-gone': [{ expected: '10.0.0.21', found: ['10.0.0.77'] }],
   'health.host-moved': [{ node: 'm2', recorded: '10.0.0.12', address: '10.0.0.11' }],
   'health.move-unfinished': [{}],
+  'health.master-left-behind': [{}],
   'health.address-dynamic': [{ address: '10.0.0.21' }],
   'health.hosts-entry': [{ name: 'kube-api.internal' }],
   'health.disk-low': [{ path: '/var', free: 2e9, size: 100e9 }],

@@ -12,6 +12,8 @@ import { problem, type Problem } from '../../problems/problem.ts';
 
 export interface SnapshotCandidates {
   readonly masters: readonly string[];
+  /** The masters that the move goes on without. */
+  readonly skipped?: readonly string[];
   /** Of the masters whose recovery has succeeded. */
   readonly data: readonly MemberData[];
   readonly seen: ClusterRecord['seen'];
@@ -24,7 +26,7 @@ export interface SnapshotCandidates {
 export function chooseSnapshot(
   candidates: SnapshotCandidates,
 ): { readonly source: string; readonly lines: readonly string[] } | { readonly refused: Problem } {
-  const { masters, data, seen, kept, keepPath: path } = candidates;
+  const { masters, skipped = [], data, seen, kept, keepPath: path } = candidates;
   const lineages = listLineages(data);
   const accept = (lineage: Lineage) => ({
     source: lineage.newest.host,
@@ -37,10 +39,10 @@ export function chooseSnapshot(
 
   const [only, ...others] = lineages;
   if (only === undefined || (others.length === 0 && !hasMajority(only))) {
-    const hosts = masters.filter((host) => only?.hosts.includes(host) !== true);
-    return { refused: problem('move.no-majority', { hosts, masters: only ? countVoters(only) : masters.length }) };
+    const hosts = [...masters, ...skipped].filter((host) => only?.hosts.includes(host) !== true);
+    return { refused: problem('move.no-majority', { hosts, masters: only ? countVoters(only) : masters.length, ...(only && { path }) }) };
   }
-  const unreadable = masters.filter((host) => !data.some((one) => one.host === host));
+  const unreadable = [...masters, ...skipped].filter((host) => !data.some((one) => one.host === host));
   return { refused: problem('move.etcd-undecided', { ...describeLineages(lineages, seen), unreadable, path }) };
 }
 

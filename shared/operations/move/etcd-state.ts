@@ -1,7 +1,10 @@
 import { formatBackupName, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { generationOf } from '../../cluster/generation.ts';
+import { isLeftBehind } from '../../cluster/left-behind.ts';
 import type { ClusterRecord } from '../../cluster/record.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
+import { stoppedManifestPath } from '../../model/layout.ts';
+import { hashRevision } from '../../model/text/revision.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import { listMemberFilesQuery, parseRestoredPeers, parseRestoreTime, previousDataPath } from '../restore/new-member.ts';
@@ -9,22 +12,30 @@ import { hasOldEtcdAddress } from './node-files.ts';
 import { checkDiskSpace } from './preflight.ts';
 import { isolated } from './recover-etcd.ts';
 import type { MoveRequest } from './request.ts';
-import { changesNodeAddress, listUnmovedNodes } from './targets.ts';
+import { changesNodeAddress, listUnmovedNodes, locationOf } from './targets.ts';
 
 /** What the masters' data directories show. */
 export interface EtcdState {
-  /** Whether the members are restored. They only restart if no master's address changes, and each has data. */
+  /** The masters that etcd runs on after the move. The others are left behind. */
+  readonly members: readonly SiteNode[];
+  /** Whether the members are restored. They only restart if no master's address changes, and each is there and has data. */
   readonly isRebuilt: boolean;
   /** The masters that do not have their new data yet. */
   readonly pending: readonly SiteNode[];
-  /** Those of them whose member has started without data since the old data was set aside. */
-  readonly bootstrapped: readonly SiteNode[];
+  /** Where a pending master's present data is kept. */
+  readonly asidePath: (node: SiteNode) => string;
   /** The size of the largest database, in bytes. */
   readonly size: number;
   readonly refused: readonly Problem[];
 }
 
-const joinAddresses = (masters: readonly SiteNode[]): string => masters.map(({ nodeAddress }) => nodeAddress).join();
+/** Whether these are addresses of masters, in the masters' order. Two masters that swap theirs are in another order. */
+const areMastersIn = ({ spec }: Site, peers: readonly string[]): boolean =>
+  spec.nodes
+    .filter(({ roles }) => roles.includes('master'))
+    .map((node) => locationOf(node).nodeAddress)
+    .filter((address) => peers.includes(address))
+    .join() === peers.join();
 
 const databaseIn = (data: string): string => `${data}/snap/db`;
 
@@ -36,6 +47,7 @@ const etcdQueries = (node: SiteNode, requestedAt: string) => {
     sizes: query('stat', '-L', '-c', '%s %n', ...databases),
     previous: query('test', '-e', previousDataPath(node, requestedAt)),
     etcdutl: query('test', '-f', node.layout.etcdutl),
+    apiStopped: query('test', '-e', stoppedManifestPath('kube-apiserver')),
     namespace: query(...isolated, 'true'),
   };
 };
@@ -55,60 +67,98 @@ export function listEtcdQueries(node: SiteNode, record: ClusterRecord, request: 
   return [...Object.values(etcdQueries(node, request.ordered)), ...(other ? [other.sizes, other.previous] : [])];
 }
 
+/** Whether a master has an etcd database. */
+export const hasEtcdData = (node: SiteNode, requestedAt: string, answerTo: QueryResultLookup): boolean =>
+  listDatabases(node, requestedAt, answerTo).some(([, , path]) => path === databaseIn(`${node.storage.etcd}/member`));
+
+const listDatabases = (node: SiteNode, requestedAt: string, answerTo: QueryResultLookup) => [
+  ...answerTo(etcdQueries(node, requestedAt).sizes).output.matchAll(/^([1-9]\d{0,11}) (.*)$/gm),
+];
+
 /** How far the move with this request time has come with a master's data. */
-function inspectMember({ masters }: Site, node: SiteNode, requestedAt: string, answerTo: QueryResultLookup) {
+function inspectMember(site: Site, node: SiteNode, requestedAt: string, answerTo: QueryResultLookup) {
   const queries = etcdQueries(node, requestedAt);
   const succeeds = (name: keyof typeof queries) => answerTo(queries[name]).status === 0;
   const listing = answerTo(queries.files).output;
-  const databases = [...answerTo(queries.sizes).output.matchAll(/^([1-9]\d{0,11}) (.*)$/gm)];
   const restoredAt = parseRestoreTime(listing);
+  const peers = restoredAt === undefined ? undefined : parseRestoredPeers(listing, restoredAt);
   // a master that had no data has nothing set aside
-  const isRestoredSince = (time: string) =>
-    parseBackupTime(time) >= parseBackupTime(requestedAt) && parseRestoredPeers(listing, time)?.join() === joinAddresses(masters);
+  const isRestoredSince =
+    restoredAt !== undefined && parseBackupTime(restoredAt) >= parseBackupTime(requestedAt) && areMastersIn(site, peers ?? []);
   return {
     ...{ node, succeeds },
-    peers: parseRestoredPeers(listing, requestedAt),
-    sizes: databases.map(([, size]) => Number(size)),
-    hasData: databases.some(([, , path]) => path === databaseIn(`${node.storage.etcd}/member`)),
+    ownPeers: parseRestoredPeers(listing, requestedAt),
+    sizes: listDatabases(node, requestedAt, answerTo).map(([, size]) => Number(size)),
     // by this move, or from a backup after it had failed; a member that has bootstrapped itself has no marker
-    isRestored: restoredAt !== undefined && (succeeds('previous') || isRestoredSince(restoredAt)),
+    restoredWith: succeeds('previous') || isRestoredSince ? peers : undefined,
   };
+}
+type FoundMember = ReturnType<typeof inspectMember>;
+
+/**
+ * The members of the new etcd, if it may have started: a majority of them is here, and each of these has its data. From then on
+ * it may have writes that no snapshot has, so it is never restored again, whichever master goes or returns.
+ */
+function findRestoredEtcd(found: readonly FoundMember[]): FoundMember[] | undefined {
+  return found
+    .flatMap(({ restoredWith: peers }) => {
+      const members = found.filter(({ node }) => peers?.includes(node.nodeAddress));
+      const isComplete = members.every(({ restoredWith }) => restoredWith?.join() === peers?.join());
+      return peers && isComplete && members.length > peers.length / 2 ? [members] : [];
+    })
+    .at(0);
 }
 
 /** Whether a move has not given all members their data at the new addresses yet. Only its request has the old ones. */
-function needsOldAddresses(site: Site, requestedAt: string, answerTo: QueryResultLookup): boolean {
-  const found = site.masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
+function needsOldAddresses(site: Site, record: ClusterRecord, requestedAt: string, answerTo: QueryResultLookup): boolean {
+  const masters = site.masters.filter((node) => !isLeftBehind(record, node));
+  const found = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
   const rebuilds = found.some(({ node, succeeds }) => succeeds('previous') || hasOldEtcdAddress(site, node, answerTo));
-  return rebuilds && !found.every(({ isRestored }) => isRestored);
+  return rebuilds && findRestoredEtcd(found) === undefined;
 }
 
 export function inspectEtcd(site: Site, record: ClusterRecord, request: MoveRequest, answerTo: QueryResultLookup): EtcdState {
-  const { masters } = site;
-  const found = masters.map((node) => inspectMember(site, node, request.ordered, answerTo));
+  const { masters, unreachable } = site;
+  const { ordered: requestedAt } = request;
+  const reached = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
+  // an earlier attempt may have removed the member of a master that it left behind
+  const restored = findRestoredEtcd(reached.filter(({ node }) => !isLeftBehind(record, node)));
+  const found = restored ?? reached;
+  const members = found.map(({ node }) => node);
+  const absent = unreachable.filter(({ master }) => master).map(({ name }) => name);
   const isMaster = (name: string) => masters.some((master) => master.name === name);
   const hasBegun = found.some(({ succeeds }) => succeeds('previous'));
   const isRebuilt =
     hasBegun ||
+    absent.length > 0 ||
     request.hosts.some((host) => isMaster(host.name) && changesNodeAddress(host)) ||
-    found.some(({ hasData }) => !hasData);
-  const pending = found.filter(({ isRestored }) => isRebuilt && !isRestored);
+    members.some((node) => !hasEtcdData(node, requestedAt, answerTo));
+  // members that were restored with other peers would wait for these, and may have another snapshot
+  const peers = members.map(({ nodeAddress }) => nodeAddress).join();
+  const pending = isRebuilt && !restored ? found.filter(({ restoredWith }) => restoredWith?.join() !== peers) : [];
+  const hasServed = pending.some(({ restoredWith, succeeds }) => restoredWith !== undefined && !succeeds('apiStopped'));
   const size = Math.max(0, ...found.flatMap(({ sizes }) => sizes));
-  const otherPeers = found.find(({ peers }) => peers !== undefined && peers.join() !== joinAddresses(masters))?.peers;
+  const otherPeers = found.find(({ ownPeers }) => ownPeers !== undefined && !areMastersIn(site, ownPeers))?.ownPeers;
   const otherMove = hasBegun ? undefined : findOtherMove(record, request);
   const refused = [
-    ...(otherMove !== undefined && needsOldAddresses(site, otherMove, answerTo)
+    ...(otherMove !== undefined && needsOldAddresses(site, record, otherMove, answerTo)
       ? [problem('move.begun-elsewhere', { by: generationOf(record)?.by ?? '?' })]
       : []),
     ...(otherPeers ? [problem('move.unfinished', { addresses: otherPeers })] : []),
+    ...(hasServed && !otherPeers ? [problem('move.quorum-lost', { unreachable: absent })] : []),
     ...pending.flatMap(({ node, succeeds }) => [
       ...(succeeds('etcdutl') ? [] : [problem('restore.no-etcdutl', { path: node.layout.etcdutl }, { host: node.name })]),
       ...(succeeds('namespace') ? [] : [problem('move.unsupported', { reason: 'no-namespace' }, { host: node.name })]),
-      ...checkDiskSpace(node, masters.length, size),
+      ...checkDiskSpace(node, masters.length + absent.length, size),
     ]),
   ];
+  // the data from before the move keeps its place
+  const suffixOf = ({ restoredWith, succeeds }: FoundMember): string =>
+    restoredWith ? `-restored-${hashRevision(restoredWith.join())}` : succeeds('previous') && succeeds('files') ? '-bootstrapped' : '';
+  const suffixes = new Map(pending.map((member) => [member.node, suffixOf(member)]));
   return {
-    ...{ isRebuilt, size, refused },
+    ...{ members, isRebuilt, size, refused },
     pending: pending.map(({ node }) => node),
-    bootstrapped: pending.filter(({ succeeds }) => succeeds('previous') && succeeds('files')).map(({ node }) => node),
+    asidePath: (node) => `${previousDataPath(node, requestedAt)}${suffixes.get(node) ?? ''}`,
   };
 }

@@ -1,8 +1,9 @@
 import { snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
 import { type Leaf, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
 import type { ClusterRecord } from '../../cluster/record.ts';
-import type { Site, SiteNode } from '../../cluster/site.ts';
+import { excludeNodes, type Site, type SiteNode } from '../../cluster/site.ts';
 import { resolveNetwork } from '../../components/chosen.ts';
+import { etcdSettingsPath } from '../../health/tracked.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import type { LocalizedText } from '../../model/language.ts';
 import { barqueFiles, stoppedManifestPath } from '../../model/layout.ts';
@@ -13,12 +14,15 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import * as restoreSteps from '../../plan/steps/backup.ts';
-import { awaitSystemPods, moveNode, updateNodeLists, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
+import { etcdPromoteLearner } from '../../plan/steps/core.ts';
+import { awaitSystemPods, moveNode, rejoinEtcd, removeEtcdMember, updateNodeLists, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
-import { endpointUrl } from '../../spec/resolve.ts';
+import { endpointUrl, type NamedNode } from '../../spec/resolve.ts';
+import { memberName } from '../../templates/etcd.ts';
 import type { Planner } from '../operation.ts';
 import { stepIds } from '../planner/components.ts';
 import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
+import { memberEntry, startExternalLearner, withJoinSettings } from '../planner/etcd-rejoin.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
@@ -28,13 +32,13 @@ import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { remainingSite } from '../remaining-nodes.ts';
 import { previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
 
-import { type EtcdState, inspectEtcd, listEtcdQueries } from './etcd-state.ts';
-import { findEtcdImage, kubeletService, nodeFileQueries, planOwnFiles, readdressFiles } from './node-files.ts';
+import { type EtcdState, hasEtcdData, inspectEtcd, listEtcdQueries } from './etcd-state.ts';
+import { findEtcdImage, kubeletService, nodeFileQueries, planOwnFiles, readdressedEtcdSettings, readdressFiles } from './node-files.ts';
 import { checkIdentities, checkNewNetwork } from './preflight.ts';
 import { recoverMemberCommand, recoveryPaths } from './recover-etcd.ts';
 import type { MoveRequest } from './request.ts';
 import * as steps from './steps.ts';
-import { changesNodeAddress, listUnmovedNodes } from './targets.ts';
+import { changesNodeAddress, listSkippedNodes } from './targets.ts';
 
 /** Written when a node is stopped and has all its new files, and when its kubelet is started for good. */
 const markers = { files: `${barqueFiles.move}/files`, kubelet: `${barqueFiles.move}/kubelet` };
@@ -50,7 +54,7 @@ export const markerQuery = ({ name }: Pick<SiteNode, 'name'>): HostQuery => ({ h
 
 /** The names of the nodes that a request stops and rewrites. */
 export function listMovingNodes(record: ClusterRecord, { strategy }: MoveRequest): Set<string> {
-  const nodes = strategy === 'catch-up' ? listUnmovedNodes(record) : record.nodes.filter(({ joined }) => joined);
+  const nodes = strategy === 'catch-up' ? listSkippedNodes(record) : record.nodes.filter(({ joined }) => joined);
   return new Set(nodes.map(({ name }) => name));
 }
 
@@ -77,34 +81,46 @@ export const move: Planner<MoveRequest> = {
     ]),
   plan: (cluster, request, answerTo) => {
     const { record, spec } = cluster;
-    const site = { ...(remainingSite(cluster, () => true) ?? missingSite()), bootstrapMaster: cluster.bootstrapMaster };
+    const reached = { ...(remainingSite(cluster, () => true) ?? missingSite()), bootstrapMaster: cluster.bootstrapMaster };
+    const refusal = (refused: readonly Problem[]) => ({ refused, warnings: [], steps: [], recordOnSuccess: () => record });
+
+    const strangers = checkIdentities(reached);
+    if (strangers.length > 0) return refusal(strangers);
+    const etcd = request.strategy === 'all-at-once' ? inspectEtcd(reached, record, request, answerTo) : undefined;
+    const site = excludeNodes(reached, (node) => node.master && etcd?.members.includes(node) === false);
     const moving = listMovingNodes(record, request);
     const nodes = site.nodes.filter(({ name }) => moving.has(name));
     const skipped = site.unreachable.filter(({ name }) => moving.has(name));
-    const refusal = (refused: readonly Problem[]) => ({ refused, warnings: [], steps: [], recordOnSuccess: () => record });
-
-    const strangers = checkIdentities(site);
-    if (strangers.length > 0) return refusal(strangers);
+    const returning = etcd ? [] : nodes.filter(({ master }) => master);
+    const listed = cluster.observed.hosts.find(({ host }) => host === site.first.name)?.etcd?.members;
+    if (returning.length > 0 && !listed) return refusal([problem('cluster.silent', { said: [`${site.first.name}: etcd`] })]);
+    // a master is added only after its old data is set aside; once it votes, etcd may need it for its quorum
+    const rejoined = returning.filter(
+      (node) =>
+        listed?.some(({ peerAddresses }) => peerAddresses.includes(node.nodeAddress)) &&
+        hasEtcdData(node, request.ordered, answerTo),
+    );
     const network = checkNewNetwork(site);
-    const etcd = request.strategy === 'all-at-once' ? inspectEtcd(site, record, request, answerTo) : undefined;
     const edits = new Map(nodes.map((node) => [node, readdressFiles(site, node, answerTo)]));
     const refused = [...network.refused, ...(etcd?.refused ?? []), ...[...edits.values()].flatMap((one) => one.refused)];
     if (refused.length > 0) return refusal(refused);
 
     const editedFiles = (node: SiteNode) => edits.get(node)?.files ?? [];
-    const drafts = planSteps({ site, record, request, nodes, etcd, editedFiles, answerTo });
-    const withPending = (current: ClusterRecord, pending: readonly { readonly name: string }[]): ClusterRecord => {
-      const others = (current.left ?? []).filter((id) => !id.startsWith(`${moveNode.title}/`));
-      return { ...current, left: [...others, ...pending.map((node) => stepId(moveNode, node))] };
+    const drafts = planSteps({ site, record, request, nodes, etcd, rejoined, editedFiles, answerTo });
+    const pendingStep = (node: NamedNode) =>
+      stepId(node.master && (!etcd || skipped.includes(node)) ? rejoinEtcd : moveNode, node);
+    const withPending = (current: ClusterRecord, pending: readonly NamedNode[]): ClusterRecord => {
+      const others = (current.left ?? []).filter((id) => ![moveNode, rejoinEtcd].some(({ title }) => id.startsWith(`${title}/`)));
+      return { ...current, left: [...others, ...pending.map(pendingStep)] };
     };
     return {
       refused,
       warnings: [
         ...network.warnings,
-        ...skipped.map(({ name: host }) => problem('move.skipped', {}, { host })),
+        ...skipped.map(({ name: host, master }) => problem(master ? 'move.master-skipped' : 'move.skipped', {}, { host })),
         ...(resolveNetwork(spec.network.plugin).daemonSet === undefined ? [problem('move.custom-network', {})] : []),
       ],
-      notes: () => describeMove(site, request, etcd),
+      notes: () => describeMove(request, etcd?.isRebuilt ? site.masters : returning),
       steps: [...drafts, ...healthChecksAfter(site, drafts, { onlyOnHosts: true })],
       recordAtStart: (current) => withPending(current, [...nodes, ...skipped]),
       recordOnSuccess: (current) => withPending(current, skipped),
@@ -113,7 +129,7 @@ export const move: Planner<MoveRequest> = {
 };
 
 function missingSite(): never {
-  throw new Error('a move is planned only if all masters are reachable');
+  throw new Error('a move is planned only if a master is reachable');
 }
 
 interface StepContext {
@@ -124,6 +140,8 @@ interface StepContext {
   readonly nodes: readonly SiteNode[];
   /** Undefined if the control plane keeps running. */
   readonly etcd: EtcdState | undefined;
+  /** The masters that were left behind, and that an interrupted run has made etcd members again. */
+  readonly rejoined: readonly SiteNode[];
   readonly editedFiles: (node: SiteNode) => readonly FileResource[];
   readonly answerTo: QueryResultLookup;
 }
@@ -152,20 +170,21 @@ function afterOwn(earlier: readonly StepDraft[], drafts: readonly StepDraft[]): 
  * controller manager comes last: until then no node is marked NotReady and no pod is evicted, however long the move is interrupted.
  */
 function planSteps(context: StepContext): StepDraft[] {
-  const { site, record, request, nodes, etcd, editedFiles, answerTo } = context;
+  const { site, record, request, nodes, etcd, rejoined, editedFiles, answerTo } = context;
   const { spec, first } = site;
   const id = moveId(request, spec);
   const marker = (path: string): FileResource => ({ kind: 'file', path, mode: 0o600, content: `${id}\n` });
   const masters = nodes.filter(({ master }) => master);
   const isStacked = spec.etcd.topology === 'stacked';
   const pods = [...(isStacked ? ['etcd'] : []), 'kube-apiserver', ...controllers];
-  const isPending = (node: SiteNode) => etcd?.pending.includes(node) === true;
+  const isPending = (node: SiteNode) => (etcd ? etcd.pending.includes(node) : node.master && !rejoined.includes(node));
   const setAside = (node: SiteNode): Resource => ({
     kind: 'moved-path',
     from: `${node.storage.etcd}/member`,
-    to: `${previousDataPath(node, request.ordered)}${etcd?.bootstrapped.includes(node) ? '-bootstrapped' : ''}`,
+    to: etcd?.asidePath(node) ?? previousDataPath(node, request.ordered),
   });
-  const toStop = new Set(nodes.filter((node) => isPending(node) || answerTo(markerQuery(node)).output.trim() !== id));
+  const hasFiles = (node: SiteNode) => rejoined.includes(node) || answerTo(markerQuery(node)).output.trim() === id;
+  const toStop = new Set(nodes.filter((node) => isPending(node) || !hasFiles(node)));
   const ownFiles = planOwnFiles(site, record.left ?? [], answerTo);
   const leaves = listMovedLeaves(site, record, request);
 
@@ -212,7 +231,7 @@ function planSteps(context: StepContext): StepDraft[] {
       () => [{ kind: 'no-containers', but: [] }],
     ),
   );
-  const controlPlane = etcd ? startControlPlane(context, etcd, write, stopApi) : [];
+  const controlPlane = etcd ? startControlPlane(context, etcd, write, stopApi) : rejoinMasters(context, [...write, ...lists, ...stopApi]);
 
   const addresses = systemAddresses(site, nodes, id);
   const update = stepsOn('network', updateSystemAddresses, [first], [...write, ...lists, ...controlPlane], () => [
@@ -240,6 +259,11 @@ const awaitPods = (node: SiteNode, pods: readonly string[]): Resource =>
 
 const startPods = (node: SiteNode, pods: readonly string[]): Resource[] => [...enablePods(node, pods), awaitPods(node, pods)];
 
+const startApiServer = (site: Site, node: SiteNode): Resource[] => [
+  ...startPods(node, ['kube-apiserver']),
+  healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 240),
+];
+
 /** Restores all members from the newest one, and starts etcd and the API servers. */
 function startControlPlane(
   { site, request, answerTo }: StepContext,
@@ -251,7 +275,8 @@ function startControlPlane(
   const { ordered: requestedAt } = request;
   const isStacked = spec.etcd.topology === 'stacked';
   const paths = recoveryPaths(requestedAt);
-  const oldAddress = ({ name }: SiteNode) => request.hosts.find((host) => host.name === name)?.from.nodeAddress ?? '';
+  const leftBehind = site.unreachable.filter(({ master }) => master);
+  const oldAddress = ({ name }: NamedNode) => request.hosts.find((host) => host.name === name)?.from.nodeAddress ?? '';
   const recover = afterOwn(
     write,
     stepsOn('etcd', steps.recoverEtcd, pending.length > 0 ? masters : [], [], (node) => [
@@ -260,7 +285,7 @@ function startControlPlane(
         image: isStacked ? findEtcdImage(node, answerTo) : undefined,
         isChosen: pending.length < masters.length,
         own: oldAddress(node),
-        peers: masters.filter((other) => other !== node).map(oldAddress),
+        peers: [...masters, ...leftBehind].filter((other) => other !== node).map(oldAddress),
       }),
     ]),
   );
@@ -276,26 +301,76 @@ function startControlPlane(
     const kubelet: Resource = { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] };
     return isStacked ? [...enablePods(node, ['etcd']), kubelet, awaitPods(node, ['etcd'])] : [member, kubelet];
   });
+  // a master that was lost after the restore is in the member list
+  const remove = inSequence(
+    start,
+    leftBehind.map((target) => ({
+      ...{ phase: 'etcd', kind: removeEtcdMember, node: first, target },
+      resources: [{ ...memberEntry(site, first, memberName(target), 'absent'), timeoutSeconds: snapshotTimeoutSeconds(size, 120) }],
+    })),
+  );
   const pki = etcdClientPki(spec, first.layout);
-  const consistent = stepsOn('etcd', restoreSteps.etcdConsistent, [first], start, () => [
+  const consistent = stepsOn('etcd', restoreSteps.etcdConsistent, [first], [...start, ...remove], () => [
     ...clearNospaceAlarm(first.layout, pki, masters.length, size),
     healthCheck({ name: 'etcd-hashes-match', pki }, snapshotTimeoutSeconds(size, 60)),
   ]);
-  const apiServers = stepsOn('control-plane', steps.startApiServer, masters, consistent, (node) => [
-    ...startPods(node, ['kube-apiserver']),
-    healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 240),
-  ]);
+  const apiServers = stepsOn('control-plane', steps.startApiServer, masters, consistent, (node) => startApiServer(site, node));
   const clear = stepsOn('etcd', restoreSteps.clearSnapshot, isRebuilt ? masters : [], consistent, () => [
     { kind: 'absent', path: paths.directory },
   ]);
-  return [...recover, ...restore, ...start, ...consistent, ...apiServers, ...clear];
+  return [...recover, ...restore, ...start, ...remove, ...consistent, ...apiServers, ...clear];
+}
+
+const inSequence = (after: readonly StepDraft[], drafts: readonly StepDraft[]): StepDraft[] =>
+  drafts.map((draft, index) => ({ ...draft, needs: stepIds(index === 0 ? after : drafts.slice(index - 1, index)) }));
+
+/** Makes the masters that were left behind members of the running etcd, one at a time, and starts their API servers. */
+function rejoinMasters({ site, request, nodes, rejoined, answerTo }: StepContext, after: readonly StepDraft[]): StepDraft[] {
+  const { spec, first } = site;
+  const isStacked = spec.etcd.topology === 'stacked';
+  const rejoin = (node: SiteNode): StepDraft[] => {
+    const member = memberName(node);
+    const [onFirst, onNode] = [{ phase: 'etcd', node: first, target: node }, { phase: 'etcd', node }] as const;
+    const isNew = !rejoined.includes(node);
+    // an interrupted run may have added it at another address
+    const formerEntries = request.hosts
+      .filter((host) => host.name === node.name && changesNodeAddress(host))
+      .map(({ from }) => memberEntry(site, first, { ...member, address: from.nodeAddress }, 'absent'));
+    const add: StepDraft = { ...onFirst, kind: rejoinEtcd, resources: [...formerEntries, memberEntry(site, first, member, 'unstarted')] };
+    const settings: Resource[] = [
+      { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
+      {
+        kind: 'file',
+        path: etcdSettingsPath(spec, node.layout),
+        mode: isStacked ? 0o600 : 0o644,
+        content: withJoinSettings(readdressedEtcdSettings(site, node, answerTo), member),
+      },
+    ];
+    const kubelet: Resource = { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] };
+    const external: Resource[] = isNew
+      ? startExternalLearner(site, node)
+      : [{ kind: 'service', unit: node.layout.etcdUnit, started: true, watch: [] }];
+    const stacked: Resource[] = [{ kind: 'absent', path: stoppedManifestPath('etcd') }, kubelet, awaitPods(node, ['etcd'])];
+    const start = isStacked ? stacked : [...external, kubelet];
+    return [
+      ...(isNew ? [add] : []),
+      { ...onNode, kind: restoreSteps.startEtcd, resources: [...(isNew ? settings : []), ...start] },
+      { ...onFirst, kind: etcdPromoteLearner, resources: [memberEntry(site, first, member, 'voter')] },
+      {
+        ...{ ...onNode, kind: steps.startApiServer },
+        resources: [{ kind: 'absent', path: barqueFiles.etcdBootstrapMarker }, ...startApiServer(site, node)],
+      },
+    ];
+  };
+  // etcd takes one learner at a time
+  return inSequence(after, [...rejoined, ...nodes.filter((node) => node.master && !rejoined.includes(node))].flatMap(rejoin));
 }
 
 /** More lines than this would hide the consequences. */
 const maxListedHosts = 20;
 
-/** The new addresses, and the details of the impact. */
-function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState | undefined): LocalizedText[] {
+/** The new addresses, and the details of the impact. @param masters those whose etcd data is replaced */
+function describeMove(request: MoveRequest, masters: readonly SiteNode[]): LocalizedText[] {
   const { hosts, endpoint, ordered } = request;
   const changed = hosts.filter(changesNodeAddress);
   const same = (text: string): LocalizedText => ({ en: text, zh: text });
@@ -316,5 +391,5 @@ function describeMove({ masters }: Site, request: MoveRequest, etcd: EtcdState |
     en: `The old etcd data is kept in ${kept} until you delete it.`,
     zh: `原有 etcd 数据保留在 ${kept}，需要时请自行删除。`,
   };
-  return [...addresses, webhooks, ...(etcd?.isRebuilt ? [oldData] : [])];
+  return [...addresses, webhooks, ...(masters.length > 0 ? [oldData] : [])];
 }

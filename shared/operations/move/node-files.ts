@@ -95,6 +95,10 @@ export function hasOldEtcdAddress({ spec }: Site, node: SiteNode, answerTo: Quer
   return address !== undefined && address !== node.nodeAddress;
 }
 
+/** A member's settings with its new address; empty if `readdressFiles` refuses them. */
+export const readdressedEtcdSettings = ({ spec, masters }: Site, node: SiteNode, answerTo: QueryResultLookup): string =>
+  readdressEtcd(readFile(node, etcdSettingsPath(spec, layout), answerTo).text, node, masters) ?? '';
+
 export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>
   parseImage(readFile(node, manifestPath(layout, 'etcd'), answerTo).text);
 

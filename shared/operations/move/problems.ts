@@ -1,3 +1,4 @@
+import { replaceNodeRemedy } from '../../health/problems/define.ts';
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 const listFaults = {
@@ -215,7 +216,7 @@ export const moveProblems = {
           : [
               'Check the address',
               'If the node has new host keys, remove the host key recorded for its old address from the workspace, and list the node by name',
-              'If a worker was reinstalled, power it off, change the other nodes’ addresses, and then replace that worker',
+              'If a host was reinstalled, power it off, change the other nodes’ addresses without it, and then replace that node',
             ],
     }),
     zh: (p) => ({
@@ -232,23 +233,81 @@ export const moveProblems = {
           : [
               '检查该 IP',
               '如果节点的主机密钥已重新生成，从工作区删除其原有 IP 的密钥，并按名称列出该节点',
-              '如果是重装过的 worker，将其关机，跳过它完成更换，然后替换该节点',
+              '如果是重装过的主机，将其关机，跳过它完成更换，然后替换该节点',
             ],
     }),
   }),
   'move.master-missing': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'Changing the addresses requires all masters to be reachable',
+      what: 'A master is unreachable',
       found: 'no SSH connection to this master',
       expected: 'all masters reachable at their new addresses',
-      remedies: ['Power on the master, and check its new address. A node that is not listed keeps its address'],
+      remedies: [
+        'Power on the master, and check its new address. A node that is not listed keeps its address',
+        {
+          cli: 'If it does not come back and another master is reachable, continue without it: barque move --skip-unreachable',
+          ui: 'If it does not come back and another master is reachable, continue without it',
+        },
+      ],
     }),
     zh: () => ({
-      what: '更换 IP 需要所有 master 在线',
+      what: '有 master 无法连接',
       found: '无法连接此 master',
       expected: '所有 master 都可通过新 IP 访问',
-      remedies: ['为其开机并检查新 IP；未列出的节点保持原有 IP'],
+      remedies: [
+        '为其开机并检查新 IP；未列出的节点保持原有 IP',
+        {
+          cli: '如果它无法恢复，且仍有其他 master 可以连接，可跳过它：barque move --skip-unreachable',
+          ui: '如果它无法恢复，且仍有其他 master 可以连接，可跳过它继续',
+        },
+      ],
+    }),
+  }),
+  'move.master-skipped': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'The address change goes on without this master',
+      found: 'The master is unreachable, or was when etcd got its new addresses.',
+      expected: 'etcd runs on the other masters only. With two members, it stops if either fails.',
+      remedies: [
+        {
+          cli: `When the address change is complete and the master is reachable, ${moveAgain.en.cli}`,
+          ui: `When the address change is complete and the master is reachable, ${moveAgain.en.ui}`,
+        },
+        replaceNodeRemedy.en,
+      ],
+    }),
+    zh: () => ({
+      what: '更换 IP 将跳过此 master',
+      found: '此 master 无法连接，或在 etcd 更换 IP 时无法连接。',
+      expected: 'etcd 只在其他 master 上运行。只有两个成员时，任一成员故障都会使其停止。',
+      remedies: [
+        { cli: `更换完成且主机恢复后，${moveAgain.zh.cli}`, ui: `更换完成且主机恢复后，${moveAgain.zh.ui}` },
+        replaceNodeRemedy.zh,
+      ],
+    }),
+  }),
+  'move.quorum-lost': kind<{ unreachable: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'etcd has started at its new addresses, and too few of its members are left',
+      found: `unreachable masters: ${list(p.unreachable) || 'none'}`,
+      expected: 'a majority of the members, each with its data: they may have writes that the old data lacks',
+      remedies: [
+        { cli: `Power on the masters, and ${moveAgain.en.cli}`, ui: `Power on the masters, and ${moveAgain.en.ui}` },
+        'If they are lost, restore a backup, and then finish the address change. Writes since the backup are lost',
+      ],
+    }),
+    zh: (p) => ({
+      what: 'etcd 已在新 IP 上启动，但剩余的成员太少',
+      found: `无法连接的 master：${list(p.unreachable, '、') || '无'}`,
+      expected: '多数成员在线且数据完好：它们可能包含原有数据中没有的写入',
+      remedies: [
+        { cli: `为 master 开机，然后${moveAgain.zh.cli}`, ui: `为 master 开机，然后${moveAgain.zh.ui}` },
+        '如果它们已永久失效，请恢复备份，然后完成 IP 更换。备份之后的写入会丢失',
+      ],
     }),
   }),
   'move.worker-missing': kind<{ nodes: readonly string[] }>({
@@ -340,14 +399,17 @@ export const moveProblems = {
       ],
     }),
   }),
-  'move.no-majority': kind<{ hosts: readonly string[]; masters: number }>({
+  'move.no-majority': kind<{ hosts: readonly string[]; masters: number; path?: string }>({
     retry: true,
     en: (p) => ({
       what: 'Cannot take snapshots from a majority of the etcd members',
       found: `no snapshot from ${list(p.hosts)}`,
       expected: `snapshots from a majority of the ${p.masters} members, which together have every acknowledged write`,
       remedies: [
-        'Fix the error shown in the output, and resume the run. The old data is intact in barque-before-* under etcd’s directory',
+        'Power on these masters or fix the error shown in the output, and resume the run. The old data is intact in barque-before-* under etcd’s directory',
+        ...(p.path === undefined
+          ? []
+          : [`To go on with the data that was read, run \`touch ${p.path}\` as root on one of the other masters, and resume the run. Writes that only the missing members have are lost`]),
         'If the data is lost, restore a backup, and then finish the address change',
       ],
     }),
@@ -356,7 +418,10 @@ export const moveProblems = {
       found: `无法从 ${list(p.hosts, '、')} 生成快照`,
       expected: `${p.masters} 个成员中多数成员的快照，它们包含全部已确认的写入`,
       remedies: [
-        '根据输出排除故障后继续。原有数据未被更改，位于 etcd 目录下的 barque-before-*',
+        '为这些 master 开机，或根据输出排除故障，然后继续。原有数据未被更改，位于 etcd 目录下的 barque-before-*',
+        ...(p.path === undefined
+          ? []
+          : [`如需使用已读取的数据继续，在其他任一 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于缺失成员上的写入会丢失`]),
         '如果数据已丢失，请恢复备份，然后完成 IP 更换',
       ],
     }),
@@ -368,7 +433,7 @@ export const moveProblems = {
       found: list([...p.lineages, ...p.unreadable.map((host) => `${host}: unreadable`)], '; '),
       expected: `exactly one history with what Barque last saw (${p.recorded}), readable on a majority of its members`,
       remedies: [
-        ...(p.unreadable.length > 0 ? ['Fix the error shown in the output of the unreadable masters, and resume the run'] : []),
+        ...(p.unreadable.length > 0 ? ['Power on the unreadable masters or fix the error shown in their output, and resume the run'] : []),
         `To choose, run \`touch ${p.path}\` as root on one master whose data is right, and resume the run. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
         'If none of the data is right, restore a backup, and then finish the address change',
       ],
@@ -378,7 +443,7 @@ export const moveProblems = {
       found: list([...p.lineages, ...p.unreadable.map((host) => `${host}: 无法读取`)], '；'),
       expected: `恰有一份数据包含 Barque 上次看到的内容（${p.recorded}），且其多数成员可读取`,
       remedies: [
-        ...(p.unreadable.length > 0 ? ['根据无法读取的 master 的输出排除故障后继续'] : []),
+        ...(p.unreadable.length > 0 ? ['为无法读取的 master 开机，或根据其输出排除故障，然后继续'] : []),
         `如需自行选择，在数据正确的一台 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于其他数据中的写入不会进入集群，但仍保留在 etcd 目录下的 barque-before-* 中`,
         '如果各份数据都不正确，请恢复备份，然后完成 IP 更换',
       ],
@@ -514,12 +579,14 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
     { address: '10.78.0.11', by: 'shared-key' },
   ],
   'move.master-missing': [{}],
+  'move.master-skipped': [{}],
+  'move.quorum-lost': [{ unreachable: ['m2', 'm3'] }],
   'move.worker-missing': [{ nodes: ['w2'] }],
   'move.skipped': [{}],
   'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
   'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
   'move.begun-elsewhere': [{ by: 'ops@laptop' }],
-  'move.no-majority': [{ hosts: ['m2', 'm3'], masters: 3 }],
+  'move.no-majority': [{ hosts: ['m2', 'm3'], masters: 3 }, { hosts: ['m2', 'm3'], masters: 3, path: '/var/lib/barque/snapshots/move-20260131-103005/keep' }],
   'move.etcd-undecided': [
     {
       lineages: ['m1: revision 9120, kube-system 5f0c1d2e', 'm2: revision 8433, kube-system 5f0c1d2e'],

@@ -20,12 +20,12 @@ export const moveRequest = z.object({
   operation: z.literal('move'),
   /** When the move was first requested, in the format of a backup's name. Its attempts share their files on the hosts. */
   ordered: backupName,
-  /** `all-at-once` moves a cluster that is down. `catch-up` moves the workers that an earlier move has skipped. */
+  /** `all-at-once` moves a cluster that is down. `catch-up` moves the nodes that an earlier move has skipped. */
   strategy: z.enum(['all-at-once', 'catch-up']),
   /** All nodes, including those that keep their addresses. */
   hosts: z.array(movingHost).max(limits.nodes),
   endpoint: z.strictObject({ from: addressOrName, to: addressOrName }),
-  /** Continues without unreachable workers. */
+  /** Continues without unreachable nodes. */
   skipUnreachable: z.boolean().optional(),
   discardEdits: z.boolean().optional(),
 });

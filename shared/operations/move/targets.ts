@@ -1,4 +1,5 @@
 // Turns what the operator has given into the old and the new address of every node, and applies those to a spec and a record.
+import { isLeftBehind } from '../../cluster/left-behind.ts';
 import type { ClusterRecord } from '../../cluster/record.ts';
 import { resolveEndpoint } from '../../components/chosen.ts';
 import { contains, toAddress, toNumber } from '../../model/cidr.ts';
@@ -26,6 +27,12 @@ export const listUnmovedNodes = ({ nodes, left: pendingSteps = [] }: ClusterReco
   const pending = new Set(pendingSteps);
   return nodes.filter((node) => pending.has(stepId(moveNode, node)));
 };
+
+/** The nodes that a move gives their addresses while the cluster runs, once the move that has skipped them is finished. */
+export const listSkippedNodes = (record: ClusterRecord): ClusterRecord['nodes'] => [
+  ...record.nodes.filter((node) => isLeftBehind(record, node)),
+  ...listUnmovedNodes(record),
+];
 
 /** Applies a list to the targets: first its prefixes, and then the entries for single nodes. Plain addresses must be named first. */
 export function applyEntries(initial: Targets, entries: readonly AddressEntry[]): { targets: Targets; problems: Problem[] } {
@@ -153,9 +160,9 @@ export function hasTargets({ nodes, spec }: ClusterRecord, { hosts, endpoint }: 
 
 /** How to reach the targets; undefined if the cluster has them already. */
 export function chooseStrategy(record: ClusterRecord, { hosts, endpoint }: Targets): MoveRequest['strategy'] | undefined {
-  const unmoved = listUnmovedNodes(record);
+  const unmoved = listSkippedNodes(record);
   const isUnmoved = ({ name }: MovingHost) => unmoved.some((node) => node.name === name);
   const changesCluster = endpoint.from !== endpoint.to || hosts.some((host) => changesNodeAddress(host) && !isUnmoved(host));
-  if (changesCluster || unmoved.some(({ master }) => master)) return 'all-at-once';
+  if (changesCluster || listUnmovedNodes(record).some(({ master }) => master)) return 'all-at-once';
   return unmoved.length > 0 ? 'catch-up' : undefined;
 }

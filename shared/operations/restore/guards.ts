@@ -52,6 +52,12 @@ export function checkExcludedMasters(
   });
 }
 
+/** Refuses hosts that lack their recorded addresses: etcd could not listen there, and no node would become Ready. */
+export const checkAddresses = ({ nodes }: ObservedCluster): Problem[] =>
+  nodes
+    .filter(({ nic }) => nic === undefined)
+    .map(({ name: host, nodeAddress: address }) => problem('restore.address-gone', { address }, { host }));
+
 /** The specs that may be in effect: the last applied one, and those of unfinished applies. */
 const effectiveSpecs = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] => [spec, ...attempted];
 

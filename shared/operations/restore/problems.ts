@@ -306,6 +306,33 @@ export const restoreProblems = {
     }),
   }),
   // a master is excluded from the restore
+  'restore.address-gone': kind<{ address: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The host no longer has its node address',
+      found: `no NIC with ${p.address}`,
+      expected: 'the recorded addresses, because a restore replaces only etcd’s data',
+      remedies: [
+        {
+          cli: 'If the hosts have new addresses, run barque move first, with --skip-unreachable if a node is lost. It keeps etcd’s data; if that is unreadable, it stops, and you can restore',
+          ui: 'If the hosts have new addresses, click “Change addresses…” on the “Overview” page first. That keeps etcd’s data; if the data is unreadable, it stops, and you can restore',
+        },
+        `Or configure ${p.address} on the host again`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '主机已没有其节点 IP',
+      found: `没有网卡配置 ${p.address}`,
+      expected: '主机使用记录中的 IP：恢复只替换 etcd 的数据',
+      remedies: [
+        {
+          cli: '如果主机已更换 IP，先执行 barque move；有节点失效时加上 --skip-unreachable。它会保留 etcd 的数据；如果数据无法读取，它会停止，此时即可恢复备份',
+          ui: '如果主机已更换 IP，先在“概览”页面选择“更换 IP…”。它会保留 etcd 的数据；如果数据无法读取，它会停止，此时即可恢复备份',
+        },
+        `或者在主机上重新配置 ${p.address}`,
+      ],
+    }),
+  }),
   'restore.left-out': kind<Record<string, never>>({
     retry: true,
     isNotice: true,
@@ -388,6 +415,7 @@ export const restoreSamples: SamplesOf<typeof restoreProblems> = {
   'restore.goes-back': [[], ['w3']].map((nodes) => ({
     ...{ made: '2026-01-31T09:30:05.000Z', joined: nodes, gone: nodes, kept: ['/var/lib/etcd/barque-before-20260201-101500'] },
   })),
+  'restore.address-gone': [{ address: '10.0.0.11' }],
   'restore.left-out': [{}],
   'restore.still-running': [{}],
   'restore.other-key': [{ needed: '9f86d081884c7d65', found: '2c26b46b68ffc68f' }],

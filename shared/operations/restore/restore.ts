@@ -4,7 +4,8 @@ import { type Difference, diffSpecs } from '../../cluster/spec-differences.ts';
 import { defaultHardening } from '../../components/chosen.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { SiteNode } from '../../cluster/site.ts';
+import { isLeftBehind } from '../../cluster/left-behind.ts';
+import { excludeNodes, type SiteNode } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
 import { type ObservedCluster, type Planner, states } from '../operation.ts';
@@ -12,7 +13,7 @@ import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
 import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
 import { type RestoreContext, restoreSteps } from './steps.ts';
-import { memberQuery, checkBackupVersions, checkExcludedMasters, checkSecretsReadable, versionsQuery } from './guards.ts';
+import { memberQuery, checkAddresses, checkBackupVersions, checkExcludedMasters, checkSecretsReadable, versionsQuery } from './guards.ts';
 import { withCurrentEndpoint } from '../../spec/with-addresses.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
@@ -27,7 +28,7 @@ const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.e
  */
 export const restore: Planner<RestoreRequest> = {
   queries: (observedCluster) => {
-    const cluster = excludeWipedHosts(observedCluster);
+    const cluster = restorableCluster(observedCluster);
     return [
       ...cluster.masters.flatMap((node) =>
         [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
@@ -40,7 +41,7 @@ export const restore: Planner<RestoreRequest> = {
     ];
   },
   plan: (observedCluster, { backup: backupName, ordered: requestedAt, cluster: confirmedName }, resultOf) => {
-    const cluster = excludeWipedHosts(observedCluster);
+    const cluster = restorableCluster(observedCluster);
     const { backups, spec, nodes, record } = cluster;
     const backup = backups.find(({ name }) => name === backupName);
     const emptyPlan = { warnings: [], steps: [], recordOnSuccess: (current: ClusterRecord) => current };
@@ -77,6 +78,7 @@ export const restore: Planner<RestoreRequest> = {
     const refused = [
       // a restore that has started must be able to finish
       ...(hasStarted ? [] : versions.refused),
+      ...checkAddresses(cluster),
       ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
       ...findBlockers(
         cluster,
@@ -124,7 +126,11 @@ export const restore: Planner<RestoreRequest> = {
   },
 };
 
-/** The masters in the workspace's record that cannot take part in the restore: they are unreachable or were wiped. */
+/** A master that a move has left behind has its old addresses in its files. */
+const restorableCluster = (cluster: ObservedCluster): ObservedCluster =>
+  excludeNodes(excludeWipedHosts(cluster), (node) => isLeftBehind(cluster.record, node));
+
+/** The masters in the workspace's record that cannot take part in the restore. */
 const absentMasters = ({ record, masters }: ObservedCluster): NodeIdentity[] =>
   record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
 

@@ -89,6 +89,11 @@ export const moveNode: StepKind = {
   title: 'move-node',
   label: { en: 'stop the containers, and write the new addresses and certificates', zh: '停止容器，写入新 IP 和证书' },
 };
+/** While the cluster's record lists this step as pending, a move has gone on without the master. */
+export const rejoinEtcd: StepKind = {
+  title: 'rejoin-etcd',
+  label: { en: 'add the master to etcd again, as a learner', zh: '以 learner 身份将 master 重新加入 etcd' },
+};
 export const updateSystemAddresses: StepKind = {
   title: 'update-system-addresses',
   label: { en: 'update the addresses in system ConfigMaps and pods', zh: '更新系统对象中的 IP' },

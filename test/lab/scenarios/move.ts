@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { move as moveLab, networks, newNetwork, off, onNode } from '../lab.ts';
+import { move as moveLab, networks, newNetwork, off, on, onNode } from '../lab.ts';
 import type { BarqueResult } from './barque.ts';
 import { deploy, expectSuccess, fromParts } from './deploy.ts';
 import { runDrill } from './drill/measured.ts';
@@ -67,6 +67,12 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
         'a backup from before the move is restored, and the drill passes',
         520,
         onStandardCluster(etcd, 'changed', moveAndRestore),
+      ),
+      part(
+        'master-lost',
+        'one of three masters does not boot; the others move, and it rejoins later with its old data',
+        360,
+        onStandardCluster(etcd, 'changed', moveWithoutMaster),
       ),
       ...(etcd === 'external' ? [afterRestore] : []),
     ]),
@@ -206,6 +212,32 @@ async function moveAndRestore(stage: Stage, deployed: Cluster): Promise<void> {
   await check('the drill passes', async () => {
     await expectSuccess(runDrill(stage, cluster));
   });
+}
+
+async function moveWithoutMaster(stage: Stage, deployed: Cluster): Promise<void> {
+  const { lab, step, check, signal } = stage;
+  const { operator, version } = deployed;
+  const kubectl = await kubectlOutside(stage, operator, version);
+  const create = (name: string) => kubectl(['create', 'namespace', name, '-o', 'jsonpath={.metadata.uid}']);
+  const uids = [await create('before-move')];
+  const cluster = await relocate(stage, deployed);
+  await step('m3 is off', () => off(lab, 'm3'));
+  await step('barque move --skip-unreachable', () =>
+    expectSuccess(operator.operate([...toNewNetwork, '--skip-unreachable']).ended),
+  );
+  uids.push(await step('a namespace is created', () => until('the API at the VIP', 60, () => create('without-m3'), signal)));
+  await step('m3 boots with its old data', () => on(lab, 'm3', { signal }));
+  await check('status names the master that was left behind', async () => {
+    const { findings } = await readHealth(stage, operator);
+    assert.ok(findings.some(({ problem }) => problem.code === 'health.master-left-behind' && problem.host === 'm3'));
+  });
+  await step('barque move, while the cluster runs', () => expectSuccess(operator.operate(['move']).ended));
+  await check('m3’s API server has the namespaces from before the move and from its absence', async () => {
+    const server = `--server=https://${cluster.nodes.find(({ name }) => name === 'm3')?.addresses[0] ?? ''}:6443`;
+    const get = [server, 'get', 'namespace', 'before-move', 'without-m3', '-o', 'jsonpath={.items[*].metadata.uid}'];
+    assert.equal(await kubectl(get), uids.join(' '));
+  });
+  await checkHealthy(stage, cluster, 'after the move', 120);
 }
 
 async function moveAfterRestore(stage: Stage, deployed: Cluster): Promise<void> {

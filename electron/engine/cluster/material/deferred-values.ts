@@ -2,7 +2,8 @@ import { type DeferredValue, deferredName } from '../../../../shared/model/conte
 import type { EtcdMemberName } from '../../../../shared/model/etcd-member.ts';
 import { joiningNode } from '../../../../shared/model/pki-names.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import type { EtcdClientPki } from '../../../../shared/plan/resources/health-check.ts';
+import { etcdClientPki } from '../../../../shared/operations/planner/etcd.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { initialClusterWith } from '../../../../shared/cluster/health/etcd-members.ts';
 import type { Node } from '../../node/node.ts';
@@ -45,17 +46,15 @@ async function resolveSecret(
 }
 
 /**
- * Builds a joining etcd member's `initial-cluster` value from the current member list, queried on a master that runs etcd.
+ * Builds the `initial-cluster` values of joining etcd members from the current member list, queried on a master that runs etcd.
  * @throws {ProblemError} `cluster.silent` if etcd has no quorum
  */
-export async function queryInitialCluster(
-  member: EtcdMemberName,
-  master: Node,
-  pki: EtcdClientPki,
-  signal: AbortSignal,
-): Promise<string> {
-  const membership = await queryEtcdMembership(master, pki, signal);
-  // `cluster.silent`: the cluster does not answer; `said` names the host and the component
-  if (membership === undefined) throw new ProblemError(problem('cluster.silent', { said: [`${master.host}: etcd`] }));
-  return initialClusterWith(member, membership.members);
-}
+export const liveInitialCluster =
+  (spec: ClusterSpec, master: Node | undefined, signal: AbortSignal): DeferredValueSources['initialClusterFor'] =>
+  async (member) => {
+    if (master === undefined) return undefined;
+    const membership = await queryEtcdMembership(master, etcdClientPki(spec, master.layout), signal);
+    // `cluster.silent`: the cluster does not answer; `said` names the host and the component
+    if (membership === undefined) throw new ProblemError(problem('cluster.silent', { said: [`${master.host}: etcd`] }));
+    return initialClusterWith(member, membership.members);
+  };

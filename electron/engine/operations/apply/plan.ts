@@ -16,7 +16,6 @@ import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { etcdBinaryName } from '../../../../shared/catalog/binaries.ts';
 import type { BundleManifest } from '../../../../shared/model/bundle.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { etcdClientPki } from '../../../../shared/operations/planner/etcd.ts';
 import { changesHardening } from '../../../../shared/operations/planner/hardening.ts';
 import { buildPlan, planSite } from '../../../../shared/operations/planner/plan.ts';
 import { type Problem, problem, throwAll } from '../../../../shared/problems/problem.ts';
@@ -37,7 +36,7 @@ import {
 import { recordAtDeployStart, recordAfterDeploy, loadOrDeriveRecord } from '../../cluster/record.ts';
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { queryInitialCluster } from '../../cluster/material/deferred-values.ts';
+import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { type Observation, observeDeployedForPreflight, observeForPreflight } from '../../cluster/observe.ts';
 import { joinIdentity } from '../../secrets/pki/identities.ts';
@@ -208,10 +207,7 @@ export async function prepareDeployment(
       options.addToMask([credential]);
       return credential;
     },
-    initialClusterFor: async (member) => {
-      const master = fleet.nodes.get(site.first.name);
-      return master && queryInitialCluster(member, master, etcdClientPki(spec, master.layout), signal);
-    },
+    initialClusterFor: liveInitialCluster(spec, fleet.nodes.get(site.first.name), signal),
   });
 
   enterStage('compare');

@@ -17,19 +17,21 @@ export const copyNewestSnapshot =
   (
     { nodes }: Pick<Fleet, 'nodes'>,
     requestedAt: string,
-    seen: ClusterRecord['seen'],
+    { seen, nodes: recorded }: ClusterRecord,
   ): NonNullable<ResourceHandlers['newest-snapshot']> =>
   async ({ path, masters }, { node, signal, emit }) => {
     const { directory, snapshot, result, keep } = recoveryPaths(requestedAt);
     const members = masters.flatMap((name) => nodes.get(name) ?? []);
+    const allMasters = recorded.flatMap(({ name, master }) => (master ? [name] : []));
     const readResult = async (member: Node) => {
       const [content, [marker]] = await member.request([read(result, maxResultBytes), statPaths([keep])], signal);
       const text = content?.toString('utf8') ?? '';
-      return { member, text, data: parseRecoveredMember(member.host, text, masters), isKept: marker?.type === 'file' };
+      return { member, text, data: parseRecoveredMember(member.host, text, allMasters), isKept: marker?.type === 'file' };
     };
     const results = await Promise.all(members.map(readResult));
     const choice = chooseSnapshot({
       ...{ masters, seen, keepPath: keep },
+      skipped: allMasters.filter((name) => !masters.includes(name)),
       data: results.flatMap(({ data }) => data ?? []),
       kept: results.filter(({ isKept }) => isKept).map(({ member }) => member.host),
     });

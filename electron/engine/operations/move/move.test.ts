@@ -8,6 +8,7 @@ import { readRecord, saveRecord } from '../../workspace/record.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { recoveryPaths } from '../../../../shared/operations/move/recover-etcd.ts';
+import type { AnyRequest } from '../../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { caPaths, setCaExpiry } from '../../simulator/ca-expiry.fixture.ts';
@@ -61,8 +62,8 @@ const move = async (input: MoveInput = { prefixes }, options: OperateOptions = {
   practice.operate(await buildRequest(input, options.spec), { spec: await currentSpec(), ...options });
 
 /** Starts a move, and cancels it once a step has finished. */
-async function moveUntil(step: string) {
-  const [request, abort] = [await buildRequest({ prefixes }), new AbortController()];
+async function moveUntil(step: string, input: MoveInput = { prefixes }) {
+  const [request, abort] = [await buildRequest(input), new AbortController()];
   const observer: OperateOptions['observer'] = (event) => {
     if (event.type === 'step-finished' && event.step === step) abort.abort();
   };
@@ -112,10 +113,10 @@ async function expectHealthy(): Promise<void> {
   expect(await practice.deploy({ spec: await currentSpec() })).toMatchObject({ result: success, changes: 0 });
 }
 
-async function applyObject(object: object): Promise<void> {
-  practice.onHost('master-1').writeFile('/root/object.yaml', yaml(object));
-  await kubectl(practice, 'master-1', 'apply', '-f', '/root/object.yaml');
-  practice.onHost('master-1').removeFile('/root/object.yaml');
+async function applyObject(object: object, host = 'master-1'): Promise<void> {
+  practice.onHost(host).writeFile('/root/object.yaml', yaml(object));
+  await kubectl(practice, host, 'apply', '-f', '/root/object.yaml');
+  practice.onHost(host).removeFile('/root/object.yaml');
 }
 
 const readSystemObjects = async () =>
@@ -192,6 +193,19 @@ describe('with etcd data of several lineages', () => {
     await expectHealthy();
   });
 
+  it('does not take the stale majority while the master that was restored alone is away', async () => {
+    await start();
+    await restoreAlone();
+    await relocateAll();
+    practice.onHost('master-1').cutPower();
+    const { problems } = await move({ prefixes, skipUnreachable: true });
+    expect(problems[0]).toMatchObject({ code: 'move.etcd-undecided', params: { unreadable: ['master-1'] } });
+    await practice.onHost('master-1').start();
+    expect(await move({})).toMatchObject(success);
+    expect(await listNamespaces()).toContain('after-restore');
+    await expectHealthy();
+  });
+
   it('does not choose by results of release 0.4.0 while no member is restored from them', async () => {
     await start();
     await restoreAlone();
@@ -217,6 +231,108 @@ describe('with etcd data of several lineages', () => {
     expect(await move()).toMatchObject(success);
     expect(await listNamespaces()).toContain('alone');
     await expectHealthy();
+  });
+});
+
+describe('without a master', () => {
+  const skipping = { prefixes, skipUnreachable: true };
+  const createNamespace = (host: string, name: string) => applyObject({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, host);
+  const listNamespaces = async (host: string) => (await readClusterView(practice, host))?.namespaces;
+  const operate = async (request: AnyRequest) => practice.operate(request, { spec: await currentSpec() });
+
+  async function loseInTransit(...hosts: string[]): Promise<void> {
+    await relocate();
+    for (const host of hosts) practice.onHost(host).cutPower();
+  }
+
+  it.each(['external', 'stacked'] as const)(
+    'moves %s etcd with the majority, and the master rejoins later, though that is interrupted after every step',
+    async (topology) => {
+      await start({ topology });
+      const before = (await listNamespaces('master-1')) ?? [];
+      await loseInTransit('master-1');
+      expect(await move(skipping)).toMatchObject(success);
+      await createNamespace('master-2', 'meanwhile');
+      await practice.onHost('master-1').start();
+      expect(await listFindings()).toContain('master-1 health.master-left-behind');
+      const disk = practice.onHost('master-1').readFile('/var/lib/etcd/member/snap/db');
+      expect((await operate({ operation: 'repair' })).outcome).toBe('failed');
+      expect(practice.onHost('master-1').readFile('/var/lib/etcd/member/snap/db')).toBe(disk);
+
+      const interruptions = await runWithInterruptions((options) => move({}, options));
+      expect(listInterruptedSteps(interruptions)).toEqual(expect.arrayContaining(['rejoin-etcd/master-1', 'etcd-vote/master-1']));
+      expect(await listNamespaces('master-1')).toEqual(expect.arrayContaining([...before, 'meanwhile']));
+      await expectHealthy();
+      expect(listOldFiles()).toEqual([]);
+    },
+  );
+
+  it('refuses a restore at the new addresses, and lets the master be replaced after the move', async () => {
+    await start({ topology: 'stacked' });
+    const backup = '20260131-093005';
+    expect(await operate({ operation: 'back-up', name: backup })).toMatchObject(success);
+    await loseInTransit('master-3');
+    const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' } as const;
+    expect(new Set(await refusals(operate(restore)))).toEqual(new Set(['restore.address-gone']));
+    expect(await move(skipping)).toMatchObject(success);
+    expect(await operate({ operation: 'leave', nodes: ['master-3'], gone: 'replaced' })).toMatchObject(success);
+    await practice.onHost('master-3').reinstall();
+    expect((await practice.deploy({ spec: await currentSpec() })).result).toMatchObject(success);
+    await expectHealthy();
+  });
+
+  it.each(['recover-etcd/master-1', 'restore-etcd/master-1', 'start-api/master-1'])(
+    'finishes if the master is lost after %s, and takes it back',
+    async (step) => {
+      await start({ topology: 'stacked' });
+      const before = await readClusterView(practice, 'master-2');
+      await relocate();
+      await moveUntil(step);
+      practice.onHost('master-3').cutPower();
+      expect(await move({ skipUnreachable: true })).toMatchObject(success);
+      await practice.onHost('master-3').start();
+      expect(await move({})).toMatchObject(success);
+      await expectMoved(before);
+    },
+  );
+
+  it('restores a member again that expects the lost master, while another has no data yet', async () => {
+    await start();
+    const before = await readClusterView(practice, 'master-2');
+    await relocate();
+    await moveUntil('restore-etcd/master-1');
+    practice.onHost('master-2').emptyDirectory('/var/lib/etcd/member');
+    practice.onHost('master-3').cutPower();
+    expect(await move({ skipUnreachable: true })).toMatchObject(success);
+    expect(await listNamespaces('master-2')).toEqual(before?.namespaces);
+  });
+
+  it('keeps the writes at the new addresses if a second master goes and the first returns', async () => {
+    await start();
+    await loseInTransit('master-3');
+    await moveUntil('update-system-addresses/master-1', skipping);
+    await createNamespace('master-1', 'meanwhile');
+    practice.onHost('master-2').cutPower();
+    await practice.onHost('master-3').start();
+    expect(await refusals(move({ skipUnreachable: true }))).toEqual(['move.quorum-lost']);
+    await practice.onHost('master-2').start();
+    expect(await move({})).toMatchObject(success);
+    expect(await move({})).toMatchObject(success);
+    expect(await listNamespaces('master-3')).toContain('meanwhile');
+    await expectHealthy();
+  });
+
+  it('takes a minority’s data only if the operator marks it, and adds the others one at a time', async () => {
+    await start();
+    const before = await readClusterView(practice, 'master-2');
+    await loseInTransit('master-2', 'master-3');
+    const [stop] = (await move(skipping)).problems;
+    expect(stop).toMatchObject({ code: 'move.no-majority', params: { hosts: ['master-2', 'master-3'] } });
+    practice.onHost('master-1').writeFile(String(stop?.params['path']), '');
+    expect(await move(skipping)).toMatchObject(success);
+    for (const host of ['master-2', 'master-3']) await practice.onHost(host).start();
+    await runWithInterruptions((options) => move({}, options));
+    await expectMoved(before);
   });
 });
 
@@ -350,7 +466,9 @@ it('refuses before it changes anything', async () => {
   expect(await refusals(move({ list: '10.91.0.77' }))).toEqual(['move.unknown-host']);
   expect([disks(), await currentSpec()]).toEqual([before, spec]);
   practice.onHost('master-3').cutPower();
-  expect(await refusals(move({ prefixes, skipUnreachable: true }))).toEqual(['ssh.unreachable', 'move.master-missing']);
+  expect(await refusals(move())).toEqual(['ssh.unreachable', 'move.master-missing']);
+  for (const host of ['master-1', 'master-2']) practice.onHost(host).cutPower();
+  expect(await refusals(move({ prefixes, skipUnreachable: true }))).toContain('move.master-missing');
 });
 
 it('skips an unreachable worker on request, and moves it later while the cluster runs', async () => {

@@ -1,8 +1,9 @@
 import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
 import { type ClusterRecord, identityOf, isDeployed } from '../../../../shared/cluster/record.ts';
 import { withCurrentIpv6 } from '../../../../shared/cluster/dual-stack.ts';
-import { assembleSite, type Site } from '../../../../shared/cluster/site.ts';
-import { deriveClusterState } from '../../../../shared/cluster/state.ts';
+import { isLeftBehind } from '../../../../shared/cluster/left-behind.ts';
+import { assembleSite, excludeNodes, type Site } from '../../../../shared/cluster/site.ts';
+import { deriveClusterState, withoutControlPlanes } from '../../../../shared/cluster/state.ts';
 import { isWorking } from '../../../../shared/cluster/status.ts';
 import { editedFiles } from '../../../../shared/health/drift.ts';
 import { listTrackedResources } from '../../../../shared/health/tracked.ts';
@@ -30,6 +31,7 @@ import { resolveNode } from '../../../../shared/spec/resolve.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { parseTrackedFiles, trackedFileRequests } from '../../cluster/examine/tracked-files.ts';
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
@@ -104,10 +106,13 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   stage('check');
   await refuseStaleRecord(workspace, stored, fleet, observed, signal);
   refuseWrongClock([...facts.values()]);
-  const state = deriveClusterState(uid, record, observed);
-  const checkState = (latest: Observed) => throwAll(checkClusterState(uid, hasStarted, record, latest, request));
+  const isCatchUp = request.strategy === 'catch-up';
+  // masters that were left behind may still run the old etcd
+  const ofCluster = (seen: Observed) => withoutControlPlanes(seen, (name) => isCatchUp && moving.has(name));
+  const state = deriveClusterState(uid, record, ofCluster(observed));
+  const checkState = (latest: Observed) => throwAll(checkClusterState(uid, hasStarted, record, ofCluster(latest), request));
   const sshKeys = await ensureNodeSshKeys(workspace, spec);
-  const first = request.strategy === 'catch-up' ? pickMasterToQuery(observed, record) : undefined;
+  const first = isCatchUp ? pickMasterToQuery(ofCluster(observed), record) : undefined;
   const site = {
     ...assembleSite(spec, uid, facts, noBundle.manifest, { record, first }),
     nodeSshPublicKeys: sshKeys?.publicKeys,
@@ -120,12 +125,14 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   // a cluster that runs at its old addresses also fails the checks of the new ones
   checkState(observed);
   throwAll(planned.refused);
-  // a skipped worker may have missed an extension
-  const steps = request.strategy === 'catch-up' ? withCaFiles(site, planned.steps) : planned.steps;
-  const plan = buildPlan(site, caExtension ? withCaExtension(site, steps, leaves, request.ordered) : steps);
+  const atFirstStep = { ...(planned.recordAtStart?.(record) ?? record), renewedAt };
+  const moved = excludeNodes(site, (node) => !isCatchUp && isLeftBehind(atFirstStep, node));
+  // a skipped node may have missed an extension
+  const steps = isCatchUp ? withCaFiles(site, planned.steps) : planned.steps;
+  const plan = buildPlan(site, caExtension ? withCaExtension(moved, steps, leaves, request.ordered) : steps);
   const caNotices = caExtension ? [problem('move.extends-cas', {})] : [];
   const deferred = { ...pki, secrets: { ...pki.secrets, ...sshKeys?.secrets } };
-  const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: () => deferred });
+  const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: () => deferred, initialClusterFor: liveInitialCluster(spec, fleet.nodes.get(moved.first.name), signal) });
 
   stage('compare');
   const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
@@ -139,7 +146,6 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     ...edits,
     ...(settings.length > 0 ? [problem('move.old-settings', { settings })] : []),
   ];
-  const atFirstStep = { ...(planned.recordAtStart?.(record) ?? record), renewedAt };
 
   const deployment: Deployment = {
     ...{ workspace, spec, fleet, site, state, plan, diffs, contextOf },
@@ -157,7 +163,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
       return atFirstStep;
     },
     extension: {
-      handlers: { 'newest-snapshot': copyNewestSnapshot(fleet, request.ordered, stored.seen) },
+      handlers: { 'newest-snapshot': copyNewestSnapshot(fleet, request.ordered, stored) },
       verdict: (result) => result,
       stop: () => undefined,
     },
@@ -167,7 +173,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
       if (request.strategy === 'all-at-once') await deleteRenewal(workspace.dir);
     },
     findNotices: async (abort) => {
-      const master = fleet.nodes.get(site.first.name);
+      const master = fleet.nodes.get(moved.first.name);
       if (!master) return [];
       const notices = [
         ...caNotices,
@@ -201,7 +207,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
 const listNamedNodes = (spec: ClusterSpec, record: ClusterRecord) =>
   spec.nodes.map((row) => ({ ...resolveNode(spec, row), hostname: identityOf(record, row.name)?.hostname ?? row.name }));
 
-/** Only a worker at whose address nothing answers can be skipped. Any other failure may be another host. */
+/** Only a node at whose address nothing answers can be skipped. Any other failure may be another host. */
 function checkConnections(
   record: ClusterRecord,
   failures: readonly Problem[],
@@ -210,15 +216,17 @@ function checkConnections(
   const isMaster = ({ host = '' }: Problem) => identityOf(record, host)?.master === true;
   const unreachable = failures.filter(({ code }) => code === 'ssh.unreachable');
   const workers = skipUnreachable ? [] : unreachable.filter((cause) => !isMaster(cause));
+  const masters = unreachable.filter(isMaster);
+  const skipsMasters = skipUnreachable === true && masters.length < record.nodes.filter(({ master }) => master).length;
   return [
     ...failures.filter((cause) => !unreachable.includes(cause)).map((cause) => explainHostKey(cause, hosts)),
-    ...unreachable.filter(isMaster).flatMap((cause) => [cause, problem('move.master-missing', {}, { host: cause.host })]),
+    ...(skipsMasters ? [] : masters).flatMap((cause) => [cause, problem('move.master-missing', {}, { host: cause.host })]),
     ...workers,
     ...(workers.length > 0 ? [problem('move.worker-missing', { nodes: workers.flatMap(({ host }) => host ?? []) })] : []),
   ];
 }
 
-/** Skipped workers need a running cluster. Any other move needs one that is down, unless that move has started it. */
+/** Skipped nodes need a running cluster. Any other move needs one that is down, unless that move has started it. */
 function checkClusterState(
   uid: string,
   hasStarted: boolean,

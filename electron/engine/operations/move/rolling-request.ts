@@ -1,4 +1,5 @@
 import { formatBackupName, parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
+import { isLeftBehind } from '../../../../shared/cluster/left-behind.ts';
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import { componentImages } from '../../../../shared/components/chosen.ts';
 import type { DrainFields } from '../../../../shared/operations/drain-fields.ts';
@@ -47,7 +48,8 @@ export function isClusterRunning(
     const { observed } = await observeCluster(masters, fleet, signal);
     // a rolling move has at most one master pending, or writes another marker
     const pending = listUnmovedNodes(record).filter(({ master }) => master);
-    const queries = pending.length === masters.nodes.length ? pending.map(markerQuery) : [];
+    const members = masters.nodes.filter((node) => !isLeftBehind(record, node));
+    const queries = pending.length === members.length ? pending.map(markerQuery) : [];
     const answerTo = await runQueries(queries, fleet, signal);
     const isUnfinished = queries.some(
       (query) => parseBackupTime(answerTo(query).output.split(' ')[0] ?? '') === record.renewedAt,

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import { withJoinSettings } from './etcd-member.ts';
+import { formatContent } from '../../model/content.ts';
+import { withJoinSettings } from './etcd-rejoin.ts';
 
-const members = 'm1=https://10.0.0.11:2380,m2=https://10.0.0.12:2380';
+const members = '<etcd.members>';
+const rewrite = (settings: string) => formatContent(withJoinSettings(settings, { name: 'm1', address: '10.0.0.11' }));
 
 it.each([
   [
@@ -15,6 +17,6 @@ it.each([
     `    - etcd\n    - --initial-cluster=${members}\n    - --initial-cluster-state=existing\n    - --edited=1\n`,
   ],
 ])('configures a rebuilt etcd member to join the existing cluster and keeps manual edits, in %s', (_, before, after) => {
-  expect(withJoinSettings(before, members)).toBe(after);
-  expect(withJoinSettings(after, members)).toBe(after);
+  expect(rewrite(before)).toBe(after);
+  expect(rewrite(after)).toBe(after);
 });
