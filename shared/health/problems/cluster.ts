@@ -23,14 +23,14 @@ const damageLabels = {
   en: {
     missing: 'The etcd data directory contains no member data.',
     damaged: 'The etcd log shows that the member cannot read its data.',
-    removed: 'The member was removed from the member list.',
+    removed: 'The member is not in the member list of the cluster’s etcd.',
     diverged: 'The member runs as a separate etcd cluster from the others.',
     learner: 'The member is a learner that was never promoted.',
   },
   zh: {
     missing: '其数据目录中没有成员数据。',
     damaged: '其日志表明无法读取数据。',
-    removed: '它已被移出成员列表。',
+    removed: '它不在集群 etcd 的成员列表中。',
     diverged: '它作为另一个集群运行，与多数成员不一致。',
     learner: '它仍是 learner，尚未被提升。',
   },

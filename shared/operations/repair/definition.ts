@@ -25,8 +25,8 @@ export const repairOperation = engineOperation(repairRequest, {
     lost: sentences(
       discardEdits === true && manualEditsLost,
       targetsOf(plan, steps.retireMember, steps.replaceMember).length > 0 && {
-        en: 'The damaged etcd member’s local data. The member resyncs from the other members.',
-        zh: '损坏的 etcd 成员的本地数据；它会从其他成员重新同步。',
+        en: 'The local data of each etcd member that is rebuilt, with any writes that only it has. The member resyncs from the cluster’s members.',
+        zh: '被重建的 etcd 成员的本地数据，包括仅存在于其中的写入；它会从集群的其他成员重新同步。',
       },
     ),
     kept: everythingKept,

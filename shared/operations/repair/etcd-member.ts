@@ -1,5 +1,4 @@
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
-import { initialCluster } from '../../cluster/health/etcd-members.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { findEtcdSettings } from '../../health/control-plane.ts';
 import { stateMarkerFiles } from '../../health/inspection.ts';
@@ -9,25 +8,13 @@ import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { EtcdDamage } from '../../health/problems/cluster.ts';
 import { memberName } from '../../templates/etcd.ts';
-import { etcdClientPki, etcdLearnerProbe, etcdService } from '../planner/etcd.ts';
+import { memberEntry, startExternalLearner, withJoinSettings } from '../planner/etcd-rejoin.ts';
+import { etcdClientPki } from '../planner/etcd.ts';
 import { healthCheck, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { previousDataPath } from '../restore/new-member.ts';
 import { restartApiServer, type RepairTarget, reconnectApiServer, type RepairContext, restartUnitOnce } from './node.ts';
 import * as kinds from './steps.ts';
-
-/**
- * Rewrites an etcd member's environment file or manifest so that it joins an existing cluster. Manual edits are preserved.
- * @param members the value for `--initial-cluster`
- */
-export const withJoinSettings = (settings: string, members: string): string =>
-  settings
-    .replace(/^(ETCD_INITIAL_CLUSTER_STATE=|\s*- ["']?--initial-cluster-state=).*\n/gm, '')
-    .replace(/^ETCD_INITIAL_CLUSTER=.*$/m, () => `ETCD_INITIAL_CLUSTER=${members}\nETCD_INITIAL_CLUSTER_STATE=existing`)
-    .replace(
-      /^( *- )["']?--initial-cluster=.*$/m,
-      (_, item: string) => `${item}--initial-cluster=${members}\n${item}--initial-cluster-state=existing`,
-    );
 
 /** Moves a stacked member's manifest aside: started without its data, the member would bootstrap a new cluster. */
 export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
@@ -38,7 +25,6 @@ export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
 /** Builds the member's configuration for rejoining; undefined if the file is missing and restoring it needs a bundle. */
 function buildJoinSettings({ site, restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {
   const path = etcdSettingsPath(site.spec, layout);
-  const members = initialCluster(site.masters.map(memberName));
   const current = findEtcdSettings(target);
   const mode = target.inspection.files.get(path)?.mode ?? 0o600;
   const resources =
@@ -47,10 +33,16 @@ function buildJoinSettings({ site, restoreFile }: RepairContext, target: RepairT
       : [{ kind: 'file', path, mode, content: current } as const];
   return resources?.map((one) =>
     one.kind === 'file' && one.path === path && typeof one.content === 'string'
-      ? { ...one, content: withJoinSettings(one.content, members) }
+      ? { ...one, content: withJoinSettings(one.content, memberName(target.node)) }
       : one,
   );
 }
+
+/** Takes a damaged member out of the member list until its turn: etcd accepts no learner while a member is down. */
+export const planMemberRemoval = ({ site }: RepairContext, { node }: RepairTarget, healthyMaster: SiteNode): StepDraft => ({
+  ...{ phase: 'etcd', kind: kinds.removeMember, node: healthyMaster, target: node },
+  resources: [memberEntry(site, healthyMaster, memberName(node), 'absent')],
+});
 
 /**
  * Rebuilds one member from the others: it is stopped, its data is moved to a backup directory, and it rejoins as a learner with a
@@ -66,21 +58,13 @@ export function planMemberRebuild(
   const { site, requestedAt } = context;
   const { node, spec, components } = target;
   const [pki, member] = [etcdClientPki(spec, layout), memberName(node)];
-  const setMembership = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): Resource => ({
-    kind: 'etcd-member',
-    member,
-    wanted,
-    pki,
-    timeoutSeconds,
-  });
+  const setMembership = (wanted: EtcdMemberResource['wanted']) => memberEntry(site, healthyMaster, member, wanted);
   const [onTarget, onHealthyMaster] = [
     { phase: 'etcd', node },
     { phase: 'etcd', node: healthyMaster, target: node },
   ] as const;
-  // while this marker exists, the member may start without data
-  const bootstrapMarker = layout.etcdBootstrapMarker;
-  const removeBootstrapMarker: Resource = { kind: 'absent', path: bootstrapMarker };
-  const promotion: StepDraft = { ...onHealthyMaster, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
+  const removeBootstrapMarker: Resource = { kind: 'absent', path: layout.etcdBootstrapMarker };
+  const promotion: StepDraft = { ...onHealthyMaster, kind: kinds.promoteMember, resources: [setMembership('voter')] };
   const path = etcdSettingsPath(spec, layout);
   // the control plane's caches hold objects of the diverged cluster
   const controlPlaneRestart =
@@ -115,10 +99,7 @@ export function planMemberRebuild(
         healthCheck({ name: 'static-pods-stopped', node: node.hostname, components: ['etcd'] }, 180),
       ];
   const startResources: Resource[] = isExternal
-    ? [
-        { kind: 'file', path: bootstrapMarker, mode: 0o600, content: `${site.cluster}\n` },
-        { ...etcdService(site, node), readinessProbe: etcdLearnerProbe(site, node) },
-      ]
+    ? startExternalLearner(site, node)
     : [
         ...restartUnitOnce(context, layout.kubeletUnit, 'learner'),
         ...restartApiServer(context, node, 'learner-api'),
@@ -137,7 +118,7 @@ export function planMemberRebuild(
       ],
     },
     // removes the old member, and adds it again as a learner
-    { ...onHealthyMaster, kind: kinds.replaceMember, resources: [setMembership('unstarted', 120)] },
+    { ...onHealthyMaster, kind: kinds.replaceMember, resources: [setMembership('unstarted')] },
     {
       ...onTarget,
       kind: kinds.startMember,

@@ -1,7 +1,8 @@
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { ClusterRecord } from '../../cluster/record.ts';
-import type { Site } from '../../cluster/site.ts';
+import { isLeftBehind } from '../../cluster/left-behind.ts';
+import { excludeNodes, type Site } from '../../cluster/site.ts';
 import type { Assessment, Evidence } from '../../health/assess.ts';
 import type { Diagnosis, Fix } from '../../health/diagnosis.ts';
 import { stateMarkerFiles } from '../../health/inspection.ts';
@@ -16,7 +17,7 @@ import type { StepDraft } from '../planner/step.ts';
 import { previousDataPath } from '../restore/new-member.ts';
 import { planAddOnFix, restartCniPod } from './add-ons.ts';
 import type { RepairRequest } from './definition.ts';
-import { disableStackedMember, planMemberRebuild } from './etcd-member.ts';
+import { disableStackedMember, planMemberRebuild, planMemberRemoval } from './etcd-member.ts';
 import {
   findDisruption,
   planNodeFixes,
@@ -46,6 +47,8 @@ export interface RepairPlan {
   readonly steps: readonly StepDraft[];
   /** The certificates that its steps install. */
   readonly leaves: readonly Leaf[];
+  /** A master with a healthy etcd member, which has the member list for those that are rebuilt. */
+  readonly etcdMaster: string | undefined;
   /** The hosts that the repair leaves out. The final health check does not wait for their findings to clear. */
   readonly excludedHosts: readonly string[];
 }
@@ -69,7 +72,7 @@ const describeFix = (fix: Fix): string =>
 
 /**
  * Plans a repair from the findings of the health check. Pure. First, missing files are restored and stopped services started on
- * every node, which disrupts nothing and needs no API. Then a damaged etcd member is rebuilt. Fixes that restart a healthy
+ * every node, which disrupts nothing and needs no API. Then damaged etcd members are rebuilt, one at a time. Fixes that restart a healthy
  * control plane component come last, as a rolling update.
  */
 export function planRepair(fullSite: Site, health: Evidence & Assessment, options: RepairOptions): RepairPlan {
@@ -92,7 +95,8 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     const [one, components] = [healthByNode.get(node.name), health.components.get(node.name)];
     return one && components && blockersOn(node.name).length === 0 ? [{ ...one, node, components }] : [];
   });
-  const site = restrictSite(fullSite, targets);
+  const included = new Set(targets.map(({ node }) => node));
+  const site = excludeNodes(fullSite, (node) => !included.has(node));
   const context: RepairContext = { site, requestedAt, restoreFile: createFileSource(site, hasBundle, hasUniformVersion) };
   const skippedHosts = site.unreachable.map(({ name }) => name);
   const warnings = skippedHosts
@@ -153,14 +157,22 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const healthyMember = targets.find(
     ({ node, components }) => components.get('etcd') === 'yes' && !damagedMembers.some(({ target }) => target.node === node),
   );
-  const rebuildSteps = damagedMembers.slice(0, 1).flatMap(({ target, damage }) => {
+  const rebuilds = damagedMembers.flatMap(({ target, damage }) => {
     const { node } = target;
     const steps = healthyMember && planMemberRebuild(context, target, damage, healthyMember.node);
     if (steps === undefined) warnNeedsBundle([etcdSettingsPath(site.spec, layout)], node.name);
     else if (damage !== 'learner')
       warnings.push(problem('repair.keeps-etcd-data', { path: previousDataPath(node, requestedAt) }, { host: node.name }));
-    return steps ?? [];
+    return steps ? [{ target, steps, isLearner: damage === 'learner' }] : [];
   });
+  const replaced = rebuilds.filter(({ isLearner }) => !isLearner);
+  const down = replaced.filter(({ target }) => isEtcdDown(target));
+  // etcd takes one learner at a time
+  const rebuildSteps = [
+    ...rebuilds.filter(({ isLearner }) => isLearner).flatMap(({ steps }) => steps),
+    ...down.slice(1).flatMap(({ target }) => (healthyMember ? planMemberRemoval(context, target, healthyMember.node) : [])),
+    ...[...down, ...replaced.filter((one) => !down.includes(one))].flatMap(({ steps }) => steps),
+  ];
 
   const disruptiveRepairs = new Map(
     repairs.filter(({ target, fixes }) => fixes.some((fix) => findDisruption(target, fix))).map((one) => [one.target.node, one]),
@@ -220,30 +232,18 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   return {
     // the marker file shows that a restore or a move has stopped this node's API server and not finished
     refused: health.nodes
-      .filter(({ inspection }) => inspection.files.has(stateMarkerFiles.restore))
+      .filter(({ node, inspection }) => inspection.files.has(stateMarkerFiles.restore) && !isLeftBehind(health.record, node))
       .map(({ node }) =>
         problem(isStoppedByMove(health.record) ? 'health.move-unfinished' : 'repair.restore-unfinished', {}, { host: node.name }),
       ),
     warnings,
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
     leaves: [...new Set(repairs.flatMap(({ fixes }) => fixes.flatMap((fix) => (fix.kind === 'file' && fix.file.leaf) || [])))],
+    etcdMaster: healthyMember?.node.name,
     excludedHosts: [
       ...skippedHosts,
       ...(selectedNodes.length === 0 ? [] : site.nodes.map(({ name }) => name).filter((name) => !selectedNodes.includes(name))),
     ],
-  };
-}
-
-/** Returns the site with all nodes except the targets treated as unreachable. */
-function restrictSite(site: Site, targets: readonly RepairTarget[]): Site {
-  const nodes = targets.map(({ node }) => node);
-  const included = new Set(nodes);
-  return {
-    ...site,
-    nodes,
-    masters: nodes.filter(({ master }) => master),
-    workers: nodes.filter(({ master }) => !master),
-    unreachable: [...site.unreachable, ...site.nodes.filter((node) => !included.has(node))],
   };
 }
 

@@ -22,6 +22,11 @@ export const retireMember: StepKind = {
   label: { en: 'stop the damaged etcd member and keep its data', zh: '停止损坏的 etcd 成员并保留其数据' },
 };
 
+export const removeMember: StepKind = {
+  title: 'repair-etcd-remove',
+  label: { en: 'remove the damaged etcd member until it is rebuilt', zh: '暂时移除损坏的 etcd 成员，稍后重建' },
+};
+
 export const replaceMember: StepKind = {
   title: 'repair-etcd-add',
   label: { en: 're-add the etcd member as a learner', zh: '以 learner 身份重新添加 etcd 成员' },

@@ -195,7 +195,7 @@ it('an etcd member whose disk is not mounted is not rebuilt, whether fstab or a 
 
 describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (topology) => {
   const database = '/var/lib/etcd/member/snap/db';
-  async function damage(testCluster: Awaited<ReturnType<typeof setUpCluster>>, host: string) {
+  async function damage(testCluster: Pick<Awaited<ReturnType<typeof setUpCluster>>, 'on'>, host: string) {
     testCluster.on(host).cutPower();
     testCluster.on(host).writeFile(database, 'garbage');
     await testCluster.on(host).start();
@@ -210,6 +210,30 @@ describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (
     const backupPath = end.warnings.find(({ code }) => code === 'repair.keeps-etcd-data')?.params['path'];
     expect(testCluster.on(m1).readFile(`${String(backupPath)}/snap/db`)).toBe('garbage');
     expect((await testCluster.health()).findings.map(({ problem }) => problem.code)).not.toContain('drift.file-edited');
+  });
+
+  it('is rebuilt together with a second one, from a member that has gone on alone', async () => {
+    const { on, faults, operate, kubectl } = await setUpCluster({ topology });
+    on(m1).forceNewEtcdCluster();
+    for (const host of [m2, m3]) await damage({ on }, host);
+    on(m1).writeFile('/root/alone.yaml', 'apiVersion: v1\nkind: Namespace\nmetadata: { name: alone }\n');
+    await vi.waitFor(async () => expect((await kubectl('apply', '-f', '/root/alone.yaml')).status).toBe(0), { timeout: 20_000 });
+    const end = await operate({ operation: 'repair' });
+    expect(end).toMatchObject(succeeded);
+    expect(end.steps.filter((id) => id.startsWith('repair-etcd-promote/'))).toHaveLength(2);
+    expect(await faults()).toEqual([]);
+    expect((await kubectl('get', 'namespace', 'alone')).status).toBe(0);
+  });
+
+  it('is rebuilt if a restore has left its master out', async () => {
+    const { on, faults, operate } = await setUpCluster({ topology });
+    const backup = '20260131-093005';
+    expect(await operate({ operation: 'back-up', name: backup })).toMatchObject(succeeded);
+    on(m3).cutPower();
+    expect(await operate({ operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' })).toMatchObject(succeeded);
+    await on(m3).start();
+    await vi.waitFor(async () => expect(await faults()).toContain(`${m3} health.etcd-member-damaged`), { timeout: 20_000 });
+    expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
   });
 
   it('is left alone while the others have no quorum', async () => {

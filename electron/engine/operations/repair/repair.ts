@@ -3,6 +3,7 @@ import { adviceThresholdDays } from '../../../../shared/cluster/advice.ts';
 import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
 import { deriveDisplayState } from '../../../../shared/cluster/status.ts';
 import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import type { DeferredValue } from '../../../../shared/model/content.ts';
 import { states } from '../../../../shared/operations/operation.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
@@ -15,6 +16,7 @@ import { withEndpointHosts } from '../../../../shared/spec/endpoint-hosts.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
+import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { checkCluster, type ClusterCheckResult } from '../../cluster/status.ts';
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
@@ -29,6 +31,8 @@ import { refuseWrongClock } from '../renew/renew.ts';
 import { isEndpointHostFault, updateEndpointHosts } from '../../../../shared/operations/planner/endpoint-hosts.ts';
 
 type Health = NonNullable<ClusterCheckResult['health']>;
+
+const isFromPki = (part: string | DeferredValue): boolean => typeof part !== 'string' && !('membersWith' in part);
 
 /** How long the final health check waits for nodes and pods to become Ready. */
 const settleSeconds = 180;
@@ -154,12 +158,13 @@ export async function buildRepairDeployment(
   ]);
   // if the keys were erased after the handover, everything else can still be repaired
   const needsKeys = repairSteps.some(({ resources }) =>
-    resources.some((resource) => resource.kind === 'file' && typeof resource.content !== 'string'),
+    resources.some((one) => one.kind === 'file' && typeof one.content !== 'string' && one.content.some(isFromPki)),
   );
   const storedPki = needsKeys ? await loadClusterPki(workspace) : { certificates: {}, secrets: {} };
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const pki = await ensureRepairCertificates(repair, storedPki, signal);
-  const contextOf = withHealthGate(createContextFactory(options, site.cluster, { pki: () => pki }), options, record);
+  const initialClusterFor = liveInitialCluster(record.spec, fleet.nodes.get(repair.etcdMaster ?? site.first.name), signal);
+  const contextOf = withHealthGate(createContextFactory(options, site.cluster, { pki: () => pki, initialClusterFor }), options, record);
   const faults = health.diagnoses
     .filter(({ severity, fix, revertsManualEdit: isEdit }) => severity !== 'advice' || (fix && !isEdit))
     .map((diagnosis) => diagnosis.problem);

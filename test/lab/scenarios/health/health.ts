@@ -16,6 +16,7 @@ import { type FaultGroup, faultGroups } from './faults.ts';
 import { injectAndRepair } from './inject.ts';
 import { checkPredictions } from './predict.ts';
 import { waitForHealthyStatus, checkHealthy, readHealth } from './status.ts';
+import { rejoinTwoMembers } from './two-members.ts';
 
 /**
  * Removes Keepalived and the scheduler from two masters and disables a kubelet. No command may report that as healthy, and an apply
@@ -68,26 +69,35 @@ const halves = { files: [0, 5], 'etcd-and-edits': [5, Infinity] } as const;
 
 function faultsScenario(etcd: EtcdTopology): SharingScenario {
   const name = `health-faults${etcd === 'stacked' ? '-stacked' : ''}`;
-  const withFaults = (groups: readonly FaultGroup[]) =>
-    onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
-      await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
-      await injectAndRepair(stage, cluster, groups);
-    });
+  const inject = (groups: readonly FaultGroup[]) => async (stage: Stage, cluster: Cluster) => {
+    await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
+    await injectAndRepair(stage, cluster, groups);
+  };
   return {
     name,
     shows: `faults of a running cluster, a few at a time, with ${etcd} etcd: each is named with its host, and most are repaired`,
     minutes: 45,
-    ...withFaults(faultGroups(etcd)),
-    parts: Object.entries(halves).map(([half, [from, to]]) => {
+    ...onStandardCluster(etcd, 'changed', async (stage, cluster) => {
+      await inject(faultGroups(etcd))(stage, cluster);
+      await rejoinTwoMembers(stage, cluster, etcd);
+    }),
+    parts: [...Object.entries(halves).map(([half, [from, to]]) => {
       const groups = faultGroups(etcd).slice(from, to);
       return {
         name: `${name}/${half}`,
         shows: groups.map(({ title }) => title).join('; '),
         minutes: 30,
         expectedSeconds: 90 + 75 * groups.length,
-        ...withFaults(groups),
+        ...onStandardCluster(etcd, 'healthy', inject(groups)),
       };
     }),
+    {
+      name: `${name}/two-members`,
+      shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
+      minutes: 30,
+      expectedSeconds: 300,
+      ...onStandardCluster(etcd, 'changed', (stage, cluster) => rejoinTwoMembers(stage, cluster, etcd)),
+    }],
   };
 }
 
