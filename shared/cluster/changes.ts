@@ -12,6 +12,7 @@ import {
   isMutableSetting,
   needsNodes,
 } from './mutability.ts';
+import { findMemberList, isListedMember } from './etcd-lineage.ts';
 import { fitsQuota } from './health/etcd-space.ts';
 import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
@@ -163,6 +164,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
           [problem('cluster.master-waits', { nodes: joiningMasters, away: unreachableWithReasons })]
         : []),
       ...refuseUncleanedHosts(observed, record),
+      ...refuseUnlistedMembers(observed, record),
       ...differences.flatMap((difference) => refuseIfImmutable(difference, findChangePolicy(difference))),
       ...(nodeSettings.length > 0 && unreachable.length > 0 && !isCausedByUnfinishedRun
         ? [problem('cluster.degraded', { settings: nodeSettings, away: unreachableWithReasons })]
@@ -272,6 +274,15 @@ function refuseUncleanedHosts({ hosts }: Observed, record: ClusterRecord): Probl
         marker !== undefined && marker === clusterUid && nodeFiles.length > 0 && identityOf(record, host) === undefined,
     )
     .map(({ host, signs: nodeFiles }) => problem('cluster.left-before', { paths: nodeFiles }, { host }));
+}
+
+/** Refuses a half-joined master whose running member etcd does not list, as after a restore: its data is of another lineage. */
+function refuseUnlistedMembers(observed: Observed, { nodes }: ClusterRecord): Problem[] {
+  const members = findMemberList(observed);
+  const runsMember = (name: string) => observed.hosts.some(({ host, etcd }) => host === name && etcd !== undefined);
+  return nodes
+    .filter((node) => members && !node.joined && runsMember(node.name) && !isListedMember(members, node))
+    .map(({ name: node }) => problem('cluster.member-unlisted', { node }, { host: node }));
 }
 
 /**

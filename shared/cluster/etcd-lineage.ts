@@ -1,7 +1,8 @@
 // Decides which etcd data is the cluster's. A restore, a forced new cluster or a bootstrap on an empty directory starts another
 // lineage, whose terms, indexes and revisions say nothing about the others. So lineages are compared only with the record.
 // See docs/internals/cluster-state.md.
-import type { Observed } from '../model/observed.ts';
+import type { NodeIdentity } from '../model/identity.ts';
+import type { EtcdMember, EtcdView, HostView, Observed } from '../model/observed.ts';
 import type { ClusterRecord } from './record.ts';
 
 /** The last entry of a member's Raft log. */
@@ -15,7 +16,8 @@ export interface MemberData {
   readonly host: string;
   /** A member that is forced into a new cluster, or bootstrapped again, keeps it. So it does not identify a lineage alone. */
   readonly clusterId?: string | undefined;
-  readonly members: readonly { readonly id: string; readonly learner: boolean }[];
+  /** A running member lists them only while it has a quorum. */
+  readonly members?: readonly { readonly id: string; readonly learner: boolean }[] | undefined;
   /** The uid of the namespace kube-system. */
   readonly uid?: string | undefined;
   readonly revision?: bigint | undefined;
@@ -28,20 +30,21 @@ export interface Lineage {
   readonly newest: MemberData;
 }
 
-/** The data of the running members that have a quorum. The others do not list their members. */
-export const listServedData = ({ hosts }: Observed): MemberData[] =>
-  hosts.flatMap(({ host, etcd, api }) =>
-    etcd?.members
-      ? [{ host, members: etcd.members, revision: BigInt(etcd.revision), uid: api?.kind === 'answers' ? api.uid : undefined }]
-      : [],
-  );
+/** The data that clients can get: from the members that have a quorum, and from the API servers that answer. */
+export const listServedData = ({ hosts }: Pick<Observed, 'hosts'>): MemberData[] =>
+  hosts.flatMap(({ host, etcd, api }) => {
+    const uid = api?.kind === 'answers' ? api.uid : undefined;
+    const revision = etcd?.hasLeader ? BigInt(etcd.revision) : undefined;
+    return (uid ?? revision ?? etcd?.members) === undefined ? [] : [{ host, members: etcd?.members, revision, uid }];
+  });
 
-const listMemberIds = ({ members }: MemberData): string => String(members.map(({ id }) => id).toSorted());
+const listMemberIds = ({ members }: MemberData): string | undefined => members && String(members.map(({ id }) => id).toSorted());
+
+/** What was not observed is no difference. */
+const mayBeEqual = (a: string | undefined, b: string | undefined): boolean => a === undefined || b === undefined || a === b;
 
 const isSameLineage = (a: MemberData, b: MemberData): boolean =>
-  a.clusterId === b.clusterId &&
-  listMemberIds(a) === listMemberIds(b) &&
-  (a.uid === undefined || b.uid === undefined || a.uid === b.uid);
+  a.clusterId === b.clusterId && mayBeEqual(listMemberIds(a), listMemberIds(b)) && mayBeEqual(a.uid, b.uid);
 
 /** As Raft elects: by term, and then by index. The revision would not do, since a deposed leader may have more entries. */
 const newestFirst = (a: MemberData, b: MemberData): number =>
@@ -56,9 +59,11 @@ const isEmpty = ({ revision }: MemberData): boolean => revision !== undefined &&
  * Groups the masters' data by lineage. An empty database belongs to none: it may have the IDs of a member whose writes it has lost.
  * @param data in the same order at every call, so that equal logs give the same newest member
  */
-export function listLineages(data: readonly MemberData[]): Lineage[] {
+export const listLineages = (data: readonly MemberData[]): Lineage[] => groupByHistory(data.filter((one) => !isEmpty(one)));
+
+function groupByHistory(data: readonly MemberData[]): Lineage[] {
   const groups: [MemberData, ...MemberData[]][] = [];
-  for (const one of data.filter((member) => !isEmpty(member))) {
+  for (const one of data) {
     const group = groups.find((members) => members.every((other) => isSameLineage(one, other)));
     if (group) group.push(one);
     else groups.push([one]);
@@ -82,7 +87,40 @@ export function chooseLineage(lineages: readonly Lineage[], seen: ClusterRecord[
   return more.length === 0 ? only : undefined;
 }
 
-export const countVoters = ({ newest }: Lineage): number => newest.members.filter(({ learner }) => !learner).length;
+/** Evidence that the masters serve different data, or data that the record contradicts; empty if there is none. */
+export function listDataConflicts(hosts: readonly HostView[], seen: ClusterRecord['seen']): string[] {
+  const groups = groupByHistory(listServedData({ hosts }));
+  if (groups.length <= 1 && !groups.some(({ newest }) => contradictsRecord(newest, seen))) return [];
+  const { lineages, recorded } = describeLineages(groups, seen);
+  return [...lineages, ...(seen ? [`record: ${recorded}`] : [])];
+}
+
+/**
+ * The running members that have the cluster's data. Without a quorum a member shows only its revision, so one that lags behind
+ * the record cannot be told from one that a restore has left out. Neither counts.
+ */
+export function listCurrentMembers(
+  { hosts }: Observed,
+  seen: ClusterRecord['seen'],
+): { readonly host: string; readonly etcd: EtcdView }[] {
+  if (listDataConflicts(hosts, seen).length > 0) return [];
+  const voters = hosts.flatMap(({ host, etcd }) => (etcd && !etcd.learner ? [{ host, etcd }] : []));
+  const hasQuorum = voters.some(({ etcd }) => etcd.hasLeader);
+  return voters.filter(({ host, etcd }) => {
+    const data = { host, revision: BigInt(etcd.revision) };
+    return !isEmpty(data) && (hasQuorum ? etcd.hasLeader : !contradictsRecord(data, seen));
+  });
+}
+
+/** The member list of the etcd that has a quorum; undefined if none has. */
+export const findMemberList = ({ hosts }: Pick<Observed, 'hosts'>): readonly EtcdMember[] | undefined =>
+  hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
+
+/** Whether a master is in a member list. Data on a master that is not can never be used again. While its address changes, only its name matches. */
+export const isListedMember = (members: readonly EtcdMember[], node: Pick<NodeIdentity, 'hostname' | 'nodeAddress'>): boolean =>
+  members.some(({ name, peerAddresses }) => name === node.hostname || peerAddresses.includes(node.nodeAddress));
+
+export const countVoters = ({ newest }: Lineage): number => newest.members?.filter(({ learner }) => !learner).length ?? Infinity;
 
 /** A committed entry is on a majority of a lineage's members, so the newest log of any majority has every acknowledged write. */
 export const hasMajority = (lineage: Lineage): boolean => lineage.hosts.length > countVoters(lineage) / 2;

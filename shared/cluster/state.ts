@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { NodeIdentity } from '../model/identity.ts';
 import type { EtcdView, HostView, KubeNode, Observed } from '../model/observed.ts';
 import { truncatedArray, hostText } from '../model/host-text.ts';
+import { findMemberList, listDataConflicts } from './etcd-lineage.ts';
 import { type ClusterRecord, isDeployed } from './record.ts';
 import { limits } from '../model/limits.ts';
 
@@ -94,7 +95,7 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
     return ownedByOtherCluster(
       foreignHosts.map(({ host, mark: marker, signs: nodeFiles }) => `${host}: ${marker ?? nodeFiles.join(' ')}`),
     );
-  const conflicts = findDisagreements(known, record);
+  const conflicts = listDataConflicts(known, record?.seen);
   if (conflicts.length > 0) return splitBrain(conflicts);
 
   const allReached = known.every((host) => host.reached);
@@ -121,30 +122,6 @@ export function deriveClusterState(uid: string, record: ClusterRecord | undefine
   return unavailable.length === 0 ? running : degraded(unavailable);
 }
 
-/** Evidence that the masters disagree, or that the data is older than last observed; empty if there is none. */
-function findDisagreements(hosts: readonly HostView[], record: ClusterRecord | undefined): string[] {
-  const views = hosts.filter(hasAnsweringApi);
-  const uids = new Set(views.map(({ api }) => api.uid));
-  const members = hosts.flatMap(({ host, etcd }) =>
-    etcd?.members ? [{ host, ids: etcd.members.map(({ id }) => id).join(' ') }] : [],
-  );
-  const distinctMemberLists = new Set(members.map(({ ids }) => ids));
-  const revisions = hosts.flatMap(({ etcd }) => (etcd?.hasLeader ? [BigInt(etcd.revision)] : []));
-  const highest = revisions.reduce((a, b) => (a > b ? a : b), 0n);
-  // the kube-system uid and etcd revision that were last recorded
-  const lastObserved = record?.seen;
-  return [
-    ...(uids.size > 1 ? views.map(({ host, api }) => `${host}: kube-system ${api.uid}`) : []),
-    ...(lastObserved && uids.size === 1 && !uids.has(lastObserved.uid)
-      ? [`kube-system ${[...uids].join('')} != ${lastObserved.uid}`]
-      : []),
-    ...(distinctMemberLists.size > 1 ? members.map(({ host, ids }) => `${host}: etcd ${ids}`) : []),
-    ...(lastObserved && revisions.length > 0 && highest < BigInt(lastObserved.revision)
-      ? [`etcd revision ${highest} < ${lastObserved.revision}`]
-      : []),
-  ];
-}
-
 const describeOutage = (hosts: readonly HostView[]): string[] =>
   hosts.flatMap(({ host, reached, api, etcd }) => [
     ...(reached ? [] : [`${host}: -`]),
@@ -156,7 +133,7 @@ function findUnavailableNodes(hosts: readonly HostView[], identities: readonly N
   const objects = new Map(
     hosts.filter(hasAnsweringApi).flatMap(({ api }) => api.nodes.map((node) => [node.name, node] as const)),
   );
-  const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
+  const members = findMemberList({ hosts });
   return identities
     .filter((node) => node.joined)
     .flatMap((node): UnavailableNode[] => {

@@ -1,4 +1,4 @@
-import { chooseLineage, describeLineages, listLineages, listServedData } from '../cluster/etcd-lineage.ts';
+import { chooseLineage, describeLineages, findMemberList, listLineages, listServedData } from '../cluster/etcd-lineage.ts';
 import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
 import { isLeftBehind } from '../cluster/left-behind.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
@@ -198,7 +198,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
       .map(({ name }) => [name, identities.get(name)?.name ?? name]),
   );
   const addOns = { spec, workloads, nodes, readyNodes };
-  const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
+  const members = findMemberList({ hosts });
   const masters = record.nodes.filter(({ master, joined }) => master && joined);
   const dns = dnsHosts(addOns);
   // a master's kubelet talks only to the local API server; if that is down, the node's pods leave their Services in a minute

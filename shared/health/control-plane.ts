@@ -1,5 +1,7 @@
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
+import { isListedMember } from '../cluster/etcd-lineage.ts';
 import type { Answer } from '../cluster/health-report.ts';
+import type { SiteNode } from '../cluster/site.ts';
 import { isServing } from '../cluster/state.ts';
 import { findCauses } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
@@ -99,12 +101,11 @@ export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): stri
     .map((path) => inspection.texts.get(path))
     .find((text) => text !== undefined && text !== '');
 
-/** Whether the member still uses the data directory in the spec; its data may have been moved by hand. */
-function usesRecordedDirectory(examined: ExaminedNode): boolean {
-  const text = findEtcdSettings(examined);
+/** Whether a member with these settings still uses the data directory in the spec; its data may have been moved by hand. */
+export function usesRecordedDirectory({ storage }: SiteNode, text: string | undefined): boolean {
   if (text === undefined) return true;
   const has = (key: string): boolean =>
-    text.split('\n').some((line) => line.trim().endsWith(`${key}${examined.node.storage.etcd}`));
+    text.split('\n').some((line) => line.trim().endsWith(`${key}${storage.etcd}`));
   return has('ETCD_DATA_DIR=') || (has('--data-dir=') && (!text.includes('hostPath') || has('path: ')));
 }
 
@@ -121,11 +122,9 @@ const damageByCause: Readonly<Record<string, EtcdDamage>> = {
  */
 export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly EtcdMember[] | undefined): EtcdDamage | undefined {
   const { spec, node, view, inspection } = examined;
-  if (!node.master || !usesRecordedDirectory(examined)) return undefined;
+  if (!node.master || !usesRecordedDirectory(node, findEtcdSettings(examined))) return undefined;
   if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
-  // during a change of its address, a member is listed at the other one
-  const isOwn = ({ name, peerAddresses }: EtcdMember) => name === node.hostname || peerAddresses.includes(node.nodeAddress);
-  if (members?.some(isOwn) === false && !isServing(view.etcd)) return 'removed';
+  if (members && !isListedMember(members, node) && !isServing(view.etcd)) return 'removed';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);

@@ -61,6 +61,26 @@ export const membershipProblems = {
     }),
   }),
   // The host was removed earlier and never cleaned. `paths`: its residual files.
+  'cluster.member-unlisted': kind<{ node: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A joining master has etcd data that is not the cluster’s',
+      found: `an etcd member on ${p.node} that is not in the cluster’s member list`,
+      expected: 'a master without etcd data, or one whose member is listed',
+      remedies: [
+        {
+          cli: `Run barque node remove ${p.node}, and then add the master again`,
+          ui: 'Remove the node on the “Nodes” page, and then add the master again',
+        },
+      ],
+    }),
+    zh: (p) => ({
+      what: '正在加入的 master 上有不属于本集群的 etcd 数据',
+      found: `${p.node} 上的 etcd 成员不在集群的成员列表中`,
+      expected: '没有 etcd 数据的 master，或其成员已在列表中',
+      remedies: [{ cli: `执行 barque node remove ${p.node}，然后重新添加该 master`, ui: '在“节点”页面移除该节点，然后重新添加该 master' }],
+    }),
+  }),
   'cluster.left-before': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({

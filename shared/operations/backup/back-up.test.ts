@@ -26,6 +26,29 @@ function planFetch(...answers: readonly HostQueryResult[]) {
   return { refused: refused.map(({ code }) => code), warnings, kept: fetched };
 }
 
+describe('a backup without a quorum', () => {
+  /** The master that is backed up, or the refusal. The record last saw revision 1000. */
+  function chooseSource(...revisions: readonly (string | undefined)[]) {
+    const hosts = cluster.observed.hosts.map(({ etcd, ...view }, index) => {
+      const revision = revisions[index];
+      const member = etcd && revision && { ...etcd, revision, hasLeader: false, leads: false, members: undefined };
+      return { ...view, api: undefined, ...(member && { etcd: member }) };
+    });
+    const found = { ...cluster, observed: { ...cluster.observed, hosts } };
+    const { refused, steps } = planWith(backUp, found, { operation: 'back-up', name: nameHoursAgo(0) }, () => undefined);
+    return refused[0]?.code ?? steps[0]?.node.name;
+  }
+
+  test.each([
+    [['1', '1200', '1100'], 'm2'],
+    [['1'], 'backup.other-data'],
+    [['1', '900'], 'backup.other-data'],
+    [[], 'backup.no-member'],
+  ])('of members at the revisions %j gives %s', (revisions, expected) => {
+    expect(chooseSource(...revisions)).toBe(expected);
+  });
+});
+
 describe('fetching a scheduled backup', () => {
   test('takes the newest snapshot, and ignores file names with future timestamps', () => {
     expect(planFetch(listing(7, -9000), listing(1), noDirectory)).toEqual({ refused: [], warnings: [], kept: [nameHoursAgo(1)] });

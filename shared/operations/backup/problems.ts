@@ -3,6 +3,24 @@ import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** Errors and warnings about etcd backups. A remedy may have one text for the CLI and one for the UI. */
 export const backupProblems = {
+  'backup.other-data': kind<{ members: readonly string[]; recorded: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Cannot take a backup: no running etcd member is known to have the cluster’s data',
+      found: list(p.members, '; '),
+      expected: `members that agree, and have at least the revision that Barque last saw (${p.recorded})`,
+      remedies: [
+        'Power on the masters that are off',
+        { cli: 'Run barque status, and follow its advice', ui: 'Follow the advice on the “Overview” page' },
+      ],
+    }),
+    zh: (p) => ({
+      what: '无法备份：不能确定任何运行中的 etcd 成员持有本集群的数据',
+      found: list(p.members, '；'),
+      expected: `各成员的数据一致，且 revision 不低于 Barque 上次看到的值（${p.recorded}）`,
+      remedies: ['启动已关机的 master', { cli: '执行 barque status，并按其建议处理', ui: '按“概览”页面的建议处理' }],
+    }),
+  }),
   'backup.no-member': kind<Record<string, never>>({
     retry: true,
     en: () => ({
@@ -251,6 +269,7 @@ export const backupProblems = {
 export const backupSamples: SamplesOf<typeof backupProblems> = {
   'backup.being-restored': [{ name: '20260131-093005-250' }],
   'backup.needed-by-later': [{ name: '20260131-093005-250', later: '20260131-093005-251' }],
+  'backup.other-data': [{ members: ['m1: revision 1'], recorded: '8007' }],
   'backup.no-member': [{}],
   'backup.none-scheduled': [{}],
   'backup.scheduled-old': [{ name: '20260131-060005', hours: 2160, interval: 6 }],

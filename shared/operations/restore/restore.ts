@@ -4,11 +4,12 @@ import { type Difference, diffSpecs } from '../../cluster/spec-differences.ts';
 import { defaultHardening } from '../../components/chosen.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
+import { listCurrentMembers } from '../../cluster/etcd-lineage.ts';
 import { isLeftBehind } from '../../cluster/left-behind.ts';
 import { excludeNodes, type SiteNode } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
-import { type ObservedCluster, type Planner, states } from '../operation.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
 import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
@@ -116,7 +117,8 @@ export const restore: Planner<RestoreRequest> = {
       ],
       // the restored pods differ from the current ones, so the health checks wait only for Barque's system pods
       steps: restoreSteps(cluster, restoreContext),
-      backup: originalPeers === undefined && hasCurrentData(cluster) ? 'if-etcd-answers' : 'none',
+      // any other data stays on its own disk
+      backup: originalPeers === undefined && listCurrentMembers(cluster.observed, record.seen).length > 0 ? 'if-etcd-answers' : 'none',
       recordAtStart: (current) => ({
         ...markSettingsAttempted(backup, current),
         restore: { ordered: requestedAt, revision: String(revision) },
@@ -152,14 +154,6 @@ function chooseRevision(
     known.flatMap((one) => one?.revision ?? []),
   );
 }
-
-/**
- * Whether etcd's current data is worth a backup. A member that restarted empty, or a split cluster, keeps its data on its own
- * disk.
- */
-const hasCurrentData = ({ state, record: { seen: lastObserved }, observed }: ObservedCluster): boolean =>
-  state.kind !== states.dataDiverged &&
-  observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(lastObserved?.revision ?? 0));
 
 /** Whether a node joined after the backup, possibly replacing a node of the same name. */
 function hasJoinedSince(cluster: ObservedCluster, backup: Backup, name: string): boolean {

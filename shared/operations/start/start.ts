@@ -5,7 +5,12 @@ import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { SiteNode } from '../../cluster/site.ts';
+import { isLeftBehind } from '../../cluster/left-behind.ts';
+import { excludeNodes, type SiteNode } from '../../cluster/site.ts';
+import { usesRecordedDirectory } from '../../health/control-plane.ts';
+import { etcdDatabase } from '../../health/inspection.ts';
+import { etcdSettingsPath } from '../../health/tracked.ts';
+import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import { wipedHostWarnings, excludeWipedHosts } from '../wiped-hosts.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { StartRequest } from './request.ts';
@@ -18,8 +23,12 @@ import { startNode } from './steps.ts';
 export const start: Planner<StartRequest> = {
   awaitsHosts: true,
   toleratesClusterState: () => true,
-  plan: (observedCluster) => {
-    const cluster = excludeWipedHosts(observedCluster);
+  queries: (cluster) => cluster.masters.flatMap((node) => Object.values(dataQueries(cluster, node))),
+  plan: (observedCluster, _, resultOf) => {
+    const withFiles = excludeWipedHosts(observedCluster);
+    const empty = withFiles.masters.filter((node) => lacksEtcdData(withFiles, node, resultOf));
+    const cluster = excludeNodes(withFiles, (node) => empty.includes(node) || isLeftBehind(withFiles.record, node));
+    const skipped = empty.map((node) => problem('start.no-etcd-data', { path: node.storage.etcd }, { host: node.name }));
     const steps = cluster.nodes.map((node): StepDraft => ({
       phase: 'power',
       kind: startNode,
@@ -27,17 +36,28 @@ export const start: Planner<StartRequest> = {
       resources: buildResources(cluster, node),
     }));
     return {
-      // no blockers
-      refused: [],
+      refused: cluster.masters.length === 0 ? skipped : [],
       warnings: [
         ...observedCluster.unreachable.map(({ name }) => problem('start.unreached', {}, { host: name })),
         ...wipedHostWarnings(observedCluster),
+        ...skipped,
       ],
       steps: [...steps, ...healthChecksAfter(cluster, steps)],
       recordOnSuccess: (record) => record,
     };
   },
 };
+
+const dataQueries = ({ spec }: ObservedCluster, node: SiteNode): Record<'database' | 'settings', HostQuery> => ({
+  database: { host: node.name, argv: ['test', '-s', etcdDatabase(node)] },
+  settings: { host: node.name, argv: ['cat', etcdSettingsPath(spec, node.layout)] },
+});
+
+/** A stacked member without data may bootstrap an empty cluster as soon as its kubelet runs. A query that timed out shows nothing. */
+function lacksEtcdData(cluster: ObservedCluster, node: SiteNode, resultOf: QueryResultLookup): boolean {
+  const { database, settings } = dataQueries(cluster, node);
+  return resultOf(database).status === 1 && usesRecordedDirectory(node, resultOf(settings).output || undefined);
+}
 
 function buildResources(cluster: ObservedCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;

@@ -206,7 +206,7 @@ function planStop(site: Site, request: MoveNodesRequest, moving: MovingNode | un
   return {
     ...{ releasesVip: isInService, keepsPods: !isInService, healthChecks },
     changes: [
-      ...(node.master && isInService ? [healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
+      ...(node.master && isInService ? [etcdQuorum(site, node, 60), healthCheck({ name: 'etcd-follower', pki }, 60)] : []),
       { kind: 'stopped', unit: node.layout.kubeletUnit },
       { kind: 'no-containers', but: [] },
       ...(hasExternalEtcd(site, node) ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),

@@ -1,7 +1,7 @@
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
 import type { BackupPolicy, ObservedCluster } from '../../operation.ts';
-import { planBackup, kubeSystemUid } from './steps.ts';
+import { chooseSnapshotSource, planBackup, kubeSystemUid } from './steps.ts';
 import { formatBackupName, parseBackupTime } from '../../../cluster/backups/backup.ts';
 
 export interface BackupFirstOptions {
@@ -39,9 +39,9 @@ export function backupFirst(
     cluster.backups.some(({ name, tested }) => parseBackupTime(name) >= since && parseBackupTime(name) <= now && tested !== false)
   )
     return none;
+  if (policy === 'if-etcd-answers' && chooseSnapshotSource(cluster) === undefined) return none;
   const planned = planBackup(cluster, formatBackupName(new Date(now)));
   if (!('refused' in planned)) return { ...none, steps: planned };
   if (policy === 'if-possible') return { ...none, warnings: [planned.refused] };
-  if (policy === 'if-etcd-answers' && planned.refused.code === 'backup.no-member') return none;
   return { ...none, refused: [planned.refused, problem('backup.required', { latest })] };
 }

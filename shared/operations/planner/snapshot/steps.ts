@@ -1,3 +1,4 @@
+import { listCurrentMembers } from '../../../cluster/etcd-lineage.ts';
 import { observedUidAndRevision } from '../../../cluster/state.ts';
 import type { EtcdView } from '../../../model/observed.ts';
 import { barqueFiles } from '../../../model/layout.ts';
@@ -57,7 +58,11 @@ const headroomBytes = 256 * 1024 * 1024;
 /** Plans a backup, whose last step copies it to the workspace, or returns why none is possible now. */
 export function planBackup(cluster: ObservedCluster, name: string): StepDraft[] | { readonly refused: Problem } {
   const source = chooseSnapshotSource(cluster);
-  if (source === undefined) return { refused: problem('backup.no-member', {}) };
+  if (source === undefined) {
+    const members = cluster.observed.hosts.flatMap(({ host, etcd }) => (etcd && !etcd.learner ? [`${host}: revision ${etcd.revision}`] : []));
+    const recorded = cluster.record.seen?.revision ?? '?';
+    return { refused: members.length > 0 ? problem('backup.other-data', { members, recorded }) : problem('backup.no-member', {}) };
+  }
   const { node, size } = source;
   const free = findMount(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
   if (free !== undefined && free < 2 * size + headroomBytes)
@@ -137,17 +142,17 @@ export const kubeSystemUid = ({
   observedUidAndRevision(observed)?.uid ?? lastObserved?.uid;
 
 /**
- * Chooses the master to take the snapshot from: a healthy follower, since it has the least load. Without a quorum, it prefers the
- * highest revision.
+ * Chooses the master to take the snapshot from, among those with the cluster's data: a follower, since it has the least load, and
+ * then the highest revision.
  */
-export function chooseSnapshotSource({ masters, observed }: ObservedCluster): { node: SiteNode; size: number } | undefined {
-  const [best] = observed.hosts
+export function chooseSnapshotSource({ masters, observed, record }: ObservedCluster): { node: SiteNode; size: number } | undefined {
+  const [best] = listCurrentMembers(observed, record.seen)
     .flatMap(({ host, etcd }) => {
       const node = masters.find(({ name }) => name === host);
-      return node === undefined || etcd === undefined || etcd.learner ? [] : [{ node, etcd }];
+      return node === undefined ? [] : [{ node, etcd }];
     })
     .sort((a, b) => sourceRank(b.etcd) - sourceRank(a.etcd) || Number(BigInt(b.etcd.revision) - BigInt(a.etcd.revision)));
   return best && { node: best.node, size: best.etcd.dbSize };
 }
 
-const sourceRank = ({ hasLeader, leads }: EtcdView): number => (hasLeader ? 2 : 0) + (leads ? 0 : 1);
+const sourceRank = ({ leads }: EtcdView): number => (leads ? 0 : 1);
