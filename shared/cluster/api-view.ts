@@ -1,4 +1,4 @@
-import type { ApiView, KubeNode } from '../model/observed.ts';
+import { type ApiView, type KubeNode, maintenanceLabel } from '../model/observed.ts';
 
 const fields = [
   '{.kind}',
@@ -8,6 +8,7 @@ const fields = [
   '{.status.addresses[?(@.type=="InternalIP")].address}',
   '{.status.nodeInfo.kubeletVersion}',
   '{.spec.unschedulable}',
+  `{.metadata.labels.${maintenanceLabel}}`,
 ];
 
 /** Lists the namespaces and the nodes in one request. The uid of kube-system identifies the cluster. */
@@ -40,7 +41,7 @@ export function parseApiView(answer: { readonly status: number; readonly output:
 }
 
 const parseNodes = (rows: readonly (readonly string[])[]): KubeNode[] =>
-  rows.flatMap(([kind, name, uid, ready, address, version, unschedulable]) =>
+  rows.flatMap(([kind, name, uid, ready, address, version, unschedulable, maintenance]) =>
     kind === 'Node' && /^[a-z0-9.-]{1,253}$/.test(name ?? '')
       ? [
           {
@@ -51,6 +52,7 @@ const parseNodes = (rows: readonly (readonly string[])[]): KubeNode[] =>
             address: sanitize(address?.split(' ')[0]),
             version: sanitize(version),
             ...(unschedulable === 'true' && { cordoned: true as const }),
+            ...(unschedulable === 'true' && maintenance === 'true' && { maintenance: true as const }),
           },
         ]
       : [],

@@ -91,6 +91,7 @@ export const nodeStatus = z.strictObject({
   address: hostText(),
   version: hostText(),
   cordoned: z.literal(true).optional(),
+  maintenance: z.literal(true).optional(),
 });
 
 /** The state of a cluster at one moment, as far as its hosts answered. */

@@ -13,7 +13,8 @@ import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
 import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
-import { advice, critical, type Diagnosis, toHealthFinding, unknown, warning, when } from './diagnosis.ts';
+import { explainByMaintenance, listNodesInMaintenance } from './deliberate.ts';
+import { advice, critical, type Diagnosis, toHealthFinding, uncover, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
 import { missingAddressFindings, hostFindings } from './host.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
@@ -58,6 +59,8 @@ export interface Assessment {
   readonly report: HealthReport;
   /** The report's findings, in the same order. */
   readonly diagnoses: readonly Diagnosis[];
+  /** The nodes that a repair changes only if they are named. */
+  readonly inMaintenance: readonly string[];
   /** The health of each node's components, by node name. */
   readonly components: ReadonlyMap<string, Components>;
 }
@@ -99,10 +102,11 @@ export function assessHealth(evidence: Evidence): Assessment {
       }
     : diagnose(evidence, diverged);
   const unfinished = (evidence.unfinished ?? []).map((one) => advice(maintenance, one));
-  const sorted = [...unfinished, ...diagnoses].toSorted(
+  const inMaintenance = listNodesInMaintenance(record, evidence.observed);
+  const sorted = [...unfinished, ...explainByMaintenance(diagnoses, inMaintenance)].toSorted(
     (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
   );
-  const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
+  const wontReboot = new Set(uncover(sorted).filter(preventsReboot).map((one) => one.problem.host));
   const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
   const availabilityFindings = sorted.filter(
     ({ question: category, severity }) => category === availability && severity !== 'advice',
@@ -110,6 +114,7 @@ export function assessHealth(evidence: Evidence): Assessment {
   const masters = record.nodes.filter(({ master }) => master);
   return {
     diagnoses: sorted,
+    inMaintenance,
     components,
     report: {
       verdict: verdicts[sorted[0]?.severity ?? 'advice'],

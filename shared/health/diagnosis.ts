@@ -29,7 +29,12 @@ export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
   readonly blocksRestart?: true;
   /** The host would not survive a reboot either, although the finding's `question` is not `reboot`. */
   readonly blocksReboot?: true;
+  /** The findings that this one is shown in place of, because a person's work on the node explains them. */
+  readonly covers?: readonly Diagnosis[];
 }
+
+/** The findings as they were observed, whatever explains them. */
+export const uncover = (diagnoses: readonly Diagnosis[]): Diagnosis[] => diagnoses.flatMap((one) => one.covers ?? one);
 
 type Details = Omit<Diagnosis, 'question' | 'severity' | 'problem'>;
 

@@ -44,6 +44,9 @@ export const etcdView = z.strictObject({
 });
 export type EtcdView = z.infer<typeof etcdView>;
 
+/** On a node that the operator has cordoned or drained with Barque. */
+export const maintenanceLabel = 'barque-maintenance';
+
 /** A Kubernetes Node object. */
 export const kubeNode = z.strictObject({
   name: text,
@@ -52,6 +55,8 @@ export const kubeNode = z.strictObject({
   address: text,
   version: text,
   cordoned: z.literal(true).optional(),
+  /** It is cordoned, and has `maintenanceLabel`. */
+  maintenance: z.literal(true).optional(),
 });
 export type KubeNode = z.infer<typeof kubeNode>;
 

@@ -1,4 +1,4 @@
-import type { Diagnosis } from '../health/diagnosis.ts';
+import { type Diagnosis, uncover } from '../health/diagnosis.ts';
 import type { TrackedFile } from '../health/tracked.ts';
 import { type HealthCheckHost, isHealthCheck } from '../plan/resources/health-check.ts';
 import type { Resource } from '../plan/resources/resource.ts';
@@ -44,7 +44,7 @@ export function healthPreflight(
     ({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state',
   );
   const isEndpointDown = findings.some(({ problem: { code } }) => code === 'health.endpoint-down');
-  const blockers = findings.filter((one) => blocksOperation(one, operation, isEndpointDown));
+  const blockers = uncover(findings).filter((one) => blocksOperation(one, operation, isEndpointDown));
   const others = findings.filter((one) => !blockers.includes(one)).slice(0, maxWarnings);
   return {
     refused: [
@@ -66,7 +66,7 @@ export function ignoreDownNodesInChecks(
   steps: readonly StepDraft[],
 ): StepDraft[] {
   const isDown = (host: string, layout: HostLayout): boolean =>
-    diagnoses.some(
+    uncover(diagnoses).some(
       ({ problem: { code, params, host: affectedHost } }) =>
         affectedHost === host &&
         (code === 'health.node-not-ready' || (code === 'drift.unit-stopped' && params['unit'] === layout.kubeletUnit)),

@@ -138,6 +138,22 @@ export const driftProblems = {
     ],
     () => ['需要先修复集群', '有文件缺失，或有服务已停止。', '集群恢复正常之前，无法应用配置中的更改。', repairRemedy.zh],
   ),
+  'repair.manifest-missing': finding<{ path: string }>(
+    (p) => [
+      'An apply does not start a master whose manifest is gone',
+      `${p.path} is missing.`,
+      'If it was moved away on purpose, as in a manual restore, the master would start on its old etcd data.',
+      'Finish that work, and move the manifest back',
+      { cli: 'If the manifest was lost, run `barque repair`', ui: 'If the manifest was lost, click “Repair” on the “Overview” page' },
+    ],
+    (p) => [
+      '应用配置不会启动清单已不存在的 master',
+      `缺少 ${p.path}。`,
+      '如果它是被有意移走的（例如手工恢复期间），master 会以旧的 etcd 数据启动。',
+      '请完成该工作，并将清单移回',
+      { cli: '如果清单已丢失，执行 `barque repair`', ui: '如果清单已丢失，在“概览”页面选择“修复”' },
+    ],
+  ),
   'repair.skips-host': finding<{ reasons: readonly string[] }>(
     (p) => [
       'The repair skips this host for now',

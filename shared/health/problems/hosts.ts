@@ -490,6 +490,26 @@ export const hostHealthProblems = {
       '释放该状况所指的资源；五分钟后状况解除',
     ],
   ),
+  'health.node-maintenance': finding<{ node: string; findings: readonly string[] }>(
+    (p) => [
+      'The node is under maintenance',
+      `It was cordoned with Barque, and is out of service: ${list(p.findings)}.`,
+      'An apply or a repair leaves the node alone, unless the repair names it.',
+      {
+        cli: `When the maintenance is complete, run \`barque node uncordon ${p.node}\`, and then \`barque repair\` if its services are still stopped`,
+        ui: 'When the maintenance is complete, uncordon the node on the “Nodes” page, and repair the cluster if its services are still stopped',
+      },
+    ],
+    (p) => [
+      '节点正在维护',
+      `它已通过 Barque 停止调度，目前不提供服务：${list(p.findings, '、')}。`,
+      '除非在修复时指定该节点，否则应用配置和修复都不会改动它。',
+      {
+        cli: `维护结束后执行 \`barque node uncordon ${p.node}\`；如果其服务仍未启动，再执行 \`barque repair\``,
+        ui: '维护结束后在“节点”页面恢复调度；如果其服务仍未启动，再修复集群',
+      },
+    ],
+  ),
   'health.node-cordoned': finding<{ node: string }>(
     (p) => [
       'The node is cordoned',

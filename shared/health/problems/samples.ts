@@ -22,6 +22,8 @@ export const healthSamples = {
   'drift.edit-overwritten': [{ path: '/var/lib/kubelet/config.yaml' }],
   // an apply is refused until the cluster is repaired
   'repair.first': [{}],
+  'repair.manifest-missing': [{ path: '/etc/kubernetes/manifests/etcd.yaml' }],
+  'health.node-maintenance': [{ node: 'w1', findings: ['drift.unit-stopped'] }],
   'repair.skips-host': [{ reasons: ['health.host-renamed'] }],
   'repair.risks-quorum': [{ what: ['/etc/etcd/etcd.env'] }],
   'repair.needs-bundle': [{ what: ['/opt/barque/bin/runc'], version: '1.37.3' }],

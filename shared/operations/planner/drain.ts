@@ -10,7 +10,7 @@ import {
 } from '../../cluster/eviction.ts';
 import { evictedAnnotation, evictedQuery } from '../../cluster/health/workloads.ts';
 import { findImagesOnlyOnNode, parseNodeImages, nodeImagesQuery } from '../../cluster/node-images.ts';
-import type { KubeNode } from '../../model/observed.ts';
+import { type KubeNode, maintenanceLabel } from '../../model/observed.ts';
 import { type HostLayout, kubectl } from '../../model/host-layout.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -222,7 +222,7 @@ function failedQueryProblems(results: readonly ListResult[]): Problem[] {
  * (`maintenance`). A label is set and removed in the same request as the cordon, so the two stay consistent after any
  * interruption.
  */
-export const cordonLabels = { rollingUpdate: 'barque-cordoned', maintenance: 'barque-maintenance' } as const;
+export const cordonLabels = { rollingUpdate: 'barque-cordoned', maintenance: maintenanceLabel } as const;
 type CordonLabel = (typeof cordonLabels)[keyof typeof cordonLabels];
 
 /** Cordons and labels a node. A node that is already cordoned does not get the label. */

@@ -4,9 +4,10 @@ import type { ClusterRecord } from '../../cluster/record.ts';
 import { isLeftBehind } from '../../cluster/left-behind.ts';
 import { excludeNodes, type Site } from '../../cluster/site.ts';
 import type { Assessment, Evidence } from '../../health/assess.ts';
-import type { Diagnosis, Fix } from '../../health/diagnosis.ts';
+import { type Diagnosis, type Fix, uncover } from '../../health/diagnosis.ts';
 import { stateMarkerFiles } from '../../health/inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod } from '../../health/tracked.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { listUnmovedNodes } from '../move/targets.ts';
 import { stepIds } from '../planner/components.ts';
@@ -41,6 +42,8 @@ export interface RepairOptions extends Pick<RepairRequest, 'nodes' | 'discardEdi
 export interface RepairPlan {
   /** The problems that block the repair; empty if it may start. */
   readonly refused: readonly Problem[];
+  /** Why only `barque repair` may run these steps, and not an apply. */
+  readonly needsConsent: readonly Problem[];
   /** What the repair skips, and where it saves old data. */
   readonly warnings: readonly Problem[];
   /** Empty if there is nothing to repair. */
@@ -79,12 +82,14 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const { requestedAt, nodes: selectedNodes = [], discardEdits = false } = options;
   const hasUniformVersion = health.status.condition?.kind !== 'upgrade-paused';
   const hasBundle = options.hasBundle && hasUniformVersion;
+  const isSelected = (host: string): boolean =>
+    selectedNodes.length === 0 ? !health.inMaintenance.includes(host) : selectedNodes.includes(host);
   const shouldFix = ({ fix, revertsManualEdit: isEdit, problem: { host } }: Diagnosis): boolean =>
     fix !== undefined &&
     (discardEdits || !isEdit) &&
-    (selectedNodes.length === 0 || host === undefined || selectedNodes.includes(host));
+    (host === undefined || isSelected(host));
   const byHost = new Map<string | undefined, Diagnosis[]>();
-  for (const one of health.diagnoses) byHost.set(one.problem.host, [...(byHost.get(one.problem.host) ?? []), one]);
+  for (const one of uncover(health.diagnoses)) byHost.set(one.problem.host, [...(byHost.get(one.problem.host) ?? []), one]);
   const fixesOn = (host: string | undefined): Fix[] =>
     (byHost.get(host) ?? []).flatMap((one) => (shouldFix(one) && one.fix) || []);
   const blockersOn = (host: string): string[] =>
@@ -143,7 +148,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const recoversEtcd = repairs.some(({ target, fixes }) => isEtcdDown(target) && fixes.some(affectsEtcd));
   const reconnectSteps = targets
     .filter(({ node: { name }, components }) => recoversEtcd && components.get('kube-apiserver') === 'no' && !isDamaged(name))
-    .filter(({ node }) => selectedNodes.length === 0 || selectedNodes.includes(node.name))
+    .filter(({ node }) => isSelected(node.name))
     .map(({ node }): StepDraft => ({
       phase: 'etcd',
       kind: kinds.reconnectMember,
@@ -236,13 +241,19 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
       .map(({ node }) =>
         problem(isStoppedByMove(health.record) ? 'health.move-unfinished' : 'repair.restore-unfinished', {}, { host: node.name }),
       ),
+    needsConsent: repairs.flatMap(({ target: { node, inspection }, fixes }) =>
+      ['etcd', 'kube-apiserver']
+        .map((pod) => manifestPath(node.layout, pod))
+        .filter((path) => !inspection.files.has(path) && fixes.some((fix) => fix.kind === 'file' && fix.file.path === path))
+        .map((path) => problem('repair.manifest-missing', { path }, { host: node.name })),
+    ),
     warnings,
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
     leaves: [...new Set(repairs.flatMap(({ fixes }) => fixes.flatMap((fix) => (fix.kind === 'file' && fix.file.leaf) || [])))],
     etcdMaster: healthyMember?.node.name,
     excludedHosts: [
       ...skippedHosts,
-      ...(selectedNodes.length === 0 ? [] : site.nodes.map(({ name }) => name).filter((name) => !selectedNodes.includes(name))),
+      ...site.nodes.map(({ name }) => name).filter((name) => !isSelected(name)),
     ],
   };
 }

@@ -136,6 +136,7 @@ export async function prepareDeployment(
     ? buildRepair(options, health, observation.facts, { discardEdits: options.edits === 'discard' })
     : undefined;
   const hasRepair = repair !== undefined && repair.steps.length > 0 && repair.refused.length === 0;
+  if (hasRepair) throwAll(repair.needsConsent);
   // a repair with nothing else to apply needs neither preflight nor a working cluster
   if (hasRepair && isApplied(spec, bundle.manifest, repair.health.record))
     return buildRepairDeployment({ ...options, fleet }, repair, signal);

@@ -117,12 +117,14 @@ describe('a cluster with no Keepalived or scheduler on two masters, and a disabl
 
 describe('a repair', () => {
   it('recovers the API when all kubelets and etcd members are stopped and the API server manifests are deleted', async () => {
-    const { faults, operate, on } = await setUpCluster();
+    const { bundleFields, faults, operate, refusal, on } = await setUpCluster();
     for (const host of [m1, m2, m3]) {
       on(host).removeFile(manifest('kube-apiserver'));
       for (const unit of [layout.kubeletUnit, layout.etcdUnit]) on(host).stopUnit(unit);
     }
     expect(await faults()).toContain('- health.api-down');
+    // a manual restore looks the same
+    expect(await refusal({ operation: 'deploy', ...bundleFields })).toEqual([m1, m2, m3].map((host) => `${host} repair.manifest-missing`));
     expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
   });
 
@@ -152,6 +154,22 @@ describe('a repair', () => {
     expect(problems.map(({ code }) => code)).toEqual(['health.not-healthy', 'drift.file-lost']);
   });
 
+  it.each([w1, m2])('leaves %s alone while it is under maintenance, unless it is named', async (host) => {
+    const { bundleFields, faults, operate, on } = await setUpCluster();
+    expect(await operate({ operation: 'node-maintenance', action: 'drain', nodes: [host] })).toMatchObject(succeeded);
+    for (const unit of [layout.kubeletUnit, layout.containerdUnit]) {
+      on(host).stopUnit(unit);
+      on(host).disableUnit(unit);
+    }
+    expect((await faults()).filter((line) => line.startsWith(host))).toEqual([`${host} health.node-maintenance`]);
+    for (const request of [{ operation: 'deploy', ...bundleFields }, { operation: 'repair' }] satisfies AnyRequest[]) {
+      const { steps, problems } = await operate(request);
+      expect(steps.filter((id) => id.endsWith(`/${host}`))).toEqual([]);
+      expect(problems.map(({ code }) => code)).toContain('health.node-maintenance');
+    }
+    expect(await operate({ operation: 'repair', nodes: [host] })).toMatchObject(succeeded);
+  });
+
   it('scales CoreDNS up again', async () => {
     const { faults, operate, kubectl } = await setUpCluster();
     await kubectl('-n', 'kube-system', 'scale', 'deployment', 'coredns', '--replicas=0');
@@ -168,6 +186,16 @@ describe('a repair', () => {
     expect(warnings.map(({ code }) => code)).toEqual(['repair.skips-host']);
     expect(await operate({ operation: 'repair', discardEdits: true })).toMatchObject(succeeded);
   });
+});
+
+it('a start skips a stacked master without etcd data, and a repair then rebuilds its member', async () => {
+  const { on, operate } = await setUpCluster({ topology: 'stacked' });
+  expect(await operate({ operation: 'shutdown', ordered: '20270101-000000' })).toMatchObject(succeeded);
+  on(m1).emptyDirectory('/var/lib/etcd');
+  const { outcome, warnings } = await operate({ operation: 'start' });
+  expect([outcome, warnings.find(({ code }) => code === 'start.no-etcd-data')?.host]).toEqual(['success', m1]);
+  expect(on(m1).readFile('/var/lib/etcd/member/snap/db')).toBeUndefined();
+  expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
 });
 
 it('an etcd member whose disk is not mounted is not rebuilt, whether fstab or a mount unit names the disk', async () => {

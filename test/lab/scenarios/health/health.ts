@@ -160,7 +160,7 @@ export const healthReleased: Scenario = {
     const started = await readStartTimes(lab, ['m1']);
     await step('delete files that only kubeadm and the templates can regenerate', async () => {
       await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
-      await onNode(lab, 'm3', `rm ${layout.staticPods}/etcd.yaml ${layout.kubeletFlags}`);
+      await onNode(lab, 'm3', `: >${layout.staticPods}/etcd.yaml && rm ${layout.kubeletFlags}`);
       await onNode(lab, 'w1', `: >${layout.kubeletConfig} && rm ${layout.containerdConfig} && systemctl restart kubelet`);
       const { findings } = await readHealth(stage, operator);
       assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, 7);
