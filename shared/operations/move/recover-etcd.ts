@@ -43,6 +43,8 @@ export const countStandIns = (members: number): number => Math.floor(members / 2
  * A stacked member's binary comes from a container that is never started. `ctr images mount` would not do: containerd 2 mounts
  * in its own mount namespace.
  *
+ * A CORRUPT alarm makes every member refuse writes. It fails only the member that it names; the others' copies disarm it.
+ *
  * The leases of the API servers, the controller manager and the scheduler are deleted. Their holders are stopped, and the new
  * ones would wait 15 s for them to expire.
  */
@@ -105,6 +107,12 @@ recover() {
       [ -n "$position" ] && [ $((count += 1)) -le "$stand_ins" ] && ! runs "$address" && stand_in
     done
   done
+  alarms=$(client alarm list) || return
+  case $alarms in *CORRUPT*)
+    id=$(client endpoint status -w fields | sed -n 's/^"MemberID" : //p')
+    # an alarm without an ID may mean any member
+    ! echo "$alarms" | sed -E 's/^alarm/memberID:0 alarm/' | grep -E "memberID: *(0|$id) +alarm: *CORRUPT" && client alarm disarm || return
+  esac
   describe >description &&
     client del --prefix /registry/masterleases/ &&
     client del /registry/leases/kube-system/kube-controller-manager &&
