@@ -61,6 +61,8 @@ export interface Site extends SurveyedSite {
   readonly timeoutFactor?: number | undefined;
   /** The images of an existing cluster's DaemonSets, if nodes join it. */
   readonly daemonSetImages?: readonly string[] | undefined;
+  /** The registries that an existing master has mirrors for, if nodes join a cluster with its own registry. */
+  readonly mirroredRegistries?: readonly string[] | undefined;
   /**
    * The namespaces with pods that violate the `baseline` Pod Security level, if an existing cluster switches to strict hardening.
    */

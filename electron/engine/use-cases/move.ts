@@ -89,7 +89,9 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   const canBeRolling = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
   const isClusterUp = () =>
     withVault(workspace, access, () => isClusterRunning(withTargets(spec, targets), record, targets, connectOptions, signal));
-  if (unfinishedRolling || changesKind || (canBeRolling && (await isClusterUp()))) {
+  // a rolling address change cannot be finished once the hosts are elsewhere
+  const isRelocated = unfinishedRolling !== undefined && !isRollingMove(record, targets) && !(await isClusterUp());
+  if ((unfinishedRolling && !isRelocated) || changesKind || (canBeRolling && (await isClusterUp()))) {
     const namesEndpoint = input.endpointKind !== undefined || entries.some((entry) => 'name' in entry && entry.name === vipName);
     return rollingRequest(workspace, record, { hosts: targets.hosts, endpoint, namesEndpoint }, input, unfinishedRolling);
   }

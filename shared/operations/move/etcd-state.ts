@@ -110,10 +110,11 @@ function findRestoredEtcd(found: readonly FoundMember[]): FoundMember[] | undefi
 }
 
 /** Whether a move has not given all members their data at the new addresses yet. Only its request has the old ones. */
-function needsOldAddresses(site: Site, record: ClusterRecord, requestedAt: string, answerTo: QueryResultLookup): boolean {
+function needsOldAddresses(site: Site, record: ClusterRecord, { hosts }: MoveRequest, requestedAt: string, answerTo: QueryResultLookup): boolean {
   const masters = site.masters.filter((node) => !isLeftBehind(record, node));
   const found = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
-  const rebuilds = found.some(({ node, succeeds }) => succeeds('previous') || hasOldEtcdAddress(site, node, answerTo));
+  const recorded = (node: SiteNode) => hosts.find(({ name }) => name === node.name)?.from.nodeAddress ?? node.nodeAddress;
+  const rebuilds = found.some(({ node, succeeds }) => succeeds('previous') || hasOldEtcdAddress(site, node, recorded(node), answerTo));
   return rebuilds && findRestoredEtcd(found) === undefined;
 }
 
@@ -141,7 +142,7 @@ export function inspectEtcd(site: Site, record: ClusterRecord, request: MoveRequ
   const otherPeers = found.find(({ ownPeers }) => ownPeers !== undefined && !areMastersIn(site, ownPeers))?.ownPeers;
   const otherMove = hasBegun ? undefined : findOtherMove(record, request);
   const refused = [
-    ...(otherMove !== undefined && needsOldAddresses(site, record, otherMove, answerTo)
+    ...(otherMove !== undefined && needsOldAddresses(site, record, request, otherMove, answerTo)
       ? [problem('move.begun-elsewhere', { by: generationOf(record)?.by ?? '?' })]
       : []),
     ...(otherPeers ? [problem('move.unfinished', { addresses: otherPeers })] : []),

@@ -27,6 +27,7 @@ import { podResolvConf } from '../../templates/resolver.ts';
 import { renewalTimers } from '../planner/auto-renewal.ts';
 import { componentContext } from '../planner/component-context.ts';
 import { nodeFirewallResources } from '../planner/firewall.ts';
+import { formerMirrorFiles, hasPortOf, mirroredQuery, parseMirrored } from '../planner/former-mirrors.ts';
 import { finalCleanupSteps } from '../planner/handover.ts';
 import { kubeletFiles, kubeletHealthProbe, kubeletHost } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
@@ -50,11 +51,11 @@ import {
 
 const readQuery = ({ name }: SiteNode, path: string): HostQuery => ({ host: name, argv: ['cat', path] });
 
-/** Lists the registries that the container runtime has mirrors for. The move has no bundle that would name them. */
-const mirroredQuery = ({ name }: SiteNode, kind: string): HostQuery => ({
-  host: name,
-  argv: ['ls', `${layout.registryHosts}/${kind}`],
-});
+/** The move has no bundle that would name the mirrored registries. */
+const mirroredQueries = (spec: Site['spec'], { name: host }: SiteNode): HostQuery[] => {
+  const argv = mirroredQuery(spec);
+  return argv ? [{ host, argv }] : [];
+};
 
 /** Where a master has the manifest of a CNI that Barque configures, if it has applied it. */
 const cniManifestPaths = ({ network: { plugin } }: Site['spec']): string[] =>
@@ -78,7 +79,7 @@ export const nodeFileQueries = ({ spec }: Pick<Site, 'spec'>, node: SiteNode): H
     ...(node.master ? ['kube-apiserver', 'etcd'].map(stoppedManifestPath) : []),
     ...(node.master ? [...cniManifestPaths(spec), ...endpointManifestPaths(spec)] : []),
   ].map((path) => readQuery(node, path)),
-  ...(spec.registry && resolveRegistry(spec.registry).tls ? [mirroredQuery(node, spec.registry.kind)] : []),
+  ...mirroredQueries(spec, node),
 ];
 
 /** Reads a file of `nodeFileQueries`. A static pod's manifest may have been moved, to stop the pod. */
@@ -89,10 +90,10 @@ function readFile(node: SiteNode, wanted: string, answerTo: QueryResultLookup): 
   return path === undefined ? { path: wanted, text: '' } : { path, text: answerTo(readQuery(node, path)).output };
 }
 
-/** Whether a member's settings still have another address than its master. */
-export function hasOldEtcdAddress({ spec }: Site, node: SiteNode, answerTo: QueryResultLookup): boolean {
+/** Whether a member's settings still have another address than the recorded one. */
+export function hasOldEtcdAddress({ spec }: Site, node: SiteNode, recorded: string, answerTo: QueryResultLookup): boolean {
   const address = parseEtcdAddress(readFile(node, etcdSettingsPath(spec, layout), answerTo).text);
-  return address !== undefined && address !== node.nodeAddress;
+  return address !== undefined && address !== recorded;
 }
 
 /** A member's settings with its new address; empty if `readdressFiles` refuses them. */
@@ -237,9 +238,7 @@ function mirrorFiles(site: Site, node: SiteNode, answerTo: QueryResultLookup): r
   const { tls, mirror: buildMirror } = resolveRegistry(registry);
   const mirror = tls && buildMirror?.(context, node);
   if (mirror === undefined) return [];
-  const { output } = answerTo(mirroredQuery(node, mirror.kind));
-  const names = output.split('\n').filter((name) => /^\w[\w.:-]*$/.test(name));
-  const port = mirror.name.replace(/^.*:/, ':');
+  const names = mirroredQueries(site.spec, node).flatMap((query) => parseMirrored(answerTo(query).output));
   const { servers } = resolveRuntime(runtime);
   const withImagesOf = (registries: readonly string[]) => {
     const image = { kind: 'image', arch: context.arch, digest: '', size: 0, blobs: [] } as const;
@@ -248,9 +247,8 @@ function mirrorFiles(site: Site, node: SiteNode, answerTo: QueryResultLookup): r
       bundle: { ...site.bundle, parts: registries.map((name) => ({ ...image, blobs: [], name: `${name}/any:any` })) },
     };
   };
-  const formerNames = names.filter((name) => name.endsWith(port) && name !== mirror.name);
   return [
-    ...servers(withImagesOf(names.filter((name) => !name.endsWith(port))), mirror),
-    ...formerNames.flatMap((name) => servers(withImagesOf([]), { ...mirror, name })),
+    ...servers(withImagesOf(names.filter((name) => !hasPortOf(mirror, name))), mirror),
+    ...formerMirrorFiles(site, node, names),
   ];
 }

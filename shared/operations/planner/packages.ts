@@ -6,9 +6,11 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { crictlConfig } from '../../templates/crictl.ts';
 import { kubeletDropIn, kubeletUnit } from '../../templates/kubelet.ts';
 import { findBinary } from '../../bundle/find.ts';
-import { archOf, cniPlugins, binaryResources } from '../../bundle/resources.ts';
+import { parseImageReference } from '../../bundle/reference.ts';
+import { archOf, cniPlugins, binaryResources, listBundleImages } from '../../bundle/resources.ts';
 import { afterPrepare } from './prepare.ts';
 import { componentContext } from './component-context.ts';
+import { formerMirrorFiles } from './former-mirrors.ts';
 import type { StepDraft } from './step.ts';
 
 /**
@@ -38,15 +40,17 @@ export function runtime(site: Site, node: SiteNode): StepDraft {
   const { mirror: buildMirror, tls: clusterRegistry } = resolveRegistry(registry);
   const mirror = buildMirror?.(context, node);
   const { resources, servers } = resolveRuntime(runtime);
+  const imageHosts = new Set(listBundleImages(site.bundle, context.arch).map(({ name }) => parseImageReference(name)?.host));
+  const former = formerMirrorFiles(site, node, site.mirroredRegistries?.filter((name) => !imageHosts.has(name)) ?? []);
   return {
     phase: 'packages',
     kind: core.runtime,
     node,
-    resources: resources(context, node, mirror),
+    resources: [...resources(context, node, mirror), ...former],
     // `membership`: the resources to apply again when nodes join or leave
     ...(mirror &&
       (clusterRegistry || mirror.login !== undefined) && {
-        membership: { dependsOn: clusterRegistry ? 'masters' : 'always', resources: servers(context, mirror) },
+        membership: { dependsOn: clusterRegistry ? 'masters' : 'always', resources: [...servers(context, mirror), ...former] },
       }),
   };
 }

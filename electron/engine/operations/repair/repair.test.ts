@@ -190,7 +190,7 @@ describe('a repair', () => {
 
 it('a start skips a stacked master without etcd data, and a repair then rebuilds its member', async () => {
   const { on, operate } = await setUpCluster({ topology: 'stacked' });
-  expect(await operate({ operation: 'shutdown', ordered: '20270101-000000' })).toMatchObject(succeeded);
+  expect(await operate({ operation: 'shut-down' })).toMatchObject(succeeded);
   on(m1).emptyDirectory('/var/lib/etcd');
   const { outcome, warnings } = await operate({ operation: 'start' });
   expect([outcome, warnings.find(({ code }) => code === 'start.no-etcd-data')?.host]).toEqual(['success', m1]);
