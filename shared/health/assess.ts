@@ -13,7 +13,7 @@ import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
 import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
-import { explainByMaintenance, listNodesInMaintenance } from './deliberate.ts';
+import { type DeliberateWork, explainByWork, listNodesInMaintenance, listNodesInRemoval } from './deliberate.ts';
 import { advice, critical, type Diagnosis, toHealthFinding, uncover, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
 import { missingAddressFindings, hostFindings } from './host.ts';
@@ -55,12 +55,10 @@ export interface Evidence {
   readonly unfinished?: readonly Problem[];
 }
 
-export interface Assessment {
+export interface Assessment extends DeliberateWork {
   readonly report: HealthReport;
   /** The report's findings, in the same order. */
   readonly diagnoses: readonly Diagnosis[];
-  /** The nodes that a repair changes only if they are named. */
-  readonly inMaintenance: readonly string[];
   /** The health of each node's components, by node name. */
   readonly components: ReadonlyMap<string, Components>;
 }
@@ -102,8 +100,8 @@ export function assessHealth(evidence: Evidence): Assessment {
       }
     : diagnose(evidence, diverged);
   const unfinished = (evidence.unfinished ?? []).map((one) => advice(maintenance, one));
-  const inMaintenance = listNodesInMaintenance(record, evidence.observed);
-  const sorted = [...unfinished, ...explainByMaintenance(diagnoses, inMaintenance)].toSorted(
+  const work = { inMaintenance: listNodesInMaintenance(record, evidence.observed), inRemoval: listNodesInRemoval(evidence.unfinished ?? []) };
+  const sorted = [...unfinished, ...explainByWork(diagnoses, work)].toSorted(
     (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
   );
   const wontReboot = new Set(uncover(sorted).filter(preventsReboot).map((one) => one.problem.host));
@@ -114,7 +112,7 @@ export function assessHealth(evidence: Evidence): Assessment {
   const masters = record.nodes.filter(({ master }) => master);
   return {
     diagnoses: sorted,
-    inMaintenance,
+    ...work,
     components,
     report: {
       verdict: verdicts[sorted[0]?.severity ?? 'advice'],

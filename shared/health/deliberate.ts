@@ -1,7 +1,7 @@
 // What a person has begun on a node is no damage, and a repair must not undo it.
 import type { ClusterRecord } from '../cluster/record.ts';
 import type { Observed } from '../model/observed.ts';
-import { problem } from '../problems/problem.ts';
+import { type Problem, problem } from '../problems/problem.ts';
 import { type Diagnosis, warning } from './diagnosis.ts';
 
 /** The nodes that `barque node cordon` or `drain` has taken out of service, by their names in the spec. */
@@ -11,18 +11,32 @@ export function listNodesInMaintenance({ nodes }: ClusterRecord, { hosts }: Obse
   return nodes.filter(({ hostname }) => hostnames.has(hostname)).map(({ name }) => name);
 }
 
-/** Whether stopping a host or its services explains a finding, or a repair would act on it. */
-const isExplained = ({ severity, fix, mayBeTransient, problem: { code } }: Diagnosis): boolean =>
-  severity !== 'advice' && (fix !== undefined || mayBeTransient === true || code === 'health.host-unreachable');
+/** The nodes whose removal has begun and not finished. @param unfinished what is said about each unfinished operation */
+export const listNodesInRemoval = (unfinished: readonly Problem[]): string[] =>
+  unfinished.flatMap(({ params }) => (params['change'] === 'removal' ? [params['nodes'] ?? []].flat().map(String) : []));
 
-/** Replaces the findings that a node's maintenance explains by one that says so. */
-export function explainByMaintenance(diagnoses: readonly Diagnosis[], hosts: readonly string[]): Diagnosis[] {
-  const summaries = hosts.flatMap((host): Diagnosis[] => {
-    const covers = diagnoses.filter((one) => one.problem.host === host && isExplained(one));
+/** Whether stopping a host or its services explains a finding, or a repair would act on it. */
+const isOutOfService = ({ fix, mayBeTransient, problem: { code } }: Diagnosis): boolean =>
+  fix !== undefined || mayBeTransient === true || code === 'health.host-unreachable';
+
+/** The nodes that a person is working on. */
+export interface DeliberateWork {
+  /** A repair changes these only if they are named. */
+  readonly inMaintenance: readonly string[];
+  /** A repair never changes these. */
+  readonly inRemoval: readonly string[];
+}
+
+/** Replaces the faults of a node that its maintenance or removal explains by one finding that says so. */
+export function explainByWork(diagnoses: readonly Diagnosis[], { inMaintenance, inRemoval }: DeliberateWork): Diagnosis[] {
+  const summaries = [...new Set([...inMaintenance, ...inRemoval])].flatMap((host): Diagnosis[] => {
+    const faults = diagnoses.filter((one) => one.problem.host === host && one.severity !== 'advice');
+    const isRemoval = inRemoval.includes(host);
+    const covers = isRemoval ? faults : faults.filter(isOutOfService);
     if (covers.length === 0) return [];
-    const findings = [...new Set(covers.map((one) => one.problem.code))];
+    const params = { node: host, findings: [...new Set(covers.map((one) => one.problem.code))] };
+    const summary = problem(isRemoval ? 'health.removal-unfinished' : 'health.node-maintenance', params, { host });
     const isTransient = covers.every(({ mayBeTransient }) => mayBeTransient);
-    const summary = problem('health.node-maintenance', { node: host, findings }, { host });
     return [warning('redundancy', summary, { covers, ...(isTransient && { mayBeTransient: true }) })];
   });
   const covered = new Set(summaries.flatMap(({ covers = [] }) => covers));

@@ -510,6 +510,22 @@ export const hostHealthProblems = {
       },
     ],
   ),
+  'health.removal-unfinished': finding<{ node: string; findings: readonly string[] }>(
+    (p) => [
+      'The removal of this node is unfinished',
+      `${p.node} is partly removed: ${list(p.findings)}.`,
+      'A repair leaves the node alone.',
+      { cli: 'Finish the removal: `barque resume`', ui: 'Resume the removal, or remove the node again on the “Nodes” page' },
+      'To have the node back, finish its removal and add it again',
+    ],
+    (p) => [
+      '此节点尚未完成移除',
+      `${p.node} 已被部分移除：${list(p.findings, '、')}。`,
+      '修复不会改动此节点。',
+      { cli: '完成移除：`barque resume`', ui: '继续该次移除，或在“节点”页面再次移除该节点' },
+      '如需保留该节点，先完成移除，再重新添加',
+    ],
+  ),
   'health.node-cordoned': finding<{ node: string }>(
     (p) => [
       'The node is cordoned',

@@ -24,6 +24,7 @@ export const healthSamples = {
   'repair.first': [{}],
   'repair.manifest-missing': [{ path: '/etc/kubernetes/manifests/etcd.yaml' }],
   'health.node-maintenance': [{ node: 'w1', findings: ['drift.unit-stopped'] }],
+  'health.removal-unfinished': [{ node: 'm3', findings: ['health.etcd-member-damaged'] }],
   'repair.skips-host': [{ reasons: ['health.host-renamed'] }],
   'repair.risks-quorum': [{ what: ['/etc/etcd/etcd.env'] }],
   'repair.needs-bundle': [{ what: ['/opt/barque/bin/runc'], version: '1.37.3' }],

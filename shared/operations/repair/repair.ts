@@ -83,7 +83,8 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
   const hasUniformVersion = health.status.condition?.kind !== 'upgrade-paused';
   const hasBundle = options.hasBundle && hasUniformVersion;
   const isSelected = (host: string): boolean =>
-    selectedNodes.length === 0 ? !health.inMaintenance.includes(host) : selectedNodes.includes(host);
+    !health.inRemoval.includes(host) &&
+    (selectedNodes.length === 0 ? !health.inMaintenance.includes(host) : selectedNodes.includes(host));
   const shouldFix = ({ fix, revertsManualEdit: isEdit, problem: { host } }: Diagnosis): boolean =>
     fix !== undefined &&
     (discardEdits || !isEdit) &&

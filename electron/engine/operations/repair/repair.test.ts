@@ -4,7 +4,7 @@ import { isHealthy, toleratedFailures } from '../../../../shared/cluster/status.
 import { layout } from '../../../../shared/model/layout.ts';
 import type { AnyRequest } from '../../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
-import type { Practice } from '../../simulator/practice.fixture.ts';
+import type { OperateOptions, Practice } from '../../simulator/practice.fixture.ts';
 import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { listChangingSteps, type Deployment } from '../deployment.ts';
 
@@ -168,6 +168,18 @@ describe('a repair', () => {
       expect(problems.map(({ code }) => code)).toContain('health.node-maintenance');
     }
     expect(await operate({ operation: 'repair', nodes: [host] })).toMatchObject(succeeded);
+  });
+
+  it('does not add the etcd member of a master whose removal is unfinished', async () => {
+    const { practice, spec, faults, operate } = await setUpCluster();
+    const [removal, abort] = [{ operation: 'leave', nodes: [m3] } satisfies AnyRequest, new AbortController()];
+    const observer: OperateOptions['observer'] = (event) => {
+      if (event.type === 'step-finished' && event.step === `leave-etcd/${m3}`) abort.abort();
+    };
+    expect((await practice.operate(removal, { spec, observer, signal: abort.signal })).outcome).toBe('cancelled');
+    expect((await faults()).filter((line) => line.startsWith(m3))).toEqual([`${m3} health.removal-unfinished`]);
+    expect(await operate({ operation: 'repair', nodes: [m3] })).toMatchObject({ outcome: 'failed', steps: [] });
+    expect(await operate(removal)).toMatchObject(succeeded);
   });
 
   it('scales CoreDNS up again', async () => {
