@@ -118,6 +118,17 @@ describe('applying a spec to a running cluster', () => {
       ]);
     });
 
+    test('refuses to resume the join with an etcd member that the cluster does not list', () => {
+      const masters = ['m1', 'm2', 'm3'];
+      const observed = buildObservedHosts(wanted, {
+        ...Object.fromEntries(masters.map((name) => [name, { etcd: buildEtcdMember(name, masters) }])),
+        w2: { ...emptyHost, mark: clusterUid, etcd: { ...buildEtcdMember('w2', []), hasLeader: false, members: undefined } },
+      });
+      const record = interruptedJoin('master');
+      const state = deriveClusterState(clusterUid, record, observed);
+      expect(codes(changesBetween({ spec: wanted, record, state, observed }))).toEqual(['cluster.member-unlisted w2']);
+    });
+
     test('refuses the join while any node is unreachable', () => {
       expect(codes(changes(wanted, { views: { w1: { ...emptyHost, reached: false } } }))).toEqual(['cluster.master-waits']);
       expect(changes(wanted, { views: { m2: { ...emptyHost, reached: false } } }).refused[0]?.params).toEqual({

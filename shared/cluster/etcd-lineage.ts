@@ -31,7 +31,7 @@ export interface Lineage {
 }
 
 /** The data that clients can get: from the members that have a quorum, and from the API servers that answer. */
-export const listServedData = ({ hosts }: Pick<Observed, 'hosts'>): MemberData[] =>
+export const listServedData = ({ hosts }: { readonly hosts: readonly HostView[] }): MemberData[] =>
   hosts.flatMap(({ host, etcd, api }) => {
     const uid = api?.kind === 'answers' ? api.uid : undefined;
     const revision = etcd?.hasLeader ? BigInt(etcd.revision) : undefined;
@@ -113,7 +113,7 @@ export function listCurrentMembers(
 }
 
 /** The member list of the etcd that has a quorum; undefined if none has. */
-export const findMemberList = ({ hosts }: Pick<Observed, 'hosts'>): readonly EtcdMember[] | undefined =>
+export const findMemberList = ({ hosts }: { readonly hosts: readonly HostView[] }): readonly EtcdMember[] | undefined =>
   hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
 
 /** Whether a master is in a member list. Data on a master that is not can never be used again. While its address changes, only its name matches. */

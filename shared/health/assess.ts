@@ -100,11 +100,18 @@ export function assessHealth(evidence: Evidence): Assessment {
       }
     : diagnose(evidence, diverged);
   const unfinished = (evidence.unfinished ?? []).map((one) => advice(maintenance, one));
-  const work = { inMaintenance: listNodesInMaintenance(record, evidence.observed), inRemoval: listNodesInRemoval(evidence.unfinished ?? []) };
+  const work = {
+    inMaintenance: listNodesInMaintenance(record, evidence.observed),
+    inRemoval: listNodesInRemoval(evidence.unfinished ?? []),
+  };
   const sorted = [...unfinished, ...explainByWork(diagnoses, work)].toSorted(
     (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
   );
-  const wontReboot = new Set(uncover(sorted).filter(preventsReboot).map((one) => one.problem.host));
+  const wontReboot = new Set(
+    uncover(sorted)
+      .filter(preventsReboot)
+      .map((one) => one.problem.host),
+  );
   const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
   const availabilityFindings = sorted.filter(
     ({ question: category, severity }) => category === availability && severity !== 'advice',

@@ -104,8 +104,7 @@ export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): stri
 /** Whether a member with these settings still uses the data directory in the spec; its data may have been moved by hand. */
 export function usesRecordedDirectory({ storage }: SiteNode, text: string | undefined): boolean {
   if (text === undefined) return true;
-  const has = (key: string): boolean =>
-    text.split('\n').some((line) => line.trim().endsWith(`${key}${storage.etcd}`));
+  const has = (key: string): boolean => text.split('\n').some((line) => line.trim().endsWith(`${key}${storage.etcd}`));
   return has('ETCD_DATA_DIR=') || (has('--data-dir=') && (!text.includes('hostPath') || has('path: ')));
 }
 

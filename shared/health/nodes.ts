@@ -61,7 +61,9 @@ export function movedHostFindings(moved: readonly MovedHost[] = [], record: Clus
       .map(({ name: host }) => warning('upkeep', problem('health.move-unfinished', {}, { host }))),
     ...nodes
       .filter((node) => isLeftBehind(record, node))
-      .map(({ name: host }) => critical('redundancy', problem('health.master-left-behind', {}, { host }), { blocksRestart: true })),
+      .map(({ name: host }) =>
+        critical('redundancy', problem('health.master-left-behind', {}, { host }), { blocksRestart: true }),
+      ),
   ];
 }
 

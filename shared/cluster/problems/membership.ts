@@ -78,7 +78,9 @@ export const membershipProblems = {
       what: '正在加入的 master 上有不属于本集群的 etcd 数据',
       found: `${p.node} 上的 etcd 成员不在集群的成员列表中`,
       expected: '没有 etcd 数据的 master，或其成员已在列表中',
-      remedies: [{ cli: `执行 barque node remove ${p.node}，然后重新添加该 master`, ui: '在“节点”页面移除该节点，然后重新添加该 master' }],
+      remedies: [
+        { cli: `执行 barque node remove ${p.node}，然后重新添加该 master`, ui: '在“节点”页面移除该节点，然后重新添加该 master' },
+      ],
     }),
   }),
   'cluster.left-before': kind<{ paths: readonly string[] }>({

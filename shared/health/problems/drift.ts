@@ -144,7 +144,10 @@ export const driftProblems = {
       `${p.path} is missing.`,
       'If it was moved away on purpose, as in a manual restore, the master would start on its old etcd data.',
       'Finish that work, and move the manifest back',
-      { cli: 'If the manifest was lost, run `barque repair`', ui: 'If the manifest was lost, click “Repair” on the “Overview” page' },
+      {
+        cli: 'If the manifest was lost, run `barque repair`',
+        ui: 'If the manifest was lost, click “Repair” on the “Overview” page',
+      },
     ],
     (p) => [
       '应用配置不会启动清单已不存在的 master',

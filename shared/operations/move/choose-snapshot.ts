@@ -40,7 +40,9 @@ export function chooseSnapshot(
   const [only, ...others] = lineages;
   if (only === undefined || (others.length === 0 && !hasMajority(only))) {
     const hosts = [...masters, ...skipped].filter((host) => only?.hosts.includes(host) !== true);
-    return { refused: problem('move.no-majority', { hosts, masters: only ? countVoters(only) : masters.length, ...(only && { path }) }) };
+    return {
+      refused: problem('move.no-majority', { hosts, masters: only ? countVoters(only) : masters.length, ...(only && { path }) }),
+    };
   }
   const unreadable = [...masters, ...skipped].filter((host) => !data.some((one) => one.host === host));
   return { refused: problem('move.etcd-undecided', { ...describeLineages(lineages, seen), unreadable, path }) };

@@ -110,11 +110,19 @@ function findRestoredEtcd(found: readonly FoundMember[]): FoundMember[] | undefi
 }
 
 /** Whether a move has not given all members their data at the new addresses yet. Only its request has the old ones. */
-function needsOldAddresses(site: Site, record: ClusterRecord, { hosts }: MoveRequest, requestedAt: string, answerTo: QueryResultLookup): boolean {
+function needsOldAddresses(
+  site: Site,
+  record: ClusterRecord,
+  { hosts }: MoveRequest,
+  requestedAt: string,
+  answerTo: QueryResultLookup,
+): boolean {
   const masters = site.masters.filter((node) => !isLeftBehind(record, node));
   const found = masters.map((node) => inspectMember(site, node, requestedAt, answerTo));
   const recorded = (node: SiteNode) => hosts.find(({ name }) => name === node.name)?.from.nodeAddress ?? node.nodeAddress;
-  const rebuilds = found.some(({ node, succeeds }) => succeeds('previous') || hasOldEtcdAddress(site, node, recorded(node), answerTo));
+  const rebuilds = found.some(
+    ({ node, succeeds }) => succeeds('previous') || hasOldEtcdAddress(site, node, recorded(node), answerTo),
+  );
   return rebuilds && findRestoredEtcd(found) === undefined;
 }
 
@@ -155,7 +163,11 @@ export function inspectEtcd(site: Site, record: ClusterRecord, request: MoveRequ
   ];
   // the data from before the move keeps its place
   const suffixOf = ({ restoredWith, succeeds }: FoundMember): string =>
-    restoredWith ? `-restored-${hashRevision(restoredWith.join())}` : succeeds('previous') && succeeds('files') ? '-bootstrapped' : '';
+    restoredWith
+      ? `-restored-${hashRevision(restoredWith.join())}`
+      : succeeds('previous') && succeeds('files')
+        ? '-bootstrapped'
+        : '';
   const suffixes = new Map(pending.map((member) => [member.node, suffixOf(member)]));
   return {
     ...{ members, isRebuilt, size, refused },

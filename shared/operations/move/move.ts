@@ -15,7 +15,14 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import * as restoreSteps from '../../plan/steps/backup.ts';
 import { etcdPromoteLearner } from '../../plan/steps/core.ts';
-import { awaitSystemPods, moveNode, rejoinEtcd, removeEtcdMember, updateNodeLists, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
+import {
+  awaitSystemPods,
+  moveNode,
+  rejoinEtcd,
+  removeEtcdMember,
+  updateNodeLists,
+  updateSystemAddresses,
+} from '../../plan/steps/node-lifecycle.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
 import { endpointUrl, type NamedNode } from '../../spec/resolve.ts';
 import { memberName } from '../../templates/etcd.ts';
@@ -33,7 +40,14 @@ import { remainingSite } from '../remaining-nodes.ts';
 import { previousDataPath, restoreMemberCommand } from '../restore/new-member.ts';
 
 import { type EtcdState, hasEtcdData, inspectEtcd, listEtcdQueries } from './etcd-state.ts';
-import { findEtcdImage, kubeletService, nodeFileQueries, planOwnFiles, readdressedEtcdSettings, readdressFiles } from './node-files.ts';
+import {
+  findEtcdImage,
+  kubeletService,
+  nodeFileQueries,
+  planOwnFiles,
+  readdressedEtcdSettings,
+  readdressFiles,
+} from './node-files.ts';
 import { checkIdentities, checkNewNetwork } from './preflight.ts';
 import { recoverMemberCommand, recoveryPaths } from './recover-etcd.ts';
 import type { MoveRequest } from './request.ts';
@@ -231,7 +245,9 @@ function planSteps(context: StepContext): StepDraft[] {
       () => [{ kind: 'no-containers', but: [] }],
     ),
   );
-  const controlPlane = etcd ? startControlPlane(context, etcd, write, stopApi) : rejoinMasters(context, [...write, ...lists, ...stopApi]);
+  const controlPlane = etcd
+    ? startControlPlane(context, etcd, write, stopApi)
+    : rejoinMasters(context, [...write, ...lists, ...stopApi]);
 
   const addresses = systemAddresses(site, nodes, id);
   const update = stepsOn('network', updateSystemAddresses, [first], [...write, ...lists, ...controlPlane], () => [
@@ -306,7 +322,9 @@ function startControlPlane(
     start,
     leftBehind.map((target) => ({
       ...{ phase: 'etcd', kind: removeEtcdMember, node: first, target },
-      resources: [{ ...memberEntry(site, first, memberName(target), 'absent'), timeoutSeconds: snapshotTimeoutSeconds(size, 120) }],
+      resources: [
+        { ...memberEntry(site, first, memberName(target), 'absent'), timeoutSeconds: snapshotTimeoutSeconds(size, 120) },
+      ],
     })),
   );
   const pki = etcdClientPki(spec, first.layout);
@@ -330,13 +348,20 @@ function rejoinMasters({ site, request, nodes, rejoined, answerTo }: StepContext
   const isStacked = spec.etcd.topology === 'stacked';
   const rejoin = (node: SiteNode): StepDraft[] => {
     const member = memberName(node);
-    const [onFirst, onNode] = [{ phase: 'etcd', node: first, target: node }, { phase: 'etcd', node }] as const;
+    const [onFirst, onNode] = [
+      { phase: 'etcd', node: first, target: node },
+      { phase: 'etcd', node },
+    ] as const;
     const isNew = !rejoined.includes(node);
     // an interrupted run may have added it at another address
     const formerEntries = request.hosts
       .filter((host) => host.name === node.name && changesNodeAddress(host))
       .map(({ from }) => memberEntry(site, first, { ...member, address: from.nodeAddress }, 'absent'));
-    const add: StepDraft = { ...onFirst, kind: rejoinEtcd, resources: [...formerEntries, memberEntry(site, first, member, 'unstarted')] };
+    const add: StepDraft = {
+      ...onFirst,
+      kind: rejoinEtcd,
+      resources: [...formerEntries, memberEntry(site, first, member, 'unstarted')],
+    };
     const settings: Resource[] = [
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
       {

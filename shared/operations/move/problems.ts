@@ -409,7 +409,9 @@ export const moveProblems = {
         'Power on these masters or fix the error shown in the output, and resume the run. The old data is intact in barque-before-* under etcd’s directory',
         ...(p.path === undefined
           ? []
-          : [`To go on with the data that was read, run \`touch ${p.path}\` as root on one of the other masters, and resume the run. Writes that only the missing members have are lost`]),
+          : [
+              `To go on with the data that was read, run \`touch ${p.path}\` as root on one of the other masters, and resume the run. Writes that only the missing members have are lost`,
+            ]),
         'If the data is lost, restore a backup, and then finish the address change',
       ],
     }),
@@ -421,7 +423,9 @@ export const moveProblems = {
         '为这些 master 开机，或根据输出排除故障，然后继续。原有数据未被更改，位于 etcd 目录下的 barque-before-*',
         ...(p.path === undefined
           ? []
-          : [`如需使用已读取的数据继续，在其他任一 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于缺失成员上的写入会丢失`]),
+          : [
+              `如需使用已读取的数据继续，在其他任一 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于缺失成员上的写入会丢失`,
+            ]),
         '如果数据已丢失，请恢复备份，然后完成 IP 更换',
       ],
     }),
@@ -433,7 +437,9 @@ export const moveProblems = {
       found: list([...p.lineages, ...p.unreadable.map((host) => `${host}: unreadable`)], '; '),
       expected: `exactly one history with what Barque last saw (${p.recorded}), readable on a majority of its members`,
       remedies: [
-        ...(p.unreadable.length > 0 ? ['Power on the unreadable masters or fix the error shown in their output, and resume the run'] : []),
+        ...(p.unreadable.length > 0
+          ? ['Power on the unreadable masters or fix the error shown in their output, and resume the run']
+          : []),
         `To choose, run \`touch ${p.path}\` as root on one master whose data is right, and resume the run. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
         'If none of the data is right, restore a backup, and then finish the address change',
       ],
@@ -586,7 +592,10 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
   'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
   'move.begun-elsewhere': [{ by: 'ops@laptop' }],
-  'move.no-majority': [{ hosts: ['m2', 'm3'], masters: 3 }, { hosts: ['m2', 'm3'], masters: 3, path: '/var/lib/barque/snapshots/move-20260131-103005/keep' }],
+  'move.no-majority': [
+    { hosts: ['m2', 'm3'], masters: 3 },
+    { hosts: ['m2', 'm3'], masters: 3, path: '/var/lib/barque/snapshots/move-20260131-103005/keep' },
+  ],
   'move.etcd-undecided': [
     {
       lineages: ['m1: revision 9120, kube-system 5f0c1d2e', 'm2: revision 8433, kube-system 5f0c1d2e'],

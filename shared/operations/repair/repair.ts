@@ -86,9 +86,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     !health.inRemoval.includes(host) &&
     (selectedNodes.length === 0 ? !health.inMaintenance.includes(host) : selectedNodes.includes(host));
   const shouldFix = ({ fix, revertsManualEdit: isEdit, problem: { host } }: Diagnosis): boolean =>
-    fix !== undefined &&
-    (discardEdits || !isEdit) &&
-    (host === undefined || isSelected(host));
+    fix !== undefined && (discardEdits || !isEdit) && (host === undefined || isSelected(host));
   const byHost = new Map<string | undefined, Diagnosis[]>();
   for (const one of uncover(health.diagnoses)) byHost.set(one.problem.host, [...(byHost.get(one.problem.host) ?? []), one]);
   const fixesOn = (host: string | undefined): Fix[] =>
@@ -252,10 +250,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     steps: stages.flatMap((stage, index) => stage.map((step) => ({ ...step, needs: stepIds(stages[index - 1] ?? []) }))),
     leaves: [...new Set(repairs.flatMap(({ fixes }) => fixes.flatMap((fix) => (fix.kind === 'file' && fix.file.leaf) || [])))],
     etcdMaster: healthyMember?.node.name,
-    excludedHosts: [
-      ...skippedHosts,
-      ...site.nodes.map(({ name }) => name).filter((name) => !isSelected(name)),
-    ],
+    excludedHosts: [...skippedHosts, ...site.nodes.map(({ name }) => name).filter((name) => !isSelected(name))],
   };
 }
 

@@ -14,7 +14,14 @@ import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import type { RestoreRequest } from './request.ts';
 import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
 import { type RestoreContext, restoreSteps } from './steps.ts';
-import { memberQuery, checkAddresses, checkBackupVersions, checkExcludedMasters, checkSecretsReadable, versionsQuery } from './guards.ts';
+import {
+  memberQuery,
+  checkAddresses,
+  checkBackupVersions,
+  checkExcludedMasters,
+  checkSecretsReadable,
+  versionsQuery,
+} from './guards.ts';
 import { withCurrentEndpoint } from '../../spec/with-addresses.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
@@ -118,7 +125,8 @@ export const restore: Planner<RestoreRequest> = {
       // the restored pods differ from the current ones, so the health checks wait only for Barque's system pods
       steps: restoreSteps(cluster, restoreContext),
       // any other data stays on its own disk
-      backup: originalPeers === undefined && listCurrentMembers(cluster.observed, record.seen).length > 0 ? 'if-etcd-answers' : 'none',
+      backup:
+        originalPeers === undefined && listCurrentMembers(cluster.observed, record.seen).length > 0 ? 'if-etcd-answers' : 'none',
       recordAtStart: (current) => ({
         ...markSettingsAttempted(backup, current),
         restore: { ordered: requestedAt, revision: String(revision) },

@@ -236,7 +236,8 @@ describe('with etcd data of several lineages', () => {
 
 describe('without a master', () => {
   const skipping = { prefixes, skipUnreachable: true };
-  const createNamespace = (host: string, name: string) => applyObject({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, host);
+  const createNamespace = (host: string, name: string) =>
+    applyObject({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, host);
   const listNamespaces = async (host: string) => (await readClusterView(practice, host))?.namespaces;
   const operate = async (request: AnyRequest) => practice.operate(request, { spec: await currentSpec() });
 

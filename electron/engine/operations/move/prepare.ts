@@ -132,7 +132,10 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   const plan = buildPlan(site, caExtension ? withCaExtension(moved, steps, leaves, request.ordered) : steps);
   const caNotices = caExtension ? [problem('move.extends-cas', {})] : [];
   const deferred = { ...pki, secrets: { ...pki.secrets, ...sshKeys?.secrets } };
-  const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: () => deferred, initialClusterFor: liveInitialCluster(spec, fleet.nodes.get(moved.first.name), signal) });
+  const contextOf = createContextFactory({ fleet, bundle: noBundle }, uid, {
+    pki: () => deferred,
+    initialClusterFor: liveInitialCluster(spec, fleet.nodes.get(moved.first.name), signal),
+  });
 
   stage('compare');
   const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));

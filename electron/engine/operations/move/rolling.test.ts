@@ -167,7 +167,9 @@ it('keeps the old VIP on request, refuses other changes meanwhile, and can go ba
 it('moves all nodes if they are relocated while the old VIP is kept', async () => {
   await start();
   await move({ vip: newVip, keepOldEndpoint: true });
-  await practice.hosts.readdress(new Map(practice.hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace('10.90.', '10.91.')])));
+  await practice.hosts.readdress(
+    new Map(practice.hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace('10.90.', '10.91.')])),
+  );
   expect(await move({ prefixes: ['10.90.0.0/16=10.91.0.0/16'] })).toMatchObject(success);
   await expectHealthy();
   expect(listFilesWith(oldVip)).toEqual([]);
@@ -176,7 +178,9 @@ it('moves all nodes if they are relocated while the old VIP is kept', async () =
 it('gives a node that joins after a move the mirror for images that are named after the old VIP', async () => {
   await deployWith({ registry: { kind: 'cluster' } }, 3, 1);
   expect(await move({ vip: newVip })).toMatchObject(success);
-  expect((await practice.deploy({ spec: { ...(await currentSpec()), nodes: practice.spec.nodes } })).result).toMatchObject(success);
+  expect((await practice.deploy({ spec: { ...(await currentSpec()), nodes: practice.spec.nodes } })).result).toMatchObject(
+    success,
+  );
   const mirror = practice.onHost('master-2').readFile(`${layout.registryHosts}/cluster/${oldVip}:5000/hosts.toml`);
   expect(mirror).toContain('https://10.90.0.12:5000');
 });

@@ -124,7 +124,9 @@ describe('a repair', () => {
     }
     expect(await faults()).toContain('- health.api-down');
     // a manual restore looks the same
-    expect(await refusal({ operation: 'deploy', ...bundleFields })).toEqual([m1, m2, m3].map((host) => `${host} repair.manifest-missing`));
+    expect(await refusal({ operation: 'deploy', ...bundleFields })).toEqual(
+      [m1, m2, m3].map((host) => `${host} repair.manifest-missing`),
+    );
     expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
   });
 
@@ -270,7 +272,9 @@ describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (
     const backup = '20260131-093005';
     expect(await operate({ operation: 'back-up', name: backup })).toMatchObject(succeeded);
     on(m3).cutPower();
-    expect(await operate({ operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' })).toMatchObject(succeeded);
+    expect(await operate({ operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' })).toMatchObject(
+      succeeded,
+    );
     await on(m3).start();
     await vi.waitFor(async () => expect(await faults()).toContain(`${m3} health.etcd-member-damaged`), { timeout: 20_000 });
     expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);

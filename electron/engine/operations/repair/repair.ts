@@ -164,7 +164,11 @@ export async function buildRepairDeployment(
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const pki = await ensureRepairCertificates(repair, storedPki, signal);
   const initialClusterFor = liveInitialCluster(record.spec, fleet.nodes.get(repair.etcdMaster ?? site.first.name), signal);
-  const contextOf = withHealthGate(createContextFactory(options, site.cluster, { pki: () => pki, initialClusterFor }), options, record);
+  const contextOf = withHealthGate(
+    createContextFactory(options, site.cluster, { pki: () => pki, initialClusterFor }),
+    options,
+    record,
+  );
   const faults = health.diagnoses
     .filter(({ severity, fix, revertsManualEdit: isEdit }) => severity !== 'advice' || (fix && !isEdit))
     .map((diagnosis) => diagnosis.problem);

@@ -59,9 +59,13 @@ const headroomBytes = 256 * 1024 * 1024;
 export function planBackup(cluster: ObservedCluster, name: string): StepDraft[] | { readonly refused: Problem } {
   const source = chooseSnapshotSource(cluster);
   if (source === undefined) {
-    const members = cluster.observed.hosts.flatMap(({ host, etcd }) => (etcd && !etcd.learner ? [`${host}: revision ${etcd.revision}`] : []));
+    const members = cluster.observed.hosts.flatMap(({ host, etcd }) =>
+      etcd && !etcd.learner ? [`${host}: revision ${etcd.revision}`] : [],
+    );
     const recorded = cluster.record.seen?.revision ?? '?';
-    return { refused: members.length > 0 ? problem('backup.other-data', { members, recorded }) : problem('backup.no-member', {}) };
+    return {
+      refused: members.length > 0 ? problem('backup.other-data', { members, recorded }) : problem('backup.no-member', {}),
+    };
   }
   const { node, size } = source;
   const free = findMount(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
@@ -145,7 +149,11 @@ export const kubeSystemUid = ({
  * Chooses the master to take the snapshot from, among those with the cluster's data: a follower, since it has the least load, and
  * then the highest revision.
  */
-export function chooseSnapshotSource({ masters, observed, record }: ObservedCluster): { node: SiteNode; size: number } | undefined {
+export function chooseSnapshotSource({
+  masters,
+  observed,
+  record,
+}: ObservedCluster): { node: SiteNode; size: number } | undefined {
   const [best] = listCurrentMembers(observed, record.seen)
     .flatMap(({ host, etcd }) => {
       const node = masters.find(({ name }) => name === host);

@@ -81,23 +81,25 @@ function faultsScenario(etcd: EtcdTopology): SharingScenario {
       await inject(faultGroups(etcd))(stage, cluster);
       await rejoinTwoMembers(stage, cluster, etcd);
     }),
-    parts: [...Object.entries(halves).map(([half, [from, to]]) => {
-      const groups = faultGroups(etcd).slice(from, to);
-      return {
-        name: `${name}/${half}`,
-        shows: groups.map(({ title }) => title).join('; '),
+    parts: [
+      ...Object.entries(halves).map(([half, [from, to]]) => {
+        const groups = faultGroups(etcd).slice(from, to);
+        return {
+          name: `${name}/${half}`,
+          shows: groups.map(({ title }) => title).join('; '),
+          minutes: 30,
+          expectedSeconds: 90 + 75 * groups.length,
+          ...onStandardCluster(etcd, 'healthy', inject(groups)),
+        };
+      }),
+      {
+        name: `${name}/two-members`,
+        shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
         minutes: 30,
-        expectedSeconds: 90 + 75 * groups.length,
-        ...onStandardCluster(etcd, 'healthy', inject(groups)),
-      };
-    }),
-    {
-      name: `${name}/two-members`,
-      shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
-      minutes: 30,
-      expectedSeconds: 300,
-      ...onStandardCluster(etcd, 'changed', (stage, cluster) => rejoinTwoMembers(stage, cluster, etcd)),
-    }],
+        expectedSeconds: 300,
+        ...onStandardCluster(etcd, 'changed', (stage, cluster) => rejoinTwoMembers(stage, cluster, etcd)),
+      },
+    ],
   };
 }
 

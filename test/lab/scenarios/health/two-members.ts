@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { layout } from '../../../../shared/model/layout.ts';
 import { onNode } from '../../lab.ts';
 import { expectSuccess } from '../deploy.ts';
-import { etcdctl, type Topology } from '../etcd.ts';
+import { etcdctl } from '../etcd.ts';
 import { kubectlOutside } from '../kubectl.ts';
+import type { EtcdTopology } from '../shared-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import type { Cluster } from '../verify-cluster.ts';
@@ -28,7 +29,7 @@ const commands = {
 } as const;
 
 /** m1 is forced into a new etcd cluster while the others are stopped. One repair must make both of them members again. */
-export async function rejoinTwoMembers(stage: Stage, cluster: Cluster, topology: Topology): Promise<void> {
+export async function rejoinTwoMembers(stage: Stage, cluster: Cluster, topology: EtcdTopology): Promise<void> {
   const { lab, step, check, signal } = stage;
   const { operator } = cluster;
   const { stop, start, force, stopForced } = commands[topology];
@@ -57,7 +58,11 @@ export async function rejoinTwoMembers(stage: Stage, cluster: Cluster, topology:
     const isAdvised = async () => {
       const { findings } = await readHealth(stage, operator);
       const damaged = findings.filter(({ problem, repair }) => problem.code === 'health.etcd-member-damaged' && repair);
-      assert.deepEqual(damaged.map(({ problem }) => problem.host).toSorted(), ['m2', 'm3'], findings.map(formatFinding).join('\n'));
+      assert.deepEqual(
+        damaged.map(({ problem }) => problem.host).toSorted(),
+        ['m2', 'm3'],
+        findings.map(formatFinding).join('\n'),
+      );
       return true;
     };
     await until('both members are reported', 120, isAdvised, signal);
