@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { caChange } from '../cluster/certificates/ca-change.ts';
+import { caChangeStatus } from '../cluster/certificates/ca-change.ts';
 import { leafGroups } from '../cluster/certificates/leaf-groups.ts';
 import { validityMatches } from '../cluster/certificates/validity.ts';
 import { problem } from '../problems/problem-schema.ts';
@@ -53,7 +53,7 @@ export const certificates = {
   /** Reads the certificates from every reachable node; changes nothing. */
   'certificates.list': stream(z.strictObject({ dir: path }), certificateListEvent),
   /** The CA extension or rotation that is in progress, if any. Contacts no host. */
-  'certificates.caChange': call(z.strictObject({ dir: path }), z.strictObject({ change: caChange.optional() })),
+  'certificates.caChange': call(z.strictObject({ dir: path }), z.strictObject({ change: caChangeStatus.optional() })),
   /**
    * Starts a run that renews leaf certificates, one master at a time, and returns at once. By default it renews all groups on all
    * nodes. An unfinished renewal is continued with its original selection.

@@ -8,7 +8,8 @@ import { loadClusterPki } from './material/cluster-material.ts';
 import { type ClusterPki, trustAnchor } from '../secrets/pki/cluster-pki.ts';
 import { unfinishedCaChange } from '../../../shared/cluster/certificates/ca-change.ts';
 import { readCaChange } from '../workspace/ca-change.ts';
-import { loadGenerations, withSigner } from './material/ca-generations.ts';
+import { describeCaChange } from './material/ca-generations.ts';
+import { findNewKubernetesCa } from './material/reissue.ts';
 import { namedUser } from '../secrets/pki/identities.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
 import { kubeconfig } from '../secrets/pki/kubeconfig.ts';
@@ -51,16 +52,11 @@ export function checkUserRequest({ user, groups, days }: UserRequest): readonly 
   ].map((found) => ({ check: 'kubeconfig', ...warning(found) }));
 }
 
-/**
- * While a CA rotation is paused, users get certificates of the new CA, so that they outlast the rotation.
- * @throws {ProblemError} `ca.change-unfinished` while only some API servers trust both CAs
- */
+/** @throws {ProblemError} `ca.change-unfinished` while only some API servers trust both CAs of a rotation */
 async function loadSigningPki(workspace: Workspace): Promise<ClusterPki | undefined> {
   const [pki, change] = [await loadClusterPki(workspace), await readCaChange(workspace.dir)];
-  if (pki === undefined || change?.rotation === undefined) return pki;
-  if (!change.isPaused) throw new ProblemError(unfinishedCaChange(change));
-  const generations = loadGenerations(pki, change.rotation);
-  return withSigner(pki, generations.new, generations.old);
+  if (pki && change?.rotation && !change.isPaused) throw new ProblemError(unfinishedCaChange(describeCaChange(change)));
+  return pki;
 }
 
 /**
@@ -78,7 +74,7 @@ export async function writeUserKubeconfig(
   const { user } = request;
   const pki = await loadSigningPki(workspace);
   const { certificate, key } = pkiNames.kubernetesAuthority;
-  const authority = { certificate: pki?.certificates[certificate], key: pki?.secrets[key] };
+  const authority = (pki && findNewKubernetesCa(pki)) ?? { certificate: pki?.certificates[certificate], key: pki?.secrets[key] };
   const anchor = pki && trustAnchor(pki.certificates);
   if (authority.certificate === undefined || authority.key === undefined || anchor === undefined)
     throw new ProblemError(problem('kubeconfig.no-authority', { workspace: workspace.dir }));

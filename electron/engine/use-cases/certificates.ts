@@ -4,6 +4,7 @@ import { collectCertificateInventory } from '../cluster/certificates/inventory.t
 import { withFleet } from '../hosts/fleet.ts';
 import { loadCertificates } from '../cluster/material/cluster-material.ts';
 import type { CaChange } from '../../../shared/cluster/certificates/ca-change.ts';
+import { describeCaChange } from '../cluster/material/ca-generations.ts';
 import { readCaChange } from '../workspace/ca-change.ts';
 import { readRenewal } from '../workspace/renewal-record.ts';
 import type { ClusterAccess } from './session.ts';
@@ -26,7 +27,7 @@ export async function issuedCertificates(workspace: Workspace): Promise<Readonly
 /** The CA extension or rotation in progress, if any. */
 export async function findCaChange({ dir }: Workspace): Promise<CaChange | undefined> {
   const change = await readCaChange(dir);
-  return change && { phase: change.phase, isPaused: change.isPaused, startedAt: change.startedAt };
+  return change && describeCaChange(change);
 }
 
 /** Every certificate in the workspace and on the reachable hosts. @throws {ProblemError} `certificates.none` */

@@ -17,7 +17,7 @@ const record = caChange.extend({
   isIssued: z.boolean(),
   /** Whether a CA had expired when the phase began. */
   wasExpired: z.boolean(),
-  /** In a rotation, the old and the new CAs. Their keys are in the vault (`rotationKeyName`). */
+  /** In a rotation, the old and the new CAs (`toStoredRotation`). Their keys are in the vault (`rotationKeyName`). */
   rotation: z.strictObject({ old: certificates, new: certificates }).optional(),
   /** When the cluster began to publish the new CA to pods, in ms since the epoch. */
   trustedAt: z.int().optional(),
@@ -29,6 +29,8 @@ export type CaChangeRecord = Omit<z.infer<typeof record>, 'schema'>;
 export const rotationKeyName = (generation: 'old' | 'new', key: string): string =>
   key.replace(/^pki\./, `pki.rotation.${generation}.`);
 
+export const isRotationKey = (name: string): boolean => name.startsWith('pki.rotation.');
+
 const fileOf = (dir: string): string => join(dir, 'ca-change.json');
 
 export const readCaChange = (dir: string): Promise<CaChangeRecord | undefined> => readOwnedJson(fileOf(dir), record);
@@ -38,7 +40,7 @@ export const saveCaChange = (dir: string, content: CaChangeRecord): Promise<void
 
 /** Ends an extension or a rotation: erases the vault's rotation keys, and then deletes ca-change.json. */
 export async function deleteCaChange({ dir, vault }: Workspace): Promise<void> {
-  const keys = (await vault.names()).filter((name) => name.startsWith('pki.rotation.'));
+  const keys = (await vault.names()).filter(isRotationKey);
   if (keys.length > 0) await vault.remove(keys);
   const path = fileOf(dir);
   await rm(path, { force: true }).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));

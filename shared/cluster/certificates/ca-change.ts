@@ -22,7 +22,13 @@ export const caChange = z.strictObject({
   /** ISO 8601. */
   startedAt: z.string(),
 });
-export type CaChange = z.infer<typeof caChange>;
+export type CaChange = z.infer<typeof caChangeStatus>;
+
+/** A CA change, and what a workspace can do about it. */
+export const caChangeStatus = caChange.extend({
+  /** The generations of CAs that cannot sign, because neither this workspace nor a master has all their keys. */
+  lostKeys: z.array(z.enum(['old', 'new'])).optional(),
+});
 
 const transitions: Readonly<Record<CaPhase, Readonly<Record<'unfinished' | 'paused', readonly CaPhase[]>>>> = {
   extend: { unfinished: ['extend'], paused: [] },
@@ -34,13 +40,23 @@ const transitions: Readonly<Record<CaPhase, Readonly<Record<'unfinished' | 'paus
 };
 
 /** The phases that may run next, the usual one first. None of them makes a node present a certificate that another refuses. */
-export const nextPhases = (change: Pick<CaChange, 'phase' | 'isPaused'> | undefined): readonly CaPhase[] =>
-  change === undefined ? ['extend', 'trust'] : transitions[change.phase][change.isPaused ? 'paused' : 'unfinished'];
+export function nextPhases(change: Omit<CaChange, 'startedAt'> | undefined): readonly CaPhase[] {
+  if (change === undefined) return ['extend', 'trust'];
+  const { phase, isPaused, lostKeys = [] } = change;
+  const next = transitions[phase][isPaused ? 'paused' : 'unfinished']
+    .filter((one) => signsWithNewCa(one) || one === 'trust' || !lostKeys.includes('old'))
+    // `trust` replaces the new keys that are lost
+    .map((one) => (signsWithNewCa(one) && lostKeys.includes('new') ? 'trust' : one));
+  return [...new Set(next)];
+}
+
+/** Whether the new CAs sign the nodes' certificates in a phase. */
+export const signsWithNewCa = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
 
 /** Whether both the old and the new CAs are trusted after a phase. */
 export const trustsBoth = (phase: CaPhase): boolean => phase === 'trust' || phase === 'switch' || phase === 'switch-back';
 
-export const unfinishedCaChange = (change: Pick<CaChange, 'phase' | 'isPaused'>): Problem =>
+export const unfinishedCaChange = (change: Omit<CaChange, 'startedAt'>): Problem =>
   problem('ca.change-unfinished', {
     phase: change.phase,
     state: change.isPaused ? 'paused' : 'unfinished',

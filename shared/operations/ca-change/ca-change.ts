@@ -9,7 +9,7 @@ import { returnMasterToService } from '../../plan/steps/renewal.ts';
 import { type ObservedCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { publishCaStep } from '../planner/publish-ca.ts';
+import { publishCaStep, publishedAnnotation } from '../planner/publish-ca.ts';
 import {
   apiServerReady,
   etcdCertificateCheck,
@@ -47,6 +47,8 @@ export interface CaState {
   readonly lacksEtcdKey?: boolean;
   /** When the new CA was published to the pods, in ms since the epoch. */
   readonly trustedAt?: number | undefined;
+  /** When this workspace began or imported the change, in ms since the epoch. */
+  readonly startedAt?: number;
 }
 
 export interface PlannedCaChange extends PlannedOperation {
@@ -71,7 +73,8 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
     const hasEtcdKey = caState.lacksEtcdKey !== true;
     const leaves = listLeafCertificates(cluster).filter(({ signer }) => hasEtcdKey || signer !== 'etcd');
     const context: PhaseContext = { site: cluster, phase, leaves, hasEtcdKey };
-    const { requestedAt } = request;
+    // another workspace may resume the request with other CAs, which must be published although the request's once were
+    const requestedAt = [request.requestedAt, caState.startedAt ?? []].flat().join('-');
     const hasDns = resultOf(dnsQuery(cluster)).output.trim() !== '';
     const { steps } = inSequence(
       [
@@ -212,8 +215,7 @@ const dnsQuery = ({ first: firstMaster }: ObservedCluster): HostQuery => ({
 
 /** Replaces CoreDNS's pods in a rolling update, as `kubectl rollout restart` does, so that DNS keeps answering. */
 function restartDns({ first: firstMaster, nodes }: ObservedCluster, requestedAt: string): StepDraft {
-  const annotation = 'barque/ca-published';
-  const patch = { spec: { template: { metadata: { annotations: { [annotation]: requestedAt } } } } };
+  const patch = { spec: { template: { metadata: { annotations: { [publishedAnnotation]: requestedAt } } } } };
   return {
     phase: 'network',
     kind: kinds.restartDns,
@@ -223,7 +225,7 @@ function restartDns({ first: firstMaster, nodes }: ObservedCluster, requestedAt:
         kind: 'command',
         unit: 'ca-dns',
         argv: kubectlOnCoreDns(firstMaster, 'patch', `--patch=${JSON.stringify(patch)}`),
-        done: kubectlOnCoreDns(firstMaster, 'get', '-o', `jsonpath={.spec.template.metadata.annotations.${annotation}}`),
+        done: kubectlOnCoreDns(firstMaster, 'get', '-o', `jsonpath={.spec.template.metadata.annotations.${publishedAnnotation}}`),
         donePrints: requestedAt,
         timeoutSeconds: 60,
         undo: 'none-needed',

@@ -61,27 +61,33 @@ export const caChangeProblems = {
     retry: false,
     en: () => ({
       what: 'A CA rotation was started from another workspace',
-      found: 'the cluster trusts two Kubernetes CAs, but this workspace has the key of only one',
-      expected: 'a single CA',
-      remedies: [
-        'Finish or undo the rotation in that workspace',
-        {
-          cli: `If that workspace is lost, run barque workspace recover, and start again with ${command('trust')}`,
-          ui: 'If that workspace is lost, recover it from the masters, and start the rotation again',
-        },
-      ],
+      found: 'two Kubernetes CAs, but no rotation recorded in this workspace',
+      expected: 'a workspace that knows the phase of the rotation',
+      remedies: [{ cli: 'Read the rotation from the masters with barque workspace sync', ui: 'Sync the workspace' }],
     }),
     zh: () => ({
       what: '另一个工作区已开始 CA 轮换',
-      found: '两个 Kubernetes CA，但只有其中一个的密钥',
-      expected: '一个 CA',
+      found: '两个 Kubernetes CA，但此工作区中没有轮换记录',
+      expected: '工作区知道轮换所处的阶段',
+      remedies: [{ cli: '请执行 barque workspace sync，从 master 读取轮换状态', ui: '请同步工作区' }],
+    }),
+  }),
+  'ca.new-keys-lost': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'This phase replaces the new CAs of the rotation',
+      found: 'neither this workspace nor a reachable master has all their keys',
+      expected: 'the keys, to switch to these CAs; without them, kubeconfigs issued so far stop working in the switch phase',
       remedies: [
-        '请在该工作区中完成或撤销轮换',
-        {
-          cli: `如果该工作区已丢失，请执行 barque workspace recover，再用 ${command('trust')} 重新开始`,
-          ui: '如果该工作区已丢失，请从 master 恢复工作区，再重新开始轮换',
-        },
+        'After this phase, restart your pods that use the Kubernetes API and distribute new kubeconfigs, even if you have done so before',
+        'Or continue the rotation in the workspace that started it',
       ],
+    }),
+    zh: () => ({
+      what: '此阶段将重新生成本次轮换的新 CA',
+      found: '此工作区和可连接的 master 上都没有其全部密钥',
+      expected: '切换到这些 CA 需要其密钥；缺少密钥时，此前签发的 kubeconfig 将在切换时失效',
+      remedies: ['此阶段完成后，请重启访问 Kubernetes API 的业务 Pod，并分发新的 kubeconfig，即使此前已经做过', '或在开始轮换的工作区中继续'],
     }),
   }),
   'ca.not-extendable': kind<{ current: string; limit: string; limitedBy: 'parent' | 'validity' }>({
@@ -254,6 +260,7 @@ export const caChangeSamples: SamplesOf<typeof caChangeProblems> = {
   ],
   'ca.no-rotation': [{}],
   'ca.rotation-elsewhere': [{}],
+  'ca.new-keys-lost': [{}],
   'ca.not-extendable': [
     { current: '2030-01-01', limit: '2030-01-01', limitedBy: 'parent' },
     { current: '2036-01-01', limit: '2030-01-01', limitedBy: 'validity' },

@@ -13,14 +13,15 @@ import { trustAnchorPath } from './component-context.ts';
 import { healthCheck } from './restart.ts';
 import type { StepDraft } from './step.ts';
 
-const annotation = 'barque/ca-published';
+/** Names the run that has published the CAs: on `cluster-info`, and on CoreDNS's pods once it has restarted them. */
+export const publishedAnnotation = 'barque/ca-published';
 
 /**
  * Succeeds if the run `$0` has published the CAs, or if both ConfigMaps have exactly the master's. `$1` is the PKI directory, and
  * the other arguments are the kubectl command. A cluster may have no `cluster-info`.
  */
 export const isPublishedScript = `pki=$1; shift
-info=$("$@" --namespace kube-public get configmap cluster-info --ignore-not-found -o 'jsonpath={.metadata.annotations.${annotation}} {.data.kubeconfig}') || exit 1
+info=$("$@" --namespace kube-public get configmap cluster-info --ignore-not-found -o 'jsonpath={.metadata.annotations.${publishedAnnotation}} {.data.kubeconfig}') || exit 1
 case $info in "$0 "*) exit 0 ;; esac
 test -z "$info" || printf '%s\\n' "$info" | grep -qx " *certificate-authority-data: $(base64 <"$pki/ca.crt" | tr -d '\\n')" || exit 1
 trusted=$("$@" --namespace kube-system get configmap extension-apiserver-authentication -o 'jsonpath={.data.client-ca-file}{.data.requestheader-client-ca-file}') || exit 1
@@ -49,7 +50,7 @@ export function publishCaStep(
   const path = `${barqueFiles.state}/cluster-info.yaml`;
   const patch = document`metadata:
   annotations:
-    ${annotation}: "${requestedAt}"
+    ${publishedAnnotation}: "${requestedAt}"
 data:
   kubeconfig: |
     apiVersion: v1
@@ -67,7 +68,7 @@ data:
     '"$@" --namespace kube-system delete configmap extension-apiserver-authentication --ignore-not-found --wait=false',
     '"$@" --namespace kube-public patch configmap cluster-info --type=merge "--patch-file=$0"',
   ].join(' && ');
-  const annotationQuery = ['get', 'configmap', 'cluster-info', '-o', `jsonpath={.metadata.annotations.${annotation}}`];
+  const annotationQuery = ['get', 'configmap', 'cluster-info', '-o', `jsonpath={.metadata.annotations.${publishedAnnotation}}`];
   const doneCheck = onlyIfOutdated
     ? { done: ['sh', '-c', isPublishedScript, requestedAt, layout.kubernetesPki, ...kubectl(layout)] }
     : { done: kubectl(layout, '--namespace', 'kube-public', ...annotationQuery), donePrints: requestedAt };

@@ -1,10 +1,12 @@
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { kubernetesAnchor } from '../../../../shared/model/pki-names.ts';
+import { type CaChange, type CaPhase, signsWithNewCa, trustsBoth } from '../../../../shared/cluster/certificates/ca-change.ts';
+import { isUserCertificate, kubernetesAnchor } from '../../../../shared/model/pki-names.ts';
 import { authorityNames } from '../../secrets/pki/authorities.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { isRotationBundle, splitPem } from '../../secrets/pki/inspect.ts';
+import { describeCertificate, isRotationBundle, isSignedBy, splitPem } from '../../secrets/pki/inspect.ts';
 import { writeDurably } from '../../util/durable-file.ts';
-import { type CaChangeRecord, deleteCaChange, readCaChange, rotationKeyName } from '../../workspace/ca-change.ts';
+import { type CaChangeRecord, deleteCaChange, isRotationKey, readCaChange, rotationKeyName } from '../../workspace/ca-change.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { loadCertificates } from './cluster-material.ts';
 
@@ -23,25 +25,91 @@ export const signingGeneration = ({ certificates, secrets }: ClusterPki): Cluste
   secrets: pick(keyNames, (name) => secrets[name]),
 });
 
-export type Generations = Readonly<Record<'old' | 'new', ClusterPki>>;
+/** Whether a secret is the key of a CA or of service account tokens, in any generation. */
+export const isCaKey = (name: string): boolean => keyNames.some((key) => key === name) || isRotationKey(name);
 
-/** The two generations of a rotation that has begun. */
-export function loadGenerations({ secrets }: ClusterPki, rotation: NonNullable<CaChangeRecord['rotation']>): Generations {
-  const load = (generation: 'old' | 'new'): ClusterPki => ({
-    certificates: rotation[generation],
-    secrets: pick(keyNames, (name) => secrets[rotationKeyName(generation, name)]),
+/** Whether any of the currently signing CAs has expired. One that is unreadable is refused where it is used. */
+export const hasExpiredCa = ({ certificates }: ClusterPki, now: Date): boolean =>
+  (['etcd', 'kubernetes', 'front-proxy'] as const).some((role) => {
+    try {
+      return describeCertificate(certificates[authorityNames[role].certificate] ?? '').notAfter < now;
+    } catch {
+      return false;
+    }
   });
-  return { old: load('old'), new: load('new') };
+
+/**
+ * The CAs of a rotation. A generation lacks a CA whose key is lost, except that of an external etcd while it has signed every
+ * member's certificates.
+ */
+export interface Generations extends Readonly<Record<'old' | 'new', ClusterPki>> {
+  /** CAs that never sign again. Nodes and clients may still present their certificates, so they are trusted until the end. */
+  readonly others?: ClusterPki['certificates'];
 }
 
-/** Makes `signer` the signing generation. Each CA file has its certificate first, then that of `trusted`, if given. */
-export const withSigner = (pki: ClusterPki, signer: ClusterPki, trusted?: ClusterPki): ClusterPki => ({
-  certificates: {
-    ...pki.certificates,
-    ...pick(Object.keys(signer.certificates), (name) => [signer, trusted].map((one) => one?.certificates[name] ?? '').join('')),
-  },
-  secrets: { ...pki.secrets, ...signer.secrets },
-});
+type StoredRotation = NonNullable<CaChangeRecord['rotation']>;
+
+/** `others` are stored with the old generation, under these names. */
+const otherName = (name: string): string => name.replace(/^pki\./, 'pki.other-');
+
+/** The generations of a rotation that has begun. */
+export function loadGenerations({ secrets }: ClusterPki, rotation: StoredRotation): Generations {
+  const load = (generation: 'old' | 'new'): ClusterPki => ({
+    certificates: pick(certificateNames, (name) => rotation[generation][name]),
+    secrets: pick(keyNames, (name) => secrets[rotationKeyName(generation, name)]),
+  });
+  return { old: load('old'), new: load('new'), others: pick(certificateNames, (name) => rotation.old[otherName(name)]) };
+}
+
+/** Splits generations into their part of ca-change.json and their secrets in the vault. */
+export function toStoredRotation(generations: Generations): { rotation: StoredRotation; keys: Record<string, string> } {
+  const others = Object.entries(generations.others ?? {}).map(([name, pem]) => [otherName(name), pem] as const);
+  const keys = (['old', 'new'] as const).flatMap((generation) =>
+    Object.entries(generations[generation].secrets).map(([name, key]) => [rotationKeyName(generation, name), key] as const),
+  );
+  return {
+    rotation: { old: { ...generations.old.certificates, ...Object.fromEntries(others) }, new: generations.new.certificates },
+    keys: Object.fromEntries(keys),
+  };
+}
+
+/** Whether a generation has all CAs and the key of service account tokens. */
+export const isComplete = (certificates: ClusterPki['certificates']): boolean =>
+  Object.values(authorityNames).every(({ certificate }) => certificate in certificates);
+
+/** A stored CA change without its certificates. */
+export function describeCaChange({ phase, isPaused, startedAt, rotation }: CaChangeRecord): CaChange {
+  const lostKeys = (['old', 'new'] as const).filter((generation) => rotation && !isComplete(rotation[generation]));
+  return { phase, isPaused, startedAt, ...(lostKeys.length > 0 && { lostKeys }) };
+}
+
+/** Makes `signer` the signing generation. Each CA file has its certificate first, then those of `trusted`. */
+export function withSigner(pki: ClusterPki, signer: ClusterPki, ...trusted: readonly ClusterPki['certificates'][]): ClusterPki {
+  const fileOf = (name: string) => [signer.certificates, ...trusted].map((one) => one[name] ?? '').join('') || undefined;
+  // the signer may lack the etcd CA's key, and another generation's must not be paired with its certificate
+  const { [authorityNames.etcd.key]: _, ...secrets } = pki.secrets;
+  return { certificates: { ...pki.certificates, ...pick(certificateNames, fileOf) }, secrets: { ...secrets, ...signer.secrets } };
+}
+
+/** The generation that signs the nodes' certificates in a phase. If it has lost keys, that is the other one. */
+export function signerOf(generations: Generations, phase: CaPhase): 'old' | 'new' {
+  const hasOldKeys = keyNames.every((key) => key in generations.old.secrets || key === authorityNames.etcd.key);
+  return !hasOldKeys || (signsWithNewCa(phase) && isComplete(generations.new.certificates)) ? 'new' : 'old';
+}
+
+/** Gives a PKI the CA files and keys of a phase. */
+export function withPhaseCas(pki: ClusterPki, generations: Generations, phase: CaPhase): ClusterPki {
+  const signer = signerOf(generations, phase);
+  const trusted = [generations.others ?? {}, generations[signer === 'new' ? 'old' : 'new'].certificates];
+  return withSigner(pki, generations[signer], ...(trustsBoth(phase) ? trusted : []));
+}
+
+/** Deletes the user certificates that the cluster now rejects, because the stored certificates document who has access. */
+export async function deleteRejectedUserCertificates({ pki: directory, exports }: Workspace, { certificates }: ClusterPki) {
+  for (const [name, pem] of Object.entries(certificates))
+    if (isUserCertificate(name) && !isSignedBy(pem, certificates[authorityNames.kubernetes.certificate]))
+      for (const path of [join(directory, name), join(exports, 'certificates', name)]) await rm(path, { force: true });
+}
 
 /** Ends the CA change of a cluster that no longer exists, so that a new cluster gets one certificate for each CA. */
 export async function abandonCaChange(workspace: Workspace): Promise<void> {

@@ -1,13 +1,16 @@
+import { createPrivateKey } from 'node:crypto';
 import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { loadAuthorities, requireSigner } from '../../secrets/pki/authorities.ts';
+import { authorityNames, loadAuthorities, requireSigner } from '../../secrets/pki/authorities.ts';
+import type { Authority } from '../../secrets/pki/authority.ts';
 import { type ClusterPki, kubeconfigCaAndServer } from '../../secrets/pki/cluster-pki.ts';
 import { lifetimeInDays } from '../../secrets/pki/identities.ts';
-import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { describeCertificate, parseCertificatePem, splitPem } from '../../secrets/pki/inspect.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
+import { rotationKeyName } from '../../workspace/ca-change.ts';
 
 /** Whether every leaf has a stored certificate that is valid at `now`. An earlier attempt may have had a wrong clock. */
 export function hasValidCertificates({ certificates }: ClusterPki, leaves: readonly Leaf[], now: Date): boolean {
@@ -17,6 +20,19 @@ export function hasValidCertificates({ certificates }: ClusterPki, leaves: reado
     const { notBefore, notAfter } = describeCertificate(pem);
     return notBefore <= now && now < notAfter;
   });
+}
+
+/**
+ * The new Kubernetes CA of a rotation, if it is trusted and its key is known. It signs the certificates of people, so that a
+ * kubeconfig that is handed out during a rotation keeps working afterwards.
+ */
+export function findNewKubernetesCa({ certificates, secrets }: ClusterPki): Authority | undefined {
+  const names = authorityNames.kubernetes;
+  const key = secrets[rotationKeyName('new', names.key)];
+  if (key === undefined) return undefined;
+  const trusted = splitPem(certificates[names.certificate] ?? '');
+  const certificate = trusted.find((pem) => parseCertificatePem(pem).checkPrivateKey(createPrivateKey(key)));
+  return certificate === undefined ? undefined : { certificate, key };
 }
 
 /**
@@ -43,7 +59,7 @@ export async function reissueLeafCertificates(
       signal.throwIfAborted();
       const { algorithm, validity } = spec.certificates;
       const issued = await issue(
-        requireSigner(authorities, signer),
+        (location === undefined ? findNewKubernetesCa(storedPki) : undefined) ?? requireSigner(authorities, signer),
         { ...identity, ...lifetimeInDays(validity.leaves) },
         now,
         algorithm,

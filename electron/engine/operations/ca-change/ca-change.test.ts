@@ -1,4 +1,3 @@
-import { createPublicKey, X509Certificate } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -6,9 +5,7 @@ import type { RotationPhase } from '../../../../shared/cluster/certificates/ca-c
 import { layout } from '../../../../shared/model/layout.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
 import type { AnyRequest } from '../../../../shared/operations/requests.ts';
-import type { RunEvent } from '../../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { collectCertificateInventory } from '../../cluster/certificates/inventory.ts';
 import { loadCertificates } from '../../cluster/material/cluster-material.ts';
 import { writeUserKubeconfig } from '../../cluster/user-kubeconfig.ts';
 import { DAY } from '../../secrets/pki/certificate.ts';
@@ -21,6 +18,7 @@ import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { blockSsh, collectProblemCodes, copyWorkspace } from '../../simulator/two-operators.fixture.ts';
 import { readCaChange } from '../../workspace/ca-change.ts';
 import { describeImpact } from '../impact.ts';
+import { cancelAt, expectMutualTrust, expectSettled, isTrustedBy, nextRequestTime, warningCodes } from './ca-change.fixture.ts';
 
 const masters = ['master-1', 'master-2', 'master-3'];
 const hosts = [...masters, 'worker-1'];
@@ -31,63 +29,13 @@ let practice: Practice;
 let spec: ClusterSpec;
 afterEach(() => practice.close());
 
-let requests = 0;
-const nextRequestTime = (): string => `20270101-0000${String(requests++ % 60).padStart(2, '0')}`;
 const rotate = (phase: RotationPhase, options: OperateOptions = {}, requestedAt = nextRequestTime()) =>
   practice.operate({ operation: 'rotate-ca', phase, requestedAt }, { spec, ...options });
 const extend = (options: OperateOptions = {}) =>
   practice.operate({ operation: 'extend-ca', requestedAt: nextRequestTime() }, { spec, ...options });
 const read = (host: string, path: string): string => practice.onHost(host).readFile(path) ?? '';
-const certificatesIn = (text: string) =>
-  splitPem(text).flatMap((pem) => (pem.includes('CERTIFICATE') ? [new X509Certificate(pem)] : []));
-const isSignedBy = (leaf: string, bundle: string): boolean =>
-  certificatesIn(bundle).some((ca) => certificatesIn(leaf)[0]?.verify(ca.publicKey) === true);
 const signerFlag = (host: string) =>
   /cluster-signing-cert-file=(\S+)/.exec(read(host, `${layout.staticPods}/kube-controller-manager.yaml`))?.[1];
-const warningCodes = (codes: string[]): OperateOptions => ({
-  onPlanned: ({ warnings }) => codes.push(...warnings.map(({ problem }) => problem.code)),
-});
-const cancelAt = (step: string): OperateOptions => {
-  const abort = new AbortController();
-  const observer = (event: RunEvent) => {
-    if (event.type === 'step-finished' && event.step.startsWith(step)) abort.abort();
-  };
-  return { signal: abort.signal, observer };
-};
-
-/** The simulator does not verify certificates, so this does: each one that a node presents must be trusted by every node. */
-function expectMutualTrust(): void {
-  const etcd = spec.etcd.topology === 'stacked' ? `${pki}/etcd` : layout.etcdPki;
-  const pairs = [
-    [masters, `${pki}/apiserver.crt`, hosts, `${pki}/ca.crt`],
-    [masters, `${pki}/apiserver-kubelet-client.crt`, hosts, `${pki}/ca.crt`],
-    [hosts, `${layout.kubeletPki}/kubelet-client-current.pem`, masters, `${pki}/ca.crt`],
-    [masters, `${pki}/front-proxy-client.crt`, masters, `${pki}/front-proxy-ca.crt`],
-    [masters, `${etcd}/peer.crt`, masters, `${etcd}/ca.crt`],
-  ] as const;
-  for (const [holders, leaf, peers, ca] of pairs)
-    for (const holder of holders)
-      for (const peer of peers)
-        expect(isSignedBy(read(holder, leaf), read(peer, ca)), `${peer} trusts ${leaf} of ${holder}`).toBe(true);
-  for (const signer of masters) {
-    const key = createPublicKey(read(signer, `${pki}/sa.key`));
-    for (const peer of masters)
-      expect(splitPem(read(peer, `${pki}/sa.pub`)).some((pem) => createPublicKey(pem).equals(key))).toBe(true);
-  }
-}
-
-async function expectSettled(): Promise<void> {
-  const fleet = await practice.connect(spec);
-  const stored = await loadCertificates(practice.workspace);
-  const entries = await collectCertificateInventory(spec, stored, fleet, new AbortController().signal).finally(() =>
-    fleet.close(),
-  );
-  expect(entries.filter(({ match }) => match !== 'same')).toEqual([]);
-  expect(await readCaChange(practice.workspace.dir)).toBeUndefined();
-  expect((await practice.workspace.vault.names()).filter((name) => name.includes('rotation'))).toEqual([]);
-  expect((await practice.readStatus(spec)).health?.verdict).toBe('healthy');
-  expect((await practice.deploy({ spec })).changes).toBe(0);
-}
 
 describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
   it('a rotation keeps all nodes trusting each other at every interruption, and leaves nothing of the old CAs', async () => {
@@ -96,18 +44,18 @@ describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
     for (const phase of ['trust', 'switch', 'drop'] as const) {
       const requestedAt = nextRequestTime();
       const interruptions = await runWithInterruptions((options) => {
-        expectMutualTrust();
+        expectMutualTrust(practice, spec);
         return rotate(phase, options, requestedAt);
       });
       expect(interruptions.length).toBeGreaterThan(8);
-      expect(isSignedBy(read('master-2', `${pki}/apiserver.crt`), old.ca)).toBe(phase === 'trust');
+      expect(isTrustedBy(read('master-2', `${pki}/apiserver.crt`), old.ca)).toBe(phase === 'trust');
       // the controller manager exits if this file has two certificates
       expect(splitPem(read('master-2', signerFlag('master-2') ?? ''))).toHaveLength(1);
     }
     for (const host of hosts) expect(read(host, `${pki}/ca.crt`)).not.toContain(old.ca);
     expect(read('master-3', `${pki}/sa.pub`)).not.toContain(old.tokenKey);
     expect([signerFlag('master-1'), read('master-1', `${pki}/ca-signer.crt`)]).toEqual([`${pki}/ca.crt`, '']);
-    await expectSettled();
+    await expectSettled(practice, spec);
   });
 
   it('an extension rescues a cluster whose CAs expired while it was off', async () => {
@@ -120,8 +68,8 @@ describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
     expect(await collectProblemCodes(practice.renew({ spec }))).toEqual(['pki.authority-out-of-date']);
     expect((await extend(cancelAt('ca-kubelet'))).outcome).toBe('cancelled');
     expect(await extend()).toMatchObject(success);
-    expect(isSignedBy(old, read('worker-1', `${pki}/ca.crt`))).toBe(true);
-    await expectSettled();
+    expect(isTrustedBy(old, read('worker-1', `${pki}/ca.crt`))).toBe(true);
+    await expectSettled(practice, spec);
   });
 });
 
@@ -155,7 +103,7 @@ describe('an extension', () => {
     blocked.clear();
     expect(await expiring()).toEqual(['worker-1']);
     expect(await extend()).toMatchObject(success);
-    await expectSettled();
+    await expectSettled(practice, spec);
   });
 });
 
@@ -169,10 +117,10 @@ describe('a rotation', () => {
       expect(await collectProblemCodes(rotate(phase))).toEqual(['ca.change-unfinished']);
     for (const phase of ['switch-back', 'undo'] as const) {
       expect(await rotate(phase)).toMatchObject(success);
-      expectMutualTrust();
+      expectMutualTrust(practice, spec);
     }
     expect(read('worker-1', `${pki}/ca.crt`)).toBe(old);
-    await expectSettled();
+    await expectSettled(practice, spec);
   });
 
   it('is shown by status while it is paused, and blocks an apply, a renewal and an extension but not a backup', async () => {
@@ -197,7 +145,7 @@ describe('a rotation', () => {
     expect(await practice.operate({ operation: 'repair' }, { spec })).toMatchObject(success);
     expect(read('master-1', path)).toBe(signer);
     await rotate('drop');
-    await expectSettled();
+    await expectSettled(practice, spec);
   });
 
   it('is refused while a worker is unreachable, since it would be locked out', async () => {
@@ -225,7 +173,7 @@ describe('a rotation', () => {
     });
     expect(users).toEqual(['alice']);
     await rotate('drop');
-    for (const certificate of handedOut) expect(isSignedBy(certificate, read('master-1', `${pki}/ca.crt`))).toBe(true);
+    for (const certificate of handedOut) expect(isTrustedBy(certificate, read('master-1', `${pki}/ca.crt`))).toBe(true);
     expect((await readdir(practice.workspace.pki)).filter((name) => name.startsWith('pki.user.'))).toEqual([
       expect.stringMatching(/^pki\.user\.bob\./),
     ]);
@@ -237,23 +185,24 @@ describe('a rotation', () => {
     expect(await collectProblemCodes(extend())).toEqual(['ca.no-etcd-key']);
     for (const phase of ['trust', 'switch', 'drop'] as const) {
       expect(await rotate(phase)).toMatchObject(success);
-      expectMutualTrust();
+      expectMutualTrust(practice, spec);
     }
-    await expectSettled();
+    await expectSettled(practice, spec);
   });
 
-  it('reaches another copy of the workspace by a sync, but only when it has ended', async () => {
+  it('reaches another copy of the workspace by a sync', async () => {
     ({ practice, spec } = await savedCluster(1, 0, { topology: 'stacked' }));
     const copy = await copyWorkspace(practice);
     await rotate('trust');
     expect(await collectProblemCodes(copy.renew({ spec }))).toEqual(['workspace.stale']);
-    expect(await collectProblemCodes(copy.sync(spec))).toEqual(['ca.rotation-elsewhere']);
+    await copy.sync(spec);
+    expect(await collectProblemCodes(copy.renew({ spec }))).toEqual(['ca.change-unfinished']);
     await rotate('switch');
     await rotate('drop');
     await copy.sync(spec);
     const certificates = await loadCertificates(copy.workspace);
     for (const name of [pkiNames.admin.certificate, pkiNames.apiServer('master-1').certificate])
-      expect(isSignedBy(certificates[name] ?? '', read('master-1', `${pki}/ca.crt`)), name).toBe(true);
+      expect(isTrustedBy(certificates[name] ?? '', read('master-1', `${pki}/ca.crt`)), name).toBe(true);
     expect(await copy.renew({ spec })).toMatchObject(success);
   });
 

@@ -1,14 +1,14 @@
-import { type CaPhase, trustsBoth } from '../../../../shared/cluster/certificates/ca-change.ts';
+import { type CaPhase, signsWithNewCa } from '../../../../shared/cluster/certificates/ca-change.ts';
 import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { kubernetesAnchor } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { type Generations, signingGeneration, withSigner } from '../../cluster/material/ca-generations.ts';
+import { type Generations, isComplete, signingGeneration, toStoredRotation, withPhaseCas } from '../../cluster/material/ca-generations.ts';
 import { authorityNames, createAuthorities, validateAuthorityKeys } from '../../secrets/pki/authorities.ts';
 import { type Authority, extendAuthority, selfSigned } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
 import { type ClusterPki, requireSameParent } from '../../secrets/pki/cluster-pki.ts';
-import { describeCertificate } from '../../secrets/pki/inspect.ts';
+import { describeCertificate, splitPem } from '../../secrets/pki/inspect.ts';
 import { parseParentCaCertificate } from '../../secrets/pki/parent.ts';
 import { readParent } from '../../cluster/material/cluster-material.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
@@ -16,19 +16,18 @@ import type { PrepareContext } from '../prepared-run.ts';
 
 const caRoles = ['etcd', 'kubernetes', 'front-proxy'] as const;
 
-/** Whether any of the currently signing CAs has expired. */
-export const hasExpiredCa = ({ certificates }: ClusterPki, now: Date): boolean =>
-  caRoles.some((role) => {
-    const pem = certificates[authorityNames[role].certificate];
-    return pem !== undefined && describeCertificate(pem).notAfter < now;
-  });
-
 /** Under a company's CA, adds the self-signed certificate that pods and workers trust. */
 function withAnchor(generation: ClusterPki, parent: Authority | undefined): ClusterPki {
   const { certificates, secrets } = generation;
   const { certificate, key } = authorityNames.kubernetes;
   const anchor = parent && selfSigned({ certificate: certificates[certificate] ?? '', key: secrets[key] ?? '' });
   return { secrets, certificates: { ...certificates, ...(anchor !== undefined && { [kubernetesAnchor]: anchor }) } };
+}
+
+/** Other workspaces tell the generations apart by their dates, so a new one starts at least a second after every stored CA. */
+function timeAfterStoredCas({ certificates }: ClusterPki, now: Date): Date {
+  const stored = caRoles.flatMap((role) => splitPem(certificates[authorityNames[role].certificate] ?? ''));
+  return new Date(Math.max(now.getTime(), ...stored.map((pem) => describeCertificate(pem).notBefore.getTime() + DAY + 1000)));
 }
 
 /** New CAs and service account keys. */
@@ -57,10 +56,15 @@ function extendGeneration(
   isResumed: boolean,
 ): ClusterPki {
   const { certificates, secrets } = signingGeneration(pki);
-  validateAuthorityKeys((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }));
+  // another workspace may have begun the extension with the key of an external etcd's CA
+  const extendable = caRoles.filter((role) => role !== 'etcd' || !isResumed || authorityNames.etcd.key in secrets);
+  validateAuthorityKeys(
+    (names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }),
+    [...extendable, 'serviceAccount'],
+  );
   requireSameParent((role) => certificates[authorityNames[role].certificate] ?? '', parent?.certificate);
   const validity = validFor(spec.certificates.validity.authorities * DAY, now);
-  const extended = caRoles.map((role) => {
+  const extended = extendable.map((role) => {
     const names = authorityNames[role];
     const authority = { certificate: certificates[names.certificate] ?? '', key: secrets[names.key] ?? '' };
     const certificate = extendAuthority(authority, validity, parent);
@@ -90,32 +94,48 @@ export async function createGenerations(
   const parent = parentSpec && (await readParent(parentSpec, connectOptions.secrets, now));
   return {
     old: signingGeneration(stored),
-    new: phase === 'extend' ? extendGeneration(stored, spec, parent, now, isResumed) : await createGeneration(spec, parent, now),
+    new: phase === 'extend' ? extendGeneration(stored, spec, parent, now, isResumed) : await createGeneration(spec, parent, timeAfterStoredCas(stored, now)),
   };
 }
 
-/** Whether the new CAs sign the nodes' certificates in a phase. */
-export const signsWithNewCa = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
-
 /**
- * Issues the certificates for one phase of a CA change. The admin certificate is signed by the new CA as soon as that CA
- * is trusted, so that a kubeconfig that is handed out at the rotation's first pause keeps working afterwards.
+ * The CAs for the next phase of a rotation. `create` supplies the new ones that are lost. An etcd CA without its key can sign no
+ * more once the members have certificates of the other generation.
  */
-export async function issueForPhase(
+export async function continueGenerations(
+  generations: Generations,
+  phase: CaPhase,
+  create: () => Promise<Generations>,
+): Promise<Generations> {
+  const { certificate: etcdCa, key: etcdKey } = authorityNames.etcd;
+  const idle = signsWithNewCa(phase) ? 'old' : 'new';
+  const { [etcdCa]: keyless, ...remaining } = generations[idle].certificates;
+  const { others = {} } = generations;
+  const kept: Generations =
+    keyless === undefined || etcdKey in generations[idle].secrets
+      ? generations
+      : {
+          ...generations,
+          [idle]: { ...generations[idle], certificates: remaining },
+          others: { ...others, [etcdCa]: `${others[etcdCa] ?? ''}${keyless}` },
+        };
+  if (isComplete(kept.new.certificates) || phase === 'switch-back' || phase === 'undo') return kept;
+  const { certificates, secrets } = (await create()).new;
+  return {
+    ...kept,
+    new: { certificates: { ...certificates, ...kept.new.certificates }, secrets: { ...secrets, ...kept.new.secrets } },
+  };
+}
+
+/** Issues the certificates for one phase of a CA change. The result has the keys of a rotation's generations too. */
+export function issueForPhase(
   stored: ClusterPki,
   { spec, phase, leaves }: { readonly spec: ClusterSpec; readonly phase: CaPhase; readonly leaves: readonly Leaf[] },
   generations: Generations,
   now: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> {
-  const signedBy = (pki: ClusterPki, isNew: boolean): ClusterPki => {
-    const [signer, other] = isNew ? [generations.new, generations.old] : [generations.old, generations.new];
-    return withSigner(pki, signer, trustsBoth(phase) ? other : undefined);
-  };
-  const adminLeaves = leaves.filter(({ on: nodePlacement }) => nodePlacement === undefined);
-  const withAdmin = await reissueLeafCertificates(signedBy(stored, phase !== 'undo'), spec, adminLeaves, now, signal);
-  // the old generation may lack the etcd CA's key; the new generation's key must not be paired with the old certificate
-  const { [authorityNames.etcd.key]: _, ...secrets } = withAdmin.secrets;
-  const nodeLeaves = leaves.filter(({ on: nodePlacement }) => nodePlacement !== undefined);
-  return reissueLeafCertificates(signedBy({ ...withAdmin, secrets }, signsWithNewCa(phase)), spec, nodeLeaves, now, signal);
+  const { certificates, secrets } = withPhaseCas(stored, generations, phase);
+  const keys = phase === 'extend' ? {} : toStoredRotation(generations).keys;
+  return reissueLeafCertificates({ certificates, secrets: { ...secrets, ...keys } }, spec, leaves, now, signal);
 }

@@ -1,7 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { type CaPhase, nextPhases, trustsBoth, unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-change.ts';
+import { type CaPhase, nextPhases, signsWithNewCa, trustsBoth, unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-change.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { isUserCertificate, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { caChangePlanner, type PlannedCaChange } from '../../../../shared/operations/ca-change/ca-change.ts';
@@ -9,21 +7,28 @@ import { signingCertificate } from '../../../../shared/operations/ca-change/node
 import { type CaChangeRequest, phaseOf } from '../../../../shared/operations/ca-change/request.ts';
 import { clusterOperationOf } from '../../../../shared/operations/requests.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
-import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { type Generations, loadGenerations } from '../../cluster/material/ca-generations.ts';
+import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { deleteRejectedUserCertificates, describeCaChange, type Generations, hasExpiredCa, loadGenerations, toStoredRotation } from '../../cluster/material/ca-generations.ts';
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { hasValidCertificates } from '../../cluster/material/reissue.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { isRotationBundle, splitPem } from '../../secrets/pki/inspect.ts';
-import { type CaChangeRecord, deleteCaChange, readCaChange, rotationKeyName, saveCaChange } from '../../workspace/ca-change.ts';
+import { isRotationBundle, isSignedBy, splitPem } from '../../secrets/pki/inspect.ts';
+import {
+  type CaChangeRecord,
+  deleteCaChange,
+  readCaChange,
+  saveCaChange,
+} from '../../workspace/ca-change.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { prepareClusterOperation } from '../cluster-operation.ts';
 import { withAddressesInUse } from '../current-record.ts';
+import type { Deployment } from '../deployment.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
+import { readNodePkis } from '../recover/read-pki.ts';
 import { refuseRenamedHosts, refuseWrongClock } from '../renew/renew.ts';
-import { createGenerations, hasExpiredCa, issueForPhase, signsWithNewCa } from './issue.ts';
+import { continueGenerations, createGenerations, issueForPhase } from './issue.ts';
 
 const { kubernetesAuthority, etcdAuthority } = pkiNames;
 
@@ -44,29 +49,34 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   if (!stored) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const change = await readCaChange(workspace.dir);
   const wasExpired = hasExpiredCa(stored, now) || (change?.wasExpired === true && !change.isPaused);
-  refuseOutOfOrder(change, phase, wasExpired);
-  // an extension would drop the second CA
-  if (phase === 'extend' && !change && isRotationBundle(stored.certificates[kubernetesAuthority.certificate] ?? ''))
+  // any phase would drop the second CA
+  if (!change && isRotationBundle(stored.certificates[kubernetesAuthority.certificate] ?? ''))
     throw new ProblemError(problem('ca.rotation-elsewhere', {}));
-  const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
-  const lacksEtcdKey =
-    (phase === 'extend' || !signsWithNewCa(phase)) && !(etcdAuthority.key in (rotationGenerations?.old ?? stored).secrets);
-  if (lacksEtcdKey && (phase === 'extend' || phase === 'switch-back')) throw new ProblemError(problem('ca.no-etcd-key', {}));
+  refuseOutOfOrder(change, phase, wasExpired);
   const isResumed = change !== undefined && !change.isPaused;
+  const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
+  const signer = rotationGenerations?.[signsWithNewCa(phase) ? 'new' : 'old'] ?? stored;
+  // a new etcd CA that is lost is created again, with its key
+  const lacksEtcdKey = !(etcdAuthority.key in signer.secrets) && (!signsWithNewCa(phase) || etcdAuthority.certificate in signer.certificates);
+  if (lacksEtcdKey && (phase === 'switch-back' || (phase === 'extend' && !isResumed)))
+    throw new ProblemError(problem('ca.no-etcd-key', {}));
+  const startedAt = change?.startedAt ?? now.toISOString();
 
   let issued: IssuedPki | undefined;
   const issue = async (site: Site, { leaves }: PlannedCaChange): Promise<ClusterPki> => {
     refuseRenamedHosts({ site });
     refuseWrongClock(site.nodes.map(({ facts }) => facts));
     if (!(change?.phase === phase && change.isIssued && hasValidCertificates(stored, leaves, now))) {
-      const generations = rotationGenerations ?? (await createGenerations(stored, site.spec, context, phase, isResumed, now));
+      const create = () => createGenerations(stored, site.spec, context, phase, isResumed, now);
+      const generations = await (rotationGenerations ? continueGenerations(rotationGenerations, phase, create) : create());
       issued = { generations, pki: await issueForPhase(stored, { spec: site.spec, phase, leaves }, generations, now, signal) };
     }
     const { certificates, secrets } = issued?.pki ?? stored;
-    const [signer = ''] = splitPem(certificates[kubernetesAuthority.certificate] ?? '');
-    return { secrets, certificates: { ...certificates, [signingCertificate]: signer } };
+    const [first = ''] = splitPem(certificates[kubernetesAuthority.certificate] ?? '');
+    return { secrets, certificates: { ...certificates, [signingCertificate]: first } };
   };
-  const planner = caChangePlanner({ isExpired: wasExpired, isResumed, lacksEtcdKey, trustedAt: change?.trustedAt });
+  const times = { trustedAt: change?.trustedAt, startedAt: Date.parse(startedAt) };
+  const planner = caChangePlanner({ isExpired: wasExpired, isResumed, lacksEtcdKey, ...times });
   const planPhase: typeof planner.plan = (cluster, ...rest) => {
     const planned = planner.plan(cluster, ...rest);
     return { ...planned, leaves: withAddressesInUse(planned.leaves, stored, cluster.record) };
@@ -80,6 +90,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     issue,
   );
   const { recordTransition, plan, spec } = deployment;
+  if (phase === 'undo' && isResumed && rotationGenerations) await refuseCasInUse(deployment, rotationGenerations, signal);
   // a changed `renewedAt` tells other copies of the workspace to import the masters' certificates
   const renewedAt = now.getTime();
   let current = change;
@@ -91,6 +102,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
       warnings: [
         ...deployment.warnings,
         ...(rotationGenerations && phase === 'switch' ? oldKubeconfigWarnings(stored, rotationGenerations) : []),
+        ...lostKeyWarnings(phase, rotationGenerations, lacksEtcdKey).map((found) => ({ check: request.operation, ...warning(found) })),
       ],
       recordTransition: {
         ...recordTransition,
@@ -103,7 +115,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
       // the leases are held by now, so the run is certain to start
       confirm: async (latest) => {
         await deployment.confirm(latest);
-        const started = { ...change, phase, isPaused: false, startedAt: change?.startedAt ?? now.toISOString(), wasExpired };
+        const started = { ...change, phase, isPaused: false, startedAt, wasExpired };
         if (issued) current = await saveIssued(workspace, started, issued, stored);
       },
       finish: async () => {
@@ -123,8 +135,29 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
 function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, isExpired: boolean): void {
   // an expired CA cannot sign, and with all masters restarting at once the order does not matter
   const isExpiryRecovery = isExpired && change?.rotation !== undefined && change.phase !== 'drop' && phase === 'switch';
-  if (nextPhases(change).includes(phase) || isExpiryRecovery) return;
-  throw new ProblemError(change ? unfinishedCaChange(change) : problem('ca.no-rotation', {}));
+  const status = change && describeCaChange(change);
+  if (nextPhases(status).includes(phase) || isExpiryRecovery) return;
+  throw new ProblemError(status ? unfinishedCaChange(status) : problem('ca.no-rotation', {}));
+}
+
+/**
+ * A `trust` that replaces lost keys may follow an interrupted switch, so nodes may present new certificates until it has ended.
+ * @throws {ProblemError} `ca.change-unfinished`
+ */
+async function refuseCasInUse({ site, fleet }: Deployment, { new: next, others = {} }: Generations, signal: AbortSignal) {
+  const dropped = [...Object.values(next.certificates), ...Object.values(others)].flatMap(splitPem);
+  const presented = (await readNodePkis(site, fleet, signal)).flatMap((node) => node.presented);
+  if (presented.some((leaf) => dropped.some((ca) => isSignedBy(leaf, ca))))
+    throw new ProblemError(problem('ca.change-unfinished', { phase: 'trust', state: 'unfinished', next: ['trust'] }));
+}
+
+function lostKeyWarnings(phase: CaPhase, generations: Generations | undefined, lacksEtcdKey: boolean): Problem[] {
+  const { certificate } = kubernetesAuthority;
+  const isReplaced = generations?.others?.[certificate] !== undefined && !(certificate in generations.new.certificates);
+  return [
+    ...(phase === 'trust' && isReplaced ? [problem('ca.new-keys-lost', {})] : []),
+    ...(phase === 'extend' && lacksEtcdKey ? [problem('ca.no-etcd-key', {})] : []),
+  ];
 }
 
 /** Stores a phase's certificates. The change is recorded first, so that an apply cannot install them on all masters at once. */
@@ -135,11 +168,8 @@ async function saveIssued(
   stored: ClusterPki,
 ): Promise<CaChangeRecord> {
   const isRotation = started.phase !== 'extend';
-  const keys = (['old', 'new'] as const).flatMap((generation) =>
-    Object.entries(generations[generation].secrets).map(([name, key]) => [rotationKeyName(generation, name), key] as const),
-  );
-  if (isRotation) await workspace.vault.setAll(Object.fromEntries(keys));
-  const rotation = { old: generations.old.certificates, new: generations.new.certificates };
+  const { rotation, keys } = toStoredRotation(generations);
+  if (isRotation) await workspace.vault.setAll(keys);
   const record = { ...started, ...(isRotation && { rotation }), isIssued: false };
   await saveCaChange(workspace.dir, record);
   await saveClusterPki(workspace, pki, stored);
@@ -166,10 +196,4 @@ function oldKubeconfigWarnings(stored: ClusterPki, generations: Generations): Fi
   const updated = new Set(valid.filter(({ isSigned }) => isSigned).map(({ user }) => user));
   const users = [...new Set(valid.map(({ user }) => user))].filter((user) => !updated.has(user));
   return users.length === 0 ? [] : [{ check: 'rotate-ca', ...warning(problem('ca.old-kubeconfigs', { users })) }];
-}
-
-/** Deletes the user certificates that the cluster now rejects, because the stored certificates document who has access. */
-async function deleteRejectedUserCertificates({ pki: directory, exports }: Workspace, pki: ClusterPki): Promise<void> {
-  for (const { name } of listUserCertificates(pki, pki).filter(({ isSigned }) => !isSigned))
-    for (const path of [join(directory, name), join(exports, 'certificates', name)]) await rm(path, { force: true });
 }

@@ -1,9 +1,9 @@
 import type { MoveRequest } from '../../../../shared/operations/move/request.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { withSigner } from '../../cluster/material/ca-generations.ts';
+import { hasExpiredCa, withSigner } from '../../cluster/material/ca-generations.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { readCaChange, saveCaChange } from '../../workspace/ca-change.ts';
-import { createGenerations, hasExpiredCa } from '../ca-change/issue.ts';
+import { createGenerations } from '../ca-change/issue.ts';
 import type { PrepareContext } from '../prepared-run.ts';
 
 /** The extension of the CAs that a move includes. */

@@ -15,7 +15,8 @@ import { noBundle } from '../../bundle/no-bundle.ts';
 import { type Observation, observeCluster } from '../../cluster/observe.ts';
 import { buildNodeIdentity, nodeAddressOf, findNodeObject } from '../../cluster/record.ts';
 import { type Fleet, withFleet, type ConnectOptions } from '../../hosts/fleet.ts';
-import { ensureClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
+import { ensureClusterPki } from '../../cluster/material/cluster-material.ts';
+import { describeCaChange, isCaKey } from '../../cluster/material/ca-generations.ts';
 import { run } from '../../node/verbs.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { loadAuthorities } from '../../secrets/pki/authorities.ts';
@@ -24,7 +25,10 @@ import { isClusterSecret } from '../../secrets/vault.ts';
 import { hasDeploymentStarted, saveRecord } from '../../workspace/record.ts';
 import { bindWorkspaceToCluster, type Workspace } from '../../workspace/workspace.ts';
 import { pickMasterToQuery } from '../existing-cluster.ts';
-import { readPkiFromMasters } from './read-pki.ts';
+import { readClusterPki, reissueAfterImport, saveImportedPki } from './import-pki.ts';
+import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
+import { unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-change.ts';
+import { isRotationKey } from '../../workspace/ca-change.ts';
 import { recordsDiffer, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
 import type { NodeIdentity } from '../../../../shared/model/identity.ts';
 import { recordedMasterNames, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
@@ -82,22 +86,29 @@ export async function recover(
     const site = assembleSite(record.spec, uid, observation.facts, noBundle.manifest, knownState);
     await refuseConfigMismatch(site, fleet, signal);
 
-    const masterPki = await readPkiFromMasters(site, fleet, signal);
     const { vault } = workspace;
     const storedSecrets = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lostSecrets };
-    const pki = { certificates: masterPki.certificates, secrets: { ...storedSecrets, ...masterPki.secrets } };
+    const known = { stored: { certificates: {}, secrets: storedSecrets } };
+    const { pki: masterPki, change } = await readClusterPki(site, record, known, fleet, signal);
+    // during a CA change the vault may have keys of either generation; those that match were taken already
+    const keptSecrets = Object.entries(storedSecrets).filter(([name]) => !(change ? isCaKey(name) : isRotationKey(name)));
+    const found = { certificates: masterPki.certificates, secrets: { ...Object.fromEntries(keptSecrets), ...masterPki.secrets } };
     // refuse mismatched CA certificates and keys before anything is saved
-    loadAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
+    loadAuthorities((names) => ({ certificate: found.certificates[names.certificate], key: found.secrets[names.key] }), new Date());
+    // no host has the admin certificate
+    const admin = listLeafCertificates(site).filter(({ on }) => on === undefined);
+    const pki = await reissueAfterImport({ pki: found, change }, site, admin, signal);
     await beforeSave?.(record);
     await bindWorkspaceToCluster(workspace, { uid, name: record.spec.name });
-    await saveClusterPki(workspace, pki, undefined);
-    // issue the admin certificate, which no host has
-    await ensureClusterPki({ workspace, site, secrets: connectOptions.secrets }, new Date(), signal);
+    await saveImportedPki(workspace, { pki, change }, undefined);
+    // the next phase of a CA change issues all certificates
+    if (!change) await ensureClusterPki({ workspace, site, secrets: connectOptions.secrets }, new Date(), signal);
     await workspace.saveSpec(
       yaml !== undefined && matchesApplied(record.spec, operatorSpec) ? yaml : formatSpecYaml(record.spec),
     );
     await saveRecord(workspace.dir, record);
-    return { record, warnings: [...fleet.unreachable, ...missingKeyWarnings(pki.certificates, pki.secrets)] };
+    const unfinished = change ? [unfinishedCaChange(describeCaChange(change))] : [];
+    return { record, warnings: [...fleet.unreachable, ...missingKeyWarnings(pki.certificates, pki.secrets), ...unfinished] };
   });
 }
 

@@ -10,7 +10,7 @@ import {
 import { type ClusterRecord, identityOf } from '../../../../shared/cluster/record.ts';
 import { answeringMasters, deriveClusterState } from '../../../../shared/cluster/state.ts';
 import type { SyncResult } from '../../../../shared/cluster/sync-result.ts';
-import { pkiNames } from '../../../../shared/model/pki-names.ts';
+import { nodePkiNames, nodeSshKeyName, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { changeOf, listOpenRuns } from '../../../../shared/operations/unfinished/rules.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { type ClusterSpec, nodeSpec } from '../../../../shared/spec/cluster-spec.ts';
@@ -22,9 +22,11 @@ import { buildNodeIdentity, nodeAddressOf, findNodeObject, loadOrDeriveRecord } 
 import { recordedMasterNames, findNewestReplica, type LoadedReplica, readReplicas } from '../../cluster/replicas.ts';
 import { type Fleet, type ConnectOptions, withFleet } from '../../hosts/fleet.ts';
 import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
-import { deleteNodeCredentials, saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
-import { loadAuthorities } from '../../secrets/pki/authorities.ts';
-import { describeCertificate, isRotationBundle } from '../../secrets/pki/inspect.ts';
+import { deleteNodeCredentials, loadCertificates, loadClusterPki } from '../../cluster/material/cluster-material.ts';
+import { deleteRejectedUserCertificates } from '../../cluster/material/ca-generations.ts';
+import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
+import { isRotationBundle } from '../../secrets/pki/inspect.ts';
+import { isRotationKey, readCaChange } from '../../workspace/ca-change.ts';
 import { saveApplied } from '../../workspace/save-applied.ts';
 import { savePreviousRecord, saveRecord, markSynced } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
@@ -32,8 +34,8 @@ import { loadSpecWithAccess } from '../existing-cluster.ts';
 import { writeAdminKubeconfig } from '../handover.ts';
 import { deleteRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 import { listLeafCertificates } from '../../../../shared/cluster/certificates/leaves.ts';
-import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
-import { readPkiFromMasters } from './read-pki.ts';
+import { readClusterPki, reissueAfterImport, saveImportedPki } from './import-pki.ts';
+import { keyPairId } from './infer-ca-change.ts';
 import { formatSpecYaml } from './recover.ts';
 
 export interface SyncOptions {
@@ -69,7 +71,7 @@ export async function syncWorkspace(
     observed: observation.observed,
   }));
   if (replicas.length === 0) throw new ProblemError(problem('recover.no-cluster', { hosts: masterNames(knownSpec) }));
-  if (localRecord && checkRecordIsCurrent(localRecord, replicas, observed).length === 0)
+  if (localRecord && checkRecordIsCurrent(localRecord, replicas, observed).length === 0 && !(await hasUnknownRotation(workspace)))
     return summarizeSync(localRecord, localRecord, false);
 
   const base = newestRecord(localRecord, replicas);
@@ -165,8 +167,9 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
 const authorities = [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority, pkiNames.serviceAccount];
 
 /**
- * Stores the masters' current certificates and keys. Their CAs may differ only if another workspace has changed certificates.
- * @throws {ProblemError} `cluster.foreign`, `ca.rotation-elsewhere`
+ * Stores the masters' current certificates and keys, and the CA change that they are in. Their CAs may differ only if a workspace
+ * has changed certificates.
+ * @throws {ProblemError} `cluster.foreign`, `pki.*`
  */
 async function importMasterPki(
   workspace: Workspace,
@@ -183,43 +186,47 @@ async function importMasterPki(
   const site = assembleSite(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
     record,
   });
-  const masterPki = await readPkiFromMasters(site, fleet, signal);
-  const storedPki = await loadClusterPki(workspace);
+  const known = { stored: await loadClusterPki(workspace), change: await readCaChange(workspace.dir) };
+  const { pki: masterPki, change } = await readClusterPki(site, record, known, fleet, signal);
+  const { certificates: storedCertificates = {}, secrets: storedSecrets = {} } = known.stored ?? {};
   const mismatched = authorities
     .map(({ certificate }) => certificate)
-    .filter((name) => [storedPki?.certificates[name], masterPki.certificates[name]].every((pem) => pem !== undefined))
-    .filter((name) => storedPki?.certificates[name]?.trim() !== masterPki.certificates[name]?.trim());
-  const { certificate: kubernetesCa } = pkiNames.kubernetesAuthority;
-  if (mismatched.length > 0 && isRotationBundle(masterPki.certificates[kubernetesCa] ?? ''))
-    throw new ProblemError(problem('ca.rotation-elsewhere', {}));
+    .filter((name) => [storedCertificates[name], masterPki.certificates[name]].every((pem) => pem !== undefined))
+    .filter((name) => storedCertificates[name]?.trim() !== masterPki.certificates[name]?.trim());
+  const wasChanging = known.change !== undefined || (await hasUnknownRotation(workspace));
   // `said` lists the CA certificates that differ
-  if (mismatched.length > 0 && !hasNewCertificates) throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
-  const certificates = { ...storedPki?.certificates, ...masterPki.certificates };
-  // the masters do not have the key of an external etcd's CA, so after a rotation this workspace has none either
+  if (mismatched.length > 0 && !hasNewCertificates && !wasChanging)
+    throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
+  const certificates = { ...storedCertificates, ...masterPki.certificates };
+  // the masters do not have the key of an external etcd's CA, so after a rotation this workspace may have none either
   const { certificate: etcdCa, key: etcdKey } = pkiNames.etcdAuthority;
-  const publicKeys = [storedPki?.certificates[etcdCa], certificates[etcdCa]].map(
-    (pem) => pem && describeCertificate(pem).publicKeyPin,
-  );
-  const obsoleteKeys: string[] = mismatched.includes(etcdCa) && new Set(publicKeys).size > 1 ? [etcdKey] : [];
-  const keptSecrets = Object.entries(storedPki?.secrets ?? {}).filter(([name]) => !obsoleteKeys.includes(name));
+  const isEtcdCaReplaced = keyPairId(storedCertificates[etcdCa] ?? '') !== keyPairId(certificates[etcdCa] ?? '');
+  const keptSecrets = Object.entries(storedSecrets).filter(([name]) => !isRotationKey(name) && !(isEtcdCaReplaced && name === etcdKey));
   const secrets = { ...Object.fromEntries(keptSecrets), ...masterPki.secrets };
-  loadAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
-  // the import overwrites the certificates of an unfinished renewal, so the renewal must issue new ones
-  const renewal = await readRenewal(workspace.dir);
-  if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
-  await deleteNodeCredentials(workspace, removed);
-  await workspace.vault.remove(obsoleteKeys);
   // a stored certificate that the masters lack was signed by the old CAs; reissue it, or a repair would install it
   const outdated = listLeafCertificates(site).filter(
     ({ names: { certificate } }) =>
       mismatched.length > 0 && certificate in certificates && !(certificate in masterPki.certificates),
   );
-  const pki =
-    outdated.length === 0
-      ? masterPki
-      : await reissueLeafCertificates({ certificates, secrets }, spec, outdated, new Date(), signal);
-  await saveClusterPki(workspace, pki, await loadClusterPki(workspace));
+  // also refuses CA certificates and keys that do not match
+  const pki = await reissueAfterImport({ pki: { certificates, secrets }, change }, site, outdated, signal);
+  // the import overwrites the certificates of an unfinished renewal, so the renewal must issue new ones
+  const renewal = await readRenewal(workspace.dir);
+  if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
+  // a node that was replaced keeps only what the masters have of it
+  const ofRemoved = new Set<string | undefined>([...removed.flatMap(nodePkiNames).flatMap(({ certificate, key, kubeconfig }) => [certificate, key, kubeconfig]), ...removed.map(nodeSshKeyName)]);
+  const withoutRemoved = (kind: keyof ClusterPki) =>
+    Object.fromEntries(Object.entries(pki[kind]).filter(([name]) => !ofRemoved.has(name) || name in masterPki[kind]));
+  await deleteNodeCredentials(workspace, removed);
+  const imported = { certificates: withoutRemoved('certificates'), secrets: withoutRemoved('secrets') };
+  await saveImportedPki(workspace, { pki: imported, change }, await loadClusterPki(workspace));
+  if (mismatched.length > 0 && !change) await deleteRejectedUserCertificates(workspace, pki);
 }
+
+/** Whether the workspace was recovered during a rotation by release 0.4.0, which stored both CAs but no CA change. */
+const hasUnknownRotation = async (workspace: Workspace): Promise<boolean> =>
+  isRotationBundle((await loadCertificates(workspace))[pkiNames.kubernetesAuthority.certificate] ?? '') &&
+  (await readCaChange(workspace.dir)) === undefined;
 
 /** What has changed from one record to the next. A node that was replaced counts as removed and added. */
 function summarizeSync(previous: ClusterRecord | undefined, next: ClusterRecord, changed: boolean): SyncResult {

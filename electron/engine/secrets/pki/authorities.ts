@@ -106,9 +106,9 @@ const validateCertificatePair = (name: string, stored: StoredPair): KeyedCertifi
   validatePair(name, stored, (certificate, key) => new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key)));
 
 /** Checks that every CA has its matching key, ignoring validity dates. @throws {ProblemError} `pki.authority-unusable` */
-export function validateAuthorityKeys(stored: (names: PairNames) => StoredPair): void {
+export function validateAuthorityKeys(stored: (names: PairNames) => StoredPair, roles = Object.keys(authorityNames)): void {
   for (const [role, names] of Object.entries(authorityNames))
-    (role === 'serviceAccount' ? validateSigningKeys : validateCertificatePair)(names.certificate, stored(names));
+    if (roles.includes(role)) (role === 'serviceAccount' ? validateSigningKeys : validateCertificatePair)(names.certificate, stored(names));
 }
 
 function validateAuthority(name: string, stored: StoredPair, clock: Date): Authority {

@@ -40,6 +40,15 @@ export function isRotationBundle(text: string): boolean {
   }
 }
 
+/** Whether the first certificate of one PEM text is signed by the first of another; false if either is missing or invalid. */
+export function isSignedBy(leaf: string | undefined, ca: string | undefined): boolean {
+  try {
+    return parseCertificatePem(leaf ?? '').verify(parseCertificatePem(ca ?? '').publicKey);
+  } catch {
+    return false;
+  }
+}
+
 /** The fields of a certificate. Throws the error of node:crypto if `pem` is invalid. */
 export function describeCertificate(pem: string): CertificateDescription {
   const certificate = parseCertificatePem(pem);
