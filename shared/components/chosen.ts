@@ -46,6 +46,9 @@ function createResolver<All extends Group, Part>(group: {
 export const resolveEndpoint = createResolver<typeof endpoints, EndpointPart>(endpoints);
 export const resolveNetwork = createResolver<typeof networks, NetworkPart>(networks);
 export const resolveApplication = createResolver<typeof applications, ApplicationPart>(applications);
+/** The containers of a spec's add-ons that use the Kubernetes API. */
+export const listAddOnApiClients = (spec: { readonly applications: readonly Parameters<typeof resolveApplication>[0][] }) =>
+  spec.applications.flatMap((settings) => resolveApplication(settings).apiClients ?? []);
 const registryResolver = createResolver<typeof registries, RegistryPart>(registries);
 const runtimeResolver = createResolver<typeof runtimes, RuntimePart>(runtimes);
 export const resolveRegistry = (settings: RegistrySettings | undefined) =>

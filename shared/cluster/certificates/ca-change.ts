@@ -53,6 +53,9 @@ export function nextPhases(change: Omit<CaChange, 'startedAt'> | undefined): rea
 /** Whether the new CAs sign the nodes' certificates in a phase. */
 export const signsWithNewCa = (phase: CaPhase): boolean => phase === 'extend' || phase === 'switch' || phase === 'drop';
 
+/** Whether a phase gives pods a CA or a token that they need. The last phase only takes CAs away, which is not worth an outage. */
+export const restartsAddOns = (phase: CaPhase): boolean => phase !== 'drop' && phase !== 'undo';
+
 /** Whether both the old and the new CAs are trusted after a phase. */
 export const trustsBoth = (phase: CaPhase): boolean => phase === 'trust' || phase === 'switch' || phase === 'switch-back';
 

@@ -5,6 +5,7 @@ import type { BundleManifest } from '../../model/bundle.ts';
 import { setting } from '../../model/setting.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import type { ContainerSelector } from '../../plan/resources/restarted.ts';
 import type { Choice, ComponentContext, Port, PublishedFile } from '../component.ts';
 import type { Requirements } from '../requirements.ts';
 
@@ -16,6 +17,8 @@ export interface ApplicationPart {
   readonly findProblems: (bundle: BundleManifest) => readonly Problem[];
   /** The resources on a master that apply it and wait until it runs. */
   readonly resources: (context: Pick<ComponentContext, 'bundle' | 'podSubnetV6'>) => readonly Resource[];
+  /** Its containers that use the Kubernetes API, each named like its workload. They are restarted to read a new CA. */
+  readonly apiClients?: readonly Required<ContainerSelector>[];
   /** The ports that it uses on every node. */
   readonly ports?: readonly Port[];
   /** Binaries that every host must have for it, each with the OS packages that contain it. */

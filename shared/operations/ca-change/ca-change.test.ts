@@ -10,6 +10,16 @@ import { type CaState, caChangePlanner } from './ca-change.ts';
 
 const requestedAt = '20270101-000000';
 const cluster = buildFoundCluster(buildTestSpec({}));
+const withAddOns: ObservedCluster = {
+  ...cluster,
+  spec: {
+    ...cluster.spec,
+    applications: [
+      { kind: 'metallb', addresses: ['10.0.0.200/32'] },
+      { kind: 'monitoring', gigabytes: 5, verifyKubelets: true },
+    ],
+  },
+};
 
 /** @param outputs what kubectl prints, by the type that it lists */
 function plan(
@@ -51,6 +61,29 @@ describe('the plan of a CA change', () => {
     expect(phases.filter((phase) => plan(phase).steps.some(({ risk }) => risk === 'irreversible'))).toEqual(['drop']);
   });
 
+  it('restarts the add-ons in the phases that give pods a CA or a token', () => {
+    const restarted = (phase: CaPhase) =>
+      plan(phase, withAddOns)
+        .steps.filter(({ node }) => node.name === 'w1')
+        .flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'restarted' ? one.containers : [])))
+        .flatMap(({ namespace, container }) => (container && namespace !== 'kube-system' ? [`${namespace}/${container}`] : []));
+    for (const phase of ['extend', 'trust', 'switch', 'switch-back'] as const)
+      expect(restarted(phase)).toEqual(['metallb-system/controller', 'metallb-system/speaker', 'monitoring/monitoring']);
+    expect([restarted('drop'), restarted('undo')]).toEqual([[], []]);
+  });
+
+  it('replaces the serving certificate that a kubelet has requested, before that kubelet restarts', () => {
+    const { merge } = cluster.spec;
+    const spec = { ...cluster.spec, merge: { ...merge, kubeadm: { ...merge.kubeadm, kubelet: { serverTLSBootstrap: true } } } };
+    const changes = (found: ObservedCluster) =>
+      plan('switch', found)
+        .steps.filter(({ node }) => node.name === 'w1')
+        .flatMap(({ resources }) => resources)
+        .flatMap((one) => (one.kind === 'service' ? [one.kind] : one.kind === 'link' && one.path.includes('server') ? [one.path] : []));
+    expect(changes({ ...cluster, spec })).toEqual(['/var/lib/kubelet/pki/kubelet-server-current.pem', 'service']);
+    expect(changes(cluster)).toEqual(['service']);
+  });
+
   it('leaves CoreDNS alone if the site has removed it', () => {
     expect(plan('trust').steps.map(({ kind }) => kind.title)).not.toContain('ca-dns');
   });
@@ -71,6 +104,12 @@ describe('the preflight of a CA change', () => {
     expect(warnings).toMatchObject([
       { code: 'ca.pods-not-restarted', params: { names: ['shop/old', 'shop/one-old-container'], count: 2 } },
     ]);
+  });
+
+  it('leaves out the add-ons, but not the user’s pods in their namespaces', () => {
+    const names = ['metallb-system/speaker-x7k2p', 'monitoring/monitoring-7d4b9c6f5-x7k2p', 'monitoring/monitoring-grafana-7d4b9c6f5-x7k2p'];
+    const pods = names.map((name) => `${name} /var/run/secrets/kubernetes.io/serviceaccount 2026-12-01T00:00:00Z`).join('\n');
+    expect(plan('switch', withAddOns, {}, { pods }).warnings).toMatchObject([{ params: { names: names.slice(2) } }]);
   });
 
   it('names long-lived tokens before the drop', () => {

@@ -1,7 +1,8 @@
+import { restartsAddOns } from '../../cluster/certificates/ca-change.ts';
 import { type Leaf, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { isUnresponsive } from '../../cluster/state.ts';
-import { resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
+import { listAddOnApiClients, resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { healthCheckHosts, isHealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -158,7 +159,7 @@ function updateAtOnce(context: PhaseContext, node: SiteNode): StepDraft {
   };
 }
 
-/** Restarts the kubelet, and then the node's system containers that use the API. */
+/** Restarts the kubelet, and then the node's system and add-on containers that use the API. */
 function restartAgents(
   context: PhaseContext,
   node: SiteNode,
@@ -167,11 +168,10 @@ function restartAgents(
 ): Resource[] {
   const { spec } = context.site;
   const { apiWatchers = [], namespaces } = resolveNetwork(spec.network.plugin);
-  // while an aggregated API is unavailable, no namespace can be deleted
-  const aggregated = spec.applications.flatMap(({ kind }) => (kind === 'metrics-server' ? [kind] : []));
   const containers = [
     ...['kube-proxy', ...apiWatchers, ...extraContainers].map((container) => ({ namespace: 'kube-system', container })),
-    ...[...namespaces, ...aggregated].map((namespace) => ({ namespace })),
+    ...namespaces.map((namespace) => ({ namespace })),
+    ...(restartsAddOns(context.phase) ? listAddOnApiClients(spec) : []),
   ];
   return [
     { kind: 'file', path: publishedMarker, mode: 0o600, content: `${requestedAt}\n` },

@@ -1,4 +1,4 @@
-import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
+import { type CaPhase, restartsAddOns } from '../../cluster/certificates/ca-change.ts';
 import { controlPlaneRestarts, type DescribeImpact, everythingKept, type Impact, podsKeepRunning, sentences } from '../impact.ts';
 import { type CaChangeRequest, phaseOf } from './request.ts';
 
@@ -51,6 +51,10 @@ export const caChangeImpact: DescribeImpact<CaChangeRequest> = (request, plan) =
     interrupted: sentences(
       controlPlaneRestarts(plan),
       { en: 'The kubelets, kube-proxy, the CNI and CoreDNS restart.', zh: 'kubelet、kube-proxy、CNI 和 CoreDNS 会重启。' },
+      restartsAddOns(phaseOf(request)) && {
+        en: 'So do Barque’s add-ons, if any; connections through MetalLB or the gateway may drop.',
+        zh: '已安装的 Barque 附加组件也会重启，经过 MetalLB 或网关的连接可能中断。',
+      },
       podsKeepRunning,
     ),
     seconds: plan.typicalSeconds,

@@ -10,6 +10,7 @@ import { kubernetesAnchor, pkiNames } from '../../model/pki-names.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import { listServingCsrSettings } from '../../preflight/merge/hazards.ts';
 import { autoRenewal } from '../../templates/auto-renewal.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import { certificatePair } from '../planner/certificates.ts';
@@ -88,14 +89,31 @@ export function nodeCaFiles({ spec }: RestartSite, { master, layout }: SiteNode)
   ];
 }
 
+/**
+ * With `serverTLSBootstrap` a kubelet serves the certificate that it has requested, and replaces it only shortly before its expiry
+ * and after an approval. So it gets the reissued one in that place, and goes on from there.
+ */
+function requestedServingCertificate({ site, leaves }: PhaseContext, { name, layout }: SiteNode): Resource[] {
+  const names = pkiNames.kubeletServer(name);
+  const isReissued = leaves.some((leaf) => leaf.names.certificate === names.certificate);
+  if (!isReissued || listServingCsrSettings(site.spec).length === 0) return [];
+  const path = `${layout.kubeletPki}/kubelet-server-renewed.pem`;
+  return [
+    { kind: 'file', path, mode: 0o600, content: [certificate(names.certificate), secret(names.key)] },
+    { kind: 'link', path: `${layout.kubeletPki}/kubelet-server-current.pem`, to: path, unlessPresent: false },
+  ];
+}
+
 /** Installs the CA for the kubelet and containerd, and the kubelet's own certificates; then restarts the kubelet. */
-export function kubeletUpdate({ site, leaves }: PhaseContext, node: SiteNode): Resource[] {
+export function kubeletUpdate(context: PhaseContext, node: SiteNode): Resource[] {
+  const { site, leaves } = context;
   const { spec } = site;
   const { layout } = node;
   return [
     ...nodeCaFiles(site, node),
     // kubeadm's own kubelet.conf embeds the CA; this one refers to ca.crt
     { kind: 'file', path: layout.kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, layout.kubeletPki) },
+    ...requestedServingCertificate(context, node),
     ...kubeletResources(site, node, leaves).map((resource) =>
       resource.kind === 'service' ? { ...resource, watch: [...resource.watch, publishedMarker] } : resource,
     ),

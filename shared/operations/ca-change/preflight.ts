@@ -1,6 +1,6 @@
 import type { CaPhase } from '../../cluster/certificates/ca-change.ts';
 import { isUnresponsive, unavailableNodes, wipedHosts } from '../../cluster/state.ts';
-import { resolveNetwork } from '../../components/chosen.ts';
+import { listAddOnApiClients, resolveNetwork } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
@@ -44,13 +44,17 @@ function listPodsStartedBefore({ spec, first: firstMaster }: ObservedCluster, ou
   const restartedByBarque = [
     ...resolveNetwork(spec.network.plugin).namespaces.map((namespace) => `${namespace}/`),
     ...(systemWorkloads(spec) ?? []).map((name) => `kube-system/${name}-`),
-    'metrics-server/',
   ];
+  // the pods of a Deployment or a DaemonSet; the user may have others in an add-on's namespace
+  const addOnPods = listAddOnApiClients(spec).map(
+    ({ namespace, container }) => new RegExp(`^${namespace}/${container}(-[a-z0-9]{1,10})?-[a-z0-9]{5}$`),
+  );
   return [...output.matchAll(objectLine)].flatMap(([, name = '', details = '']) => {
     const words = details.split(' ');
     const isStale = words.some((word) => /^\d{4}-/.test(word) && Date.parse(word) < time + firstMaster.facts.skewMs);
     const usesApi = words.includes('/var/run/secrets/kubernetes.io/serviceaccount');
-    return isStale && usesApi && !restartedByBarque.some((prefix) => name.startsWith(prefix)) ? [name] : [];
+    const isOurs = restartedByBarque.some((prefix) => name.startsWith(prefix)) || addOnPods.some((pattern) => pattern.test(name));
+    return isStale && usesApi && !isOurs ? [name] : [];
   });
 }
 

@@ -43,10 +43,14 @@ function checkEviction(spec: ClusterSpec): Problem[] {
   });
 }
 
-const checkServingCertificates = (spec: ClusterSpec): Problem[] =>
+/** The settings, by their paths, that make kubelets request their serving certificates from the API. */
+export const listServingCsrSettings = (spec: ClusterSpec): string[] =>
   kubeletSetting(spec, 'serverTLSBootstrap', 'rotate-server-certificates')
     .filter(({ value }) => value === true || value === 'true')
-    .map(({ path }) => problem('check.merge-serving-certificates', { path }));
+    .map(({ path }) => path);
+
+const checkServingCertificates = (spec: ClusterSpec): Problem[] =>
+  listServingCsrSettings(spec).map((path) => problem('check.merge-serving-certificates', { path }));
 
 function checkMaxPods(spec: ClusterSpec): Problem[] {
   // Calico gives a node more blocks as it needs them

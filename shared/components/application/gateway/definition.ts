@@ -58,6 +58,7 @@ export const gateway = application({
   },
   resolve: () => ({
     images: () => [repository],
+    apiClients: [{ namespace: name, container: name }],
     findProblems: (bundle) => crds.flatMap(({ findProblems }) => findProblems(bundle)),
     resources: ({ bundle, podSubnetV6 }) => [
       ...crds.flatMap(({ resources }) => resources({ bundle })),

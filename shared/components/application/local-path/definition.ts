@@ -11,6 +11,7 @@ import { fromManifest } from '../from-manifest.ts';
 // Sources: deploy/local-path-storage.yaml and README.md of rancher/local-path-provisioner.
 
 const file = 'local-path-storage.yaml';
+const namespace = 'local-path-storage';
 const configMapName = 'local-path-config';
 
 /** Volumes as directories on the node of their pod. They are lost with that node. */
@@ -46,12 +47,13 @@ export const localPath = application({
       },
     ],
   },
-  resolve: ({ path, default: isDefault }) =>
-    fromManifest({
+  resolve: ({ path, default: isDefault }) => ({
+    apiClients: [{ namespace, container: 'local-path-provisioner' }],
+    ...fromManifest({
       file,
       changes: ({ bundle }) => [
         // the helper pods that create and delete directories use hostPath volumes
-        withMetadata('Namespace', 'local-path-storage', 'labels', { 'pod-security.kubernetes.io/enforce': 'privileged' }),
+        withMetadata('Namespace', namespace, 'labels', { 'pod-security.kubernetes.io/enforce': 'privileged' }),
         withMetadata('StorageClass', 'local-path', 'annotations', {
           'storageclass.kubernetes.io/is-default-class': `${isDefault}`,
         }),
@@ -62,4 +64,5 @@ export const localPath = application({
         withPodImage(configMapName, 'helperPod.yaml', findImage(bundle, repositories.busybox)?.name ?? repositories.busybox),
       ],
     }),
+  }),
 });

@@ -64,6 +64,7 @@ export const metallb = application({
     return {
       ...part,
       addresses,
+      apiClients: ['controller', 'speaker'].map((container) => ({ namespace: header.metadata.namespace, container })),
       ports: [
         { protocol: 'tcp', port: 7472, component: 'metallb' },
         { protocol: 'tcp', port: 7946, component: 'metallb', clients: speakers },

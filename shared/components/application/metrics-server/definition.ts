@@ -45,6 +45,7 @@ export const metricsServer = application({
   addOn: { manifests: [], requires: { kubernetes: { min: '1.31', outside: 'unsupported' } } },
   resolve: ({ verifyKubelets }) => ({
     images: () => [repository],
+    apiClients: [{ namespace: name, container: name }],
     findProblems: () => [],
     resources: ({ bundle }) => [
       ...deployController(bundle, {

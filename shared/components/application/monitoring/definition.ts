@@ -46,6 +46,7 @@ export const monitoring = application({
     const data = storageClass === undefined ? { emptyDir: { sizeLimit: storage } } : { persistentVolumeClaim: { claimName } };
     return {
       images: () => [repository],
+      apiClients: [{ namespace: name, container: name }],
       findProblems: () => [],
       resources: ({ bundle }) =>
         deployController(bundle, {

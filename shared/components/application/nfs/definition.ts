@@ -61,6 +61,7 @@ export const nfs = application({
     };
     return {
       images: () => [repository],
+      apiClients: [{ namespace: name, container: name }],
       findProblems: () => [],
       hostPrograms: { 'mount.nfs': ['nfs-common', 'nfs-utils'] },
       resources: ({ bundle }) =>
