@@ -90,6 +90,24 @@ export const caChangeProblems = {
       remedies: ['此阶段完成后，请重启访问 Kubernetes API 的业务 Pod，并分发新的 kubeconfig，即使此前已经做过', '或在开始轮换的工作区中继续'],
     }),
   }),
+  'ca.changed-since-backup': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'Pods that start during the restore may get the CA from the backup',
+      found: 'a CA extension or rotation ran after the backup was taken',
+      expected: 'the current CA in every pod; Barque restarts the system pods and its add-ons once that is published',
+      remedies: [
+        'After the restore, restart your pods that use the Kubernetes API',
+        'If the keys were rotated, recreate the Secrets of type kubernetes.io/service-account-token',
+      ],
+    }),
+    zh: () => ({
+      what: '恢复期间启动的 Pod 可能读取到备份中的 CA',
+      found: '备份之后执行过 CA 延期或轮换',
+      expected: '所有 Pod 使用当前 CA；当前 CA 发布后，Barque 会重启系统 Pod 及其附加组件',
+      remedies: ['恢复完成后，请重启访问 Kubernetes API 的业务 Pod', '如果密钥已轮换，请重新创建类型为 kubernetes.io/service-account-token 的 Secret'],
+    }),
+  }),
   'ca.not-extendable': kind<{ current: string; limit: string; limitedBy: 'parent' | 'validity' }>({
     retry: false,
     en: (p) => ({
@@ -261,6 +279,7 @@ export const caChangeSamples: SamplesOf<typeof caChangeProblems> = {
   'ca.no-rotation': [{}],
   'ca.rotation-elsewhere': [{}],
   'ca.new-keys-lost': [{}],
+  'ca.changed-since-backup': [{}],
   'ca.not-extendable': [
     { current: '2030-01-01', limit: '2030-01-01', limitedBy: 'parent' },
     { current: '2036-01-01', limit: '2030-01-01', limitedBy: 'validity' },

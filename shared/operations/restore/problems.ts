@@ -199,13 +199,13 @@ export const restoreProblems = {
       what: 'The backup was taken before the cluster was recreated',
       found: 'The current cluster’s data is unrelated to this backup',
       expected: 'The previous cluster will be restored onto the current hosts, and all current cluster data will be lost',
-      remedies: ['Continue only if the previous cluster is lost'],
+      remedies: ['Continue only if the previous cluster is lost', 'If the CAs were rotated or extended after the backup, restart your pods that use the Kubernetes API after the restore'],
     }),
     zh: () => ({
       what: '该备份早于集群重建',
       found: '当前集群中是另一份数据',
       expected: '原集群将在当前主机上恢复，当前集群中的全部内容会丢失',
-      remedies: ['如果原集群已丢失，请继续'],
+      remedies: ['如果原集群已丢失，请继续', '如果备份之后轮换或延期过 CA，请在恢复后重启访问 Kubernetes API 的业务 Pod'],
     }),
   }),
   'restore.member-missing': kind<{ addresses: readonly string[] }>({

@@ -10,6 +10,7 @@ import { nameOf } from '../../plan/resources/kind-of.ts';
 import { assembleSite } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
+import { publishedMarker } from '../ca-change/node-resources.ts';
 import { restore } from './restore.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { versionsQuery } from './guards.ts';
@@ -131,6 +132,25 @@ describe('the plan of a restore', () => {
       'restore-etcd/m2',
     ]);
     expect(intent.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
+  });
+
+  test('warns, and restarts the add-ons, only if a CA change has run since the backup', () => {
+    const plain = buildCluster();
+    const backups = plain.backups.map((one) => ({ ...one, record: { ...one.record, renewedAt: parseBackupTime('20260130-120001') } }));
+    const spec = { ...plain.spec, applications: [{ kind: 'gateway' } as const] };
+    const effects = (marker: string) => {
+      const respond: Respond = (query) => (query.argv.includes(publishedMarker) ? { status: 0, output: marker } : noneRestored(query));
+      const { warnings, steps } = planWith(restore, { ...plain, spec, backups }, request, respond);
+      return [
+        warnings.some(({ code }) => code === 'ca.changed-since-backup'),
+        steps.some(({ resources }) => resources.some((one) => one.kind === 'restarted' && nameOf(one).includes('gateway'))),
+      ];
+    };
+    expect(['', '20260130-120000\n', '20260131-093000-1769851801000\n'].map(effects)).toEqual([
+      [false, false],
+      [false, false],
+      [true, true],
+    ]);
   });
 
   test("clears the nodes' pod address ranges if the backup is from before the cluster was re-created", () => {

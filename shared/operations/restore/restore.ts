@@ -11,6 +11,7 @@ import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
+import { caPhaseQuery, haveCasChanged } from './changed-cas.ts';
 import type { RestoreRequest } from './request.ts';
 import { listMemberFilesQuery, previousDataPath, parseRestoredPeers, revisionAfterRestore } from './new-member.ts';
 import { type RestoreContext, restoreSteps } from './steps.ts';
@@ -39,7 +40,7 @@ export const restore: Planner<RestoreRequest> = {
     const cluster = restorableCluster(observedCluster);
     return [
       ...cluster.masters.flatMap((node) =>
-        [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
+        [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout), caPhaseQuery].map((argv) => ({ host: node.name, argv })),
       ),
       ...absentMasters(cluster).map((node) => ({
         host: cluster.first.name,
@@ -108,16 +109,19 @@ export const restore: Planner<RestoreRequest> = {
     ];
     if (refused.length > 0) return { ...emptyPlan, refused };
     const revision = chooseRevision(cluster, backup, requestedAt, originalPeers !== undefined);
+    const hasOtherCas = haveCasChanged(masters, backup, resultOf);
     const restoreContext: RestoreContext = {
       ...{ backup, requestedAt, masters, revision },
       restored: new Set(participants.filter(({ members }) => members !== undefined).map(({ node }) => node)),
       joined: new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, backup, name))),
       removedNodes: findRemovedNodes(backup, record),
+      mayHaveOtherCas: hasOtherCas || isFromPreviousCluster(backup.kubeSystem, record),
     };
     return {
       refused,
       warnings: [
         ...(isFromPreviousCluster(backup.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
+        ...(hasOtherCas ? [problem('ca.changed-since-backup', {})] : []),
         ...versions.warnings,
         ...unready.warnings,
         ...describeConsequences(restoreContext, excludedMasters),

@@ -1,4 +1,4 @@
-import { resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
+import { listAddOnApiClients, resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import type { LabelsResource } from '../../plan/resources/labels.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -38,6 +38,8 @@ export interface RestoreContext {
   readonly joined: ReadonlySet<SiteNode>;
   /** The host names of the nodes that are in the backup but no longer in the cluster. */
   readonly removedNodes: readonly string[];
+  /** Whether pods may start with the backup's CAs, before the current ones are published. */
+  readonly mayHaveOtherCas: boolean;
 }
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
@@ -72,6 +74,7 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
   const apiWatchers = [
     ...['coredns', 'kube-proxy', ...(network.apiWatchers ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
+    ...(context.mayHaveOtherCas ? listAddOnApiClients(spec) : []),
   ];
   const updatesAddresses = hasNewAddressesSinceBackup(cluster, context) ? [coordinator] : [];
   const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
