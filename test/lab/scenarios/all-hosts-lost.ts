@@ -6,6 +6,7 @@ import { checkReapplyIsNoOp, fromParts, expectSuccess } from './deploy.ts';
 import { persistentKeys } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { newestBackup, type Operator } from './operator.ts';
+import { restoreAfterRotation } from './restore-after-rotation.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
@@ -23,8 +24,8 @@ const withEtcd = (etcd: EtcdTopology): SharingScenario => ({
 export const allHostsLost: Scenario = {
   name: 'all-hosts-lost',
   shows: 'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its data and workloads',
-  minutes: 40,
-  ...fromParts([withEtcd('external'), withEtcd('stacked')]),
+  minutes: 70,
+  ...fromParts([withEtcd('external'), withEtcd('stacked'), restoreAfterRotation]),
 };
 
 async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise<void> {

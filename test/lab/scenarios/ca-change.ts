@@ -82,7 +82,7 @@ async function checkSettled(stage: Stage, cluster: Cluster): Promise<void> {
   await checkReapplyIsNoOp(stage, operator);
 }
 
-const checkPublished = (stage: Stage, { operator, version }: Pick<Cluster, 'operator' | 'version'>): Promise<void> =>
+export const checkPublished = (stage: Stage, { operator, version }: Pick<Cluster, 'operator' | 'version'>): Promise<void> =>
   stage.check('cluster-info and the ConfigMaps for pods and aggregated APIs have only the current CA', async () => {
     const kubectl = await kubectlOutside(stage, operator, version);
     const ca = (await readFile(join(operator.workspace, 'pki', 'pki.kubernetes-ca.crt'), 'utf8')).trim();

@@ -13,7 +13,7 @@ import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.
 import { lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
-import { moveMasterKilled, moveRolling } from './move-rolling.ts';
+import { moveMasterKilled, moveRefusesCaChanges, moveRolling } from './move-rolling.ts';
 import { newestBackup } from './operator.ts';
 import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
@@ -35,6 +35,12 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
     ...{ name: `${name}/${title}`, shows, minutes: 30, expectedSeconds },
     ...how,
   });
+  const caRefused = part(
+    'ca-refused',
+    'CA changes are refused while a change of the VIP is unfinished, and another copy of the workspace finishes it',
+    360,
+    onStandardCluster(etcd, 'changed', moveRefusesCaChanges),
+  );
   const afterRestore = part('after-restore', 'one master was restored alone, and the other two boot with the old data', 360, {
     run: async (stage) => moveAfterRestore(stage, await deploy(stage, { etcd, masters: 3, workers: 0 })),
   });
@@ -74,7 +80,7 @@ function scenario(name: string, etcd: EtcdTopology): Scenario {
         360,
         onStandardCluster(etcd, 'changed', moveWithoutMaster),
       ),
-      ...(etcd === 'external' ? [afterRestore] : []),
+      ...(etcd === 'external' ? [afterRestore, caRefused] : []),
     ]),
   };
 }

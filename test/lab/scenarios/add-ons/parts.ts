@@ -59,8 +59,20 @@ export async function addOnParts(
 ): Promise<BundlePart[]> {
   const parts = await addOnManifests(stage);
   for (const { text = '' } of parts) await blobs.store(Buffer.from(text));
+  const conda = await condaPrograms(stage.lab, [`traefik=${traefik}`], stage.signal);
+  return [...parts, ...(await addOnImages(stage, blobs, recipes, { traefik: join(conda, 'traefik') }))];
+}
+
+/** The images of these recipes. @param prebuilt the paths of further programs, by name */
+export async function addOnImages(
+  { lab, say, signal }: Stage,
+  blobs: BundleBlobs,
+  recipes: readonly Recipe[],
+  prebuilt: Readonly<Record<string, string>> = {},
+): Promise<readonly BundlePart[]> {
   const firstImageName = (id: string) => selectPublishedImages(addOn(id).images)[0]?.name ?? '';
-  const programs = await buildAddOnPrograms(stage, recipes);
+  const built = await buildPrograms(lab, recipes, say, signal);
+  const programs = new Map([...built, ...Object.entries({ ...prebuilt, loader: await realpath(loader) })]);
   const images = Object.entries({
     'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,
     controller: `quay.io/metallb/controller:${tags.metallb}`,
@@ -75,11 +87,5 @@ export async function addOnParts(
       layers: [{ files: { [`usr/bin/${program}`]: program, [loader.slice(1)]: 'loader' } }],
       entrypoint: [`/usr/bin/${program}`],
     }));
-  return [...parts, ...(await imageParts(blobs.directory, programs, images, stage.signal))];
-}
-
-async function buildAddOnPrograms({ lab, say, signal }: Stage, recipes: readonly Recipe[]): Promise<Map<string, string>> {
-  const built = await buildPrograms(lab, recipes, say, signal);
-  const conda = await condaPrograms(lab, [`traefik=${traefik}`], signal);
-  return built.set('loader', await realpath(loader)).set('traefik', join(conda, 'traefik'));
+  return imageParts(blobs.directory, programs, images, signal);
 }
