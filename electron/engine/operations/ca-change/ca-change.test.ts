@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { RotationPhase } from '../../../../shared/cluster/certificates/ca-change.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { pkiNames } from '../../../../shared/model/pki-names.ts';
+import { yaml } from '../../../../shared/model/text/yaml.ts';
 import type { AnyRequest } from '../../../../shared/operations/requests.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { loadCertificates } from '../../cluster/material/cluster-material.ts';
@@ -16,6 +17,7 @@ import { runWithInterruptions } from '../../simulator/interrupted.fixture.ts';
 import type { OperateOptions, Practice } from '../../simulator/practice.fixture.ts';
 import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { blockSsh, collectProblemCodes, copyWorkspace } from '../../simulator/two-operators.fixture.ts';
+import { moveRequest } from '../../use-cases/move.ts';
 import { readCaChange } from '../../workspace/ca-change.ts';
 import { describeImpact } from '../impact.ts';
 import { cancelAt, expectMutualTrust, expectSettled, isTrustedBy, nextRequestTime, warningCodes } from './ca-change.fixture.ts';
@@ -177,6 +179,21 @@ describe('a rotation', () => {
     expect((await readdir(practice.workspace.pki)).filter((name) => name.startsWith('pki.user.'))).toEqual([
       expect.stringMatching(/^pki\.user\.bob\./),
     ]);
+  });
+
+  it('is outlasted by the admin kubeconfig that a move issues at the first pause', async () => {
+    ({ practice, spec } = await savedCluster(1, 0));
+    const { workspace } = practice;
+    await workspace.saveSpec(yaml(spec));
+    await rotate('trust');
+    await practice.hosts.readdress(new Map([['master-1', '10.91.0.11']]));
+    const context = { connectOptions: await practice.connectOptions(), maskSecrets: String, addToMask: () => undefined, who: 'ops' };
+    const input = { prefixes: ['10.90.0.0/16=10.91.0.0/16'] };
+    const move = await moveRequest({ ...context, workspace, spec, yaml: yaml(spec) }, input, new AbortController().signal);
+    expect(await practice.operate(move, { spec })).toMatchObject(success);
+    const admin = (await loadCertificates(workspace))[pkiNames.admin.certificate] ?? '';
+    const [old = '', next = ''] = splitPem(read('master-1', `${pki}/ca.crt`));
+    expect([isTrustedBy(admin, old), isTrustedBy(admin, next)]).toEqual([false, true]);
   });
 
   it('gives a workspace that lacks the key of etcd’s CA a new one', async () => {
