@@ -90,7 +90,7 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     issue,
   );
   const { recordTransition, plan, spec } = deployment;
-  if (phase === 'undo' && isResumed && rotationGenerations) await refuseCasInUse(deployment, rotationGenerations, signal);
+  if (phase === 'undo' && change && rotationGenerations) await refuseCasInUse(deployment, change, rotationGenerations, signal);
   // a changed `renewedAt` tells other copies of the workspace to import the masters' certificates
   const renewedAt = now.getTime();
   let current = change;
@@ -109,7 +109,8 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
         atBegin: { ...recordTransition.atBegin, renewedAt },
         atEnd: (result) => {
           const record = recordTransition.atEnd(result);
-          return record && { ...record, renewedAt };
+          // a copy that was synced during the phase must import its end too
+          return record && { ...record, renewedAt: renewedAt + 1 };
         },
       },
       // the leases are held by now, so the run is certain to start
@@ -141,14 +142,16 @@ function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, is
 }
 
 /**
- * A `trust` that replaces lost keys may follow an interrupted switch, so nodes may present new certificates until it has ended.
+ * A `trust` that replaces lost keys may follow an interrupted switch, so nodes may still present certificates that
+ * `undo` would make the others refuse.
  * @throws {ProblemError} `ca.change-unfinished`
  */
-async function refuseCasInUse({ site, fleet }: Deployment, { new: next, others = {} }: Generations, signal: AbortSignal) {
-  const dropped = [...Object.values(next.certificates), ...Object.values(others)].flatMap(splitPem);
+async function refuseCasInUse({ site, fleet }: Deployment, change: CaChangeRecord, { new: created, others = {} }: Generations, signal: AbortSignal) {
+  const dropped = [...Object.values(created.certificates), ...Object.values(others)].flatMap(splitPem);
   const presented = (await readNodePkis(site, fleet, signal)).flatMap((node) => node.presented);
-  if (presented.some((leaf) => dropped.some((ca) => isSignedBy(leaf, ca))))
-    throw new ProblemError(problem('ca.change-unfinished', { phase: 'trust', state: 'unfinished', next: ['trust'] }));
+  if (!presented.some((leaf) => dropped.some((ca) => isSignedBy(leaf, ca)))) return;
+  const next = nextPhases(describeCaChange(change)).filter((phase) => phase !== 'undo');
+  throw new ProblemError(problem('ca.change-unfinished', { phase: change.phase, state: change.isPaused ? 'paused' : 'unfinished', next }));
 }
 
 function lostKeyWarnings(phase: CaPhase, generations: Generations | undefined, lacksEtcdKey: boolean): Problem[] {

@@ -86,7 +86,7 @@ function listTrusted({ masters, earlier, recorded }: CaEvidence, role: Role): Ca
 }
 
 /** Whether a node signs with a CA, or presents a certificate of it. */
-const uses = (node: NodePki, role: (typeof caRoles)[number], { id, pem }: Ca): boolean =>
+const uses = (node: NodePki, role: Role, { id, pem }: Ca): boolean =>
   trustedBy(node, role)[0]?.id === id ||
   keyPairId(node.pki.secrets[authorityNames[role].key] ?? '') === id ||
   node.presented.some((leaf) => isSignedBy(leaf, pem));
@@ -210,7 +210,10 @@ export function inferRotation(evidence: CaEvidence, progress: Progress): Progres
     const newestId = role === 'serviceAccount' ? findNewestTokenKey(evidence, phase) : all.at(-1)?.id;
     const newest = all.length > 1 ? all.find(({ id }) => id === newestId) : phase === 'drop' ? all[0] : undefined;
     const older = all.filter((ca) => ca !== newest);
-    const old = older.find(hasKey) ?? (role === 'etcd' && !isSwitching ? older.find(signsAllMembers) : undefined);
+    const usable = older.filter(hasKey);
+    // a rotation that has started again may sign with another than the oldest
+    const inUse = usable.find((ca) => masters.some((node) => uses(node, role, ca)));
+    const old = inUse ?? usable[0] ?? (role === 'etcd' && !isSwitching ? older.find(signsAllMembers) : undefined);
     return { old, new: [newest].find((ca) => ca && (hasKey(ca) || (role === 'etcd' && signsAllMembers(ca)))) };
   };
   const sorted = new Map(roles.map((role) => [role, sort(role)]));
