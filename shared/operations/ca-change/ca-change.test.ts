@@ -79,7 +79,9 @@ describe('the plan of a CA change', () => {
       plan('switch', found)
         .steps.filter(({ node }) => node.name === 'w1')
         .flatMap(({ resources }) => resources)
-        .flatMap((one) => (one.kind === 'service' ? [one.kind] : one.kind === 'link' && one.path.includes('server') ? [one.path] : []));
+        .flatMap((one) =>
+          one.kind === 'service' ? [one.kind] : one.kind === 'link' && one.path.includes('server') ? [one.path] : [],
+        );
     expect(changes({ ...cluster, spec })).toEqual(['/var/lib/kubelet/pki/kubelet-server-current.pem', 'service']);
     expect(changes(cluster)).toEqual(['service']);
   });
@@ -107,7 +109,11 @@ describe('the preflight of a CA change', () => {
   });
 
   it('leaves out the add-ons, but not the user’s pods in their namespaces', () => {
-    const names = ['metallb-system/speaker-x7k2p', 'monitoring/monitoring-7d4b9c6f5-x7k2p', 'monitoring/monitoring-grafana-7d4b9c6f5-x7k2p'];
+    const names = [
+      'metallb-system/speaker-x7k2p',
+      'monitoring/monitoring-7d4b9c6f5-x7k2p',
+      'monitoring/monitoring-grafana-7d4b9c6f5-x7k2p',
+    ];
     const pods = names.map((name) => `${name} /var/run/secrets/kubernetes.io/serviceaccount 2026-12-01T00:00:00Z`).join('\n');
     expect(plan('switch', withAddOns, {}, { pods }).warnings).toMatchObject([{ params: { names: names.slice(2) } }]);
   });

@@ -87,7 +87,10 @@ export const caChangeProblems = {
       what: '此阶段将重新生成本次轮换的新 CA',
       found: '此工作区和可连接的 master 上都没有其全部密钥',
       expected: '切换到这些 CA 需要其密钥；缺少密钥时，此前签发的 kubeconfig 将在切换时失效',
-      remedies: ['此阶段完成后，请重启访问 Kubernetes API 的业务 Pod，并分发新的 kubeconfig，即使此前已经做过', '或在开始轮换的工作区中继续'],
+      remedies: [
+        '此阶段完成后，请重启访问 Kubernetes API 的业务 Pod，并分发新的 kubeconfig，即使此前已经做过',
+        '或在开始轮换的工作区中继续',
+      ],
     }),
   }),
   'ca.changed-since-backup': kind<Record<string, never>>({
@@ -105,7 +108,10 @@ export const caChangeProblems = {
       what: '恢复期间启动的 Pod 可能读取到备份中的 CA',
       found: '备份之后执行过 CA 延期或轮换',
       expected: '所有 Pod 使用当前 CA；当前 CA 发布后，Barque 会重启系统 Pod 及其附加组件',
-      remedies: ['恢复完成后，请重启访问 Kubernetes API 的业务 Pod', '如果密钥已轮换，请重新创建类型为 kubernetes.io/service-account-token 的 Secret'],
+      remedies: [
+        '恢复完成后，请重启访问 Kubernetes API 的业务 Pod',
+        '如果密钥已轮换，请重新创建类型为 kubernetes.io/service-account-token 的 Secret',
+      ],
     }),
   }),
   'ca.not-extendable': kind<{ current: string; limit: string; limitedBy: 'parent' | 'validity' }>({

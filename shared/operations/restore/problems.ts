@@ -199,7 +199,10 @@ export const restoreProblems = {
       what: 'The backup was taken before the cluster was recreated',
       found: 'The current cluster’s data is unrelated to this backup',
       expected: 'The previous cluster will be restored onto the current hosts, and all current cluster data will be lost',
-      remedies: ['Continue only if the previous cluster is lost', 'If the CAs were rotated or extended after the backup, restart your pods that use the Kubernetes API after the restore'],
+      remedies: [
+        'Continue only if the previous cluster is lost',
+        'If the CAs were rotated or extended after the backup, restart your pods that use the Kubernetes API after the restore',
+      ],
     }),
     zh: () => ({
       what: '该备份早于集群重建',

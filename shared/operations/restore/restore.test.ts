@@ -136,10 +136,14 @@ describe('the plan of a restore', () => {
 
   test('warns, and restarts the add-ons, only if a CA change has run since the backup', () => {
     const plain = buildCluster();
-    const backups = plain.backups.map((one) => ({ ...one, record: { ...one.record, renewedAt: parseBackupTime('20260130-120001') } }));
+    const backups = plain.backups.map((one) => ({
+      ...one,
+      record: { ...one.record, renewedAt: parseBackupTime('20260130-120001') },
+    }));
     const spec = { ...plain.spec, applications: [{ kind: 'gateway' } as const] };
     const effects = (marker: string) => {
-      const respond: Respond = (query) => (query.argv.includes(publishedMarker) ? { status: 0, output: marker } : noneRestored(query));
+      const respond: Respond = (query) =>
+        query.argv.includes(publishedMarker) ? { status: 0, output: marker } : noneRestored(query);
       const { warnings, steps } = planWith(restore, { ...plain, spec, backups }, request, respond);
       return [
         warnings.some(({ code }) => code === 'ca.changed-since-backup'),

@@ -40,7 +40,10 @@ export const restore: Planner<RestoreRequest> = {
     const cluster = restorableCluster(observedCluster);
     return [
       ...cluster.masters.flatMap((node) =>
-        [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout), caPhaseQuery].map((argv) => ({ host: node.name, argv })),
+        [listMemberFilesQuery(node), etcdutlQuery(node), versionsQuery(node.layout), caPhaseQuery].map((argv) => ({
+          host: node.name,
+          argv,
+        })),
       ),
       ...absentMasters(cluster).map((node) => ({
         host: cluster.first.name,

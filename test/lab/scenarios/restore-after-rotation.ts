@@ -84,7 +84,10 @@ export const restoreAfterRotation: Scenario = {
     await barque('certs', 'rotate-ca', 'trust');
     const { warnings } = await barque('certs', 'rotate-ca', 'switch');
     await check('the switch names no pod of Barque’s', () => {
-      assert.deepEqual(warnings.filter(({ problem }) => problem.code === 'ca.pods-not-restarted'), []);
+      assert.deepEqual(
+        warnings.filter(({ problem }) => problem.code === 'ca.pods-not-restarted'),
+        [],
+      );
       return Promise.resolve();
     });
     await barque('certs', 'rotate-ca', 'drop');
@@ -103,7 +106,9 @@ export const restoreAfterRotation: Scenario = {
       for (let attempt = 0; attempt < 5; attempt++) assert.match((await askWithOld()).join(' '), /^40[13] 40[13]$/);
     });
     await checkPublished(stage, { operator, version });
-    await check('status is healthy', async () => void (await waitForHealthyStatus(stage, operator, 120)));
+    await check('status is healthy', async () => {
+      await waitForHealthyStatus(stage, operator, 120);
+    });
     await checkReapplyIsNoOp(stage, operator);
   },
 };

@@ -187,7 +187,12 @@ describe('a rotation', () => {
     await workspace.saveSpec(yaml(spec));
     await rotate('trust');
     await practice.hosts.readdress(new Map([['master-1', '10.91.0.11']]));
-    const context = { connectOptions: await practice.connectOptions(), maskSecrets: String, addToMask: () => undefined, who: 'ops' };
+    const context = {
+      connectOptions: await practice.connectOptions(),
+      maskSecrets: String,
+      addToMask: () => undefined,
+      who: 'ops',
+    };
     const input = { prefixes: ['10.90.0.0/16=10.91.0.0/16'] };
     const move = await moveRequest({ ...context, workspace, spec, yaml: yaml(spec) }, input, new AbortController().signal);
     expect(await practice.operate(move, { spec })).toMatchObject(success);

@@ -3,7 +3,13 @@ import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import { kubernetesAnchor } from '../../../../shared/model/pki-names.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { type Generations, isComplete, signingGeneration, toStoredRotation, withPhaseCas } from '../../cluster/material/ca-generations.ts';
+import {
+  type Generations,
+  isComplete,
+  signingGeneration,
+  toStoredRotation,
+  withPhaseCas,
+} from '../../cluster/material/ca-generations.ts';
 import { authorityNames, createAuthorities, validateAuthorityKeys } from '../../secrets/pki/authorities.ts';
 import { type Authority, extendAuthority, selfSigned } from '../../secrets/pki/authority.ts';
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
@@ -94,7 +100,10 @@ export async function createGenerations(
   const parent = parentSpec && (await readParent(parentSpec, connectOptions.secrets, now));
   return {
     old: signingGeneration(stored),
-    new: phase === 'extend' ? extendGeneration(stored, spec, parent, now, isResumed) : await createGeneration(spec, parent, timeAfterStoredCas(stored, now)),
+    new:
+      phase === 'extend'
+        ? extendGeneration(stored, spec, parent, now, isResumed)
+        : await createGeneration(spec, parent, timeAfterStoredCas(stored, now)),
   };
 }
 

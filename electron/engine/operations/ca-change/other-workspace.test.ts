@@ -68,17 +68,21 @@ async function recoverWorkspace(): Promise<Practice> {
 
 /** The exported admin certificate works at every API server. */
 async function expectAdminAccess({ workspace }: Practice): Promise<void> {
-  const [, data = ''] = /client-certificate-data: (\S+)/.exec(await readFile(join(workspace.exports, 'admin.conf'), 'utf8')) ?? [];
+  const [, data = ''] =
+    /client-certificate-data: (\S+)/.exec(await readFile(join(workspace.exports, 'admin.conf'), 'utf8')) ?? [];
   for (const { name } of spec.nodes.filter(({ roles }) => roles.includes('master')))
     expect(isTrustedBy(Buffer.from(data, 'base64').toString(), read(`${pki}/ca.crt`, name)), name).toBe(true);
 }
 
 const etcdCaPath = (): string => (spec.etcd.topology === 'stacked' ? `${pki}/etcd/ca.crt` : `${layout.etcdPki}/ca.crt`);
-const readCaFiles = (): string[] => [`${pki}/ca.crt`, `${pki}/front-proxy-ca.crt`, `${pki}/sa.pub`, etcdCaPath()].map((path) => read(path));
+const readCaFiles = (): string[] =>
+  [`${pki}/ca.crt`, `${pki}/front-proxy-ca.crt`, `${pki}/sa.pub`, etcdCaPath()].map((path) => read(path));
 
 /** Each CA file has one entry, which is the original one only if the rotation was undone. */
 function expectCas(original: readonly string[], isUndone: boolean): void {
-  expect(readCaFiles().map((file, i) => [splitPem(file).length, file === original[i]])).toEqual(original.map(() => [1, isUndone]));
+  expect(readCaFiles().map((file, i) => [splitPem(file).length, file === original[i]])).toEqual(
+    original.map(() => [1, isUndone]),
+  );
 }
 
 const afterOneMaster = 'ca-control-plane/master-1';
@@ -97,27 +101,30 @@ describe('a CA change that another workspace began', () => {
     ['recorded', 'external', 'recovered', 'trust switch', 'drop', 'drop'],
     ['recorded', 'external', 'synced', `trust switch:${afterOneMaster}`, 'switch-back trust', 'switch-back undo'],
     ['0.4.0', 'external', 'synced', 'trust undo:ca-control-plane/master-3', 'trust undo', 'undo'],
-  ] as const)('%s, with %s etcd, in a workspace %s after %s, offers %s; %s ends it', async (by, topology, how, before, next, after) => {
-    ({ practice: first, spec } = await savedCluster(3, 1, { topology }));
-    const [copy, original] = [await copyWorkspace(first), readCaFiles()];
-    await run(first, before);
-    if (by === '0.4.0') eraseOperations();
-    const second = how === 'synced' ? (await copy.sync(spec), copy) : await recoverWorkspace();
-    if (how === 'synced') await expectAdminAccess(second);
-    expect([...(await offered(second))].sort()).toEqual(next.split(' ').sort());
-    await run(second, after);
-    expectCas(original, after.endsWith('undo'));
-    await expectAdminAccess(second);
-    await expectSettled(second, spec);
+  ] as const)(
+    '%s, with %s etcd, in a workspace %s after %s, offers %s; %s ends it',
+    async (by, topology, how, before, next, after) => {
+      ({ practice: first, spec } = await savedCluster(3, 1, { topology }));
+      const [copy, original] = [await copyWorkspace(first), readCaFiles()];
+      await run(first, before);
+      if (by === '0.4.0') eraseOperations();
+      const second = how === 'synced' ? (await copy.sync(spec), copy) : await recoverWorkspace();
+      if (how === 'synced') await expectAdminAccess(second);
+      expect([...(await offered(second))].sort()).toEqual(next.split(' ').sort());
+      await run(second, after);
+      expectCas(original, after.endsWith('undo'));
+      await expectAdminAccess(second);
+      await expectSettled(second, spec);
 
-    await first.sync(spec);
-    await expectAdminAccess(first);
-    expect(await findCaChange(first.workspace)).toBeUndefined();
-    const keys = await first.workspace.vault.names();
-    expect(keys.filter((name) => name.includes('rotation'))).toEqual([]);
-    // only a key that the second workspace has created for an external etcd is out of reach
-    expect(keys.includes(pkiNames.etcdAuthority.key)).toBe(topology === 'stacked' || !after.startsWith('trust'));
-  });
+      await first.sync(spec);
+      await expectAdminAccess(first);
+      expect(await findCaChange(first.workspace)).toBeUndefined();
+      const keys = await first.workspace.vault.names();
+      expect(keys.filter((name) => name.includes('rotation'))).toEqual([]);
+      // only a key that the second workspace has created for an external etcd is out of reach
+      expect(keys.includes(pkiNames.etcdAuthority.key)).toBe(topology === 'stacked' || !after.startsWith('trust'));
+    },
+  );
 
   it('publishes other new CAs although it resumes a request that has published the lost ones', async () => {
     ({ practice: first, spec } = await savedCluster(1, 0, { topology: 'stacked' }));

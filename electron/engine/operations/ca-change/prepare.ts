@@ -1,5 +1,11 @@
 import { X509Certificate } from 'node:crypto';
-import { type CaPhase, nextPhases, signsWithNewCa, trustsBoth, unfinishedCaChange } from '../../../../shared/cluster/certificates/ca-change.ts';
+import {
+  type CaPhase,
+  nextPhases,
+  signsWithNewCa,
+  trustsBoth,
+  unfinishedCaChange,
+} from '../../../../shared/cluster/certificates/ca-change.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { isUserCertificate, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { caChangePlanner, type PlannedCaChange } from '../../../../shared/operations/ca-change/ca-change.ts';
@@ -8,17 +14,19 @@ import { type CaChangeRequest, phaseOf } from '../../../../shared/operations/ca-
 import { clusterOperationOf } from '../../../../shared/operations/requests.ts';
 import { type Finding, warning } from '../../../../shared/preflight/check.ts';
 import { type Problem, problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { deleteRejectedUserCertificates, describeCaChange, type Generations, hasExpiredCa, loadGenerations, toStoredRotation } from '../../cluster/material/ca-generations.ts';
+import {
+  deleteRejectedUserCertificates,
+  describeCaChange,
+  type Generations,
+  hasExpiredCa,
+  loadGenerations,
+  toStoredRotation,
+} from '../../cluster/material/ca-generations.ts';
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { hasValidCertificates } from '../../cluster/material/reissue.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { isRotationBundle, isSignedBy, splitPem } from '../../secrets/pki/inspect.ts';
-import {
-  type CaChangeRecord,
-  deleteCaChange,
-  readCaChange,
-  saveCaChange,
-} from '../../workspace/ca-change.ts';
+import { type CaChangeRecord, deleteCaChange, readCaChange, saveCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { prepareClusterOperation } from '../cluster-operation.ts';
@@ -57,7 +65,8 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
   const signer = rotationGenerations?.[signsWithNewCa(phase) ? 'new' : 'old'] ?? stored;
   // a new etcd CA that is lost is created again, with its key
-  const lacksEtcdKey = !(etcdAuthority.key in signer.secrets) && (!signsWithNewCa(phase) || etcdAuthority.certificate in signer.certificates);
+  const lacksEtcdKey =
+    !(etcdAuthority.key in signer.secrets) && (!signsWithNewCa(phase) || etcdAuthority.certificate in signer.certificates);
   if (lacksEtcdKey && (phase === 'switch-back' || (phase === 'extend' && !isResumed)))
     throw new ProblemError(problem('ca.no-etcd-key', {}));
   const startedAt = change?.startedAt ?? now.toISOString();
@@ -102,7 +111,10 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
       warnings: [
         ...deployment.warnings,
         ...(rotationGenerations && phase === 'switch' ? oldKubeconfigWarnings(stored, rotationGenerations) : []),
-        ...lostKeyWarnings(phase, rotationGenerations, lacksEtcdKey).map((found) => ({ check: request.operation, ...warning(found) })),
+        ...lostKeyWarnings(phase, rotationGenerations, lacksEtcdKey).map((found) => ({
+          check: request.operation,
+          ...warning(found),
+        })),
       ],
       recordTransition: {
         ...recordTransition,
@@ -146,12 +158,19 @@ function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, is
  * `undo` would make the others refuse.
  * @throws {ProblemError} `ca.change-unfinished`
  */
-async function refuseCasInUse({ site, fleet }: Deployment, change: CaChangeRecord, { new: created, others = {} }: Generations, signal: AbortSignal) {
+async function refuseCasInUse(
+  { site, fleet }: Deployment,
+  change: CaChangeRecord,
+  { new: created, others = {} }: Generations,
+  signal: AbortSignal,
+) {
   const dropped = [...Object.values(created.certificates), ...Object.values(others)].flatMap(splitPem);
   const presented = (await readNodePkis(site, fleet, signal)).flatMap((node) => node.presented);
   if (!presented.some((leaf) => dropped.some((ca) => isSignedBy(leaf, ca)))) return;
   const next = nextPhases(describeCaChange(change)).filter((phase) => phase !== 'undo');
-  throw new ProblemError(problem('ca.change-unfinished', { phase: change.phase, state: change.isPaused ? 'paused' : 'unfinished', next }));
+  throw new ProblemError(
+    problem('ca.change-unfinished', { phase: change.phase, state: change.isPaused ? 'paused' : 'unfinished', next }),
+  );
 }
 
 function lostKeyWarnings(phase: CaPhase, generations: Generations | undefined, lacksEtcdKey: boolean): Problem[] {

@@ -1,12 +1,13 @@
 import { z } from 'zod';
 import { parseBackupTime } from '../../../../shared/cluster/backups/backup.ts';
+import { rotationPhases } from '../../../../shared/cluster/certificates/ca-change.ts';
 import type { Leaf } from '../../../../shared/cluster/certificates/leaves.ts';
 import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { encryptionKey, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { tryParseJson } from '../../../../shared/model/text/json.ts';
-import { extendCaRequest, phaseOf, rotateCaRequest } from '../../../../shared/operations/ca-change/request.ts';
 import { publishedAnnotation } from '../../../../shared/operations/planner/publish-ca.ts';
+import { changeOf } from '../../../../shared/operations/unfinished/rules.ts';
 import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import { hasExpiredCa, isCaKey, toStoredRotation, withPhaseCas, withSigner } from '../../cluster/material/ca-generations.ts';
 import { saveClusterPki } from '../../cluster/material/cluster-material.ts';
@@ -76,23 +77,22 @@ export async function readClusterPki(
   const wasExpired = !progress.isPaused && evidence.masters.some(({ pki }) => hasExpiredCa(pki, now));
   // the certificates that the other workspace has issued for this phase are unknown
   const started = { startedAt: now.toISOString(), isIssued: false, wasExpired };
-  if (progress.phase === 'extend') return { pki: withSigner(merged, inferExtended(evidence)), change: { ...progress, ...started } };
+  if (progress.phase === 'extend')
+    return { pki: withSigner(merged, inferExtended(evidence)), change: { ...progress, ...started } };
 
   const { generations, ...state } = inferRotation(evidence, progress);
   const { rotation, keys } = toStoredRotation(generations);
   const newCa = rotation.new[kubernetesAuthority.certificate];
   const isSameRotation = newCa !== undefined && newCa === local?.rotation?.new[kubernetesAuthority.certificate];
-  const times = isSameRotation && local ? { startedAt: local.startedAt, trustedAt: local.trustedAt } : {};
+  const times = isSameRotation ? { startedAt: local.startedAt, trustedAt: local.trustedAt } : {};
   const { certificates, secrets } = withPhaseCas(merged, generations, state.phase);
   return { pki: { certificates, secrets: { ...secrets, ...keys } }, change: { ...state, ...started, ...times, rotation } };
 }
 
+/** Only the request of a rotation names a phase. */
 function findRecordedProgress({ operations }: ClusterRecord): Progress | undefined {
-  const caChanges = (operations?.unfinished ?? []).flatMap(({ request, isPaused }) => {
-    const { data } = z.union([extendCaRequest, rotateCaRequest]).safeParse(request);
-    return data ? [{ phase: phaseOf(data), isPaused }] : [];
-  });
-  return caChanges.at(-1);
+  const run = operations?.unfinished.findLast((one) => changeOf(one) === 'cas');
+  return run && { phase: rotationPhases.find((phase) => phase === run.request['phase']) ?? 'extend', isPaused: run.isPaused };
 }
 
 const annotated = z.object({ metadata: z.object({ annotations: z.record(z.string(), z.string()).optional() }) });
@@ -115,7 +115,9 @@ async function readPublishedCa(
   const { metadata, data } = clusterInfo.safeParse(tryParseJson(info?.output ?? '')).data ?? {};
   const [, ca] = /certificate-authority-data: (\S+)/.exec(data?.kubeconfig ?? '') ?? [];
   if (ca === undefined || dns?.status !== 0) return undefined;
-  const restartedBy = deployment.safeParse(tryParseJson(dns.output)).data?.spec.template.metadata.annotations?.[publishedAnnotation];
+  const restartedBy = deployment.safeParse(tryParseJson(dns.output)).data?.spec.template.metadata.annotations?.[
+    publishedAnnotation
+  ];
   const hasEnded = dns.output.trim() === '' || restartedBy === metadata?.annotations?.[publishedAnnotation];
   return { ca: Buffer.from(ca, 'base64').toString(), hasEnded };
 }

@@ -80,9 +80,13 @@ const distinct = (cas: readonly Ca[]): Ca[] =>
  */
 function listTrusted({ masters, earlier, recorded }: CaEvidence, role: Role): Ca[] {
   const isSwitched = recorded?.phase === 'drop' || (recorded?.phase === 'switch' && recorded.isPaused);
-  const inFileOrder = masters.toReversed().flatMap((node) => (isSwitched ? trustedBy(node, role).reverse() : trustedBy(node, role)));
+  const inFileOrder = masters
+    .toReversed()
+    .flatMap((node) => (isSwitched ? trustedBy(node, role).reverse() : trustedBy(node, role)));
   const earlierId = keyPairId(earlier[authorityNames[role].certificate] ?? '');
-  return distinct(inFileOrder).sort((a, b) => a.notBefore - b.notBefore || Number(b.id === earlierId) - Number(a.id === earlierId));
+  return distinct(inFileOrder).sort(
+    (a, b) => a.notBefore - b.notBefore || Number(b.id === earlierId) - Number(a.id === earlierId),
+  );
 }
 
 /** Whether a node signs with a CA, or presents a certificate of it. */
@@ -222,7 +226,8 @@ export function inferRotation(evidence: CaEvidence, progress: Progress): Progres
     roles.every((role) => sorted.get(role)?.old !== undefined || (role === 'etcd' && !isEtcdStacked));
   const oldOf = (role: Role) => sorted.get(role)?.old ?? (hasSigner ? undefined : sorted.get(role)?.new);
   const newOf = (role: Role) => (hasSigner ? sorted.get(role)?.new : undefined);
-  const othersOf = (role: Role) => listTrusted(evidence, role).filter(({ id }) => id !== oldOf(role)?.id && id !== newOf(role)?.id);
+  const othersOf = (role: Role) =>
+    listTrusted(evidence, role).filter(({ id }) => id !== oldOf(role)?.id && id !== newOf(role)?.id);
   return {
     ...(hasSigner ? progress : { phase: 'trust', isPaused: false }),
     generations: {

@@ -55,14 +55,22 @@ export async function readNodePkis(site: Site, { nodes }: Pick<Fleet, 'nodes'>, 
       if (text === undefined) return;
       if (certificate !== undefined) pki.certificates[certificate] = text;
       if (secret !== undefined) pki.secrets[secret] = text;
-      if (isLeaf) presented.push(...splitPem(text).filter((pem) => pem.startsWith('-----BEGIN CERTIFICATE')).slice(0, 1));
+      if (isLeaf)
+        presented.push(
+          ...splitPem(text)
+            .filter((pem) => pem.startsWith('-----BEGIN CERTIFICATE'))
+            .slice(0, 1),
+        );
     });
     return [{ name, master, pki, presented }];
   };
   return (await Promise.all(site.nodes.map(readNode))).flat();
 }
 
-const kubernetesCaFile: PkiFile = { path: `${layout.kubernetesPki}/ca.crt`, certificate: pkiNames.kubernetesAuthority.certificate };
+const kubernetesCaFile: PkiFile = {
+  path: `${layout.kubernetesPki}/ca.crt`,
+  certificate: pkiNames.kubernetesAuthority.certificate,
+};
 
 function authorityFiles({ spec }: Site): PkiFile[] {
   const pki = layout.kubernetesPki;

@@ -94,7 +94,10 @@ export async function recover(
     const keptSecrets = Object.entries(storedSecrets).filter(([name]) => !(change ? isCaKey(name) : isRotationKey(name)));
     const found = { certificates: masterPki.certificates, secrets: { ...Object.fromEntries(keptSecrets), ...masterPki.secrets } };
     // refuse mismatched CA certificates and keys before anything is saved
-    loadAuthorities((names) => ({ certificate: found.certificates[names.certificate], key: found.secrets[names.key] }), new Date());
+    loadAuthorities(
+      (names) => ({ certificate: found.certificates[names.certificate], key: found.secrets[names.key] }),
+      new Date(),
+    );
     // no host has the admin certificate
     const admin = listLeafCertificates(site).filter(({ on }) => on === undefined);
     const pki = await reissueAfterImport({ pki: found, change }, site, admin, signal);

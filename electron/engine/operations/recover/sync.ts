@@ -201,7 +201,9 @@ async function importMasterPki(
   // the masters do not have the key of an external etcd's CA, so after a rotation this workspace may have none either
   const { certificate: etcdCa, key: etcdKey } = pkiNames.etcdAuthority;
   const isEtcdCaReplaced = keyPairId(storedCertificates[etcdCa] ?? '') !== keyPairId(certificates[etcdCa] ?? '');
-  const keptSecrets = Object.entries(storedSecrets).filter(([name]) => !isRotationKey(name) && !(isEtcdCaReplaced && name === etcdKey));
+  const keptSecrets = Object.entries(storedSecrets).filter(
+    ([name]) => !isRotationKey(name) && !(isEtcdCaReplaced && name === etcdKey),
+  );
   const secrets = { ...Object.fromEntries(keptSecrets), ...masterPki.secrets };
   // a stored certificate that the masters lack was signed by the old CAs; reissue it, or a repair would install it
   const outdated = listLeafCertificates(site).filter(
@@ -214,7 +216,10 @@ async function importMasterPki(
   const renewal = await readRenewal(workspace.dir);
   if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false }); // `made`: its certificates are issued
   // a node that was replaced keeps only what the masters have of it
-  const ofRemoved = new Set<string | undefined>([...removed.flatMap(nodePkiNames).flatMap(({ certificate, key, kubeconfig }) => [certificate, key, kubeconfig]), ...removed.map(nodeSshKeyName)]);
+  const ofRemoved = new Set<string | undefined>([
+    ...removed.flatMap(nodePkiNames).flatMap(({ certificate, key, kubeconfig }) => [certificate, key, kubeconfig]),
+    ...removed.map(nodeSshKeyName),
+  ]);
   const withoutRemoved = (kind: keyof ClusterPki) =>
     Object.fromEntries(Object.entries(pki[kind]).filter(([name]) => !ofRemoved.has(name) || name in masterPki[kind]));
   await deleteNodeCredentials(workspace, removed);

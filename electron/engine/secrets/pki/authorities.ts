@@ -108,7 +108,8 @@ const validateCertificatePair = (name: string, stored: StoredPair): KeyedCertifi
 /** Checks that every CA has its matching key, ignoring validity dates. @throws {ProblemError} `pki.authority-unusable` */
 export function validateAuthorityKeys(stored: (names: PairNames) => StoredPair, roles = Object.keys(authorityNames)): void {
   for (const [role, names] of Object.entries(authorityNames))
-    if (roles.includes(role)) (role === 'serviceAccount' ? validateSigningKeys : validateCertificatePair)(names.certificate, stored(names));
+    if (roles.includes(role))
+      (role === 'serviceAccount' ? validateSigningKeys : validateCertificatePair)(names.certificate, stored(names));
 }
 
 function validateAuthority(name: string, stored: StoredPair, clock: Date): Authority {
