@@ -11,9 +11,10 @@ import type { CommandResource } from '../../plan/resources/command.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { listServingCsrSettings } from '../../preflight/merge/hazards.ts';
+import { etcdFilesOn } from '../../spec/etcd-files.ts';
 import { autoRenewal } from '../../templates/auto-renewal.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
-import { certificatePair } from '../planner/certificates.ts';
+import { certificatePair, keyPairFiles } from '../planner/certificates.ts';
 import { trustAnchorPath } from '../planner/component-context.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { leafCertificateFiles } from '../planner/leaf-files.ts';
@@ -49,7 +50,7 @@ const caPath = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/ca.c
 const signerPath = ({ kubernetesPki }: HostLayout): string => `${kubernetesPki}/ca-signer.crt`;
 
 /** etcd's CA and leaf certificates on a master. */
-export function etcdFiles({ site: { spec }, leaves, hasEtcdKey }: PhaseContext, node: SiteNode): FileResource[] {
+export function etcdFiles({ site: { spec }, phase, leaves, hasEtcdKey }: PhaseContext, node: SiteNode): FileResource[] {
   const { etcdAuthority } = pkiNames;
   const renewalKey = {
     kind: 'file',
@@ -63,6 +64,8 @@ export function etcdFiles({ site: { spec }, leaves, hasEtcdKey }: PhaseContext, 
       : [
           certificateFile(etcdClientPki(spec, node.layout).ca, etcdAuthority.certificate),
           ...(spec.certificates.autoRenew === true && hasEtcdKey ? [renewalKey] : []),
+          // the masters share one client certificate, which the workspace that began the extension has given only to some
+          ...(phase === 'extend' && !hasEtcdKey ? keyPairFiles(etcdFilesOn(spec, node.layout).client, pkiNames.etcdClient) : []),
         ];
   return [...caFiles, ...nodeCertificates(leaves, node, 'etcd').flatMap(leafCertificateFiles)];
 }

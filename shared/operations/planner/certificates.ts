@@ -10,7 +10,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
 /** A certificate and its key at the given paths. */
-const keyPairFiles = (paths: { readonly certificate: string; readonly key: string }, names: PairNames): FileResource[] => [
+export const keyPairFiles = (paths: { readonly certificate: string; readonly key: string }, names: PairNames): FileResource[] => [
   { kind: 'file', path: paths.certificate, mode: 0o644, content: [certificate(names.certificate)] },
   { kind: 'file', path: paths.key, mode: 0o600, content: [secret(names.key)] },
 ];

@@ -76,7 +76,9 @@ export async function recover(
   return withHosts(spec, connectOptions, signal, async (fleet) => {
     const observation = await observeCluster(spec, fleet, signal);
     const uid = findClusterUid(observation);
-    throwAll(nics.run(assembleSite(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
+    const reached = { ...spec, nodes: spec.nodes.filter(({ name }) => observation.facts.has(name)) };
+    if (!reached.nodes.some(({ roles }) => roles.includes('master'))) throwAll(fleet.unreachable);
+    throwAll(nics.run(assembleSite(reached, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
     const observedRecord = rebuildRecord(uid, observation, spec);
     const record = mergeReplicatedRecord(
       observedRecord,
