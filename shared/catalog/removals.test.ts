@@ -8,6 +8,10 @@ test('lists removals for every release after the oldest, in order (`npm run remo
   expect(removals.map(({ minor }) => minor)).toEqual(minors.slice(1));
 });
 
+test('lists additions for every release, and so for the default (`npm run additions` updates them)', () => {
+  expect(additions.map(({ minor }) => minor)).toEqual(releases.map(({ minor }) => minor).sort((a, b) => a - b));
+});
+
 test('a feature gate that one release removes is not listed again for a later release', () => {
   for (const { minor, gates, lockedGates } of removals) {
     const removed = removals.filter((earlier) => earlier.minor < minor).flatMap((earlier) => earlier.gates);

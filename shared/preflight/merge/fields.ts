@@ -1,5 +1,8 @@
 // The fields of kubeadm's, the kubelet's and kube-proxy's configuration, with the types that their decoders require.
-// Source: https://kubernetes.io/docs/reference/config-api/. They are complete up to Kubernetes 1.34.
+// Source: https://kubernetes.io/docs/reference/config-api/.
+
+/** The newest minor version whose types these lists were compared with. A test fails if the catalogue has a newer one. */
+export const fieldsCompleteUpTo = 37;
 
 export type Scalar = 'string' | 'boolean' | 'integer' | 'number' | 'duration' | 'arguments' | 'proxy-mode' | 'any';
 /** The type of a field. `[shape]` is a list of that shape, and `{ '*': shape }` is a map with arbitrary keys. */
@@ -121,8 +124,9 @@ const kubelet: Fields = {
   ...fieldsOfType(
     { '*': 'string' },
     `cpuManagerPolicyOptions topologyManagerPolicyOptions qosReserved evictionHard evictionSoft evictionSoftGracePeriod
-    evictionMinimumReclaim systemReserved kubeReserved`,
+    evictionMinimumReclaim systemReserved kubeReserved defaultPodSysctls`,
   ),
+  tlsCurvePreferences: ['integer'],
   staticPodURLHeader: { '*': ['string'] },
   authentication: {
     x509: { clientCAFile: 'string' },
@@ -192,6 +196,8 @@ export const addedFields: readonly (readonly [path: RegExp, minor: number])[] = 
   [/^kubelet\.(singleProcessOOMKill|crashLoopBackOff)$/, 32],
   [/^kubelet\.(mergeDefaultEvictionSettings|userNamespaces|imagePullCredentials\w+|preloadedImages\w+)$/, 33],
   [/\.httpEndpoints$/, 35],
+  [/^kubelet\.(memoryReservationPolicy|tlsCurvePreferences)$/, 36],
+  [/^kubelet\.defaultPodSysctls$/, 37],
 ];
 
 /** Fields of v1beta3, which Barque writes up to Kubernetes 1.30, and their replacements in v1beta4. */

@@ -139,7 +139,7 @@ function checkUse({ kind, name, value = '', namesIn }: OptionUse, configPath: st
   const lock = opposite && past.find(({ lockedGates }) => lockedGates[opposite].includes(name));
   if (lock) return [removedOptionFinding('locked-gate', name, configPath, lock.minor)];
   const added = additions.find((entry) => namesIn(entry).includes(name));
-  // `additions` comes from `--help`, which omits GA gates, and may cover fewer versions than `removals`
+  // the older entries of `additions` come from `--help`, which omits GA gates
   const isMentioned = history.some((entry) =>
     [...namesIn(entry), ...entry.lockedGates.true, ...entry.lockedGates.false].includes(name),
   );

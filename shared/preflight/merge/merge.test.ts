@@ -5,9 +5,11 @@ import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
 import { type SiteOverrides, buildTestSite } from '../../../test/fixtures/findings.ts';
 import { buildFollowScope } from '../../../test/fixtures/scope.ts';
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
+import { releases } from '../../catalog/releases.ts';
 import { explain } from '../../problems/problem.ts';
 import { clusterSpec, type ClusterSpec } from '../../spec/cluster-spec.ts';
 import { runChecks } from '../run.ts';
+import { fieldsCompleteUpTo } from './fields.ts';
 import { merge } from './merge.ts';
 
 const baseSpec = buildTestSpec();
@@ -111,6 +113,21 @@ describe('flags, feature gates and admission plugins that the Kubernetes version
       withVersion('1.30.14'),
     ],
   ]));
+
+test.each([
+  ['cluster: { scheduler: { extraArgs: { feature-gates: GenericWorkload=true } } }', '1.34.4', '1.35.0'],
+  ['kubelet: { tlsCurvePreferences: [29] }', '1.35.0', '1.36.0'],
+  ['kubelet: { defaultPodSysctls: { net.ipv4.tcp_syncookies: "1" } }', '1.36.0', '1.37.0'],
+])('%s is unknown in %s and valid in %s', (text, before, since) => {
+  expect([findings(text, withVersion(before)), findings(text, withVersion(since))]).toEqual([
+    [expect.stringMatching(/^warns /)],
+    [],
+  ]);
+});
+
+test('the fields of the configurations were compared with the newest release', () => {
+  expect(fieldsCompleteUpTo).toBe(Math.max(...releases.map(({ minor }) => minor)));
+});
 
 describe('unknown fields and wrong types are reported', () =>
   testFindings([
