@@ -30,6 +30,8 @@ export const move = {
     z.discriminatedUnion('type', [
       ...operationPreview.options,
       z.strictObject({ type: z.literal('request'), request: anyMoveRequest }),
+      /** The lines of `list` that have an address and change nothing. */
+      z.strictObject({ type: z.literal('unused'), lines: z.array(z.int()) }),
     ]),
   ),
   /** Starts a previewed address change as a run, and returns at once. `runs.resume` continues an interrupted one. */

@@ -1,4 +1,5 @@
 import { endpointChoices, type EndpointId } from '../../../shared/components/chosen.ts';
+import { unusedLines } from '../../../shared/operations/move/address-list.ts';
 import { moveRequest, readAddressList } from '../../engine/use-cases/move.ts';
 import { invalidValueError } from '../arguments.ts';
 import { openSession } from '../session.ts';
@@ -29,6 +30,7 @@ export const move: Command = async (invocation) => {
     losePods: args['lose-pods'],
     skipUnreachable: args['skip-unreachable'],
     discardEdits: args['discard-edits'],
+    onUnusedLines: (lines: readonly number[]) => console.note(unusedLines[console.language](lines)),
   };
   const request = await moveRequest(session, input, signal);
   return args['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request);

@@ -16,7 +16,8 @@ export const moveCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
       (emit, abort) =>
         enqueuePreview(engine, dir, abort, async () => {
           const access = await openClusterAccess(engine, dir, emit, abort);
-          const request = await moveRequest(access, input, abort);
+          const onUnusedLines = (lines: number[]) => emit({ type: 'unused', lines });
+          const request = await moveRequest(access, { ...input, onUnusedLines }, abort);
           emit({ type: 'request', request });
           const { steps, warnings, notes, impact } = await planRun(
             { ...access, request },

@@ -4,7 +4,13 @@ import type { EndpointId } from '../../../shared/components/chosen.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { addressOrName } from '../../../shared/model/scalars.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
-import { type AddressEntry, listProblem, parseAddressList, vipName } from '../../../shared/operations/move/address-list.ts';
+import {
+  type AddressEntry,
+  type AddressList,
+  listProblem,
+  parseAddressList,
+  vipName,
+} from '../../../shared/operations/move/address-list.ts';
 import type { MoveRequest } from '../../../shared/operations/move/request.ts';
 import { buildOtherEndpoint, isRollingMove } from '../../../shared/operations/move/rolling/choose.ts';
 import { type AnyMoveRequest, anyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
@@ -53,6 +59,8 @@ export interface MoveInput extends Pick<MoveRequest, 'skipUnreachable'>, Rolling
   /** The endpoint's new address. */
   readonly vip?: string | undefined;
   readonly endpointKind?: EndpointId | undefined;
+  /** Called if lines of the list have an address and change nothing. */
+  readonly onUnusedLines?: (lines: number[]) => void;
 }
 
 /**
@@ -69,9 +77,15 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   const spec = await loadSpecWithAccess(workspace, access.spec);
   const initial = await listInitialTargets(access, record, unfinished);
   const search = { spec, hosts: initial.hosts, connectOptions, skipUnreachable };
-  const entries = await withVault(workspace, access, () => nameAddresses(parseInput(input, record), search, signal));
-  const { targets, problems } = applyEntries(initial, entries);
+  const list = parseInput(input, record);
+  const entries = await withVault(workspace, access, () => nameAddresses(list.entries, search, signal));
+  const { targets, problems, unchanged } = applyEntries(initial, entries, await readAddressHistory(workspace, record));
   throwAll(problems);
+  // nothing has answered at the address of a line that is left out
+  const named = new Set(entries.map(({ line }) => line));
+  const unanswered = list.entries.map(({ line }) => line).filter((line) => !named.has(line));
+  const unused = [...new Set([...list.ignored, ...unanswered, ...unchanged])].sort((a, b) => a - b);
+  if (unused.length > 0) input.onUnusedLines?.(unused);
   const endpoint = chooseEndpoint(record.spec.endpoint, access.spec.endpoint, input, targets);
   const changesKind = endpoint.kind !== record.spec.endpoint.kind;
   const from = changesKind ? endpoint.address : targets.endpoint.from;
@@ -130,8 +144,8 @@ function chooseEndpoint(current: Endpoint, given: Endpoint, { endpointKind }: Mo
 }
 
 /** @throws {ProblemError} `move.list` */
-function parseInput({ list = '', prefixes = [], vip = '' }: MoveInput, { nodes }: ClusterRecord): AddressEntry[] {
-  const { entries, problems } = parseAddressList(list, nodes);
+function parseInput({ list = '', prefixes = [], vip = '' }: MoveInput, { nodes }: ClusterRecord): Omit<AddressList, 'problems'> {
+  const { entries, problems, ignored } = parseAddressList(list, nodes);
   throwAll(problems);
   const options = prefixes.map((text): AddressEntry => {
     const [entry, other] = parseAddressList(text, []).entries;
@@ -140,7 +154,21 @@ function parseInput({ list = '', prefixes = [], vip = '' }: MoveInput, { nodes }
   });
   const to = normalizeInput(vip);
   if (to !== '' && !addressOrName.safeParse(to).success) throw new ProblemError(listProblem(0, 'not-an-address', to));
-  return [...options, ...entries, ...(to === '' ? [] : [{ line: 0, kind: 'named', name: vipName, to } as const])];
+  const endpoint = to === '' ? [] : [{ line: 0, kind: 'named', name: vipName, to } as const];
+  return { entries: [...options, ...entries, ...endpoint], ignored };
+}
+
+/** Tells whether the cluster may have had an address. An unfinished change may have been begun in another copy of the workspace. */
+async function readAddressHistory(workspace: Workspace, record: ClusterRecord): Promise<(address: string) => boolean> {
+  if (listUnmovedNodes(record).length > 0) return () => true;
+  const addresses = new Set<string>();
+  for await (const { request } of listPastRuns(workspace)) {
+    const { data: move } = anyMoveRequest.safeParse(request);
+    for (const { from } of move?.hosts ?? []) addresses.add(from.address).add(from.nodeAddress);
+    if (move?.operation === 'move') addresses.add(move.endpoint.from);
+    if (move?.operation === 'change-endpoint') addresses.add(move.endpoint.from.address);
+  }
+  return (address) => addresses.has(address);
 }
 
 const isAllAtOnce = (request: AnyMoveRequest): request is MoveRequest =>

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { endpointChoices, type EndpointId, resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
 import { nameGuard } from '../../../shared/operations/impact.ts';
+import { unusedLines } from '../../../shared/operations/move/address-list.ts';
 import type { AnyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -55,7 +56,12 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
   const [typedName, setTypedName] = useState('');
   const [attempt, setAttempt] = useState(0);
   // an edit cancels the check, so that a plan is never confirmed for other addresses than the visible ones
-  const [check, setCheck] = useState<{ activity: keyof typeof activities; request?: AnyMoveRequest; plan?: Plan }>();
+  const [check, setCheck] = useState<{
+    activity: keyof typeof activities;
+    request?: AnyMoveRequest;
+    plan?: Plan;
+    unused?: number[];
+  }>();
   const edit = (change: Partial<typeof input>) => {
     setInput({ ...input, ...noOverrides, ...change });
     setCheck(undefined);
@@ -72,6 +78,7 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
       const update = (change: Partial<typeof check>) => setCheck((current) => current && { ...current, ...change });
       if (item.type === 'question') store.getState().showQuestion(item.question);
       else if (item.type === 'doing') update({ activity: item.what });
+      else if (item.type === 'unused') update({ unused: item.lines });
       else update(item.type === 'plan' ? { plan: item } : { request: item.request });
     },
   );
@@ -82,7 +89,7 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const { request, plan } = check ?? {};
+  const { request, plan, unused } = check ?? {};
   const nameConfirmation = plan?.impact && nameGuard(plan.impact, spec?.name ?? '', language);
   const refusals = preview.state === 'failed' ? preview.problems : [];
   const isChecking = check !== undefined && plan === undefined && refusals.length === 0;
@@ -102,6 +109,7 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
           onChange={({ currentTarget }) => edit({ list: currentTarget.value })}
         />
         {spec !== undefined && <EndpointFields current={spec.endpoint} input={input} edit={edit} />}
+        {unused && <p className="banner warn">{unusedLines[language](unused)}</p>}
         <ProblemList problems={refusals} />
         {overrides.map(
           ([option, ...codes]) =>

@@ -12,8 +12,11 @@ const listFaults = {
   },
   'several-nodes': { en: ['several nodes on one line', 'Write one node per line'], zh: ['包含多个节点', '每行只写一个节点'] },
   'many-addresses': {
-    en: ['more than two addresses for a node', 'Delete the other columns, such as the netmask and the gateway'],
-    zh: ['一个节点对应的 IP 多于两个', '删除子网掩码、网关等其他列'],
+    en: [
+      'more than two addresses for a node',
+      'Add a header that names the columns, such as `name, old IP, new IP, netmask, gateway`, or delete the other columns',
+    ],
+    zh: ['一个节点对应的 IP 多于两个', '添加表头（如 `主机名,原IP,新IP,子网掩码,网关`），或删除其他列'],
   },
   'unknown-node': {
     en: [
@@ -25,6 +28,10 @@ const listFaults = {
   'unknown-old-address': {
     en: ['an old address that does not belong to the node or the cluster', 'Write the old address first, and then the new one'],
     zh: ['原 IP 不属于该节点或本集群', '先写原 IP，再写新 IP'],
+  },
+  reversed: {
+    en: ['a new address that is the current one', 'Write the old address first, or delete the line if this address stays'],
+    zh: ['新 IP 就是当前使用的 IP', '先写原 IP，再写新 IP；如果该 IP 不变，请删除该行'],
   },
   'listed-twice': {
     en: ['a second new address for the same node or endpoint', 'Keep only one line per node or endpoint'],

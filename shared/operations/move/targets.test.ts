@@ -27,11 +27,23 @@ test.each([
   ['m1 10.0.0.12', 'move.duplicate'],
   ['m1 10.0.0.5', 'move.duplicate'],
   ['m1 10.2.0.11\n10.0.0.11 10.2.0.12', 'listed-twice'],
+  ['m1 10.0.0.11 10.2.0.11\nm2 10.2.0.12 10.0.0.12', 'reversed'],
   ['10.0.0.77 10.2.0.77', 'unknown-old-address'],
   ['m1 10.0.0.12 10.2.0.11', 'unknown-old-address'],
   ['10.1.0.0/16 10.3.0.0/30\n10.0.0.8/29 10.2.0.0/30', 'prefix-too-small prefix-too-small'],
 ])('the list %j gives %s', (list, expected) => {
   expect(resolve(list)).toBe(expected);
+});
+
+test('a row of an earlier move is accepted beside new ones, and so is a whole list of them', () => {
+  const { entries } = parseAddressList('m1 10.9.0.11 10.0.0.11\nm2 10.0.0.12 10.2.0.12', nodes);
+  expect(applyEntries(initial, entries, (address) => address === '10.9.0.11')).toMatchObject({ problems: [], unchanged: [1] });
+  expect(apply('m1 10.9.0.11 10.0.0.11')).toEqual({ targets: initial, problems: [], unchanged: [1] });
+});
+
+test('names the lines that change no address', () => {
+  const list = '10.7.0.0/24 10.8.0.0/24\nw1 10.1.0.2\n10.0.0.0/24 10.2.0.0/24\nm2 10.0.0.12';
+  expect(apply(list)).toMatchObject({ problems: [], unchanged: [1, 2] });
 });
 
 test('lists the objects with an address in an old network, but not what controllers update', () => {

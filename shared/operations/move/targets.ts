@@ -34,8 +34,22 @@ export const listSkippedNodes = (record: ClusterRecord): ClusterRecord['nodes'] 
   ...listUnmovedNodes(record),
 ];
 
-/** Applies a list to the targets: first its prefixes, and then the entries for single nodes. Plain addresses must be named first. */
-export function applyEntries(initial: Targets, entries: readonly AddressEntry[]): { targets: Targets; problems: Problem[] } {
+export interface AppliedList {
+  readonly targets: Targets;
+  readonly problems: Problem[];
+  /** The lines that change no address. */
+  readonly unchanged: number[];
+}
+
+/**
+ * Applies a list to the targets: first its prefixes, and then the entries for single nodes. Plain addresses must be named first.
+ * @param wasUsed whether the cluster may have had an address. A row of an earlier move looks like a reversed one.
+ */
+export function applyEntries(
+  initial: Targets,
+  entries: readonly AddressEntry[],
+  wasUsed: (address: string) => boolean = () => false,
+): AppliedList {
   const prefixes = entries.filter((entry) => entry.kind === 'prefix');
   const translate = (address: string): string | undefined => {
     const prefix = prefixes.find(({ from }) => contains(from, address));
@@ -58,16 +72,24 @@ export function applyEntries(initial: Targets, entries: readonly AddressEntry[])
 
   const slots = listSlots(initial);
   const given = new Map<Slot, string>();
+  const changing = new Set(
+    prefixes.filter(({ from, to }) => from !== to && slots.some((slot) => contains(from, slot.from))).map(({ line }) => line),
+  );
+  const reversed: Problem[] = [];
   for (const entry of entries) {
     if (entry.kind !== 'named' && entry.kind !== 'pair') continue;
     const candidates = entry.kind === 'named' ? slots.filter(({ name }) => name === entry.name) : slots;
     const slot = candidates.find(({ from }) => entry.from === undefined || from === entry.from);
-    // the list of a move that has finished is used again for the workers that it has skipped
-    if (slot === undefined && candidates.some(({ from }) => from === entry.to)) continue;
+    if (slot === undefined && candidates.some(({ from }) => from === entry.to)) {
+      if (!wasUsed(entry.from ?? '')) reversed.push(listProblem(entry.line, 'reversed', entry.to));
+      continue;
+    }
     if (slot === undefined) problems.push(listProblem(entry.line, 'unknown-old-address', entry.from));
     else if ((given.get(slot) ?? entry.to) !== entry.to) problems.push(listProblem(entry.line, 'listed-twice', slot.name));
     else {
       given.set(slot, entry.to);
+      // a node may also be exempted from a prefix
+      if (entry.to !== slot.from || prefixes.some(({ from }) => contains(from, slot.from))) changing.add(entry.line);
       const host = hosts.get(slot.name);
       if (host === undefined) endpoint = entry.to;
       else {
@@ -76,7 +98,12 @@ export function applyEntries(initial: Targets, entries: readonly AddressEntry[])
       }
     }
   }
-  return { targets: { hosts: [...hosts.values()], endpoint: { ...initial.endpoint, to: endpoint } }, problems };
+  return {
+    targets: { hosts: [...hosts.values()], endpoint: { ...initial.endpoint, to: endpoint } },
+    // a list that changes nothing is that of a finished move, which is used again for the workers that it has skipped
+    problems: [...problems, ...(changing.size > 0 ? reversed : [])],
+    unchanged: [...new Set(entries.map(({ line }) => line))].filter((line) => line > 0 && !changing.has(line)),
+  };
 }
 
 /** An old address that a list can replace. A node's name alone means its node address, which comes first. */

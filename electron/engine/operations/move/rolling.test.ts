@@ -126,6 +126,12 @@ describe.each(['external', 'stacked'] as const)('a running cluster with %s etcd'
     expect(await readClusterView(practice, 'master-2')).toEqual({ ...before, nodes });
     await expectHealthy();
     expect(await refusals(move({ list }))).toEqual(['move.nothing']);
+    // a row of that move is only reported; with an address that the cluster never had, it is reversed
+    const unused: number[][] = [];
+    const besideNewRow = (old: string) =>
+      refusals(move({ list: `master-1 ${old} 10.90.0.111\nworker-1 10.90.0.122`, onUnusedLines: (lines) => unused.push(lines) }));
+    expect([await besideNewRow('10.90.0.11'), await besideNewRow('10.90.0.99')]).toEqual([['move.duplicate'], ['move.list']]);
+    expect(unused).toEqual([[1]]);
   });
 });
 

@@ -34,7 +34,7 @@ export function findHeaderRow(rows: readonly Row[]): number | undefined {
 }
 
 /** Headers of address columns that are not for SSH. */
-const otherAddress = /gateway|网关|mask|掩码|dns|vip|虚拟ip|bmc|ipmi|ilo|idrac|带外/i;
+export const otherAddress = /gateway|网关|mask|掩码|dns|vip|虚拟ip|bmc|ipmi|ilo|idrac|带外/i;
 const isPublic = (header: string): boolean => /public|公网|外网/i.test(header);
 
 /** Maps the headers to columns, corrected by their content: people use `Host` or `Server` for names as well as for addresses. */

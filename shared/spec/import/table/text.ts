@@ -33,7 +33,7 @@ const separateValues = (text: string): string =>
     );
 
 /** Converts a table that is drawn with bars, as in a wiki or a terminal, to one with tabs. Lines without content become empty. */
-function convertDrawnTable(text: string): string {
+export function convertDrawnTable(text: string): string {
   const lines = text.split(/\r\n?|\n/);
   // in Markdown, the outer bars may be missing
   const hasSeparatorRow = lines.some((line) => /^[\s|:-]+$/.test(line) && line.includes('-') && line.includes('|'));
