@@ -7,6 +7,8 @@ import { formatAge } from './local-time.ts';
 
 const messages = {
   en: {
+    workloads: (count: number) => `workloads whose pods cannot be created: ${count}`,
+    workloadColumns: ['WORKLOAD', 'KIND', 'MISSING PODS'],
     pods: (count: number, all: number) => `pods that are not ready: ${count} of ${all}`,
     podColumns: ['POD', 'STATUS', 'RESTARTS', 'NODE'],
     claims: (count: number) => `PersistentVolumeClaims that are not bound: ${count}`,
@@ -17,6 +19,8 @@ const messages = {
     cause: 'cause: ',
   },
   zh: {
+    workloads: (count: number) => `无法创建 Pod 的工作负载：${count} 个`,
+    workloadColumns: ['工作负载', '类型', '缺少的 POD'],
     pods: (count: number, all: number) => `未就绪的 Pod：${count} 个，共 ${all} 个`,
     podColumns: ['POD', '状态', '重启次数', '节点'],
     claims: (count: number) => `未绑定的 PersistentVolumeClaim：${count} 个`,
@@ -36,8 +40,8 @@ interface Row {
   readonly notes: readonly string[];
 }
 
-/** Formats what is failing: each pod and claim with its known cause, or else with what Kubernetes reports. */
-export function formatFailures({ at, counts, pods, claims, warnings }: Failures, language: Language): string {
+/** Formats what is failing: each workload, pod and claim with its known cause, or else with what Kubernetes reports. */
+export function formatFailures({ at, counts, workloads, pods, claims, warnings }: Failures, language: Language): string {
   const msg = messages[language];
   const explain = (evidence: readonly string[]): readonly string[] => {
     const found = findWorkloadCause(evidence);
@@ -54,6 +58,10 @@ export function formatFailures({ at, counts, pods, claims, warnings }: Failures,
       ...[heading, ...body, ...(count > rows.length ? [msg.more(count - rows.length)] : [])].map((line) => `  ${line}`),
     ];
   };
+  const workloadRows = workloads.map(({ namespace, name, kind, missing, evidence }) => ({
+    cells: [`${namespace}/${name}`, kind, `${missing}`],
+    notes: explain(evidence),
+  }));
   const podRows = pods.map(({ namespace, name, status, restarts, node = '-', evidence }) => ({
     cells: [`${namespace}/${name}`, status, `${restarts}`, node],
     notes: explain(evidence),
@@ -72,6 +80,9 @@ export function formatFailures({ at, counts, pods, claims, warnings }: Failures,
     notes: [],
   }));
   return [
+    ...(counts.workloads > 0
+      ? section(msg.workloads(counts.workloads), counts.workloads, msg.workloadColumns, workloadRows)
+      : []),
     ...section(msg.pods(counts.pods, counts.allPods), counts.pods, msg.podColumns, podRows),
     ...section(msg.claims(counts.claims), counts.claims, msg.claimColumns, claimRows),
     ...section(msg.warnings(counts.warnings), counts.warnings, msg.warningColumns, warningRows),

@@ -5,7 +5,7 @@ import { adoptedBackup } from '../../shared/adopt/stored.ts';
 import { careStep } from '../../shared/adopt/care.ts';
 import { buildSummary } from '../../shared/bundle/build-summary.ts';
 import { foundCertificate } from '../../shared/contract/certificates.ts';
-import { failures, podSummary, unboundClaim } from '../../shared/cluster/diagnostics/failures.ts';
+import { blockedWorkload, failures, podSummary, unboundClaim } from '../../shared/cluster/diagnostics/failures.ts';
 import { containerName } from '../../shared/cluster/diagnostics/log-source.ts';
 import { lastKnownHealth, savedBackup } from '../../shared/contract/clusters.ts';
 import { finding, plannedStep } from '../../shared/contract/plans.ts';
@@ -132,6 +132,7 @@ export const jsonLines = {
   }),
   failures: failures.extend({
     type: z.literal('failures'),
+    workloads: z.array(blockedWorkload.extend({ cause })).describe('workloads whose pods cannot be created'),
     pods: z.array(podSummary.extend({ cause })).describe('pods that are neither ready nor completed'),
     claims: z.array(unboundClaim.extend({ cause })).describe('PersistentVolumeClaims that are not bound'),
   }),

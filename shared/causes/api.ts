@@ -56,29 +56,39 @@ export const webhookUnreachable: KnownCause = {
   pattern: /failed calling webhook \\{0,3}"([\w.-]{1,253})\\{0,3}"/,
   messages: {
     en: (name = '') => ({
-      what: `The admission webhook ${name} is unreachable, so objects cannot be created`,
-      remedies: ['Start the webhook’s pods, or delete its webhook configuration until they are running'],
+      what: `Calls to the admission webhook ${name} fail, so objects cannot be created`,
+      remedies: [
+        'Check that the webhook’s pods are ready, and that the masters can reach them',
+        'Or delete its webhook configuration until it works',
+      ],
     }),
     zh: (name = '') => ({
-      what: `准入 webhook ${name} 无应答，导致无法创建对象`,
-      remedies: ['启动其背后的 Pod，或在其恢复前删除该 webhook 配置'],
+      what: `调用准入 webhook ${name} 失败，导致无法创建对象`,
+      remedies: ['检查其背后的 Pod 是否就绪，以及 master 能否访问它们', '或在其恢复前删除该 webhook 配置'],
     }),
   },
 };
 
-/** No node has as much CPU or memory left as a pod requests (kube-scheduler). */
+/**
+ * The nodes that a pod may use have less left than it requests (kube-scheduler). Each may lack something else. What follows
+ * `preemption` is about a cluster without the pods of lower priority.
+ */
 export const insufficientResources: KnownCause = {
   id: 'no-room-for-pod',
   source: 'Kubernetes',
-  pattern: /nodes are available: .{0,200}?\d{1,5} Insufficient ([\w.\/-]{0,63}\w)/,
+  pattern:
+    /^(?!.*Too many pods).*?nodes are available: (?:(?!preemption).){0,600}?\d Insufficient ([\w./-]{0,63}\w)(?:(?:(?!preemption).){0,600}?Insufficient ([\w./-]{0,63}\w))?(?:(?:(?!preemption).){0,600}?Insufficient ([\w./-]{0,63}\w))?/,
   messages: {
-    en: (resource = '') => ({
-      what: `No node has enough free ${resource} to schedule a pod`,
-      remedies: ['Add a node, or add resources to an existing one', 'Or remove pods that are not needed'],
+    en: (...resources) => ({
+      what: `Each node that the pod may use has too little free ${resources.join(' or ')}`,
+      remedies: [
+        'Add a node, or add resources to an existing one',
+        'Or lower the pod’s requests, or remove pods that are not needed',
+      ],
     }),
-    zh: (resource = '') => ({
-      what: `没有节点有足够的 ${resource} 运行 Pod`,
-      remedies: ['增加节点或提高节点配置', '或移除不需要的 Pod'],
+    zh: (...resources) => ({
+      what: `Pod 可用的每个节点都缺少空闲的 ${resources.join(' 或 ')}`,
+      remedies: ['增加节点或提高节点配置', '或降低 Pod 的资源请求，或移除不需要的 Pod'],
     }),
   },
 };
@@ -141,25 +151,35 @@ export const containerCrashes: KnownCause = {
   commands: (...[, pod = '']) => [`tail -n 30 /var/log/pods/*_${pod}_*/*/*.log`],
 };
 
-/** Pods wait for a node that is Ready. Since 1.34 the scheduler no longer names the taints. kubernetes-sigs/kubespray#9989. */
+/**
+ * Taints keep a pod off all nodes, and nothing else does. Newer schedulers do not name them, so they may be anyone's.
+ * kubernetes-sigs/kubespray#9989.
+ */
 export const untoleratedNodeTaint: KnownCause = {
   id: 'no-node-for-pod',
   source: 'Kubernetes',
   pattern:
-    /untolerated taint \{node\.kubernetes\.io\/(not-ready|unreachable|disk-pressure|memory-pressure|network-unavailable)|nodes are available: \d{1,5} node\(s\) had untolerated taint\(s\)\./,
+    /^(?!.*(?:Insufficient|Too many pods|node\(s\) (?!had untolerated|were unschedulable))).*?untolerated taint(?: \{node\.kubernetes\.io\/(not-ready|unreachable|disk-pressure|memory-pressure|network-unavailable)|\(s\))/,
   messages: {
     en: (taint = '') => ({
-      what: `Pods are Pending: no node is schedulable${taint && ` (${taint})`}`,
+      what: `Pods are Pending: every node has a taint that they do not tolerate${taint && `, such as ${taint}`}`,
       remedies: [
+        ...(taint === '' ? ['List the taints: `kubectl describe nodes`. Tolerate or remove those that you have set'] : []),
         {
-          cli: 'Check why the nodes are NotReady: `barque status`',
-          ui: 'Check the “Nodes” page for why the nodes are NotReady',
+          cli: 'Kubernetes taints a node that is unhealthy or cordoned: check with `barque status`',
+          ui: 'Kubernetes taints a node that is unhealthy or cordoned: check the “Nodes” page',
         },
       ],
     }),
     zh: (taint = '') => ({
-      what: `Pod 在等待：没有节点可接收${taint && `（${taint}）`}`,
-      remedies: [{ cli: '查看节点未就绪的原因：`barque status`', ui: '在“节点”页面查看节点未就绪的原因' }],
+      what: `Pod 在等待：每个节点都有它不容忍的污点${taint && `，例如 ${taint}`}`,
+      remedies: [
+        ...(taint === '' ? ['用 `kubectl describe nodes` 查看污点；对自行设置的污点，添加容忍度或将其移除'] : []),
+        {
+          cli: '节点异常或被封锁时，Kubernetes 会为其添加污点：用 `barque status` 检查',
+          ui: '节点异常或被封锁时，Kubernetes 会为其添加污点：请查看“节点”页面',
+        },
+      ],
     }),
   },
 };

@@ -126,7 +126,8 @@ export const registryPlainHttp: KnownCause = {
 export const registryRefuses: KnownCause = {
   id: 'registry-refuses',
   source: 'containerd',
-  pattern: /pull access denied|insufficient_scope: authorization failed|failed to authorize: .{0,300}401 Unauthorized/,
+  pattern:
+    /pull access denied|insufficient_scope: authorization failed|no basic auth credentials|(?:failed to authorize: |failed to resolve reference ).{0,700}401 Unauthorized/,
   messages: {
     en: () => ({
       what: 'The registry denied the pull: the image does not exist, or the credentials were rejected',

@@ -38,6 +38,8 @@ export interface KnownCause {
    * number of harmless characters. There are no nested quantifiers, so that no line causes catastrophic backtracking.
    */
   readonly pattern: RegExp;
+  /** Matching lines that a sound program logs for a while too. They do not count if a later line says that this is over. */
+  readonly transient?: { readonly line: RegExp; readonly endedBy: RegExp };
   readonly messages: Readonly<Record<Language, (...captures: readonly string[]) => CauseText>>;
   /** Commands that diagnose or fix it. The user reviews them and runs them on the host as root. None may lose data. */
   readonly commands?: (...captures: readonly string[]) => readonly string[];

@@ -145,6 +145,12 @@ testCauses([
         'plugin/kubernetes: Get "https://10.96.0.1:443/api/v1/namespaces?limit=500": dial tcp 10.96.0.1:443: connect: connection refused',
         '10.96.0.1',
       ],
+      ['[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API\n.:53\nCoreDNS-1.14.2'],
+      ['CoreDNS-1.14.2\n[INFO] plugin/ready: Plugins not ready: "kubernetes"'],
+    ],
+    ignores: [
+      '[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server',
+      '[INFO] plugin/ready: Plugins not ready: "kubernetes"\n.:53\nCoreDNS-1.14.2',
     ],
   },
 ]);

@@ -205,7 +205,9 @@ export const servicesUnreachable: KnownCause = {
   id: 'services-unreachable',
   source: 'CoreDNS',
   pattern:
-    /https:\/\/[\d.]{7,15}:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: (?:waiting for Kubernetes API|starting server with unsynced Kubernetes API)/,
+    /https:\/\/\[?[\d.]{7,15}\]?:443\/(?:api|version).{1,400}(?<!proxyconnect tcp: )dial tcp ([\d.]{5,13}\.1):443: (?:i\/o timeout|connect: (?:no route to host|connection refused))|plugin\/ready: (?:Still waiting on|Plugins not ready): "kubernetes"|plugin\/kubernetes: starting server with unsynced Kubernetes API/,
+  // CoreDNS waits for the API at every start, and prints its version when that is over
+  transient: { line: /plugin\/ready: /, endedBy: /\bCoreDNS-\d/ },
   messages: {
     en: (address = '') => ({
       what: `Pods on this node cannot reach the API server through its Service IP${address && ` (${address})`}`,
@@ -246,6 +248,51 @@ export const flannelNotRunning: KnownCause = {
     }),
   },
   commands: () => ['tail -n 20 /var/log/pods/kube-flannel_*/kube-flannel/*.log'],
+};
+
+/** calico-node writes this file when it starts. */
+export const calicoNotRunning: KnownCause = {
+  id: 'calico-not-running',
+  source: 'CNI',
+  pattern: /\/var\/lib\/calico\/nodename: no such file or directory/,
+  messages: {
+    en: () => ({
+      what: 'calico-node has not started on this node',
+      remedies: [
+        'Check the events and the log of the `calico-node` pod on that node',
+        'If Calico was removed from the cluster, delete its files in `/etc/cni/net.d`',
+      ],
+    }),
+    zh: () => ({
+      what: '该节点上的 calico-node 尚未启动',
+      remedies: [
+        '查看该节点上 `calico-node` Pod 的事件和日志',
+        '如果集群已不再使用 Calico，请删除它在 `/etc/cni/net.d` 中的文件',
+      ],
+    }),
+  },
+  commands: () => ['ls /etc/cni/net.d /var/lib/calico'],
+};
+
+/** The plugin uses a token that calico-node keeps on the host. projectcalico/calico#5712 and #9215. */
+export const calicoUnauthorized: KnownCause = {
+  id: 'calico-unauthorized',
+  source: 'CNI',
+  pattern:
+    /(?:type=\\{0,3}"calico\\{0,3}" failed.{1,200}|error getting ClusterInformation: )connection is unauthorized: Unauthorized/,
+  messages: {
+    en: () => ({
+      what: 'The API server rejects the token of Calico’s CNI plugin on this node',
+      remedies: [
+        'Delete the `calico-node` pod on that node: its replacement writes a new token',
+        'If that does not help, check that the clocks of the node and the masters agree',
+      ],
+    }),
+    zh: () => ({
+      what: 'API server 拒绝了该节点上 Calico CNI 插件的令牌',
+      remedies: ['删除该节点上的 `calico-node` Pod：新的 Pod 会写入新令牌', '如果仍未解决，检查该节点与各 master 的时钟是否一致'],
+    }),
+  },
 };
 
 /** No pod network has been set up on the node. kubernetes/kubernetes#71692, flannel-io/flannel#1989. */

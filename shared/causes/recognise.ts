@@ -15,7 +15,10 @@ export interface RecognisedCause {
 /** The known causes in a log, each once with its latest line. Root causes come first. */
 export const findCauses = (lines: readonly string[], causes = knownCauses): RecognisedCause[] =>
   causes.flatMap((cause) => {
-    const line = lines.findLast((one) => matchCause(cause, one) !== null);
+    const { transient } = cause;
+    const end = transient ? lines.findLastIndex((one) => transient.endedBy.test(one)) : -1;
+    const isOver = (one: string, index: number): boolean => index < end && transient?.line.test(one) === true;
+    const line = lines.findLast((one, index) => matchCause(cause, one) !== null && !isOver(one, index));
     if (line === undefined) return [];
     // an expression may have alternatives with their own groups; only the groups of one alternative have values
     const captures =

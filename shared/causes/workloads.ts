@@ -1,31 +1,15 @@
+import * as admission from './admission.ts';
 import * as api from './api.ts';
 import * as containerd from './containerd.ts';
 import * as host from './host.ts';
+import * as pulls from './image-pulls.ts';
 import type { KnownCause } from './known-cause.ts';
 import * as kubelet from './kubelet.ts';
 import * as network from './network.ts';
 import { findCauses, type RecognisedCause } from './recognise.ts';
+import * as volumes from './volumes.ts';
 
-// Known causes of a pod that is not ready or a claim that is not bound, in what Kubernetes reports about it.
-
-const imageNotPulled: KnownCause = {
-  id: 'workload-image-missing',
-  source: 'kubelet',
-  pattern: containerd.imageMissing.pattern,
-  messages: {
-    en: (image = '') => ({
-      what: `The image ${image} is not on the node and cannot be pulled`,
-      remedies: [
-        'Check the image’s name and tag',
-        'Without internet access, add the image to the bundle and apply the bundle, or push the image to a registry that the nodes can reach',
-      ],
-    }),
-    zh: (image = '') => ({
-      what: `节点上没有镜像 ${image}，也无法拉取`,
-      remedies: ['检查镜像的名称和标签', '无法访问互联网时，请将镜像加入离线包并应用，或推送到节点可以访问的镜像仓库'],
-    }),
-  },
-};
+// Known causes of a failing workload, pod or claim, in what Kubernetes reports about it.
 
 const noStorageClass: KnownCause = {
   id: 'no-default-storage-class',
@@ -75,6 +59,53 @@ const commandMissing: KnownCause = {
   },
 };
 
+const commandNotExecutable: KnownCause = {
+  id: 'container-command-not-executable',
+  source: 'runc',
+  pattern: /exec:? "?([\w./-]{1,200})"?: (?:permission denied|is a directory)/,
+  messages: {
+    en: (command = '') => ({
+      what: `The container’s command ${command} is not executable`,
+      remedies: [
+        'Make the file executable for the container’s user, in the image or in the volume that it comes from, or correct the command',
+      ],
+    }),
+    zh: (command = '') => ({
+      what: `容器的启动命令 ${command} 不可执行`,
+      remedies: ['在镜像或其所在的卷中，为容器的用户添加该文件的执行权限，或更正启动命令'],
+    }),
+  },
+};
+
+const automaticTaints = {
+  en: 'Kubernetes sets the taints `node.kubernetes.io/…` on a node that is NotReady, cordoned or under pressure: check that node first',
+  zh: '`node.kubernetes.io/…` 污点由 Kubernetes 在节点未就绪、被封锁或资源紧张时设置：请先检查该节点',
+};
+
+/** Only if no node was ruled out for another reason. */
+const taintsNotTolerated: KnownCause = {
+  id: 'untolerated-taint',
+  source: 'Kubernetes',
+  pattern:
+    /^(?!.*(?:\{node\.kubernetes\.io\/|Insufficient|Too many pods|node\(s\) (?!had untolerated|were unschedulable))).*?(?:\(taints of the nodes: ([\w.=/, -]{1,600})\)|had untolerated taint \{([\w./-]{1,253}))/,
+  messages: {
+    en: (taints = '') => ({
+      what: `Every node has a taint that the pod does not tolerate; the taints include ${taints}`,
+      remedies: [
+        'Add a toleration to the workload, or remove the taint from a node',
+        ...(taints.includes('node.kubernetes.io/') ? [automaticTaints.en] : []),
+      ],
+    }),
+    zh: (taints = '') => ({
+      what: `每个节点都有 Pod 不容忍的污点，节点的污点包括 ${taints}`,
+      remedies: [
+        '为工作负载添加容忍度，或移除某个节点的污点',
+        ...(taints.includes('node.kubernetes.io/') ? [automaticTaints.zh] : []),
+      ],
+    }),
+  },
+};
+
 const oomKilled: KnownCause = {
   id: 'container-oom-killed',
   source: 'kubelet',
@@ -113,7 +144,8 @@ const evicted: KnownCause = {
 const containerExited: KnownCause = {
   id: 'container-exited',
   source: 'kubelet',
-  pattern: /^container ([\w.-]{1,63}) exited with code (\d{1,3}) /,
+  // with another reason it has never run, or was lost with its node
+  pattern: /^container ([\w.-]{1,63}) exited with code (\d{1,3}) \((?:Error|Completed|)\)/,
   messages: {
     en: (container = '', code = '') => ({
       what: `The container ${container} exited with code ${code}`,
@@ -129,26 +161,66 @@ const probeFails: KnownCause = {
   pattern: /\b(Readiness|Liveness|Startup) probe (?:failed|errored)/,
   messages: {
     en: (probe = '') => ({
-      what: `The container’s ${probe.toLowerCase()} probe fails`,
+      what: `The container’s ${probe.toLowerCase()} probe fails${probe === 'Readiness' ? '' : ', and the kubelet kills a container that keeps failing it'}`,
       remedies: ['Read the container’s log', 'Check the probe’s port, path and delays in the workload'],
     }),
     zh: (probe = '') => ({
-      what: `容器的 ${probe} 探针失败`,
+      what: `容器的 ${probe} 探针失败${probe === 'Readiness' ? '' : '，持续失败时 kubelet 会终止该容器'}`,
       remedies: ['查看容器的日志', '检查工作负载中探针的端口、路径和延时'],
     }),
   },
 };
 
-/** Root causes come before their symptoms. */
-export const workloadCauses: readonly KnownCause[] = [
-  ...[kubelet.nodeNotReporting, host.diskFull, host.inotifyLimit, host.wrongArchitecture],
-  ...[containerd.registryPlainHttp, containerd.registryRefuses, containerd.sandboxImageMissing, imageNotPulled],
-  ...[network.staleBridgeAddress, network.cniPluginMissing, network.podAddressesExhausted],
-  ...[network.flannelNotRunning, network.podNetworkMissing],
-  ...[api.storageClassMissing, noStorageClass, objectMissing, api.insufficientResources],
-  ...[commandMissing, oomKilled, evicted, containerExited, probeFails, api.untoleratedNodeTaint, api.claimUnbound],
+/**
+ * What a line is about; the first that matches. The same words mean different things in each: a probe or a termination message
+ * may quote any error of the application, and a certificate may be that of a registry, a webhook or the API server.
+ */
+const topics = [
+  ['node', /^node \S+ is NotReady: /],
+  ['creation', /^(?:FailedCreate|ReplicaFailure): /],
+  ['readiness', /^(?:Unhealthy: )?(?:\(combined from similar events\): )?Readiness probe /],
+  ['liveness', /^Unhealthy: |^(?:Liveness|Startup) probe /],
+  ['exit', /^container \S+ exited with code -?\d+ \((?!StartError|ContainerCannotRun)/],
+  ['storage', /^(?:PersistentVolumeClaim |ProvisioningFailed: |FailedBinding: )/],
+  ['pull', /[Ff]ailed to pull|Back-off pulling image|Container image "|failed to get sandbox image/],
+  ['mount', /^Failed(?:Mount|MapVolume|AttachVolume): /],
+] as const;
+/** `setup` is all else: scheduling, the sandbox, the start of a container, an eviction. */
+type Topic = (typeof topics)[number][0] | 'setup';
+
+const topicOf = (line: string): Topic => topics.find(([, pattern]) => pattern.test(line))?.[0] ?? 'setup';
+
+/** The causes that are looked for in each topic. Root causes come before their symptoms, and specific ones before general ones. */
+const searches: readonly (readonly [Topic, readonly KnownCause[]])[] = [
+  ['node', [kubelet.nodeNotReporting, host.diskFull, kubelet.runtimeHangs, network.podNetworkMissing]],
+  ['creation', [admission.deniedByPolicy, admission.webhookCertificate, api.webhookUnreachable, admission.podSecurity]],
+  ['creation', [admission.quotaExceeded, admission.quotaNeedsResources, admission.outsideLimitRange]],
+  ['creation', [admission.serviceAccountMissing, admission.classMissing]],
+  ['pull', [host.diskFull, host.wrongArchitecture, containerd.registryPlainHttp]],
+  ['pull', [pulls.registryUntrusted, pulls.registryNameMismatch, pulls.registryCertificateExpired]],
+  ['pull', [pulls.registryForbids, pulls.registryWantsCredentials, containerd.sandboxImageMissing]],
+  ['pull', [pulls.imageNotPulled, pulls.registryUnreachable]],
+  ['storage', [api.storageClassMissing, noStorageClass]],
+  ['mount', [volumes.mountHelperMissing, volumes.nfsRefuses, volumes.nfsUnreachable, objectMissing]],
+  ['setup', [host.diskFull, host.inotifyLimit, host.wrongArchitecture, containerd.cgroupPathMismatch, kubelet.resolvConfMissing]],
+  ['setup', [network.staleBridgeAddress, network.cniPluginMissing, network.podAddressesExhausted, network.servicesUnreachable]],
+  ['setup', [network.calicoUnauthorized, network.calicoNotRunning, network.flannelNotRunning, network.podNetworkMissing]],
+  ['setup', [api.storageClassMissing, noStorageClass, objectMissing, api.insufficientResources]],
+  ['setup', [commandMissing, commandNotExecutable, evicted, kubelet.diskPressure, kubelet.memoryPressure]],
+  ['exit', [oomKilled, host.inotifyLimit, host.wrongArchitecture]],
+  ['liveness', [probeFails]],
+  ['exit', [containerExited]],
+  ['readiness', [probeFails]],
+  ['setup', [taintsNotTolerated, api.untoleratedNodeTaint, api.claimUnbound]],
 ];
 
-/** The most likely known cause in the evidence of a pod or a claim. */
+export const workloadCauses: readonly KnownCause[] = [...new Set(searches.flatMap(([, causes]) => causes))];
+
+/** The most specific known cause in the evidence of a workload, a pod or a claim. */
 export const findWorkloadCause = (evidence: readonly string[]): RecognisedCause | undefined =>
-  findCauses(evidence, workloadCauses)[0];
+  searches.flatMap(([topic, causes]) =>
+    findCauses(
+      evidence.filter((line) => topicOf(line) === topic),
+      causes,
+    ),
+  )[0];

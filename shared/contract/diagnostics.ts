@@ -10,7 +10,7 @@ const terminalTarget = z.strictObject({ dir: path, node: host.optional() });
 
 /** Calls that find out what is failing in a cluster. They change nothing, and mask the vault's secrets, so it must be unlocked. */
 export const diagnostics = {
-  /** Polls unready pods, unbound PVCs and Warning events until the stream is closed. Queries the master `via` first. */
+  /** Polls failing workloads, pods and PVCs, and Warning events, until it is closed. Queries the master `via` first. */
   'diagnostics.failures': stream(
     z.strictObject({ dir: path, via: host }),
     z.discriminatedUnion('type', [questionEvent, z.strictObject({ type: z.literal('failures'), failures })]),

@@ -124,5 +124,14 @@ export const mockPod: PodDetails = {
 export function mockFailures(): Failures {
   const { containers: _, events, ...pod } = mockPod;
   const pods = Array.from({ length: 200 }, (__, index) => ({ ...pod, name: `${longName}-${index}` }));
-  return { at: Date.now(), counts: { allPods: 900, pods: 260, claims: 0, warnings: 1 }, pods, claims: [], warnings: events };
+  const evidence = [`FailedCreate: Error creating: pods "${longName}" is forbidden: exceeded quota: team, requested: pods=1`];
+  const workloads = [{ namespace: pod.namespace, kind: 'Deployment', name: longName, missing: 3, evidence }];
+  return {
+    at: Date.now(),
+    counts: { allPods: 900, workloads: 1, pods: 260, claims: 0, warnings: 1 },
+    workloads,
+    pods,
+    claims: [],
+    warnings: events,
+  };
 }

@@ -26,16 +26,16 @@ export const diagnosticsDefinitions: readonly CommandDefinition[] = [
     {
       commandName: 'diagnose',
       about: {
-        en: 'list pods that are not ready, unbound PVCs and warning events, with the cause where known',
-        zh: '列出未就绪的 Pod、未绑定的存储卷申领和告警事件，并给出已知原因',
+        en: 'list pods that are not ready or cannot be created, unbound PVCs and warning events, with the cause where known',
+        zh: '列出未就绪或无法创建的 Pod、未绑定的存储卷申领和告警事件，并给出已知原因',
       },
       oneOf: ['file', 'workspace'],
       options: [...hosts],
       json: ['failures'],
       examples: ['diagnose -w prod.barque', 'diagnose -w prod.barque --json'],
       helpFooter: {
-        en: 'Exits with 1 if a pod is not ready or a PVC is not bound.',
-        zh: '存在未就绪的 Pod 或未绑定的申领时，退出码为 1。',
+        en: 'Exits with 1 if a pod is not ready or cannot be created, or a PVC is not bound.',
+        zh: '存在未就绪或无法创建的 Pod，或未绑定的申领时，退出码为 1。',
       },
     },
     async () => (await import('../commands/diagnose.ts')).diagnose,

@@ -1,5 +1,5 @@
 import { findWorkloadCause } from '../../../shared/causes/workloads.ts';
-import { objectName } from '../../../shared/cluster/diagnostics/failures.ts';
+import { hasFailures, objectName } from '../../../shared/cluster/diagnostics/failures.ts';
 import { listServices, logLimits, type LogSource } from '../../../shared/cluster/diagnostics/log-source.ts';
 import { serviceLogs } from '../../../shared/cluster/node-details.ts';
 import {
@@ -17,7 +17,7 @@ import { jsonLine } from '../json-lines.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 
-/** `barque diagnose`: lists what is failing in all namespaces. Exits with 1 if a pod is not ready or a claim is not bound. */
+/** `barque diagnose`: lists what is failing in all namespaces. Exits with 1 if it lists a workload, a pod or a claim. */
 export const diagnose: Command = async ({ arguments: args, console, signal }) => {
   const failures = await readFailures(await openDiagnostics(await openSession(args, console, false, signal)), undefined, signal);
   const withCause = <T extends { readonly evidence: readonly string[] }>(object: T) => {
@@ -26,10 +26,16 @@ export const diagnose: Command = async ({ arguments: args, console, signal }) =>
   };
   if (args.json)
     console.print(
-      jsonLine({ type: 'failures', ...failures, pods: failures.pods.map(withCause), claims: failures.claims.map(withCause) }),
+      jsonLine({
+        type: 'failures',
+        ...failures,
+        workloads: failures.workloads.map(withCause),
+        pods: failures.pods.map(withCause),
+        claims: failures.claims.map(withCause),
+      }),
     );
   else console.print(formatFailures(failures, console.language));
-  return failures.counts.pods + failures.counts.claims === 0 ? exit.success : exit.failed;
+  return hasFailures(failures) ? exit.failed : exit.success;
 };
 
 const defaultTail = 200;

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { Failures } from '../../../shared/cluster/diagnostics/failures.ts';
+import { type Failures, hasFailures } from '../../../shared/cluster/diagnostics/failures.ts';
 import { listFaults } from '../../../shared/cluster/health-report.ts';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { useAction } from '../../api/use-action.ts';
@@ -87,10 +87,34 @@ function FailuresPage() {
 
 function FailureLists({ failures, status }: { readonly failures: Failures; readonly status: ClusterStatus }) {
   const messages = useMessages(diagnosticsMessages);
-  const { counts, pods, claims, warnings } = failures;
+  const { counts, workloads, pods, claims, warnings } = failures;
   return (
     <>
-      {counts.pods + counts.claims === 0 && <p className="banner">{messages.nothingFails(counts.allPods)}</p>}
+      {!hasFailures(failures) && <p className="banner">{messages.nothingFails(counts.allPods)}</p>}
+      {workloads.length > 0 && (
+        <div className="failing">
+          <TablePanel
+            title={messages.workloads}
+            headerExtra={<ListCount shown={workloads.length} count={counts.workloads} />}
+            headers={[messages.workload, messages.kind, { right: messages.missingPods }, messages.cause]}
+            rows={workloads}
+          >
+            {({ namespace, kind, name, missing, evidence }) => (
+              <tr key={`${kind} ${namespace}/${name}`}>
+                <td className="mono">
+                  <span className="quiet">{namespace}/</span>
+                  {name}
+                </td>
+                <td>{kind}</td>
+                <td className="right number">{missing}</td>
+                <td>
+                  <CauseSummary evidence={evidence} withRemedies />
+                </td>
+              </tr>
+            )}
+          </TablePanel>
+        </div>
+      )}
       {pods.length > 0 && <FailingPods pods={pods} count={counts.pods} status={status} />}
       {claims.length > 0 && (
         <div className="failing">

@@ -44,6 +44,7 @@ export function CauseSummary({
   return (
     <>
       <Prose text={what} />
+      {withRemedies && <div className="mono long quiet">{recognised.line}</div>}
       {selectMessages('ui', withRemedies ? remedies : []).map((remedy) => (
         <div key={remedy} className="quiet">
           <Prose text={remedy} />

@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core';
+import { hasFailures } from '../../../shared/cluster/diagnostics/failures.ts';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { useMessages } from '../../locales/language.tsx';
 import { routeToHash } from '../../router/route.ts';
@@ -12,14 +13,15 @@ export function WorkloadBanner({ status }: { readonly status: ClusterStatus }) {
   const dir = useCluster(({ summary }) => summary.dir);
   const { failures, problems } = useFailures(status);
   const isUnknown = problems.length > 0 || findHealthyApiMaster(status) === undefined;
-  const { allPods = 0, pods = 0, claims = 0, warnings = 0 } = failures?.counts ?? {};
+  const { allPods = 0, workloads = 0, pods = 0, claims = 0, warnings = 0 } = failures?.counts ?? {};
   const summary = [
+    ...(workloads > 0 ? [messages.workloads(workloads)] : []),
     pods > 0 ? messages.pods(pods, allPods) : messages.ready(allPods),
     ...(claims > 0 ? [messages.claims(claims)] : []),
     ...(warnings > 0 ? [messages.warnings(warnings)] : []),
   ].join(' · ');
   return (
-    <div className={`banner workloads ${isUnknown || pods + claims > 0 ? 'warn' : ''}`}>
+    <div className={`banner workloads ${isUnknown || (failures !== undefined && hasFailures(failures)) ? 'warn' : ''}`}>
       <span>
         <strong>{messages.title}</strong> · {isUnknown ? messages.unknown : failures ? summary : messages.loading}
       </span>

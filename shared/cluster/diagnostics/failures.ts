@@ -45,17 +45,30 @@ export const unboundClaim = z.strictObject({
 });
 export type UnboundClaim = z.infer<typeof unboundClaim>;
 
+export const blockedWorkload = z.strictObject({
+  namespace: z.string(),
+  kind: z.string().describe('such as Deployment, StatefulSet, DaemonSet or Job'),
+  name: z.string(),
+  missing: z.int().describe('how many pods it lacks'),
+  evidence,
+});
+export type BlockedWorkload = z.infer<typeof blockedWorkload>;
+
 /** What is failing in all namespaces of a cluster. */
 export const failures = z.strictObject({
   at: z.number().describe('milliseconds since the epoch'),
   counts: z
-    .strictObject({ allPods: z.int(), pods: z.int(), claims: z.int(), warnings: z.int() })
+    .strictObject({ allPods: z.int(), workloads: z.int(), pods: z.int(), claims: z.int(), warnings: z.int() })
     .describe(`each list has at most ${maxListed} entries`),
+  workloads: z.array(blockedWorkload).describe('workloads whose pods cannot be created'),
   pods: z.array(podSummary).describe('pods that are neither ready nor completed; failed ones last'),
   claims: z.array(unboundClaim).describe('PersistentVolumeClaims that are not bound'),
   warnings: z.array(kubernetesEvent).describe('events of type Warning, newest first'),
 });
 export type Failures = z.infer<typeof failures>;
+
+/** Warning events alone are no failure. */
+export const hasFailures = ({ counts }: Failures): boolean => counts.workloads + counts.pods + counts.claims > 0;
 
 /** One pod with its containers and events. */
 export const podDetails = podSummary.extend({

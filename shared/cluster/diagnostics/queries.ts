@@ -1,51 +1,50 @@
-import { z } from 'zod';
 import { hostText } from '../../model/host-text.ts';
-import { tryParseJson } from '../../model/text/json.ts';
 import {
+  claimEvidence,
+  claimKind,
+  type Context,
+  controllerEvidence,
+  eventsOf,
+  hasCompleted,
+  podEvidence,
+  recentCrashLines,
+} from './evidence.ts';
+import {
+  type BlockedWorkload,
   type Failures,
-  type KubernetesEvent,
   maxListed,
-  objectName,
   type PodDetails,
   type PodSummary,
   type UnboundClaim,
 } from './failures.ts';
-
-// Only single fields are queried: a pod's spec may have passwords, and all pods as JSON would not fit into one answer.
+import {
+  type Claim,
+  claimFields,
+  type Container,
+  type Controller,
+  controllerFields,
+  controllerTypes,
+  eventFields,
+  nodeFields,
+  parseClaims,
+  parseControllers,
+  parseEvents,
+  parseNodes,
+  parsePods,
+  parseTime,
+  type Pod,
+  podFields,
+  type RawEvent,
+} from './objects.ts';
 
 /** Masks the secrets in a free text. Names are not masked: they are needed for further queries. */
 type Mask = (text: string) => string;
 
-/** `kubectl get` arguments that print a tab-separated line for each item. Only the last field may be free text. */
+/** `kubectl get` arguments that print a tab-separated row for each item. Only the last field may be free text. */
 const getArgs = (what: readonly string[], fields: readonly string[]): string[] => [
   ...['get', ...what, '--output'],
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`,
 ];
-
-/** @param containers a filter for the container statuses */
-const podFields = (containers: string): string[] => [
-  ...['namespace', 'name', 'uid', 'creationTimestamp', 'deletionTimestamp'].map((field) => `.metadata.${field}`),
-  '.spec.nodeName',
-  '.spec.volumes[*].persistentVolumeClaim.claimName',
-  '.status.phase',
-  '.status.reason',
-  '.status.conditions[?(@.type=="Ready")].status',
-  '.status.conditions[?(@.status=="False")]',
-  `.status.initContainerStatuses[${containers}]`,
-  `.status.containerStatuses[${containers}]`,
-  '.status.message',
-];
-const eventFields = [
-  ...['namespace', 'kind', 'name', 'uid'].map((field) => `.involvedObject.${field}`),
-  ...['.series.lastObservedTime', '.lastTimestamp', '.eventTime', '.series.count', '.count', '.type', '.reason', '.message'],
-];
-const claimFields = [
-  ...['namespace', 'name', 'uid', 'creationTimestamp'].map((field) => `.metadata.${field}`),
-  ...['.spec.storageClassName', '.spec.resources.requests.storage', '.status.phase'],
-];
-const nodeFields = ['.metadata.name', ...['status', 'message'].map((field) => `.status.conditions[?(@.type=="Ready")].${field}`)];
-
-const claimKind = 'PersistentVolumeClaim';
 
 /** The events of claims have a query of their own: a missing StorageClass is reported with the type Normal. */
 const contextQueries = (scope: readonly string[]): string[][] => [
@@ -59,6 +58,7 @@ export const failureQueries: readonly string[][] = [
   getArgs(['pods', '--all-namespaces'], podFields('?(@.ready==false)')),
   getArgs(['events', '--all-namespaces', '--field-selector', 'type=Warning'], eventFields),
   ...contextQueries(['--all-namespaces']),
+  getArgs([controllerTypes, '--all-namespaces'], controllerFields),
 ];
 
 /** kubectl's arguments for the input of `parsePodDetails`. */
@@ -71,98 +71,24 @@ export const podQueries = (namespace: string, name: string): string[][] => [
   ...contextQueries(['--namespace', namespace]),
 ];
 
-/** Splits an answer into rows of `count` fields. Further lines of a free text have fewer fields, and are dropped. */
-const parseRows = (answer: string, count: number): string[][] =>
-  answer.split('\n').flatMap((line) => {
-    const fields = line.split('\t');
-    return fields.length < count ? [] : [[...fields.slice(0, count - 1), fields.slice(count - 1).join(' ')]];
-  });
-
-/** kubectl separates the objects that one expression selects with spaces. */
-const parseObjects = <T>(field: string, item: z.ZodType<T>): T[] =>
-  z
-    .array(item)
-    .safeParse(tryParseJson(`[${field.replaceAll('} {"', '},{"')}]`))
-    .data?.slice(0, 50) ?? [];
-
-const isName = (text: string): boolean => objectName.safeParse(text).success;
-const parseTime = (text: string): number | undefined => Date.parse(text) || undefined;
-const [shortText, longText] = [hostText(253), hostText(1000)];
-const sanitizeShortText = (text: string): string => shortText.parse(text);
-const sanitizeMessage = (text: string, mask: Mask): string => longText.parse(mask(text));
-
-const text = z.string().catch('');
-const counter = z.int().min(0).max(1e9).catch(0);
-const falseCondition = z.object({ type: text, reason: text, message: text });
-const containerState = z
-  .object({
-    waiting: z.object({ reason: text, message: text }).optional(),
-    running: z.object({}).optional(),
-    terminated: z.object({ exitCode: z.int32().catch(-1), reason: text, message: text, finishedAt: text }).optional(),
-  })
-  .catch({});
-const containerStatus = z.object({
-  name: objectName,
-  image: text,
-  ready: z.boolean().catch(false),
-  restartCount: counter,
-  state: containerState,
-  lastState: containerState,
+const parseContext = ([events = '', claimEvents = '', claims = '', nodes = '']: readonly string[]): Context => ({
+  events: parseEvents(events),
+  claimEvents: parseEvents(claimEvents),
+  claims: parseClaims(claims).filter(({ phase }) => phase !== 'Bound'),
+  nodes: parseNodes(nodes),
 });
-type Container = z.infer<typeof containerStatus>;
 
-interface Pod {
-  readonly namespace: string;
-  readonly name: string;
-  readonly uid: string;
-  readonly created: number | undefined;
-  readonly isTerminating: boolean;
-  readonly node: string | undefined;
-  readonly claims: readonly string[];
-  readonly phase: string;
-  readonly reason: string;
-  readonly message: string;
-  readonly isReady: boolean;
-  /** Why the scheduler has not placed it. */
-  readonly unscheduled: z.infer<typeof falseCondition> | undefined;
-  readonly initContainers: readonly Container[];
-  readonly containers: readonly Container[];
+const maxMessageLength = 1000;
+const [shortText, longText] = [hostText(253), hostText(maxMessageLength)];
+const sanitizeShortText = (text: string): string => shortText.parse(text);
+
+/** Makes one line of a message. A long one loses its middle, because the reason of a wrapped error is at its end. */
+function sanitizeMessage(text: string, mask: Mask): string {
+  const [masked, gap, half] = [mask(text), ' ... ', maxMessageLength / 2];
+  return longText.parse(
+    masked.length > maxMessageLength ? masked.slice(0, half - gap.length) + gap + masked.slice(-half) : masked,
+  );
 }
-
-const parsePods = (answer: string): Pod[] =>
-  parseRows(answer, podFields('*').length).flatMap((row): Pod[] => {
-    const [namespace = '', name = '', uid = '', created = '', deleted, node = '', claims = '', phase = '', ...status] = row;
-    const [reason = '', ready, conditions = '', initContainers = '', containers = '', message = ''] = status;
-    if (!isName(namespace) || !isName(name)) return [];
-    return [
-      {
-        ...{ namespace, name, uid, phase, reason, message, isReady: ready === 'True', isTerminating: deleted !== '' },
-        created: parseTime(created),
-        node: isName(node) ? node : undefined,
-        claims: claims.split(' ').filter(isName),
-        unscheduled: parseObjects(conditions, falseCondition).find(({ type }) => type === 'PodScheduled'),
-        initContainers: parseObjects(initContainers, containerStatus),
-        containers: parseObjects(containers, containerStatus),
-      },
-    ];
-  });
-
-/** An event as it was read: not yet masked or bounded, and with the uid of its object. */
-type RawEvent = KubernetesEvent & { readonly uid: string };
-
-/** Newest first. */
-const parseEvents = (answer: string): RawEvent[] =>
-  parseRows(answer, eventFields.length)
-    .map(([namespace = '', kind = '', name = '', uid = '', inSeries = '', last = '', first = '', ...rest]): RawEvent => {
-      const [seriesCount = '', count = '', type, reason = '', message = ''] = rest;
-      return {
-        ...{ namespace, kind, name, uid, reason, message, isWarning: type === 'Warning' },
-        // kubectl prints an unset time as `null`
-        at: parseTime(inSeries) ?? parseTime(last) ?? parseTime(first),
-        count: counter.parse(Number(seriesCount || count)) || 1,
-      };
-    })
-    .sort((a, b) => (b.at ?? 0) - (a.at ?? 0));
 
 const sanitizeEvent = ({ namespace, kind, name, at, isWarning, reason, message, count }: RawEvent, mask: Mask) => ({
   namespace: sanitizeShortText(namespace),
@@ -173,63 +99,8 @@ const sanitizeEvent = ({ namespace, kind, name, at, isWarning, reason, message, 
   ...{ isWarning, count, ...(at !== undefined && { at }) },
 });
 
-/** The events of this object, not of an earlier one with its name. Those of a static pod have its manifest's hash as uid. */
-const eventsOf = (events: readonly RawEvent[], kind: string, object: Pick<Pod, 'namespace' | 'name' | 'uid'>): RawEvent[] =>
-  events.filter(
-    (event) =>
-      event.kind === kind &&
-      event.name === object.name &&
-      event.namespace === object.namespace &&
-      (event.uid === object.uid || !event.uid.includes('-')),
-  );
-
-/** The newest event of each reason, as lines. All `Failed` events are kept: the kubelet uses it for the cause and for retries. */
-const eventLines = (events: readonly RawEvent[]): string[] =>
-  events
-    .filter((event, index) => event.reason === 'Failed' || events.findIndex(({ reason }) => reason === event.reason) === index)
-    .slice(0, 5)
-    .map(({ reason, message }) => `${reason}: ${message}`);
-
-interface Context {
-  readonly events: readonly RawEvent[];
-  /** The claims that are not bound; their evidence is not yet masked. */
-  readonly claims: readonly UnboundClaim[];
-  /** The message of each node that is not Ready. */
-  readonly unreadyNodes: ReadonlyMap<string, string>;
-  readonly mask: Mask;
-}
-
-function parseContext([events = '', claimEvents = '', claims = '', nodes = '']: readonly string[], mask: Mask): Context {
-  const parsedClaimEvents = parseEvents(claimEvents);
-  return {
-    events: parseEvents(events),
-    claims: parseRows(claims, claimFields.length).flatMap((row): UnboundClaim[] => {
-      const [namespace = '', name = '', uid = '', createdAt = '', storageClass = '', size = '', phase = ''] = row;
-      if (phase === 'Bound' || !isName(namespace) || !isName(name)) return [];
-      const created = parseTime(createdAt);
-      return [
-        {
-          ...{ namespace, name, status: sanitizeShortText(phase), size: sanitizeShortText(size) },
-          ...(created !== undefined && { created }),
-          ...(storageClass !== '' && { storageClass: sanitizeShortText(storageClass) }),
-          // only the newest event: the reasons of earlier ones no longer apply
-          evidence: eventLines(eventsOf(parsedClaimEvents, claimKind, { namespace, name, uid }).slice(0, 1)),
-        },
-      ];
-    }),
-    unreadyNodes: new Map(
-      parseRows(nodes, nodeFields.length).flatMap(([name = '', ready, message = '']) =>
-        ready === 'True' ? [] : [[name, message]],
-      ),
-    ),
-    mask,
-  };
-}
-
 const containerStatusText = ({ state: { waiting, terminated, running } }: Container): string =>
   waiting ? waiting.reason || 'Waiting' : terminated ? terminated.reason || 'Terminated' : running ? 'Running' : 'Unknown';
-
-const hasCompleted = ({ state }: Container): boolean => state.terminated?.exitCode === 0;
 
 /** Like the STATUS column of `kubectl get pods`, but a running pod that is not ready says so. */
 function podStatusText(pod: Pod): string {
@@ -245,93 +116,84 @@ function podStatusText(pod: Pod): string {
   return phase === 'Running' && !isReady ? 'NotReady' : phase;
 }
 
-const exitLine = (name: string, { exitCode, reason, message }: NonNullable<Container['state']['terminated']>): string =>
-  `container ${name} exited with code ${exitCode} (${reason}) ${message}`.trim();
-
-/** Describes a container that is not ready: its last exit, and why it is waiting. */
-function containerLines({ name, state: { waiting, terminated }, lastState }: Container): string[] {
-  const exit = terminated ?? (waiting?.reason === 'CrashLoopBackOff' ? lastState.terminated : undefined);
-  return [
-    ...(exit ? [exitLine(name, exit)] : []),
-    ...(waiting && waiting.message !== '' ? [`${waiting.reason}: ${waiting.message}`] : []),
-  ];
-}
-
-/** The event reasons that can explain a container's current state. Events are kept for an hour, so others may be stale. */
-function relevantReasons({ state: { waiting, running } }: Container): RegExp {
-  if (running) return /^Unhealthy$/;
-  if (waiting?.reason.includes('Image') === true) return /^(Failed|ErrImageNeverPull|InspectFailed)$/;
-  const isStarting = waiting?.reason === 'ContainerCreating' || waiting?.reason === 'PodInitializing';
-  return isStarting ? /^(FailedCreatePodSandBox|FailedMount|FailedAttachVolume|NetworkNotReady)$/ : /^Unhealthy$/;
-}
-
-function collectEvidence(pod: Pod, { events, claims, unreadyNodes }: Context): string[] {
-  if (pod.isReady || pod.phase === 'Succeeded') return [];
-  const statusLines = pod.message === '' ? [] : [`${pod.reason}: ${pod.message}`];
-  const nodeMessage = pod.phase === 'Failed' ? undefined : unreadyNodes.get(pod.node ?? '');
-  // the container statuses from a NotReady node may be stale
-  if (nodeMessage !== undefined) return [`node ${pod.node ?? ''} is NotReady: ${nodeMessage}`];
-  const unready = [...pod.initContainers.filter((one) => !hasCompleted(one)), ...pod.containers].filter(({ ready }) => !ready);
-  const reasons = unready.map(relevantReasons);
-  const relevant = eventsOf(events, 'Pod', pod).filter(({ reason }) => reasons.some((pattern) => pattern.test(reason)));
-  return [
-    ...statusLines,
-    ...(pod.unscheduled ? [`${pod.unscheduled.reason}: ${pod.unscheduled.message}`] : []),
-    ...claims
-      .filter(({ namespace, name }) => namespace === pod.namespace && pod.claims.includes(name))
-      .flatMap(({ name, evidence }) => evidence.map((line) => `${claimKind} ${name}: ${line}`)),
-    ...unready.flatMap(containerLines),
-    ...eventLines(relevant),
-  ].slice(0, 12);
-}
-
-function summarizePod(pod: Pod, context: Context): PodSummary {
+function summarizePod(pod: Pod, context: Context, mask: Mask): PodSummary {
   const { namespace, name, node, created, isReady, initContainers, containers } = pod;
   return {
     ...{ namespace, name, isReady, ...(node !== undefined && { node }), ...(created !== undefined && { created }) },
     status: sanitizeShortText(podStatusText(pod)),
     restarts: [...initContainers, ...containers].reduce((sum, { restartCount }) => sum + restartCount, 0),
-    evidence: collectEvidence(pod, context).map((line) => sanitizeMessage(line, context.mask)),
+    evidence: podEvidence(pod, context).map((line) => sanitizeMessage(line, mask)),
   };
 }
 
+function summarizeClaim(claim: Claim, context: Context, mask: Mask): UnboundClaim {
+  const { namespace, name, created, storageClass, size, phase } = claim;
+  return {
+    ...{ namespace, name, status: sanitizeShortText(phase), size: sanitizeShortText(size) },
+    ...(created !== undefined && { created }),
+    ...(storageClass !== '' && { storageClass: sanitizeShortText(storageClass) }),
+    evidence: claimEvidence(claim, context).map((line) => sanitizeMessage(line, mask)),
+  };
+}
+
+/** The ReplicaSets of a Deployment are listed as one. */
+function listBlockedWorkloads(controllers: readonly Controller[], pods: readonly Pod[], context: Context): BlockedWorkload[] {
+  const workloads = new Map<string, BlockedWorkload>();
+  for (const controller of controllers.filter(({ missing }) => missing > 0)) {
+    const evidence = controllerEvidence(controller, pods, context);
+    if (evidence.length === 0) continue;
+    const { namespace, deployment, missing } = controller;
+    const [kind, name] =
+      deployment === undefined ? [sanitizeShortText(controller.kind), controller.name] : ['Deployment', deployment];
+    const key = `${kind} ${namespace}/${name}`;
+    const other = workloads.get(key) ?? { missing: 0, evidence: [] };
+    workloads.set(key, {
+      namespace,
+      kind,
+      name,
+      missing: other.missing + missing,
+      evidence: [...other.evidence, ...evidence].slice(0, 12),
+    });
+  }
+  return [...workloads.values()];
+}
+
 /** Parses the outputs of `failureQueries`, all of which must have succeeded. @param at the time of the queries */
-export function parseFailures([pods = '', ...others]: readonly string[], at: number, mask: Mask): Failures {
-  const context = parseContext(others, mask);
+export function parseFailures([podRows = '', ...others]: readonly string[], at: number, mask: Mask): Failures {
+  const context = parseContext(others);
   const { events, claims } = context;
-  const all = parsePods(pods).filter(({ phase }) => phase !== 'Succeeded');
+  const [, , , , controllerRows = ''] = others;
+  const pods = parsePods(podRows);
+  const all = pods.filter(({ phase }) => phase !== 'Succeeded');
   // evicted pods and those of failed Jobs pile up, and must not push the others off the list
   const failing = all
     .filter(({ isReady }) => !isReady)
     .sort((a, b) => Number(a.phase === 'Failed') - Number(b.phase === 'Failed'));
+  const workloads = listBlockedWorkloads(parseControllers(controllerRows), pods, context);
   return {
     at,
-    counts: { allPods: all.length, pods: failing.length, claims: claims.length, warnings: events.length },
-    pods: failing.slice(0, maxListed).map((pod) => summarizePod(pod, context)),
-    claims: claims
+    counts: {
+      allPods: all.length,
+      workloads: workloads.length,
+      pods: failing.length,
+      claims: claims.length,
+      warnings: events.length,
+    },
+    workloads: workloads
       .slice(0, maxListed)
-      .map((claim) => ({ ...claim, evidence: claim.evidence.map((line) => sanitizeMessage(line, mask)) })),
+      .map((workload) => ({ ...workload, evidence: workload.evidence.map((line) => sanitizeMessage(line, mask)) })),
+    pods: failing.slice(0, maxListed).map((pod) => summarizePod(pod, context, mask)),
+    claims: claims.slice(0, maxListed).map((claim) => summarizeClaim(claim, context, mask)),
     warnings: events.slice(0, maxListed).map((event) => sanitizeEvent(event, mask)),
   };
 }
-
-/** The kubelet forgets a container's crashes once it has run this long. */
-const backOffResetMs = 10 * 60_000;
-
-/** A container in a crash loop is running for a moment after each restart, and then even ready if it has no probe. */
-const recentCrashLines = ({ containers }: Pod, now: number): string[] =>
-  containers.flatMap(({ name, state, lastState: { terminated: exit } }) =>
-    state.running && exit && exit.exitCode !== 0 && (parseTime(exit.finishedAt) ?? 0) > now - backOffResetMs
-      ? [exitLine(name, exit)]
-      : [],
-  );
 
 /** Parses the outputs of `podQueries`; undefined if there is no such pod. @param now the time of the queries */
 export function parsePodDetails([pods = '', ...others]: readonly string[], now: number, mask: Mask): PodDetails | undefined {
   const [pod] = parsePods(pods);
   if (pod === undefined) return undefined;
-  const context = parseContext(others, mask);
-  const summary = summarizePod(pod, context);
+  const context = parseContext(others);
+  const summary = summarizePod(pod, context, mask);
   const crashes = recentCrashLines(pod, now).slice(0, 12);
   return {
     ...summary,
