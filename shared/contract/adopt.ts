@@ -67,6 +67,8 @@ export const adopt = {
       careSummary.extend({ type: z.literal('planned'), warnings: z.array(problem) }),
       careStep.extend({ type: z.literal('step') }),
       careMeasurement.extend({ type: z.literal('measured') }),
+      /** The last item, if the operation has left out what a warning names. */
+      z.strictObject({ type: z.literal('incomplete') }),
     ]),
   ),
 };

@@ -35,6 +35,7 @@ const messages = {
     nothing: 'There is nothing to do.',
     declined: 'Nothing was started.',
     done: 'Done.',
+    partial: 'Incomplete: what the warnings above name was left out.',
     backupColumns: ['NAME', 'CREATED', 'KUBERNETES', 'SIZE'],
     rerun: 'Fix the cause, then run the same command again.',
   },
@@ -47,6 +48,7 @@ const messages = {
     nothing: '没有需要执行的操作。',
     declined: '没有开始任何操作。',
     done: '已完成。',
+    partial: '未全部完成：上方警告所列的部分未处理。',
     backupColumns: ['名称', '时间', 'KUBERNETES', '大小'],
     rerun: '排除故障后，请再次执行同一命令。',
   },
@@ -194,8 +196,9 @@ async function runCare(invocation: Invocation, workspace: Workspace, request: Ca
     return signal.aborted ? exit.cancelled : exit.failed;
   }
   if (planned.steps > 0 && args['dry-run']) return exit.success;
-  console.note(planned.steps === 0 ? msg.nothing : result.outcome === 'declined' ? msg.declined : msg.done);
-  if (planned.steps > 0 && result.outcome === 'declined') return exit.refused;
+  const isDeclined = planned.steps > 0 && result.outcome === 'declined';
+  console.note(isDeclined ? msg.declined : result.isPartial ? msg.partial : planned.steps === 0 ? msg.nothing : msg.done);
+  if (isDeclined) return exit.refused;
   // a script must notice a host or a certificate that was left out
   return result.isPartial ? exit.failed : exit.success;
 }

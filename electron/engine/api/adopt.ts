@@ -109,6 +109,7 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
         running.add(work);
         const result = await work.finally(() => running.delete(work));
         if (result.outcome === 'failed') throwAll(result.problems);
+        else if (result.outcome === 'success' && result.isPartial) emit({ type: 'incomplete' });
         if (result.outcome === 'success' && request.action === 'release') await file.forget(workspace.dir);
       }, signal),
   };

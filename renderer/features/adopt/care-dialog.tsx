@@ -37,7 +37,11 @@ export function CareDialog({
   const messages = useMessages(adoptMessages);
   const common = useMessages(commonMessages);
   const [typed, setTyped] = useState('');
-  const [progress, setProgress] = useState<{ readonly plan: Planned; readonly started: number; readonly isDone?: true }>();
+  const [progress, setProgress] = useState<{
+    readonly plan: Planned;
+    readonly started: number;
+    readonly end?: 'done' | 'incomplete';
+  }>();
   const [measured, setMeasured] = useState<readonly LocalizedText[]>([]);
   const [preview, replan] = useCall('preview', async (engine, signal) => {
     let plan: Planned | undefined;
@@ -51,14 +55,15 @@ export function CareDialog({
     for await (const item of askDuring(engine['adopt.care']({ dir, request: confirmed, dryRun: false }, signal))) {
       if (item.type === 'measured') setMeasured((before) => [...before, item.summary]);
       else if (item.type === 'step') setProgress((before) => before && { ...before, started: before.started + 1 });
+      else if (item.type === 'incomplete') setProgress((before) => before && { ...before, end: 'incomplete' });
       else if (item.type === 'planned') {
         setProgress({ plan: item, started: 0 });
         setMeasured([]);
       }
     }
-    setProgress((before) => before && { ...before, isDone: true });
+    setProgress((before) => before && { end: 'done', ...before });
   });
-  const isDone = progress?.isDone === true;
+  const isDone = progress?.end !== undefined;
   const leave = () => {
     if (!action.busy) close(isDone ? 'done' : progress ? 'failed' : 'cancelled');
   };
@@ -101,7 +106,7 @@ export function CareDialog({
           <p key={line.en}>{line[language]}</p>
         ))}
         <ProblemList problems={action.problems} />
-        {isDone && <strong role="status">{messages.done}</strong>}
+        {progress?.end && <strong role="status">{messages[progress.end]}</strong>}
         <div className="dialog-actions">
           {guard && <NameConfirmationInput guard={guard} value={typed} onChange={setTyped} />}
           <Button variant="default" onClick={leave} disabled={action.busy}>

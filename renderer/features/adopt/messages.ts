@@ -78,6 +78,7 @@ export const adoptMessages = dictionary({
     planning: 'Inspecting the hosts…',
     nothing: 'There is nothing to do.',
     done: 'Done.',
+    incomplete: 'Incomplete: what the warnings above name was left out.',
   },
   zh: {
     lead: '只需一台 master 的地址和登录方式。Barque 只读取运行状态，不做任何更改，也不需要离线包。',
@@ -132,5 +133,6 @@ export const adoptMessages = dictionary({
     planning: '正在检查主机…',
     nothing: '没有需要执行的操作。',
     done: '已完成。',
+    incomplete: '未全部完成：上方警告所列的部分未处理。',
   },
 });
