@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { problem } from '../problems/problem.ts';
-import { assess } from './assess.ts';
-import { certificate, day, now, observedCluster, observedHost } from './observed.fixture.ts';
+import { assess, findRebootObstacles } from './assess.ts';
+import { certificate, day, etcdStatus, mountingPod, now, observedCluster, observedHost } from './observed.fixture.ts';
 import { type ObservedCluster, type ObservedHost, withoutForeignEtcd } from './observed.ts';
 
 /** The three answers, then each finding with its hosts. */
@@ -9,7 +9,6 @@ function judge(cluster: ObservedCluster): string[] {
   const { works, redundancy, reboot, findings } = assess(cluster, {
     name: 'shop',
     now,
-    kubeSystem: 'uid',
     lastBackup: undefined,
   });
   return [`${works} ${redundancy} ${reboot}`, ...findings.map(({ code, hosts }) => [code, ...hosts].join(' '))];
@@ -17,6 +16,12 @@ function judge(cluster: ObservedCluster): string[] {
 const healthy = observedCluster();
 const server = (address: string) => ({ kubeletServer: { url: `https://${address}:6443`, address } });
 const down = { ok: false, reason: 'connection refused' } as const;
+const swapEntry = 'fstab /dev/b none swap sw 0 0';
+/** The lines of a probe for a program that runs in a unit of its name. */
+const inUnit = (name: string, ...properties: string[]) => [
+  `process 90 100 ${name}.service ${name} /usr/sbin/${name}`,
+  ...properties.map((property) => `unit ${name}.service ${property}`),
+];
 const scheduler = { users: ['kube-scheduler'], modified: now - 60_000 } as const;
 
 test('three masters behind a VIP have no finding', () => {
@@ -62,11 +67,49 @@ test.each<[string, ObservedHost, string[]]>([
     observedHost('m1', { certificates: [certificate('/pki/ca.crt', 200, { isCa: true })] }),
     ['yes yes yes', 'authority-expiring m1', 'authority-key-missing'],
   ],
-  ['swap in fstab', observedHost('w1', {}, 'fstab /dev/b none swap sw 0 0'), ['yes yes no', 'swap-at-boot w1']],
+  [
+    'kube-vip that is older than the admin.conf that it mounts',
+    observedHost(
+      'm1',
+      {
+        otherPods: [mountingPod('kube-vip', '/k/admin.conf')],
+        certificates: [certificate('/k/admin.conf', 365, { users: ['administrator'], modified: now - 60_000 })],
+      },
+      'container 50 100 pod kube-vip',
+    ),
+    ['yes yes yes', 'certificates-not-loaded m1'],
+  ],
+  ['swap in fstab that is on', observedHost('w1', {}, swapEntry, 'swapping'), ['yes yes no', 'swap-at-boot w1']],
+  ['swap in fstab that is off', observedHost('w1', {}, swapEntry), ['yes yes unknown', 'swap-at-boot w1']],
+  ['swap that the kubelet’s unit turns off', observedHost('w1', {}, swapEntry, 'swapoff'), ['yes yes yes']],
+  ...['keepalived', 'haproxy', 'cri-dockerd', 'image-cri-shim'].map((name): [string, ObservedHost, string[]] => [
+    `${name} in a disabled unit`,
+    observedHost('m2', {}, ...inUnit(name, 'UnitFileState=disabled')),
+    ['yes yes no', 'unit-disabled m2'],
+  ]),
+  [
+    'a disabled unit that an enabled socket starts',
+    observedHost('w1', {}, ...inUnit('cri-dockerd', 'TriggeredBy=cri.socket'), 'unit cri.socket UnitFileState=enabled'),
+    ['yes yes yes'],
+  ],
+  [
+    'a disabled runtime that the kubelet wants',
+    observedHost('w1', {}, 'unit containerd.service UnitFileState=disabled', 'unit containerd.service WantedBy=kubelet.service'),
+    ['yes yes yes'],
+  ],
+  [
+    'Keepalived that was started by hand',
+    observedHost('m2', {}, 'process 90 100 host keepalived /usr/sbin/keepalived'),
+    ['yes yes unknown', 'unit-disabled m2'],
+  ],
+  ['etcd’s disk, mounted by hand', observedHost('m2', {}, 'mount /var/lib/etcd'), ['yes yes no', 'unit-disabled m2']],
+  ['etcd’s disk, mounted at boot', observedHost('m2', {}, 'mount /var/lib/etcd', 'boot-mount /var/lib/etcd/'), ['yes yes yes']],
+  ['a disk that would hide etcd’s data', observedHost('m2', {}, 'boot-mount /var/lib'), ['yes yes no', 'unit-disabled m2']],
+  ['another disk, mounted by hand', observedHost('m2', {}, 'mount /var/lib/etcd-backups'), ['yes yes yes']],
   ['swap with noauto', observedHost('w1', {}, 'fstab /dev/b none swap sw,noauto 0 0'), ['yes yes yes']],
   [
     'a swap partition that fstab does not list',
-    observedHost('w1', {}, 'swap Partition=dev-vda3.swap'),
+    observedHost('w1', {}, 'swap Partition=dev-vda3.swap', 'swapping'),
     ['yes yes no', 'swap-at-boot w1'],
   ],
   ['swap that the kubelet accepts', observedHost('w1', { failsOnSwap: false }, 'fstab /dev/b none swap sw 0 0'), ['yes yes yes']],
@@ -85,6 +128,31 @@ test('what could not be observed is unknown', () => {
   const hosts = healthy.hosts.filter((host) => host.entry.name !== entry.name);
   const unreachable = [{ entry, problems: [problem('adopt.other-cluster', {})] }];
   expect(judge({ ...healthy, hosts, unreachable })).toEqual(['unknown unknown unknown', 'host-unreachable m3']);
+});
+
+test('a local load balancer leaves the cluster healthy', () => {
+  const cluster = observedCluster(observedHost('w1', server('127.0.0.1')));
+  expect(assess(cluster, { name: 'shop', now, lastBackup: undefined }).verdict).toBe('healthy');
+});
+
+test('only what is certain to fail stands against a reboot', () => {
+  const host = observedHost('m1', {}, swapEntry, ...inUnit('haproxy', 'UnitFileState=disabled'));
+  expect(findRebootObstacles(host, now)).toEqual({ certain: ['unit-disabled: haproxy.service'], possible: ['swap-at-boot'] });
+});
+
+test.each<[string, Partial<ObservedHost>]>([
+  ['without etcdctl', { etcdStatus: { ok: false, reason: 'not found', isUnknown: true } }],
+  ['that reject the client while the API is ready', { etcdStatus: down }],
+  ['that were not recognised', { etcd: undefined, etcdStatus: undefined }],
+])('members %s are unknown, not down', (_, change) => {
+  const cluster = observedCluster(...['m1', 'm2', 'm3'].map((name) => observedHost(name, change)));
+  expect(judge(cluster)).toEqual(['yes unknown yes', 'etcd-unknown m1 m2 m3']);
+});
+
+test('a member that leads a cluster of its own is reported, and is no spare', () => {
+  const alone = etcdStatus({ clusterId: '8', isLeader: true, members: [{ id: '1', learner: false }] });
+  const cluster = observedCluster(observedHost('m1', { etcdStatus: alone, apiServer: { ok: true, uid: 'new' } }));
+  expect(judge(cluster)).toEqual(['no no yes', 'data-replaced m1', 'etcd-no-spare']);
 });
 
 test('a single master is reported once, not for each of its consequences', () => {
@@ -110,6 +178,6 @@ test('an API with another kube-system has lost its data', () => {
 test('text from a host is bounded and has no control characters', () => {
   const reason = `\u001b[2J${'x'.repeat(5000)}`;
   const cluster = observedCluster(observedHost('m1', { apiServer: { ok: false, reason } }));
-  const [finding] = assess(cluster, { name: 'shop', now, kubeSystem: 'uid', lastBackup: undefined }).findings;
+  const [finding] = assess(cluster, { name: 'shop', now, lastBackup: undefined }).findings;
   expect(finding?.details[0]).toMatch(/^ \[2Jx{296}$/);
 });

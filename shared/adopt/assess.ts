@@ -1,10 +1,12 @@
 import { releases } from '../catalog/releases.ts';
 import { parseBackupTime } from '../cluster/backups/backup.ts';
+import { findMount } from '../cluster/facts/find-mount.ts';
 import { allOf, type Answer } from '../cluster/health-report.ts';
 import { type Assessment, assessment, type FindingCode, findingKinds } from './assessment.ts';
+import { countEtcdMembers, findSplit, isMemberUnknown, isOwnAddress, listUnknownMembers, quorumOf } from './etcd.ts';
 import { controlPlanePods, etcdQuotaOf, kubeletUnit } from './layout.ts';
 import {
-  countEtcdMembers,
+  findPodsToRestart,
   findScheduledSnapshot,
   findStaleComponents,
   hasEtcdLeader,
@@ -13,16 +15,14 @@ import {
   type ObservedCluster,
   type ObservedHost,
   processesOf,
-  quorumOf,
 } from './observed.ts';
 import { findVersion, installerOf } from './probe.ts';
+import { criAdapters, endpointPrograms } from './scripts.ts';
 
 /** What the workspace adds to the observation. Times are in ms since the epoch. */
 export interface AssessmentContext {
   readonly name: string;
   readonly now: number;
-  /** The recorded uid of kube-system. */
-  readonly kubeSystem: string | undefined;
   readonly lastBackup: number | undefined;
 }
 
@@ -30,8 +30,14 @@ const day = 86_400_000;
 /** Beyond this, a certificate that is issued by the operator's clock may not be valid yet on a host. */
 export const maxSkewMs = 5 * 60_000;
 
-/** One observation: what was found, on which host, and the observed value. */
-type Observation = readonly [FindingCode, host?: string | undefined, detail?: string];
+/** One observation: what was found, on which host, the observed value, and the severity if that is lower than usual. */
+type Observation = readonly [
+  FindingCode,
+  host?: string | undefined,
+  detail?: string,
+  severity?: 'unknown' | 'advice' | undefined,
+];
+const severityOf = ([code, , , severity]: Observation) => severity ?? findingKinds[code][1];
 const when = (condition: boolean, ...observation: Observation): Observation[] => (condition ? [observation] : []);
 const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 const dateOf = (time: number): string => new Date(time).toISOString().slice(0, 10);
@@ -65,23 +71,58 @@ function checkCertificates(host: ObservedHost, now: number): Observation[] {
     ...findStaleComponents(host).flatMap((pod) =>
       when(pod !== 'etcd' && pod !== 'kube-apiserver', 'certificates-not-loaded', name, pod),
     ),
+    // a pod that mounts a whole directory may not use the certificates in it
+    ...findPodsToRestart(host, []).flatMap((pod) =>
+      when(
+        host.certificates.some(({ path }) => pod.mounts.includes(path)),
+        'certificates-not-loaded',
+        name,
+        pod.name,
+      ),
+    ),
   ];
 }
 
-function checkHost(host: ObservedHost): Observation[] {
+const isNode = (host: ObservedHost): boolean => isMaster(host) || host.kubeletServer !== undefined;
+
+/** The units of a host's kubelet, runtime and etcd member. */
+const componentUnits = (host: ObservedHost): string[] => [
+  ...(isNode(host) ? [kubeletUnit, host.runtime.unit] : []),
+  ...(host.etcd?.unit ? [host.etcd.unit.name] : []),
+];
+
+/** What runs or is mounted now, and would not after a reboot. */
+function checkBoot(host: ObservedHost): Observation[] {
+  const { entry, probe, dataDirectories, failsOnSwap } = host;
+  const { name } = entry;
+  const helpers = probe.processes.filter((one) => !one.isPod && [...endpointPrograms, ...criAdapters].includes(one.name));
+  const hasSwap = isNode(host) && failsOnSwap && probe.swapAtBoot !== 'no';
+  return [
+    ...[...componentUnits(host), ...helpers.map(({ owner }) => owner)].flatMap((unit) =>
+      when(probe.units.get(unit)?.isEnabled === false, 'unit-disabled', name, unit),
+    ),
+    // a container usually has a restart policy, which is not read
+    ...helpers.flatMap(({ owner, name: program }) =>
+      when(!probe.units.has(owner), 'unit-disabled', name, program, owner === 'container' ? 'advice' : 'unknown'),
+    ),
+    ...dataDirectories.flatMap((directory) => {
+      const [now = '', atBoot = ''] = [probe.mounts.now, probe.mounts.atBoot].map((mounts) => findMount(directory, mounts)?.path);
+      return when(now !== atBoot, 'unit-disabled', name, `mount ${now.length > atBoot.length ? now : atBoot}`);
+    }),
+    ...when(hasSwap, 'swap-at-boot', name, '', probe.swapAtBoot === 'unknown' ? 'unknown' : undefined),
+  ];
+}
+
+function checkHost(cluster: ObservedCluster, host: ObservedHost): Observation[] {
   const { entry, probe, etcd, etcdStatus, apiServer, endpoint, runtime } = host;
   const { name } = entry;
-  const isNode = isMaster(host) || host.kubeletServer !== undefined;
-  const units = [
-    ...(isNode ? [kubeletUnit, runtime.unit] : []),
-    ...(etcd && 'unit' in etcd.runsAs ? [etcd.runsAs.unit] : []),
-  ].flatMap((unit) => probe.units.get(unit) ?? []);
+  const isEtcdDown = etcd !== undefined && !hasEtcdLeader(host) && !isMemberUnknown(cluster, host);
   const quota = etcdQuotaOf(etcd);
   const etcdVersion = etcdVersionOf(host);
   return [
     ...(apiServer?.ok === false ? when(true, 'api-down', name, apiServer.reason) : []),
     ...(apiServer?.ok && endpoint?.ready.ok === false ? when(true, 'endpoint-down', name, endpoint.ready.reason) : []),
-    ...when(etcd !== undefined && !hasEtcdLeader(host), 'etcd-down', name, etcdStatus?.ok === false ? etcdStatus.reason : ''),
+    ...when(isEtcdDown, 'etcd-down', name, etcdStatus?.ok === false ? etcdStatus.reason : ''),
     ...(etcdStatus?.ok
       ? [
           ...etcdStatus.alarms.map((alarm): Observation => ['etcd-alarm', name, alarm]),
@@ -98,34 +139,41 @@ function checkHost(host: ObservedHost): Observation[] {
     ...controlPlanePods.flatMap((pod) =>
       when(isMaster(host) && processesOf(host, pod).length === 0, 'component-stopped', name, pod),
     ),
-    ...units.flatMap((unit) => [
-      ...when(!unit.isActive, 'component-stopped', name, unit.name),
-      // Docker starts containerd, and a kubelet's unit often starts its runtime
-      ...when(
-        !unit.isEnabled && (unit.name !== 'containerd.service' || !probe.units.get('docker.service')?.isEnabled),
-        'unit-disabled',
-        name,
-        unit.name,
-      ),
-    ]),
-    ...when(isNode && probe.hasSwapAtBoot && host.failsOnSwap, 'swap-at-boot', name),
+    ...componentUnits(host).flatMap((unit) => when(probe.units.get(unit)?.isActive === false, 'component-stopped', name, unit)),
     ...probe.disks.flatMap(({ mount, usedPercent }) =>
       when(usedPercent >= 85, 'disk-nearly-full', name, `${mount} ${usedPercent} %`),
     ),
     ...when(Math.abs(host.skew) > maxSkewMs, 'clock-skew', name, `${Math.round(host.skew / 60_000)} min`),
-    ...when(isNode && runtime.name === 'docker' && minorOf(probe.kubeletVersion) < 24, 'dockershim', name),
+    ...when(isNode(host) && runtime.name === 'docker' && minorOf(probe.kubeletVersion) < 24, 'dockershim', name),
     ...probe.jobs.flatMap((job) => when(job.purpose === 'renewal', 'renewal-job', name, job.name)),
     ...probe.brokenJobs.map((job): Observation => ['renewal-job-broken', name, job]),
   ];
 }
 
-/** Why a host would not come back from a reboot as a working node. */
-export const findRebootBlockers = (host: ObservedHost, now: number): string[] =>
-  [...checkCertificates(host, now), ...checkHost(host)]
-    .filter(([code]) => findingKinds[code][0] === 'reboot' || code === 'certificates-expired')
-    .map(([code, , detail]) => (detail === undefined ? code : `${code}: ${detail}`));
+/** Why a host would not come back from a reboot as a working node (`certain`), and why it may not (`possible`). */
+export function findRebootObstacles(host: ObservedHost, now: number): Record<'certain' | 'possible', string[]> {
+  const found = [...checkCertificates(host, now).filter(([code]) => code === 'certificates-expired'), ...checkBoot(host)];
+  const describe = (isCertain: boolean) =>
+    unique(
+      found
+        .filter((one) => (one[3] === undefined) === isCertain)
+        .map(([code, , detail]) => (detail ? `${code}: ${detail}` : code)),
+    );
+  return { certain: describe(true), possible: describe(false) };
+}
 
-function checkObjects({ objects, unreachable }: ObservedCluster, { kubeSystem }: AssessmentContext): Observation[] {
+function checkData(cluster: ObservedCluster): Observation[] {
+  const { objects, kubeSystem } = cluster;
+  const split = findSplit(cluster);
+  if (split === undefined)
+    return when(objects !== undefined && kubeSystem !== undefined && objects.uid !== kubeSystem, 'data-replaced');
+  return [
+    ...split.strays.map((host): Observation => ['data-replaced', host]),
+    ...split.lineages.map((lineage): Observation => ['data-replaced', undefined, lineage]),
+  ];
+}
+
+function checkObjects({ objects, unreachable }: ObservedCluster): Observation[] {
   const unreached = unreachable.map(({ entry, problems }): Observation => [
     'host-unreachable',
     entry.name,
@@ -134,7 +182,6 @@ function checkObjects({ objects, unreachable }: ObservedCluster, { kubeSystem }:
   if (objects === undefined) return [...unreached, ['nodes-unknown']];
   return [
     ...unreached,
-    ...when(kubeSystem !== undefined && objects.uid !== kubeSystem, 'data-replaced'),
     ...objects.nodes.flatMap(({ name, isReady }) => when(!isReady, 'nodes-not-ready', name)),
     ...objects.pods.flatMap(({ name, node, isReady }) => when(!isReady, 'pods-not-ready', node || undefined, name)),
   ];
@@ -145,36 +192,44 @@ function checkRedundancy(cluster: ObservedCluster): Observation[] {
   const { hosts, unreachable, objects } = cluster;
   const masters = hosts.filter(isMaster);
   const members = countEtcdMembers(cluster);
-  const unknownEtcd = when(
-    hosts.every(({ etcd }) => !etcd),
-    'etcd-unknown',
-    undefined,
-    masters[0]?.etcdServers.join(' ') ?? '',
-  );
+  const unknown = listUnknownMembers(cluster);
+  const unknownEtcd = [
+    ...when(
+      hosts.every(({ etcd }) => !etcd),
+      'etcd-unknown',
+      undefined,
+      masters[0]?.etcdServers.join(' ') ?? '',
+    ),
+    ...unknown.map((member): Observation => ['etcd-unknown', ...member]),
+  ];
   // an unreachable host whose roles are unknown may be a master
   const possibleMasters = unreachable.filter(({ entry: { roles } }) => roles.length === 0 || roles.includes('master')).length;
   if (masters.length + possibleMasters === 1) return [...unknownEtcd, ['single-master', masters[0]?.entry.name]];
-  const withLeader = hosts.filter(hasEtcdLeader).length;
-  const unobserved = members - hosts.filter(({ etcd }) => etcd).length;
+  const strays = findSplit(cluster)?.strays ?? [];
+  const withLeader = hosts.filter((host) => hasEtcdLeader(host) && !strays.includes(host.entry.name)).length;
+  const unobserved = members - hosts.filter((host) => host.etcd && !isMemberUnknown(cluster, host)).length;
   const dnsNodes = unique(objects?.pods.filter(({ isDns, isReady }) => isDns && isReady).map(({ node }) => node) ?? []);
   return [
     ...unknownEtcd,
     ...when(
-      members > 0 && withLeader + unobserved - 1 < quorumOf(members),
+      hosts.some(({ etcd }) => etcd) && withLeader + unobserved - 1 < quorumOf(members),
       'etcd-no-spare',
       undefined,
       `${withLeader}/${members}`,
     ),
-    ...masters.flatMap(({ entry, etcdServers: [only, ...others], probe }) =>
-      when(only !== undefined && others.length === 0 && !isOwn(only, probe.addresses), 'etcd-single-server', entry.name, only),
-    ),
+    ...masters.flatMap((host) => {
+      const [only, ...others] = host.etcdServers;
+      return when(
+        only !== undefined && others.length === 0 && !isOwnAddress(host, only),
+        'etcd-single-server',
+        host.entry.name,
+        only,
+      );
+    }),
     ...hosts.flatMap((host) => checkEndpoint(host, masters)),
     ...when(dnsNodes.length === 1, 'dns-single-node', dnsNodes[0]),
   ];
 }
-
-const isOwn = (address: string, addresses: readonly string[]): boolean =>
-  address.startsWith('127.') || addresses.includes(address);
 
 /** The hosts whose kubelets lose the API with one particular master. */
 export const findPinnedKubelets = ({ hosts }: ObservedCluster): ObservedHost[] =>
@@ -231,24 +286,26 @@ const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', 
 export function assess(cluster: ObservedCluster, context: AssessmentContext): Assessment {
   const { hosts, unreachable, objects } = cluster;
   const observations = [
-    ...hosts.flatMap((host) => [...checkCertificates(host, context.now), ...checkHost(host)]),
-    ...checkObjects(cluster, context),
+    ...hosts.flatMap((host) => [...checkCertificates(host, context.now), ...checkHost(cluster, host), ...checkBoot(host)]),
+    ...checkData(cluster),
+    ...checkObjects(cluster),
     ...checkRedundancy(cluster),
     ...checkUpkeep(cluster, context),
     ...checkBackupTimer(cluster, context.now),
   ];
-  const findings = severities.flatMap((wanted) =>
-    Object.entries(findingKinds).flatMap(([kind, [question, severity]]) => {
-      const found = observations.filter(([code]) => code === kind);
+  const findings = severities.flatMap((severity) =>
+    Object.entries(findingKinds).flatMap(([kind, [question]]) => {
+      const found = observations.filter((one) => one[0] === kind && severityOf(one) === severity);
       const [[code] = []] = found;
-      if (code === undefined || severity !== wanted) return [];
+      if (code === undefined) return [];
       const details = unique(found.flatMap(([, , detail = '']) => (detail === '' ? [] : [detail])));
       return [{ question, code, severity, hosts: unique(found.flatMap(([, host]) => host ?? [])), details }];
     }),
   );
   const has = (code: FindingCode) => findings.some((finding) => finding.code === code);
+  const answers = { critical: 'no', warning: 'no', unknown: 'unknown', advice: 'unknown' } as const;
   const answerTo = (asked: string): Answer =>
-    allOf(findings.flatMap(({ question, severity }) => (question === asked ? [severity === 'unknown' ? severity : 'no'] : [])));
+    allOf(findings.flatMap(({ question, severity }) => (question === asked ? [answers[severity]] : [])));
   const works = answerTo('works');
   const coverage: Answer = has('host-unreachable') || has('nodes-unknown') ? 'unknown' : 'yes';
   const masters = hosts.filter(isMaster);
@@ -269,7 +326,7 @@ export function assess(cluster: ObservedCluster, context: AssessmentContext): As
     installer: masters.map(({ probe }) => installerOf(probe)).find(Boolean) ?? 'kubeadm',
     kubernetes: unique(masters.map(apiVersionOf)).filter(Boolean),
     etcd: {
-      topology: masters.some(({ pods }) => pods.etcd) ? 'stacked' : 'external',
+      topology: masters.some(({ etcd }) => etcd && !etcd.unit) ? 'stacked' : 'external',
       members: countEtcdMembers(cluster),
       versions: unique(hosts.map(etcdVersionOf)).filter(Boolean),
     },

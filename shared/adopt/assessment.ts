@@ -6,7 +6,7 @@ import { hostRole } from './stored.ts';
 
 type Kind = readonly [z.infer<typeof healthFinding>['question'], z.infer<typeof healthFinding>['severity']];
 
-/** What an assessment can find: the question that each finding answers, and its severity. */
+/** What an assessment can find: the question that each finding answers, and its severity unless it is only suspected. */
 export const findingKinds = {
   'certificates-expired': ['works', 'critical'],
   'api-down': ['works', 'critical'],
@@ -24,7 +24,7 @@ export const findingKinds = {
   'etcd-no-spare': ['redundancy', 'warning'],
   'etcd-single-server': ['redundancy', 'warning'],
   'endpoint-single': ['redundancy', 'warning'],
-  'endpoint-unverified': ['redundancy', 'unknown'],
+  'endpoint-unverified': ['redundancy', 'advice'],
   'dns-single-node': ['redundancy', 'warning'],
   'unit-disabled': ['reboot', 'warning'],
   'swap-at-boot': ['reboot', 'warning'],

@@ -13,6 +13,7 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
     en: 'list the nodes, and renew the certificates of nodes that could not be discovered while the API was down',
     zh: '列出节点，并为 API 不可用期间未能发现的节点续期证书',
   },
+  'await-endpoint': { en: 'wait until the control plane endpoint is ready', zh: '等待控制平面端点就绪' },
   'sign-ca': {
     en: 're-sign the CA certificates for ten years, with the same names and keys',
     zh: '重新签发 CA，有效期十年，名称和密钥不变',
@@ -80,6 +81,10 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
   'snapshots-deleted': {
     en: 'The scheduled snapshots on the hosts. To keep the newest one, fetch it first.',
     zh: '主机上的定时快照。如需保留最新的一份，请先取回。',
+  },
+  'kept-data-deleted': {
+    en: 'The previous etcd data that restores have kept on the hosts. It may be the only copy of the state before a restore.',
+    zh: '历次恢复在主机上保留的 etcd 原数据。这可能是恢复前状态的唯一副本。',
   },
   'not-drained': {
     en: 'Nodes are not drained: their pods stop until the host is back.',

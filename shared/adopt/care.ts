@@ -51,6 +51,7 @@ const stepName = z.enum([
   'restart',
   'await-ready',
   'renew-others',
+  'await-endpoint',
   'sign-ca',
   'replace-ca',
   'publish-ca',
@@ -90,6 +91,7 @@ const notice = z.enum([
   'snapshot-version-assumed',
   'snapshots-unencrypted',
   'snapshots-deleted',
+  'kept-data-deleted',
   'not-drained',
   'faults-injected',
 ]);

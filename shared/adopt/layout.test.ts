@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { deriveLayout, findEtcdMember, findRuntime } from './layout.ts';
+import { deriveLayout, findEtcdMember, findRuntime, findStaticPods } from './layout.ts';
 import { parseCertificateFiles, parseObjects, parseProbe, parseStaticPod } from './probe.ts';
 import { parseHostAddresses } from './stored.ts';
 
@@ -24,7 +24,8 @@ const stoppedEtcd = [
 
 test('a stopped etcd is described by its unit, where flags override variables', () => {
   expect(findEtcdMember(probeOf(...stoppedEtcd), {})).toMatchObject({
-    runsAs: { unit: 'etcd.service', executable: '/usr/local/bin/etcd' },
+    unit: { name: 'etcd.service' },
+    runsAs: { executable: '/usr/local/bin/etcd' },
     name: 'etcd-m1',
     dataDirectory: '/data/etcd',
     peerUrls: 'https://10.0.0.11:2380',
@@ -37,17 +38,61 @@ test('a process named etcd is no member unless it is the main process of a unit'
     ...[...etcdUrls, 'ETCD_DATA_DIR=/tmp/x'].map((line) => `environment 77 ${line}`),
   ];
   expect(findEtcdMember(probeOf(...process, 'unit cron.service MainPID=12'), {})).toBeUndefined();
-  expect(findEtcdMember(probeOf(...process, 'unit my-etcd.service MainPID=77'), {})?.runsAs).toMatchObject({
-    unit: 'my-etcd.service',
-  });
+  expect(findEtcdMember(probeOf(...process, 'unit my-etcd.service MainPID=77'), {})?.unit?.name).toBe('my-etcd.service');
 });
 
 test.each(['/', '/var/../etc', 'relative', '/var/lib/$(x)'])('the data directory %s is not accepted', (path) => {
   expect(findEtcdMember(probeOf(...stoppedEtcd, `setting etcd.service --data-dir=${path}`), {})).toBeUndefined();
 });
 
+const manifest = (name: string, container: object) =>
+  JSON.stringify({
+    spec: {
+      containers: [
+        { name, image: 'registry.k8s.io/etcd:3.5.15-0', volumeMounts: [{ name: 'a', mountPath: '/data' }], ...container },
+      ],
+      volumes: [{ name: 'a', hostPath: { path: `/srv/${name}` } }],
+    },
+  });
+const memberFlags = (port: number) => [
+  '--data-dir=/data',
+  `--advertise-client-urls=https://10.0.0.11:${port}`,
+  `--initial-advertise-peer-urls=https://10.0.0.11:${port + 1}`,
+];
+
+test.each<[string, object]>([
+  ['its command', { command: ['/usr/local/bin/etcd', ...memberFlags(2379)] }],
+  ['a shell command', { command: ['/bin/sh', '-c', `exec etcd ${memberFlags(2379).join(' \\\n')}`] }],
+  ['its image’s entry point', { args: memberFlags(2379), command: null }],
+  [
+    'variables',
+    {
+      command: ['etcd', '--data-dir=/data'],
+      env: ['ADVERTISE_CLIENT', 'INITIAL_ADVERTISE_PEER'].map((kind) => ({
+        name: `ETCD_${kind}_URLS`,
+        value: 'https://10.0.0.11:2379',
+      })),
+    },
+  ],
+])('a static etcd in a file of any name is recognised by %s, beside its backup and an etcd for events', (_, container) => {
+  const { pods, otherPods } = findStaticPods(
+    new Map([
+      ['/m/etcd.yaml', manifest('events', { command: ['etcd', ...memberFlags(2382)] })],
+      ['/m/b.yaml', manifest('backup', { command: ['sh', '-c', 'etcdctl snapshot save /var/lib/etcd'] })],
+      ['/m/store-of-the-cluster.json', manifest('store', container)],
+      [
+        '/m/api',
+        manifest('api', { command: ['kube-apiserver', '--etcd-servers=https://10.0.0.11:2379,https://10.0.0.12:2379'] }),
+      ],
+      ['/m/README', 'not a pod'],
+    ]),
+  );
+  expect(findEtcdMember(probeOf(), pods)?.dataDirectory).toBe('/srv/store');
+  expect([pods['kube-apiserver']?.name, ...otherPods.map(({ name }) => name)]).toEqual(['api', 'backup', 'events']);
+});
+
 test('paths in a static pod are translated through its volumes', () => {
-  const pod = parseStaticPod(`
+  const [pod] = parseStaticPod(`
 spec:
   containers:
     - image: registry.k8s.io/kube-apiserver:v1.28.2
@@ -91,7 +136,7 @@ test('any output of a host can be parsed, and yields only plain absolute paths',
     fc.property(fc.array(line), (lines) => {
       const text = lines.join('\n');
       expect([parseCertificateFiles(text), parseObjects(text)]).toHaveLength(2);
-      expect(parseStaticPod(text)).toBeUndefined();
+      expect(parseStaticPod(text)).toEqual([]);
       for (const value of Object.values(deriveLayout(probeOf(...lines), undefined, {}))) expect(value).toMatch(/^[\w./@%+=,-]+$/);
     }),
   );

@@ -1,7 +1,7 @@
 import type { HostLayout } from '../model/host-layout.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
 import { path as absolutePath } from '../model/scalars.ts';
-import type { Flags, HostProbe, HostProcess, StaticPod } from './probe.ts';
+import { type Flags, type HostProbe, type HostProcess, type HostUnit, parseStaticPod, type StaticPod } from './probe.ts';
 
 // Where a host keeps what, derived from its processes, units and manifests. Only names that kubeadm itself fixes are constants.
 
@@ -15,7 +15,7 @@ export const kubeletUnit = 'kubelet.service';
 export const adminConf = '/etc/kubernetes/admin.conf';
 
 /** A path from a host, if it is safe to pass to a command. */
-const safePath = (text: unknown): string | undefined => absolutePath.safeParse(text).data;
+export const safePath = (text: unknown): string | undefined => absolutePath.safeParse(text).data;
 export const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
 /** The kubelet's flags: those of its process, or of its unit if it is not running. */
@@ -30,6 +30,39 @@ export const kubeletConfigPath = (probe: HostProbe): string =>
 export const staticPodDirectory = (probe: HostProbe, kubelet: JsonObject | undefined): string =>
   safePath(kubeletFlags(probe).get('pod-manifest-path')) ?? safePath(kubelet?.['staticPodPath']) ?? '/etc/kubernetes/manifests';
 
+/** The first of the items with the highest score. */
+const best = <T>(items: readonly T[], score: (item: T) => number): T | undefined =>
+  items.toSorted((a, b) => score(b) - score(a))[0];
+
+/** Whether an etcd serves the port that the API server uses. A second one, such as one for events, has another. */
+function hasApiPort(flags: Flags, api: StaticPod | undefined): boolean {
+  const portOf = (urls = '') => /:(\d+)\/?(,|$)/.exec(urls)?.[1] ?? '2379';
+  return portOf(flags.get('advertise-client-urls')) === portOf(api?.flags.get('etcd-servers'));
+}
+
+/** A flag that each component has, and that a pod which only mentions it, such as a backup, has not. */
+const telltaleFlags = {
+  'kube-apiserver': 'etcd-servers',
+  'kube-controller-manager': 'kubeconfig',
+  'kube-scheduler': 'authentication-kubeconfig',
+  etcd: 'advertise-client-urls',
+} as const;
+
+/** Sorts the static pods by the programs that they run, since the kubelet runs a manifest of any name. */
+export function findStaticPods(manifests: ReadonlyMap<string, string>): { pods: StaticPods; otherPods: StaticPod[] } {
+  // a copy that was left beside a manifest has the longer name
+  const all = [...manifests].sort(([a], [b]) => a.length - b.length).flatMap(([, text]) => parseStaticPod(text));
+  const runs = ({ programs, flags }: StaticPod, name: PodName) =>
+    programs[0] === name || (programs.includes(name) && flags.has(telltaleFlags[name]));
+  const pods: Partial<Record<PodName, StaticPod>> = {};
+  for (const name of staticPodNames) {
+    const candidates = all.filter((one) => runs(one, name) && (name !== 'etcd' || one.flags.has(telltaleFlags.etcd)));
+    const pod = best(candidates, ({ flags }) => Number(name === 'etcd' && hasApiPort(flags, pods['kube-apiserver'])));
+    if (pod) pods[name] = pod;
+  }
+  return { pods, otherPods: all.filter((one) => !Object.values(pods).some(({ name }) => name === one.name)) };
+}
+
 /** The host's path of the file that a flag of a static pod names. */
 export const podFile = (pod: StaticPod | undefined, flag: string): string | undefined =>
   safePath(pod?.hostPath(pod.flags.get(flag) ?? '-'));
@@ -39,25 +72,29 @@ export interface Runtime {
   readonly name: 'containerd' | 'docker' | 'crio';
   readonly unit: string;
   readonly socket: string;
+  /** The CRI endpoint at which the kubelet asks for images; empty for its built-in default. */
+  readonly imageService: string;
 }
 
 export function findRuntime(probe: HostProbe, kubelet: JsonObject | undefined): Runtime {
-  const configured = kubelet?.['containerRuntimeEndpoint'];
-  const endpoint = kubeletFlags(probe).get('container-runtime-endpoint') ?? (typeof configured === 'string' ? configured : '');
+  const setting = (flag: string, key: string) =>
+    kubeletFlags(probe).get(flag) ?? (typeof kubelet?.[key] === 'string' ? kubelet[key] : '');
+  const endpoint = setting('container-runtime-endpoint', 'containerRuntimeEndpoint');
+  const imageService = setting('image-service-endpoint', 'imageServiceEndpoint') || endpoint;
   // before 1.24 a kubelet without an endpoint uses its own dockershim
   const usesDockershim =
     endpoint === '' && probe.units.has('docker.service') && !/^1\.(2[4-9]|[3-9]\d)\./.test(probe.kubeletVersion);
   const name =
     usesDockershim || /dockershim|cri-docker/.test(endpoint) ? 'docker' : endpoint.includes('crio') ? 'crio' : 'containerd';
   const socket = endpoint.includes('containerd') ? safePath(endpoint.replace('unix://', '')) : undefined;
-  return { name, unit: `${name}.service`, socket: socket ?? '/run/containerd/containerd.sock' };
+  return { name, unit: `${name}.service`, socket: socket ?? '/run/containerd/containerd.sock', imageService };
 }
 
 /** The etcd member on a host. */
 export interface EtcdMember {
-  /** A static pod, or a systemd unit whose main process is etcd. */
-  readonly runsAs:
-    { readonly image: string; readonly dataInPod: string } | { readonly unit: string; readonly executable: string };
+  /** The unit that starts it; undefined for a static pod. */
+  readonly unit: HostUnit | undefined;
+  readonly runsAs: { readonly image: string; readonly dataInPod: string } | { readonly executable: string | undefined };
   readonly flags: Flags;
   readonly process: HostProcess | undefined;
   readonly name: string;
@@ -72,35 +109,57 @@ export interface EtcdMember {
 export const etcdQuotaOf = (member: EtcdMember | undefined): number =>
   Number(member?.flags.get('quota-backend-bytes')) || 2 ** 31;
 
-export function findEtcdMember({ processes, units }: HostProbe, { etcd: pod }: StaticPods): EtcdMember | undefined {
-  const running = processes.filter(({ name }) => name === 'etcd');
-  if (pod) {
-    const dataInPod = pod.flags.get('data-dir') ?? '';
-    const process = running.find(({ isPod, flags }) => isPod && flags.get('data-dir') === dataInPod);
-    return describeMember({ image: pod.image, dataInPod }, pod.flags, process, (flag) => podFile(pod, flag));
-  }
-  // a second etcd, such as one for events, has another unit than etcd.service
-  const unit = units.get('etcd.service') ?? [...units.values()].find(({ mainPid }) => running.some(({ pid }) => pid === mainPid));
-  const process = running.find(({ pid }) => pid === unit?.mainPid);
-  const executable = safePath(process?.executable ?? unit?.executable);
-  // a unit that only starts a container with etcd is not supported
-  if (unit === undefined || !executable?.endsWith('/etcd') || (!process && !unit.isEnabled)) return undefined;
-  const flags = process?.flags ?? unit.flags;
-  return describeMember({ unit: unit.name, executable }, flags, process, (flag) => safePath(flags.get(flag)?.replace(/\/$/, '')));
+export function findEtcdMember({ processes, units }: HostProbe, pods: StaticPods): EtcdMember | undefined {
+  // a script that starts etcd may be named etcd too
+  const running = processes.filter(({ name, executable }) => name === 'etcd' && !/\/(\w*sh|busybox)$/.test(executable));
+  const inContainer = ({ image, hostPath }: Pick<StaticPod, 'image' | 'hostPath'>, flags: Flags, unit?: HostUnit) => {
+    const dataInPod = flags.get('data-dir') ?? '';
+    const process = running.find((one) => one.isPod === (unit === undefined) && one.flags.get('data-dir') === dataInPod);
+    const file = (flag: string) => safePath(hostPath(flags.get(flag) ?? '-'));
+    return image === '' ? [] : describeMember({ unit, runsAs: { image, dataInPod }, flags, process, file });
+  };
+  const ofUnit = (unit: HostUnit) => {
+    if (unit.container && !running.some(({ pid }) => pid === unit.mainPid)) return inContainer(unit.container, unit.flags, unit);
+    // any user can start a process named etcd, but not in this unit
+    const process = running.find(({ pid, owner }) => pid === unit.mainPid || (owner === unit.name && unit.executable !== ''));
+    const flags = process?.flags ?? unit.flags;
+    const file = (flag: string) => safePath(flags.get(flag)?.replace(/\/$/, ''));
+    const runsAs = { executable: safePath(process?.executable ?? unit.executable) };
+    return process || unit.executable !== '' ? describeMember({ unit, runsAs, flags, process, file }) : [];
+  };
+  const members = [
+    ...(pods.etcd ? inContainer(pods.etcd, pods.etcd.flags) : []),
+    ...[...units.values()].flatMap(ofUnit).filter(({ unit, process }) => process !== undefined || unit?.isEnabled === true),
+  ];
+  return best(
+    members,
+    ({ flags, process }) => 2 * Number(hasApiPort(flags, pods['kube-apiserver'])) + Number(process !== undefined),
+  );
 }
 
-function describeMember(
-  runsAs: EtcdMember['runsAs'],
-  flags: Flags,
-  process: HostProcess | undefined,
-  file: EtcdMember['file'],
-): EtcdMember | undefined {
+function describeMember(member: Pick<EtcdMember, 'unit' | 'runsAs' | 'flags' | 'process' | 'file'>): EtcdMember[] {
+  const { flags, file } = member;
   const dataDirectory = file('data-dir');
   const peerUrls = flags.get('initial-advertise-peer-urls');
   const clientUrl = flags.get('advertise-client-urls')?.split(',')[0];
-  if (dataDirectory === undefined || peerUrls === undefined || clientUrl === undefined) return undefined;
-  return { runsAs, flags, process, name: flags.get('name') ?? 'default', peerUrls, clientUrl, dataDirectory, file };
+  if (dataDirectory === undefined || peerUrls === undefined || clientUrl === undefined) return [];
+  return [{ ...member, name: flags.get('name') ?? 'default', peerUrls, clientUrl, dataDirectory }];
 }
+
+/** The directories that must be on the same file systems after a reboot. */
+export const listDataDirectories = (
+  probe: HostProbe,
+  layout: HostLayout,
+  runtime: Runtime,
+  etcd: EtcdMember | undefined,
+): string[] =>
+  [
+    layout.kubernetesPki,
+    kubeletFlags(probe).get('root-dir') ?? '/var/lib/kubelet',
+    runtime.name === 'crio' ? '/var/lib/containers' : `/var/lib/${runtime.name}`,
+    ...probe.runtimeRoots,
+    etcd?.dataDirectory,
+  ].flatMap((path) => safePath(path) ?? []);
 
 export function deriveLayout(probe: HostProbe, kubelet: JsonObject | undefined, pods: StaticPods): HostLayout {
   const program = (name: string) => safePath(probe.programs.get(name)) ?? name;
@@ -111,20 +170,19 @@ export function deriveLayout(probe: HostProbe, kubelet: JsonObject | undefined, 
   );
   const kubeletCa = safePath(flags.get('client-ca-file') ?? configuredCa);
   const runtime = findRuntime(probe, kubelet);
-  const runsAs = findEtcdMember(probe, pods)?.runsAs;
-  const external = runsAs && 'unit' in runsAs ? runsAs : undefined;
-  const etcdTool = (name: string) =>
-    safePath(probe.programs.get(name)) ?? `${directoryOf(external?.executable ?? '/usr/bin/')}/${name}`;
+  const member = findEtcdMember(probe, pods);
+  const etcd = member && 'executable' in member.runsAs ? member.runsAs.executable : undefined;
+  const etcdTool = (name: string) => safePath(probe.programs.get(name)) ?? `${directoryOf(etcd ?? '/usr/bin/')}/${name}`;
   return {
     kubectl: program('kubectl'),
     kubeadm: program('kubeadm'),
-    etcd: external?.executable ?? 'etcd',
+    etcd: etcd ?? 'etcd',
     etcdctl: etcdTool('etcdctl'),
     etcdutl: etcdTool('etcdutl'),
     ctr: program('ctr'),
     kubeletUnit,
     containerdUnit: 'containerd.service',
-    etcdUnit: external?.unit ?? 'etcd.service',
+    etcdUnit: member?.unit?.name ?? 'etcd.service',
     containerdSocket: runtime.socket,
     containerdState: directoryOf(runtime.socket),
     staticPods: staticPodDirectory(probe, kubelet),

@@ -1,12 +1,23 @@
 import { deriveLayout, findEtcdMember, findRuntime, type StaticPods } from './layout.ts';
-import type { HostCertificate, ObservedCluster, ObservedHost } from './observed.ts';
+import type { EtcdStatus, HostCertificate, ObservedCluster, ObservedHost, Outcome } from './observed.ts';
 import { parseFlags, parseProbe, type StaticPod } from './probe.ts';
 
 export const now = Date.parse('2026-12-30T08:00:00Z');
 export const day = 86_400_000;
 const vip = '10.0.0.5';
 
-const pod = (image: string, ...flags: string[]): StaticPod => ({ image, flags: parseFlags(flags), hostPath: (path) => path });
+const pod = (image: string, ...flags: string[]): StaticPod => ({
+  ...{ name: '', programs: [], mounts: [] },
+  ...{ image, flags: parseFlags(flags), hostPath: (path) => path },
+});
+
+export const mountingPod = (name: string, ...mounts: string[]): StaticPod => ({ ...pod(name), name, mounts });
+
+/** The status of a member of a healthy cluster of three. */
+export const etcdStatus = (change: Partial<EtcdStatus> = {}): Outcome<EtcdStatus> => ({
+  ...{ ok: true, version: '3.6.5', hasLeader: true, isLeader: false, revision: '9000', sizeBytes: 1e6, alarms: [] },
+  ...{ clusterId: '7', members: ['1', '2', '3'].map((id) => ({ id, learner: false })), ...change },
+});
 
 export const certificate = (path: string, daysLeft: number, change: Partial<HostCertificate> = {}): HostCertificate => ({
   ...{ path, users: ['kube-apiserver'], pem: '', embedded: undefined, subject: 'CN=kube-apiserver', isCa: false, pin: path },
@@ -46,15 +57,6 @@ export function observedHost(name: string, change: Partial<ObservedHost> = {}, .
         etcd: pod('registry.k8s.io/etcd:3.6.5-0', '--data-dir=/var/lib/etcd', ...urls),
       }
     : {};
-  const status = {
-    ok: true,
-    version: '3.6.5',
-    hasLeader: true,
-    isLeader: false,
-    revision: '1',
-    sizeBytes: 1e6,
-    alarms: [],
-  } as const;
   return {
     entry: { name, address, port: 22, addresses: [address], roles: isMaster ? ['master', 'etcd'] : ['worker'] },
     ...{
@@ -68,6 +70,9 @@ export function observedHost(name: string, change: Partial<ObservedHost> = {}, .
       clock: now,
       skew: 0,
       failsOnSwap: true,
+      otherPods: [],
+      dataDirectories: ['/var/lib/kubelet', ...(isMaster ? ['/var/lib/etcd'] : [])],
+      keptData: [],
       certificates: [],
       embeddedAuthorities: [],
       authority: 'ca',
@@ -77,8 +82,8 @@ export function observedHost(name: string, change: Partial<ObservedHost> = {}, .
     },
     kubeletServer: { url: `https://${vip}:6443`, address: vip },
     endpoint: isMaster ? { url: `https://${vip}:6443`, ready: { ok: true } } : undefined,
-    apiServer: isMaster ? { ok: true } : undefined,
-    etcdStatus: isMaster ? status : undefined,
+    apiServer: isMaster ? { ok: true, uid: 'uid' } : undefined,
+    etcdStatus: isMaster ? etcdStatus() : undefined,
     etcdAuthorities: { api: isMaster ? 'etcd-ca' : undefined, member: isMaster ? 'etcd-ca' : undefined },
     etcdServers: isMaster ? ['127.0.0.1'] : [],
     ...change,
@@ -96,5 +101,5 @@ export function observedCluster(...changed: readonly ObservedHost[]): ObservedCl
     runtime: 'containerd 2.1.4',
   }));
   const pods = ['m1', 'w1'].map((node) => ({ name: `coredns-${node}`, node, isReady: true, isDns: true }));
-  return { hosts, unreachable: [], objects: { uid: 'uid', nodes, pods } };
+  return { hosts, unreachable: [], objects: { uid: 'uid', nodes, pods }, kubeSystem: 'uid' };
 }

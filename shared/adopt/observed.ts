@@ -1,9 +1,10 @@
 import { findNewestSnapshot, type ScheduledBackup } from '../cluster/backups/scheduled.ts';
+import type { MemberData } from '../cluster/etcd-lineage.ts';
 import type { ScannedItem } from '../cluster/scan/scan.ts';
 import type { HostLayout } from '../model/host-layout.ts';
 import type { Problem } from '../problems/problem.ts';
-import type { CertificateUse, EtcdMember, PodName, Runtime, StaticPods } from './layout.ts';
-import type { ApiObjects, HostProbe, HostProcess } from './probe.ts';
+import { type CertificateUse, type EtcdMember, type PodName, type Runtime, staticPodNames, type StaticPods } from './layout.ts';
+import { type ApiObjects, type HostProbe, type HostProcess, isWithin, type StaticPod } from './probe.ts';
 import type { AdoptedHost } from './stored.ts';
 
 /** A certificate on a host. Times are in ms since the epoch. */
@@ -26,8 +27,9 @@ export interface HostCertificate {
   readonly keyPath: string | undefined;
 }
 
-/** The result of a request; `reason` is the last line of the client's error. */
-export type Outcome<T> = ({ readonly ok: true } & T) | { readonly ok: false; readonly reason: string };
+/** The result of a request; `reason` is the last line of the client's error. `isUnknown`: the failure says nothing about the server. */
+export type Outcome<T> =
+  ({ readonly ok: true } & T) | { readonly ok: false; readonly reason: string; readonly isUnknown?: boolean };
 
 export interface EtcdStatus {
   readonly version: string;
@@ -36,6 +38,9 @@ export interface EtcdStatus {
   readonly revision: string;
   readonly sizeBytes: number;
   readonly alarms: readonly string[];
+  readonly clusterId: string;
+  /** Undefined if it did not list them. */
+  readonly members: MemberData['members'] | undefined;
 }
 
 /** A host's configuration and processes. */
@@ -44,6 +49,8 @@ export interface HostSetup {
   readonly layout: HostLayout;
   readonly runtime: Runtime;
   readonly pods: StaticPods;
+  /** The containers of its other static pods, such as kube-vip. */
+  readonly otherPods: readonly StaticPod[];
   readonly etcd: EtcdMember | undefined;
 }
 
@@ -54,6 +61,10 @@ export interface ObservedHost extends HostSetup {
   readonly clock: number;
   readonly skew: number;
   readonly failsOnSwap: boolean;
+  /** The data directories of its components, without symbolic links. */
+  readonly dataDirectories: readonly string[];
+  /** The directories in which restores have kept etcd's previous data. */
+  readonly keptData: readonly string[];
   readonly certificates: readonly HostCertificate[];
   /** The copies of CA certificates in its kubeconfigs. */
   readonly embeddedAuthorities: readonly HostCertificate[];
@@ -63,8 +74,8 @@ export interface ObservedHost extends HostSetup {
   readonly kubeletServer: { readonly url: string; readonly address: string } | undefined;
   /** On a master: admin.conf's server, and whether it is ready. */
   readonly endpoint: { readonly url: string; readonly ready: Outcome<object> } | undefined;
-  /** On a master: whether its own API server is ready. */
-  readonly apiServer: Outcome<object> | undefined;
+  /** On a master: whether its own API server is ready, and the uid of kube-system that it serves. */
+  readonly apiServer: Outcome<{ readonly uid?: string | undefined }> | undefined;
   readonly etcdStatus: Outcome<EtcdStatus> | undefined;
   /** The peer URLs of etcd's members, one entry for each member, if this host's member listed them. */
   readonly etcdMembers: readonly string[] | undefined;
@@ -83,6 +94,8 @@ export interface ObservedCluster {
   readonly unreachable: readonly { readonly entry: AdoptedHost; readonly problems: readonly Problem[] }[];
   /** Undefined if no API server answered. */
   readonly objects: ApiObjects | undefined;
+  /** The recorded uid of kube-system. */
+  readonly kubeSystem: string | undefined;
 }
 
 export const isMaster = ({ pods }: Pick<HostSetup, 'pods'>): boolean => pods['kube-apiserver'] !== undefined;
@@ -116,19 +129,6 @@ export function withoutForeignEtcd(hosts: readonly ObservedHost[]): ObservedHost
   });
 }
 
-/** The number of etcd's members: by its own list, or else by the hosts that have one. */
-export const countEtcdMembers = ({ hosts, unreachable }: ObservedCluster): number =>
-  Math.max(
-    ...hosts.map(({ etcdMembers = [] }) => etcdMembers.length),
-    hosts.filter(({ etcd }) => etcd).length + unreachable.filter(({ entry }) => entry.roles.includes('etcd')).length,
-  );
-
-/** Whether etcd keeps its quorum while one of `available` members is down. With one or two members no restart does, so it is allowed. */
-export function canRestartMember(cluster: ObservedCluster, available: number): boolean {
-  const members = countEtcdMembers(cluster);
-  return members <= 2 || available - 1 >= quorumOf(members);
-}
-
 export const isEtcdLeader = ({ etcdStatus }: ObservedHost): boolean => etcdStatus?.ok === true && etcdStatus.isLeader;
 
 /** Sorts etcd's leader to the end, so that a rolling update causes only one election. */
@@ -142,16 +142,28 @@ export const findScheduledSnapshot = ({ hosts }: ObservedCluster, now: number): 
     now,
   ).newest;
 
-export const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
+/** Whether a file was written after a process had started. File times are whole seconds, and the clock is read a moment before the processes. */
+export const isNewerThan = ({ clock }: ObservedHost, { modified }: HostCertificate, processes: readonly HostProcess[]): boolean =>
+  modified <= clock + 2000 && processes.some(({ ageSeconds }) => clock - ageSeconds * 1000 + 3000 < modified);
 
 /** The components that were started before one of their certificates was written, and so may still use the previous one. */
-export function findStaleComponents(host: ObservedHost): PodName[] {
-  const stale = host.certificates.flatMap(({ users, modified }) =>
-    users.flatMap((user) => {
-      if (user === 'authority' || user === 'administrator' || user === 'kubelet' || modified > host.clock + 2000) return [];
-      // file times are whole seconds, and the clock is read a moment before the processes
-      return processesOf(host, user).some(({ ageSeconds }) => host.clock - ageSeconds * 1000 + 3000 < modified) ? [user] : [];
-    }),
+export const findStaleComponents = (host: ObservedHost): PodName[] =>
+  staticPodNames.filter((pod) =>
+    host.certificates.some((one) => one.users.includes(pod) && isNewerThan(host, one, processesOf(host, pod))),
   );
-  return [...new Set(stale)];
+
+export const processesIn = ({ probe }: HostSetup, container: string): HostProcess[] =>
+  probe.containers.filter(({ name }) => name === container);
+
+/**
+ * The other static pods that mount one of these files, or a certificate that is newer than they are. A program may read such a file
+ * only once, and the mount of a single file keeps showing the one that was replaced.
+ */
+export function findPodsToRestart(host: ObservedHost, replaced: readonly string[]): StaticPod[] {
+  // a kubelet replaces its own certificate all the time
+  const inUse = host.certificates.filter(({ users }) => users.some((user) => user !== 'kubelet'));
+  return host.otherPods.filter(({ name, mounts }) => {
+    const newer = inUse.filter((one) => isNewerThan(host, one, processesIn(host, name))).map(({ path }) => path);
+    return [...replaced, ...newer].some((path) => mounts.some((mount) => isWithin(path, mount)));
+  });
 }

@@ -1,18 +1,20 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
+import type { Answer } from '../cluster/health-report.ts';
 import { address } from '../model/scalars.ts';
 import { listBootSwapEntries, parseSwapUnits } from '../model/swap.ts';
 
 /** A program's settings by flag name, without the dashes. */
 export type Flags = ReadonlyMap<string, string>;
 
-/** A process in the host's own network and user namespaces. */
 export interface HostProcess {
   readonly pid: string;
   /** In clock ticks since the boot. */
   readonly started: string;
   readonly ageSeconds: number;
   readonly isPod: boolean;
+  /** The unit that it runs in; or else `pod`, `container` or `host`. */
+  readonly owner: string;
   /** As the kernel has it: at most 15 characters. */
   readonly name: string;
   readonly executable: string;
@@ -23,13 +25,17 @@ export interface HostProcess {
 export interface HostUnit {
   readonly name: string;
   readonly isActive: boolean;
+  /** Whether it starts at boot: by itself, by its socket, or for another unit. */
   readonly isEnabled: boolean;
   readonly mainPid: string;
+  /** The etcd that its command names, also inside a shell command or a script. */
   readonly executable: string;
   /** Its first drop-in, or else its unit file. */
   readonly file: string;
   /** From its unit and environment files. */
   readonly flags: Flags;
+  /** Defined if it starts a container; the image is empty unless it is a version of etcd. */
+  readonly container: Pick<StaticPod, 'image' | 'hostPath'> | undefined;
 }
 
 /** What runs on a host. */
@@ -45,9 +51,17 @@ export interface HostProbe {
   readonly paths: readonly string[];
   /** The name of the CNI configuration file that is in effect. */
   readonly cni: string;
-  readonly hasSwapAtBoot: boolean;
+  /** Whether swap is on when the kubelet starts after a boot. If it is configured but off now, something may turn it off again. */
+  readonly swapAtBoot: Answer;
+  /** The mount points now, and those that are configured for the next boot. */
+  readonly mounts: Readonly<Record<'now' | 'atBoot', readonly { readonly path: string }[]>>;
+  /** The directories that the container runtimes are configured with. */
+  readonly runtimeRoots: readonly string[];
   readonly disks: readonly { readonly mount: string; readonly usedPercent: number }[];
+  /** Those of the cluster's components, in the host's own network and user namespaces. */
   readonly processes: readonly HostProcess[];
+  /** The processes of all static pods, each with the name of its container. */
+  readonly containers: readonly HostProcess[];
   readonly units: ReadonlyMap<string, HostUnit>;
   /** Timers and cron jobs that renew certificates or back up etcd. */
   readonly jobs: readonly { readonly purpose: 'renewal' | 'backup'; readonly name: string }[];
@@ -110,33 +124,39 @@ export function parseProbe(output: string): HostProbe | undefined {
     all(key).flatMap((rest) => (rest.startsWith(`${owner} `) ? [splitWord(rest)[1]] : []));
   const one = (key: string): string => all(key)[0] ?? '';
   if (all('end').length === 0) return undefined;
-  const processes = all('process')
-    .slice(0, 100)
-    .flatMap((line): HostProcess[] => {
-      const [, pid, started = '', owner, name = '', executable = ''] =
-        /^(\d{1,10}) (\d{1,20}) (\w+) (\S+) ?(\S*)/.exec(line) ?? [];
-      if (pid === undefined) return [];
-      const flags = parseFlags([...of('environment', pid), ...of('argument', pid)]);
-      const ageSeconds = (Number(one('ticks')) - Number(started)) / 100;
-      return [{ pid, started, ageSeconds, isPod: owner === 'pod', name, executable, flags }];
-    });
-  const unitNames = [...new Set(all('unit').map((line) => splitWord(line)[0]))];
-  const units = unitNames
-    .filter((name) => /^[A-Za-z0-9][\w:.@-]{0,100}\.service$/.test(name))
-    .slice(0, 20)
-    .map((name): HostUnit => {
-      const lines = of('unit', name);
-      const property = (key: string) => lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';
-      return {
-        name,
-        isActive: property('ActiveState') === 'active',
-        isEnabled: property('UnitFileState') === 'enabled',
-        mainPid: property('MainPID'),
-        executable: property('ExecStart'),
-        file: splitWord(property('DropInPaths') || property('FragmentPath'))[0],
-        flags: parseFlags(of('setting', name).flatMap((line) => line.replace(/["']/g, '').split(/ +/))),
-      };
-    });
+  const parseProcess = (line: string): HostProcess[] => {
+    const [, pid, started = '', owner = '', name = '', executable = ''] =
+      /^(\d{1,10}) (\d{1,20}) (\S+) (\S+) ?(\S*)/.exec(line) ?? [];
+    if (pid === undefined) return [];
+    const flags = parseFlags([...of('environment', pid), ...of('argument', pid)]);
+    const ageSeconds = (Number(one('ticks')) - Number(started)) / 100;
+    return [{ pid, started, ageSeconds, isPod: owner === 'pod', owner, name, executable, flags }];
+  };
+  const property = (unit: string, key: string) =>
+    of('unit', unit)
+      .find((line) => line.startsWith(`${key}=`))
+      ?.slice(key.length + 1) ?? '';
+  const unitNames = [...new Set(all('unit').map((line) => splitWord(line)[0]))]
+    .filter((name) => /^[A-Za-z0-9][\w:.@-]{0,100}\.(service|socket)$/.test(name))
+    .slice(0, 40);
+  const enabled = new Set(unitNames.filter((name) => property(name, 'UnitFileState') === 'enabled'));
+  const startersOf = (name: string) => ['WantedBy', 'RequiredBy', 'TriggeredBy'].flatMap((key) => property(name, key).split(' '));
+  for (const name of unitNames)
+    if (/^(static|generated)$/.test(property(name, 'UnitFileState')) && startersOf(name).some((by) => by.endsWith('.target')))
+      enabled.add(name);
+  // the iteration includes what it adds
+  for (const starter of enabled) for (const name of unitNames) if (startersOf(name).includes(starter)) enabled.add(name);
+  const units = unitNames.map((name): HostUnit => ({
+    name,
+    isActive: property(name, 'ActiveState') === 'active',
+    isEnabled: enabled.has(name),
+    mainPid: property(name, 'MainPID'),
+    executable: property(name, 'ExecStart'),
+    file: splitWord(property(name, 'DropInPaths') || property(name, 'FragmentPath'))[0],
+    ...parseUnitSettings(of('setting', name)),
+  }));
+  const hasSwap = listBootSwapEntries(all('fstab').join('\n')).length + parseSwapUnits(all('swap').join('\n')).length > 0;
+  const mountsOf = (key: string) => all(key).flatMap((path) => (/^\/./.test(path) ? [{ path: withoutSlash(path) }] : []));
   const disks = all('disk').map(splitWord);
   return {
     hostname: one('hostname').toLowerCase(),
@@ -147,9 +167,12 @@ export function parseProbe(output: string): HostProbe | undefined {
     kubeletVersion: findVersion(one('kubelet')),
     paths: all('path'),
     cni: one('cni'),
-    hasSwapAtBoot: listBootSwapEntries(all('fstab').join('\n')).length + parseSwapUnits(all('swap').join('\n')).length > 0,
+    swapAtBoot: !hasSwap || all('swapoff').length > 0 ? 'no' : all('swapping').length > 0 ? 'yes' : 'unknown',
+    mounts: { now: mountsOf('mount'), atBoot: mountsOf('boot-mount') },
+    runtimeRoots: all('data').slice(0, 4),
     disks: [...new Map(disks.map(([used, mount]) => [mount, { mount, usedPercent: Number.parseInt(used, 10) || 0 }])).values()],
-    processes,
+    processes: all('process').slice(0, 100).flatMap(parseProcess),
+    containers: all('container').slice(0, 500).flatMap(parseProcess),
     units: new Map(units.map((unit) => [unit.name, unit])),
     jobs: all('job')
       .slice(0, 20)
@@ -161,48 +184,88 @@ export function parseProbe(output: string): HostProbe | undefined {
   };
 }
 
-/** A static pod's first container. */
+function parseUnitSettings(lines: readonly string[]): Pick<HostUnit, 'flags' | 'container'> {
+  const words = lines.flatMap((line) => line.replace(/["']/g, '').split(/ +/));
+  if (!lines.some((line) => /^\w+ +run$/.test(line))) return { flags: parseFlags(words), container: undefined };
+  const at = words.findLastIndex((word) => /^\w[\w./:-]*$/.test(word) && /etcd[\w-]*:v?\d+\./.test(word));
+  const volumes = words.flatMap((word) => {
+    const [, source, target] = /^(?:--volume=)?(\/[^:]*):(\/[^:]*)/.exec(word) ?? [];
+    return source === undefined || target === undefined ? [] : [{ source, target }];
+  });
+  // the flags before the image are the runtime's, which has a --name too
+  const flags = parseFlags(words.filter((word, index) => index > at || word.startsWith('ETCD_')));
+  return { flags, container: { image: words[at] ?? '', hostPath: throughVolumes(volumes) } };
+}
+
+const withoutSlash = (path: string): string => path.replace(/\/$/, '');
+export const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${withoutSlash(directory)}/`);
+
+const throughVolumes =
+  (volumes: readonly { readonly source: string | undefined; readonly target: string }[]): StaticPod['hostPath'] =>
+  (path) => {
+    const [volume] = volumes.filter(({ target }) => isWithin(path, target)).sort((a, b) => b.target.length - a.target.length);
+    if (volume?.source === undefined) return undefined;
+    return withoutSlash(withoutSlash(volume.source) + path.slice(withoutSlash(volume.target).length));
+  };
+
+/** A container of a static pod. */
 export interface StaticPod {
+  readonly name: string;
+  /** The names of the programs that its command may run; without a command, the name of its image. */
+  readonly programs: readonly string[];
   readonly image: string;
   readonly flags: Flags;
+  /** The host's paths that it mounts. */
+  readonly mounts: readonly string[];
   /** Translates a path in the container to the host's; undefined if no volume of the host contains it. */
   readonly hostPath: (path: string) => string | undefined;
 }
 
-const words = z.array(z.string()).default([]);
+/** Go writes an empty list as null. */
+const listOf = <T extends z.ZodType>(item: T) =>
+  z
+    .array(item)
+    .nullish()
+    .transform((items) => items ?? []);
 const pod = z.object({
   spec: z.object({
-    containers: z.array(
+    containers: listOf(
       z.object({
+        name: z.string().default(''),
         image: z.string(),
-        command: words,
-        args: words,
-        volumeMounts: z.array(z.object({ name: z.string(), mountPath: z.string() })).default([]),
+        command: listOf(z.string()),
+        args: listOf(z.string()),
+        env: listOf(z.object({ name: z.string(), value: z.unknown().optional() })),
+        volumeMounts: listOf(z.object({ name: z.string(), mountPath: z.string() })),
       }),
     ),
-    volumes: z.array(z.object({ name: z.string(), hostPath: z.object({ path: z.string() }).optional() })).default([]),
+    volumes: listOf(z.object({ name: z.string(), hostPath: z.object({ path: z.string() }).optional() })),
   }),
 });
 
-/** Parses a static pod manifest; undefined if the text is not a pod. */
-export function parseStaticPod(manifest: string): StaticPod | undefined {
-  const spec = pod.safeParse(tryParseYaml(manifest)).data?.spec;
-  const [container] = spec?.containers ?? [];
-  if (spec === undefined || container === undefined) return undefined;
-  const trimmed = (path: string) => path.replace(/\/$/, '');
-  const mounts = container.volumeMounts.toSorted((a, b) => b.mountPath.length - a.mountPath.length);
-  return {
-    image: container.image,
-    flags: parseFlags([...container.command, ...container.args]),
-    hostPath: (path) => {
-      const mount = mounts.find(({ mountPath }) => `${path}/`.startsWith(`${trimmed(mountPath)}/`));
-      const source = spec.volumes.find(({ name }) => name === mount?.name)?.hostPath?.path;
-      return mount && source !== undefined ? trimmed(trimmed(source) + path.slice(trimmed(mount.mountPath).length)) : undefined;
-    },
-  };
+/** Parses a static pod's manifest; a text that is not a pod has no containers. */
+export function parseStaticPod(manifest: string): StaticPod[] {
+  const { containers = [], volumes = [] } = pod.safeParse(tryParseYaml(manifest)).data?.spec ?? {};
+  return containers.slice(0, 10).map(({ name, image, command, args, env, volumeMounts }) => {
+    const mounts = volumeMounts.map((mount) => ({
+      source: volumes.find((volume) => volume.name === mount.name)?.hostPath?.path,
+      target: mount.mountPath,
+    }));
+    const isShell = /(^|\/)(ba)?sh$/.test(command[0] ?? '');
+    const words = [...command, ...args].flatMap((word) => (isShell ? word.split(/[\s"';\\]+/) : [word]));
+    const programs = command.length > 0 ? words : [image.replace(/(:[^:/@]*)?(@.*)?$/, ''), ...words];
+    return {
+      name,
+      programs: programs.filter((word) => !word.startsWith('-')).map((word) => word.replace(/^.*\//, '')),
+      image,
+      flags: parseFlags([...env.map((variable) => `${variable.name}=${String(variable.value)}`), ...words]),
+      mounts: mounts.flatMap(({ source }) => (source === undefined ? [] : [withoutSlash(source)])),
+      hostPath: throughVolumes(mounts),
+    };
+  });
 }
 
-function tryParseYaml(text: string): unknown {
+export function tryParseYaml(text: string): unknown {
   try {
     return load(text, { maxAliases: 0, maxDepth: 50 });
   } catch {

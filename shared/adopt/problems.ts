@@ -196,14 +196,98 @@ export const adoptProblems = {
     en: (p) => ({
       what: 'This host would not rejoin the cluster after a reboot',
       found: list(p.findings),
-      expected: 'systemd units enabled at boot, valid certificates, and no swap at boot',
+      expected: 'systemd units and mounts enabled at boot, valid certificates, and no swap at boot',
       remedies: ['Fix these assessment findings first, or reboot only the other nodes'],
     }),
     zh: (p) => ({
       what: '该主机重启后无法重新加入集群',
       found: list(p.findings, '、'),
-      expected: '各单元已设为开机启动、证书有效，且开机时不启用 swap',
+      expected: '各单元和挂载已设为开机启动、证书有效，且开机时不启用 swap',
       remedies: ['请先解决评估报告中的这些问题，或只重启其他节点'],
+    }),
+  }),
+  'adopt.reboot-uncertain': kind<{ findings: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'This host may not work as before after a reboot',
+      found: list(p.findings),
+      expected: 'services that an enabled systemd unit starts, and no swap at boot',
+      remedies: ['Check that something starts these programs, or turns swap off, at boot'],
+    }),
+    zh: (p) => ({
+      what: '该主机重启后可能无法恢复原状',
+      found: list(p.findings, '、'),
+      expected: '各服务由已启用的 systemd 单元启动，且开机时不启用 swap',
+      remedies: ['请确认开机时会启动这些程序，或会关闭 swap'],
+    }),
+  }),
+  'adopt.etcd-unknown': kind<{ members: readonly string[] }>({
+    retry: true,
+    en: (p) => ({
+      what: 'The state of some etcd members is unknown',
+      found: `not recognised, or not queried: ${list(p.members)}`,
+      expected: 'members that a static pod or a systemd unit starts with flags or environment variables, and that answer etcdctl',
+      remedies: ['If etcdctl is missing, install it on these hosts', 'Otherwise use the tool that installed etcd'],
+    }),
+    zh: (p) => ({
+      what: '部分 etcd 成员的状态未知',
+      found: `未能识别或未能查询：${list(p.members, '、')}`,
+      expected: '由静态 Pod 或 systemd 单元通过参数、环境变量启动，且能应答 etcdctl 的成员',
+      remedies: ['如缺少 etcdctl，请在这些主机上安装', '否则请使用安装 etcd 的工具'],
+    }),
+  }),
+  'adopt.etcd-left-out': kind<{ members: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'etcd’s own certificates are neither checked nor renewed',
+      found: `no recognised etcd member on ${list(p.members)}`,
+      expected: 'a static pod or a systemd unit that starts etcd with flags or environment variables',
+      remedies: ['Check and renew the server and peer certificates of these members with the tool that installed etcd'],
+    }),
+    zh: (p) => ({
+      what: 'etcd 自身的证书不会被检查或续期',
+      found: `未能识别 ${list(p.members, '、')} 上的 etcd 成员`,
+      expected: '通过参数或环境变量启动 etcd 的静态 Pod 或 systemd 单元',
+      remedies: ['请用安装 etcd 的工具检查并续期这些成员的 server 和 peer 证书'],
+    }),
+  }),
+  'adopt.etcd-split': kind<{ lineages: readonly string[] }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The hosts run separate etcd clusters',
+      found: list(p.lineages, '; '),
+      expected: 'one etcd cluster',
+      remedies: ['Stop the members with the wrong data, and add them to the right cluster again', 'Or restore a backup'],
+    }),
+    zh: (p) => ({
+      what: '这些主机运行着不同的 etcd 集群',
+      found: list(p.lineages, '；'),
+      expected: '同一个 etcd 集群',
+      remedies: ['请停止数据有误的成员，并将其重新加入正确的集群', '或从备份恢复'],
+    }),
+  }),
+  'adopt.encryption-key': kind<{ keys: readonly string[]; reason: 'missing' | 'changed' }>({
+    retry: false,
+    en: (p) => ({
+      what: `This API server ${p.reason === 'missing' ? 'would' : 'may'} be unable to decrypt the Secrets in this backup`,
+      found:
+        p.reason === 'missing'
+          ? `its encryption configuration lacks these keys, or has other secrets for them: ${list(p.keys)}`
+          : `its encryption configuration has changed since the backup, which uses the keys ${list(p.keys)}`,
+      expected: 'the encryption keys from the time of the backup',
+      remedies: [
+        'Add those keys to the file that --encryption-provider-config names, on every master',
+        'Or choose a later backup',
+      ],
+    }),
+    zh: (p) => ({
+      what: `该 API server ${p.reason === 'missing' ? '将' : '可能'}无法解密此备份中的 Secret`,
+      found:
+        p.reason === 'missing'
+          ? `其加密配置缺少这些密钥，或密钥内容不同：${list(p.keys, '、')}`
+          : `其加密配置在备份之后有过更改，而备份使用了密钥 ${list(p.keys, '、')}`,
+      expected: '备份时的加密密钥',
+      remedies: ['请在每台 master 上将这些密钥加入 --encryption-provider-config 指定的文件', '或选择更新的备份'],
     }),
   }),
   'adopt.etcd-full': kind<{ size: number; quota: number }>({
@@ -411,6 +495,11 @@ export const adoptSamples: SamplesOf<typeof adoptProblems> = {
   'adopt.cannot-extend': (['intermediate', 'no-key'] as const).map((reason) => ({ path: '/etc/ssl/etcd/ssl/ca.crt', reason })),
   'adopt.api-down': [{}],
   'adopt.reboot-unsafe': [{ findings: ['unit-disabled: kubelet.service'] }],
+  'adopt.reboot-uncertain': [{ findings: ['swap-at-boot'] }],
+  'adopt.etcd-unknown': [{ members: ['m1', 'm2'] }],
+  'adopt.etcd-left-out': [{ members: ['m1', 'm2', 'm3'] }],
+  'adopt.etcd-split': [{ lineages: ['m1: revision 412, kube-system 5f0c1d2e', 'm2, m3: revision 8433, kube-system 91aa07c3'] }],
+  'adopt.encryption-key': (['missing', 'changed'] as const).map((reason) => ({ keys: ['secretbox:v1:key'], reason })),
   'adopt.etcd-full': [{ size: 2.2e9, quota: 2 ** 31 }],
   'adopt.etcd-failover': [{ fault: 'etcd-member', members: 3 }],
   'adopt.no-snapshot': [{}],

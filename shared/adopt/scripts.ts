@@ -13,10 +13,21 @@ say() { printf '%s\n' "$*"; }
 started() { stat=$(cat "/proc/$1/stat" 2>/dev/null) && set -- $(say "$stat" | sed 's/.*) //') && shift 19 && say "$1"; }
 `;
 
+/** The programs that hold a VIP, or balance requests to the API servers. */
+export const endpointPrograms = ['keepalived', 'kube-vip', 'haproxy', 'nginx'];
+/** The programs that stand between a kubelet and its runtime. */
+export const criAdapters = ['cri-dockerd', 'image-cri-shim'];
+
 /** Lists what runs on a host, one fact a line (`parseProbe`). Changes nothing. */
 export const probeScript = script(
   'probe',
   String.raw`${helpers}
+# TEXT: prints the scripts that it names
+scripts_in() {
+  for file in $(say "$1" | grep -oE '/[A-Za-z0-9_./-]+' | sort -u | head -n 40); do
+    [ ! -f "$file" ] || ! head -c 2 "$file" | grep -q '#!' || head -c 100000 "$file" | grep -av '^ *#'
+  done
+}
 say hostname "$(uname -n)"
 say kernel "$(uname -r)"
 say os "$(sed -n 's/^PRETTY_NAME=//p' /etc/os-release | tr -d '"')"
@@ -24,47 +35,80 @@ say ticks "$(started $$)"
 ip -o -4 address show | while read -r _ nic _ address _; do
   case $nic in lo | kube-ipvs0 | nodelocaldns | docker0 | br-* | virbr*) ;; *) say address "$address" ;; esac
 done
-for name in kubectl kubeadm etcdctl etcdutl ctr docker; do path=$(command -v $name) && say program $name "$path"; done
+for name in kubectl kubeadm etcdctl etcdutl ctr; do path=$(command -v $name) && say program $name "$path"; done
 say kubelet "$(timeout 10 kubelet --version 2>/dev/null)"
 for path; do [ ! -e "$path" ] || say path "$path"; done
 say cni "$(ls /etc/cni/net.d 2>/dev/null | grep -E '\.(conf|conflist|json)$' | head -n 1)"
 grep -sE '[[:space:]]swap([[:space:]]|$)' /etc/fstab | sed 's/^/fstab /'
 (${swapScript}) | sed 's/^/swap /'
+! grep -qs '^/' /proc/swaps || say swapping
+# A container's mounts are made by its runtime. ZFS mounts its own, and Docker and the kubelet may mount a directory on itself.
+if [ ! -e /run/systemd/container ]; then
+  grep -vE '^([^ ]+ ){4}/(proc|sys|dev|run)[/ ]|/(pods|plugins)/| - (overlay|nsfs) | shm ' /proc/self/mountinfo | while read -r _ _ _ root mount rest; do
+    say mount "$mount"
+    case "$root $rest" in "$mount "* | *' - zfs '*) say boot-mount "$mount" ;; esac
+  done
+  grep -sv '^[[:space:]]*#' /etc/fstab | while read -r _ mount _ options _; do
+    case ,$options, in *,x-systemd.automount,*) ;; *,noauto,*) continue ;; esac
+    say boot-mount "$mount"
+  done
+  grep -sh '^Where=' /etc/systemd/system/*.wants/*mount /etc/systemd/system/*.requires/*mount /run/systemd/generator.late/*.mount | sed 's/^Where=/boot-mount /'
+fi
+grep -shE '^root *=|"(data-root|graph)"' /etc/containerd/config.toml /etc/docker/daemon.json | sed -nE 's/.*(^root|"data-root"|"graph") *[=:] *.([A-Za-z0-9_./-]*).*/data \2/p'
 df -P / /var/lib/kubelet /var/lib/etcd /var/lib/containerd /var/lib/docker 2>/dev/null | sed 1d | while read -r _ _ _ _ used mount; do
   say disk "$used" "$mount"
 done
 
-units='kubelet.service containerd.service docker.service crio.service etcd.service'
-namespaces() { readlink "/proc/$1/ns/net" "/proc/$1/ns/user" 2>/dev/null; }
+units="kubelet.service containerd.service docker.service docker.socket cri-docker.socket crio.service etcd.service
+$(grep -ls '^ExecStart=.*etcd' /etc/systemd/system/*.service /usr/lib/systemd/system/*.service | sed 's,.*/,,')"
+namespaces() { readlink "/proc/$1/ns/net"; readlink "/proc/$1/ns/user"; } 2>/dev/null
 host=$(namespaces 1)
-for pid in $(grep -lxE 'kubelet|kube-apiserver|kube-controller|kube-scheduler|etcd|keepalived|kube-vip' /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); do
+for pid in $(grep -lxE 'kubelet|kube-apiserver|kube-controller|kube-scheduler|etcd|${[...endpointPrograms, ...criAdapters].join('|')}' /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); do
   # an application may have an etcd or an API server of its own
   [ "$(namespaces $pid)" = "$host" ] && read -r name <"/proc/$pid/comm" || continue
-  owner=host
-  ! grep -v user.slice "/proc/$pid/cgroup" | grep -q kubepods || owner=pod
-  say process $pid "$(started $pid)" $owner "$name" "$(readlink "/proc/$pid/exe")"
+  cgroups=$(grep -v user.slice "/proc/$pid/cgroup")
+  owner=$(say "$cgroups" | sed -n 's,.*/\([^/]*\.service\)$,\1,p' | head -n 1)
+  case $cgroups in
+    *kubepods*) owner=pod ;;
+    *.service*) units="$units $owner" ;;
+    */docker* | */libpod*) owner=container ;;
+  esac
+  [ -n "$owner" ] || owner=host
+  # of a balancer's workers, one is enough
+  case $name in nginx | haproxy) [ "$name $owner" != "$last" ] && last="$name $owner" || continue ;; esac
+  say process $pid "$(started $pid)" "$owner" "$name" "$(readlink "/proc/$pid/exe")"
   case $name in kubelet | etcd) tr '\0' '\n' <"/proc/$pid/cmdline" | sed "s/^/argument $pid /" ;; esac
-  [ "$name" = etcd ] || continue
-  tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^ETCD_/environment $pid &/p"
-  units="$units $(sed -n 's,.*/system.slice/\([^/]*\.service\)$,\1,p' "/proc/$pid/cgroup")"
+  [ "$name" != etcd ] || tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^ETCD_/environment $pid &/p"
+done
+# Only a static pod has a uid without dashes. The source of a container's termination log has the container's name.
+for pid in $(grep -lE 'pod[0-9a-f]{32}' /proc/[0-9]*/cgroup 2>/dev/null | cut -d/ -f3); do
+  name=$(sed -n 's,.*/containers/\([a-z0-9-]*\)/[0-9a-f]* .*,\1,p' "/proc/$pid/mountinfo" 2>/dev/null | head -n 1)
+  [ -z "$name" ] || say container $pid "$(started $pid)" pod "$name"
 done
 for unit in $(printf '%s\n' $units | sort -u); do
-  shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p MainPID -p FragmentPath -p DropInPaths -p ExecStart -p EnvironmentFiles -p EnvironmentFile "$unit")
+  shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p WantedBy -p RequiredBy -p TriggeredBy -p MainPID -p FragmentPath -p DropInPaths -p ExecStart -p ExecStartPre -p EnvironmentFiles -p EnvironmentFile "$unit")
   case $shown in *LoadState=not-found*) continue ;; esac
-  say "$shown" | sed -e 's/^ExecStart={ path=\([^ ]*\).*/ExecStart=\1/' -e "s/^/unit $unit /"
-  # the settings of a unit that is not running
-  case $unit in kubelet* | *etcd*)
-    { systemctl cat "$unit"; cat /dev/null $(say "$shown" | sed -n 's/^EnvironmentFiles*=\([^ ]*\).*/\1/p'); } 2>/dev/null | grep -v '^ *#' |
-      grep -oE -e '--[a-z-]+(=| +)"?[^ "$\\-][^ "\\]*' -e 'ETCD_[A-Z_]+="?[^ "]+' | sed "s/^/setting $unit /" ;;
-  esac
+  say "$shown" | sed -e '/^Exec/d' -e "s/^/unit $unit /"
+  start=$(say "$shown" | grep '^ExecStart=')
+  launcher=$(scripts_in "$start")
+  etcd=
+  for word in $(say "$start $launcher" | grep -oE '[A-Za-z0-9_./-]+' | grep -E '(^|/)etcd$'); do [ -n "$etcd" ] || [ -d "$word" ] || etcd=$word; done
+  if [ "$unit" = kubelet.service ]; then
+    launcher=
+    { say "$shown"; scripts_in "$(say "$shown" | grep '^ExecStartPre=')"; } | grep -q swapoff && say swapoff
+  elif [ -n "$etcd" ] || [ "$unit" = etcd.service ]; then say unit "$unit" "ExecStart=$etcd"
+  else continue; fi
+  # the settings of a unit that is not running, and of a container that it starts
+  { say "$launcher"; systemctl cat "$unit"; cat /dev/null $(say "$shown" | sed -n 's/^EnvironmentFiles*=\([^ ]*\).*/\1/p'); } 2>/dev/null | grep -av '^ *#' |
+    grep -aoE -e '--[a-z-]+(=| +)"?[^ "$\\-][^ "\\]*' -e 'ETCD_[A-Z_]+="?[^ "]+' \
+      -e '(docker|podman|nerdctl) +run' -e '-v +"?/[^ "\\]+' -e '[a-z0-9./:_-]*etcd[a-z0-9-]*:v?[0-9]+\.[^ "\\]*' | sed "s/^/setting $unit /"
 done
 
 # NAME, and the job's definition on stdin. Only the job's purpose is printed: its text may contain passwords.
 classify() {
   text=$(grep -v '^ *#')
-  for file in $(say "$text" | grep -oE '/[A-Za-z0-9_./-]+' | sort -u | head -n 40); do
-    [ ! -f "$file" ] || ! head -c 2 "$file" | grep -q '#!' || text="$text $(head -c 100000 "$file" | grep -av '^ *#')"
-  done
+  text="$text
+$(scripts_in "$text")"
   case $text in *certs[\ -]renew* | *' renew all'* | *update-kube*cert*)
     program=$(say "$text" | sed -n 's,^ExecStart=-*\(/[^ ]*\).*,\1,p' | head -n 1)
     if [ -z "$program" ] || [ -x "$program" ]; then say job renewal "$1"; else say broken "$1: $program"; fi ;;
@@ -76,6 +120,19 @@ for table in /etc/crontab /etc/cron.*/* /var/spool/cron/root /var/spool/cron/cro
 sed -n 's/^OnCalendar=/schedule /p' ${unitPath(scheduledBackups.timer)} 2>/dev/null
 ls ${barqueFiles.backups} 2>/dev/null | tail -n 20 | sed 's/^/snapshot /'
 say end`,
+);
+
+/** PATH: prints the files that a kubelet with this static pod path reads: those of any name, except hidden ones. */
+export const manifestsScript = script('manifests', 'for file in "$1" "$1"/*; do [ ! -f "$file" ] || echo "$file"; done');
+
+/** PATH...: prints each path without symbolic links, and the data that restores have kept in it. */
+export const pathsScript = script(
+  'paths',
+  String.raw`${helpers}
+for path; do
+  [ ! -e "$path" ] || say real "$path" "$(readlink -f "$path")"
+  for kept in "$path"/barque-before-restore-*; do [ ! -e "$kept" ] || say kept "$kept"; done
+done`,
 );
 
 /** PATH...: prints the certificates in these files and directories (`parseCertificateFiles`). Private keys stay on the host. */
@@ -122,14 +179,17 @@ get namespace kube-system -o 'jsonpath=uid|{.metadata.uid}{"\n"}' &&
 );
 
 /**
- * INSIDE OUTSIDE ARGUMENT...: runs the etcdctl of a static pod's image. The process must have the member's data directory
+ * INSIDE OUTSIDE ARGUMENT...: runs the etcdctl of a container's image. The process must have the member's data directory
  * OUTSIDE at the path INSIDE, or any pod could have its program run as root by naming a process etcd.
  */
 export const podEtcdctlScript = script(
   'etcdctl',
   String.raw`root=
-for pid in $(grep -lx etcd /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); do ! [ "/proc/$pid/root$1" -ef "$2" ] || root=/proc/$pid/root; done
-[ -n "$root" ] || { echo "no etcd process uses $2" >&2; exit 1; }
+for pid in $(grep -lx etcd /proc/[0-9]*/comm 2>/dev/null | cut -d/ -f3); do
+  # the script that starts the container may be named etcd too
+  [ "/proc/$pid/root" -ef / ] || ! [ "/proc/$pid/root$1" -ef "$2" ] || root=/proc/$pid/root
+done
+[ -n "$root" ] || { echo "no etcd process uses $2" >&2; exit 127; }
 shift 2
 for directory in /usr/local/bin /usr/bin /bin; do [ ! -x "$root$directory/etcdctl" ] || ETCDCTL_API=3 exec "$root$directory/etcdctl" "$@"; done
 echo "the image of etcd has no etcdctl" >&2

@@ -54,6 +54,9 @@ export const adoptedBackup = z.strictObject({
 });
 export type AdoptedBackup = z.infer<typeof adoptedBackup>;
 
+/** `keys.json`, beside a snapshot with encrypted values: the `EncryptionConfig` keys of its time, if they are known. */
+export const adoptedKeys = z.strictObject({ schema: z.literal('barque-adopted-keys/v1'), keys: z.array(hostText()).max(100) });
+
 /** Parses `10.0.0.11, 10.0.0.12:2222`; undefined if any part is not an IPv4 address with an optional port. */
 export function parseHostAddresses(text: string): Pick<AdoptedHost, 'address' | 'port'>[] | undefined {
   const hosts = text

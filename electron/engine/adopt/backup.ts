@@ -1,8 +1,21 @@
 import { rm } from 'node:fs/promises';
 import { apiVersionOf, etcdVersionOf } from '../../../shared/adopt/assess.ts';
-import { findScheduledSnapshot, hasEtcdLeader, isMaster, type ObservedHost } from '../../../shared/adopt/observed.ts';
+import { findKeysAt } from '../../../shared/adopt/encryption.ts';
+import { findSplit, splitProblems, unknownMemberProblems } from '../../../shared/adopt/etcd.ts';
+import {
+  findScheduledSnapshot,
+  hasEtcdLeader,
+  isMaster,
+  type ObservedCluster,
+  type ObservedHost,
+} from '../../../shared/adopt/observed.ts';
 import { removeScheduleScript } from '../../../shared/adopt/scripts.ts';
-import { formatBackupName, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
+import {
+  formatBackupName,
+  isScheduled,
+  parseBackupTime,
+  snapshotTimeoutSeconds,
+} from '../../../shared/cluster/backups/backup.ts';
 import { scheduledBackupPath } from '../../../shared/cluster/backups/scheduled.ts';
 import { barqueFiles, unitPath } from '../../../shared/model/layout.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -23,13 +36,22 @@ import {
   unreachableProblems,
 } from './care.ts';
 import { etcdctl } from './etcd.ts';
-import { listAdoptedBackups, saveAdoptedBackup } from './store.ts';
+import { readEncryptionConfig } from './inspect-host.ts';
+import { listAdoptedBackups, saveAdoptedBackup, saveBackupKeys } from './store.ts';
 
 /** Holds a snapshot until it has been copied. */
 export const snapshotDirectory = '/var/lib/barque-snapshot';
 
 const { script, service, timer } = scheduledBackups;
 export const scheduleFiles = [script, unitPath(service), unitPath(timer)];
+
+/** The hosts without those whose etcd is not the cluster's. @throws {ProblemError} `adopt.etcd-split` if that leaves no member */
+function withoutStrays(cluster: ObservedCluster): ObservedHost[] {
+  const strays = findSplit(cluster)?.strays ?? [];
+  const hosts = cluster.hosts.filter(({ entry }) => !strays.includes(entry.name));
+  if (!hosts.some(hasEtcdLeader)) throwAll(splitProblems(cluster));
+  return hosts;
+}
 
 /** Copies a snapshot from a host into the workspace, as a backup with this name. */
 async function storeSnapshot(context: CareContext, host: ObservedHost, path: string, name: string): Promise<void> {
@@ -44,7 +66,13 @@ async function storeSnapshot(context: CareContext, host: ObservedHost, path: str
     await makeOwnedDirectory(workspace.dir, backupFolder(workspace, name));
     const file = snapshotFile(workspace, name, await ensureBackupKey(workspace, name), snapshot);
     if (!(await download(node, path, file, signal, () => undefined))) throw damaged;
-    await verifyBackupFile(file, signal);
+    if ((await verifyBackupFile(file, signal)).length > 0) {
+      const configs = await Promise.all(
+        cluster.hosts.filter(isMaster).map((one) => readEncryptionConfig(nodeOf(one), one, signal)),
+      );
+      const keys = isScheduled(name) ? findKeysAt(configs, parseBackupTime(name)) : configs.flatMap((one) => one.keys);
+      if (keys) await saveBackupKeys(workspace, name, [...new Set(keys)].slice(0, 100));
+    }
     await saveAdoptedBackup(workspace, {
       schema: 'barque-adopted-backup/v1',
       name,
@@ -65,10 +93,11 @@ async function storeSnapshot(context: CareContext, host: ObservedHost, path: str
   }
 }
 
-/** Plans an etcd snapshot with the cluster's own etcdctl. @throws {ProblemError} `adopt.no-etcd`, `backup.no-room-here` */
+/** Plans an etcd snapshot with the cluster's own etcdctl. @throws {ProblemError} `adopt.no-etcd`, `adopt.etcd-*`, `backup.no-room-here` */
 export async function planBackup(context: CareContext): Promise<CarePlan> {
   const { workspace, cluster, nodeOf, signal } = context;
-  const host = cluster.hosts.find((one) => hasEtcdLeader(one) && one.etcdMembers !== undefined);
+  const host = withoutStrays(cluster).find((one) => hasEtcdLeader(one) && one.etcdMembers !== undefined);
+  if (host === undefined) throwAll(unknownMemberProblems(cluster));
   const path = `${snapshotDirectory}/snapshot.db`;
   const command = host?.etcd && etcdctl(host, host.etcd, 'snapshot', 'save', path);
   if (!host?.etcdStatus?.ok || command === undefined) throw new ProblemError(problem('adopt.no-etcd', {}));
@@ -86,13 +115,13 @@ export async function planBackup(context: CareContext): Promise<CarePlan> {
       await node.request([run(60, ['rm', '-rf', snapshotDirectory])], AbortSignal.timeout(30_000)).catch(() => undefined);
     }
   };
-  return { steps: stepOn('snapshot', [host], [name], backUp), notices: [], warnings: [] };
+  return { steps: stepOn('snapshot', [host], [name], backUp), notices: [], warnings: [], risks: splitProblems(cluster) };
 }
 
 /** Plans the download of the newest scheduled snapshot. etcd need not be running. @throws {ProblemError} `adopt.no-snapshot` */
 export async function planFetch(context: CareContext): Promise<CarePlan> {
   const { workspace, cluster } = context;
-  const newest = findScheduledSnapshot(cluster, Date.now());
+  const newest = findScheduledSnapshot({ ...cluster, hosts: withoutStrays(cluster) }, Date.now());
   // without etcd's own list, the members are those that were reached
   const missingMembers = cluster.unreachable.filter(({ entry }) => entry.roles.includes('etcd'));
   const holders = cluster.hosts.filter(({ entry }) => entry.name === newest?.host).slice(0, 1);
@@ -104,6 +133,7 @@ export async function planFetch(context: CareContext): Promise<CarePlan> {
     steps: stepOn('fetch-snapshot', isStored ? [] : holders, [newest.name], fetchFrom),
     notices: isStored ? [] : ['snapshot-version-assumed'],
     warnings: missingMembers.flatMap(({ problems }) => problems),
+    risks: splitProblems(cluster),
   };
 }
 
@@ -113,7 +143,9 @@ export function planSchedule({ cluster, nodeOf, signal }: CareContext, schedule:
     const command = host.etcd && etcdctl(host, host.etcd);
     return command ? [{ ...host, command }] : [];
   });
+  throwAll([...splitProblems(cluster), ...(members.some(hasEtcdLeader) ? [] : unknownMemberProblems(cluster))]);
   if (!members.some(hasEtcdLeader)) throw new ProblemError(problem('adopt.no-etcd', {}));
+  const stopped = cluster.hosts.filter((host) => host.etcd && !etcdctl(host, host.etcd)).map(({ entry }) => entry.name);
   const install = async (host: (typeof members)[number]) => {
     const node = nodeOf(host);
     // the helper would record the directories that it creates in its state directory, and leave a trace
@@ -142,7 +174,11 @@ export function planSchedule({ cluster, nodeOf, signal }: CareContext, schedule:
       ...stepOn('test-timer', members.filter(hasEtcdLeader), [barqueFiles.backups], takeSnapshot),
     ],
     notices: ['snapshots-unencrypted'],
-    warnings: unreachableProblems(cluster),
+    warnings: [
+      ...unreachableProblems(cluster),
+      ...unknownMemberProblems(cluster),
+      ...(stopped.length > 0 ? [problem('adopt.etcd-unknown', { members: stopped })] : []),
+    ],
   };
 }
 

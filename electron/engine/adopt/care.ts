@@ -1,7 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CareStep, Notice, StepName } from '../../../shared/adopt/care.ts';
-import type { PodName } from '../../../shared/adopt/layout.ts';
-import { isMaster, type ObservedCluster, type ObservedHost, type Outcome, processesOf } from '../../../shared/adopt/observed.ts';
+import { isMemberUnknown } from '../../../shared/adopt/etcd.ts';
+import { controlPlanePods, type PodName } from '../../../shared/adopt/layout.ts';
+import {
+  isMaster,
+  type ObservedCluster,
+  type ObservedHost,
+  type Outcome,
+  processesIn,
+  processesOf,
+} from '../../../shared/adopt/observed.ts';
 import { stopProcessesScript, workDirectoryScript } from '../../../shared/adopt/scripts.ts';
 import type { LocalizedText } from '../../../shared/model/language.ts';
 import type { FaultResult } from '../../../shared/operations/run/fault-result.ts';
@@ -119,15 +127,16 @@ export async function makeWorkDirectory(node: Node, path: string, bytes: number,
 }
 
 /**
- * Ends the processes of static pods, and returns whether there were any. A running kubelet starts them again. Unlike crictl or
+ * Ends the processes of components and other containers of static pods, and returns whether there were any. A running kubelet starts them again. Unlike crictl or
  * Docker's client, a signal works with every container runtime.
  */
-export async function stopPods(node: Node, components: readonly PodName[], signal: AbortSignal): Promise<boolean> {
+export async function stopPods(node: Node, names: readonly string[], signal: AbortSignal): Promise<boolean> {
   const setup = await inspectSetup(node, signal);
-  // an API server needs etcd in order to shut down
-  const groups = [components.filter((name) => name !== 'etcd'), components.filter((name) => name === 'etcd')].map((names) =>
-    names.flatMap((name) => processesOf(setup, name)).filter(({ isPod }) => isPod),
-  );
+  const ofComponents = (pods: readonly PodName[]) =>
+    pods.flatMap((pod) => (names.includes(pod) ? processesOf(setup, pod) : [])).filter(({ isPod }) => isPod);
+  const others = setup.otherPods.flatMap(({ name }) => (names.includes(name) ? processesIn(setup, name) : []));
+  // a VIP moves away first, and an API server needs etcd in order to shut down
+  const groups = [others, ofComponents(controlPlanePods), ofComponents(['etcd'])];
   for (const processes of groups.filter((group) => group.length > 0))
     await mustRun(
       node,
@@ -162,12 +171,19 @@ export async function pollUntilReady(
   }
 }
 
-/** Waits until a host's etcd member has a leader, and its control plane runs and is ready. @throws {ProblemError} `adopt.not-ready` */
-export async function awaitReady(node: Node, signal: AbortSignal): Promise<void> {
+/**
+ * Waits until a host's etcd member has a leader, and its control plane runs and is ready. A member that cannot be queried is
+ * judged by the API server.
+ * @throws {ProblemError} `adopt.not-ready`
+ */
+export async function awaitReady({ cluster, nodeOf, signal }: CareContext, host: ObservedHost): Promise<void> {
+  const node = nodeOf(host);
   const findUnready = async (): Promise<Unready | undefined> => {
     const setup = await inspectSetup(node, signal);
-    const etcd = setup.etcd && (await queryEtcd(node, setup, setup.etcd, signal)).status;
-    if (etcd && !(etcd.ok && etcd.hasLeader)) return ['etcd', etcd];
+    const member = isMemberUnknown(cluster, host) ? undefined : setup.etcd;
+    const etcd = member && (await queryEtcd(node, setup, member, signal)).status;
+    if (etcd && !(etcd.ok ? etcd.hasLeader : etcd.isUnknown === true && 'executable' in member.runsAs && member.process))
+      return ['etcd', etcd];
     if (!isMaster(setup)) return undefined;
     const api = await queryReady(node, setup, [ownServerFlag(setup)], signal);
     if (!api.ok) return ['kube-apiserver', api];

@@ -1,4 +1,5 @@
-import { countEtcdMembers, type EtcdStatus, leaderLast, type ObservedHost } from '../../../shared/adopt/observed.ts';
+import { countEtcdMembers, splitProblems, unknownMemberProblems } from '../../../shared/adopt/etcd.ts';
+import { type EtcdStatus, leaderLast, type ObservedHost } from '../../../shared/adopt/observed.ts';
 import { freeSpaceScript } from '../../../shared/adopt/scripts.ts';
 import { snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
 import { fitsQuota } from '../../../shared/cluster/health/etcd-space.ts';
@@ -12,12 +13,13 @@ type Member = ObservedHost & { readonly etcd: EtcdMember; readonly status: EtcdS
 
 /**
  * Plans a compaction, the defragmentation of one member at a time, and the disarming of NOSPACE.
- * @throws {ProblemError} `adopt.no-etcd`, `etcd.corrupt`, `etcd.member-away`, `etcd.no-room`
+ * @throws {ProblemError} `adopt.no-etcd`, `adopt.etcd-*`, `etcd.corrupt`, `etcd.member-away`, `etcd.no-room`
  */
 export async function planDefrag({ cluster, nodeOf, signal }: CareContext): Promise<CarePlan> {
   const members = cluster.hosts.flatMap((host): Member[] =>
     host.etcd && host.etcdStatus?.ok && host.etcdStatus.hasLeader ? [{ ...host, etcd: host.etcd, status: host.etcdStatus }] : [],
   );
+  throwAll([...splitProblems(cluster), ...unknownMemberProblems(cluster)]);
   const [first] = members;
   if (first === undefined) throw new ProblemError(problem('adopt.no-etcd', {}));
   if (members.some(({ status }) => status.alarms.includes('CORRUPT'))) throw new ProblemError(problem('etcd.corrupt', {}));

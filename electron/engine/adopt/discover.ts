@@ -82,14 +82,18 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
       }
       if (authority === undefined) break;
       hosts = withoutForeignEtcd(inspected);
-      objects ??= await listObjects(hosts, nodeOf, signal);
+      objects ??= await listObjects(hosts, record.kubeSystem, nodeOf, signal);
       pending = findNewHosts(record, tried, hosts, objects).slice(0, limits.nodes - tried.length);
     }
     if (!hosts.some(isMaster)) {
       throwAll(unreachable.flatMap(({ problems }) => problems));
       throw new ProblemError(problem('adopt.not-kubeadm', { reason: 'other', detail: '' }, { host: record.hosts[0]?.name }));
     }
-    const kubeSystem = record.kubeSystem ?? objects?.uid;
+    // API servers that disagree do not show which data is the cluster's
+    const isDisputed = hosts.some(
+      ({ apiServer }) => apiServer?.ok && apiServer.uid !== undefined && apiServer.uid !== objects?.uid,
+    );
+    const kubeSystem = record.kubeSystem ?? (isDisputed ? undefined : objects?.uid);
     const named = hosts.map((host) => ({ ...host, entry: describeHost(host, objects) }));
     // an etcd that has started empty knows no nodes, so only the same cluster's list may drop a host
     const listed = objects?.uid === kubeSystem ? objects : undefined;
@@ -99,14 +103,15 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
       const node = objects?.nodes.find(({ address = '' }) => addresses.includes(address));
       const hasLeft =
         listed !== undefined && !node && entry.addresses.length > 0 && !peers.some((peer) => addresses.includes(peer));
-      return hasLeft ? [] : [{ entry: { ...entry, name: node?.name ?? entry.name }, problems }];
+      const roles = entry.roles.length === 0 && node && listed ? rolesByApi(node.name, listed) : entry.roles;
+      return hasLeft ? [] : [{ entry: { ...entry, name: node?.name ?? entry.name, roles }, problems }];
     });
     const current = named.filter(
       (host) => listed === undefined || isMaster(host) || host.etcd !== undefined || nodeFor(host, listed),
     );
     const entries = new Map([...current, ...remaining].map(({ entry }) => [keyOf(entry), entry]));
     record = { ...record, authority, kubeSystem, hosts: tried.flatMap((entry) => entries.get(keyOf(entry)) ?? []) };
-    return { hosts: current, unreachable: remaining, objects };
+    return { hosts: current, unreachable: remaining, objects, kubeSystem };
   };
   const reconnector = new Reconnector(connector.reconnect, (name) => [...nodes.values()].some(({ host }) => host === name), {
     ...bootWaitPolicy,
@@ -164,8 +169,21 @@ function describeHost(host: ObservedHost, objects: ApiObjects | undefined): Adop
   };
 }
 
-async function listObjects(hosts: readonly ObservedHost[], nodeOf: AdoptedConnection['nodeOf'], signal: AbortSignal) {
-  for (const host of hosts.filter(({ apiServer }) => apiServer?.ok)) {
+/** The roles of a node that was never reached, by the mirror pods of the API servers; none if there are no such pods. */
+function rolesByApi(node: string, { pods }: ApiObjects): AdoptedHost['roles'] {
+  const masters = pods.filter((pod) => pod.name === `kube-apiserver-${pod.node}`).map((pod) => pod.node);
+  return masters.length === 0 ? [] : [masters.includes(node) ? 'master' : 'worker'];
+}
+
+/** Asks an API server that has the recorded data, if there is one. */
+async function listObjects(
+  hosts: readonly ObservedHost[],
+  kubeSystem: string | undefined,
+  nodeOf: AdoptedConnection['nodeOf'],
+  signal: AbortSignal,
+) {
+  const isOwn = ({ apiServer }: ObservedHost) => Number(apiServer?.ok === true && apiServer.uid === kubeSystem);
+  for (const host of hosts.filter(({ apiServer }) => apiServer?.ok).sort((a, b) => isOwn(b) - isOwn(a))) {
     const { kubectl, adminConf } = host.layout;
     const [result] = await nodeOf(host).request([run(90, objectsScript(kubectl, adminConf, ownServerFlag(host)))], signal);
     if (result.status === 0) return parseObjects(result.output);

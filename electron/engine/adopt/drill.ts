@@ -1,13 +1,7 @@
 import { findPinnedKubelets } from '../../../shared/adopt/assess.ts';
 import type { CareRequestFor } from '../../../shared/adopt/care.ts';
-import {
-  countEtcdMembers,
-  hasEtcdLeader,
-  isMaster,
-  type ObservedCluster,
-  type ObservedHost,
-  processesOf,
-} from '../../../shared/adopt/observed.ts';
+import { countEtcdMembers, findSplit } from '../../../shared/adopt/etcd.ts';
+import { hasEtcdLeader, isMaster, type ObservedCluster, type ObservedHost, processesOf } from '../../../shared/adopt/observed.ts';
 import { hostOfUrl } from '../../../shared/adopt/probe.ts';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
@@ -53,6 +47,7 @@ export function findDrillBlockers(cluster: ObservedCluster): Problem[] {
     objects?.nodes.every(({ isReady }) => isReady) === true &&
     masters.every(({ apiServer }) => apiServer?.ok) &&
     members >= 3 &&
+    findSplit(cluster) === undefined &&
     hosts.filter(hasEtcdLeader).length === members;
   if (!isHealthy) return [problem('drill.degraded', {})];
   return findPinnedKubelets(cluster).map(({ entry, kubeletServer }) => {
@@ -129,7 +124,7 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
     onMeasured({ result, summary: { en: formatFaultResult(result, 'en'), zh: formatFaultResult(result, 'zh') } });
   };
   const checkHealth = async () => {
-    await Promise.all(controlPlane.map((host) => awaitReady(nodeOf(host), signal)));
+    await Promise.all(controlPlane.map((host) => awaitReady(context, host)));
   };
   const onNamespace = (verb: string, ...args: string[]) =>
     mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, kubectl(master.layout, verb, 'namespace', ...args), signal);

@@ -8,7 +8,7 @@ import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 
-/** The cluster's own etcdctl, for this host's member. Undefined for a static pod that is not running: its image has the program. */
+/** The cluster's own etcdctl, for this host's member. Undefined for a container that is not running: its image has the program. */
 export function etcdctl({ layout, pods }: HostSetup, member: EtcdMember, ...args: readonly string[]): string[] | undefined {
   const api = pods['kube-apiserver'];
   // a peer certificate is a client certificate too
@@ -18,18 +18,22 @@ export function etcdctl({ layout, pods }: HostSetup, member: EtcdMember, ...args
   const flags = Object.entries({ endpoints: member.clientUrl, cacert: ca, cert: certificate, key }).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}=${value}`],
   );
-  if ('unit' in member.runsAs) return ['env', 'ETCDCTL_API=3', layout.etcdctl, ...flags, ...args];
+  if ('executable' in member.runsAs) return ['env', 'ETCDCTL_API=3', layout.etcdctl, ...flags, ...args];
   return member.process && podEtcdctlScript(member.runsAs.dataInPod, member.dataDirectory, ...flags, ...args);
 }
 
-/** The last line of a command's error. */
+/** The last line of a command's error. With the status 126 or 127 the program did not start. */
 export const failureOf = ({ errors, output, status }: CommandResult) =>
-  ({ ok: false, reason: extractEvidence(errors || output, 1)[0] ?? `exit status ${status}` }) as const;
+  ({
+    ok: false,
+    reason: extractEvidence(errors || output, 1)[0] ?? `exit status ${status}`,
+    isUnknown: status === 126 || status === 127,
+  }) as const;
 
 const endpointStatus = z.tuple([
   z.object({
     Status: z.object({
-      header: z.object({ member_id: uint64Text, revision: uint64Text.default('0') }),
+      header: z.object({ cluster_id: uint64Text.default('0'), member_id: uint64Text, revision: uint64Text.default('0') }),
       version: z.string(),
       dbSize: z.coerce.number().int().min(0).default(0),
       leader: uint64Text.default('0'),
@@ -37,7 +41,8 @@ const endpointStatus = z.tuple([
     }),
   }),
 ]);
-const memberList = z.object({ members: z.array(z.object({ peerURLs: z.array(z.string().max(300)) })).max(50) });
+const listedMember = z.object({ ID: uint64Text, isLearner: z.boolean().default(false), peerURLs: z.array(z.string().max(300)) });
+const memberList = z.object({ members: z.array(listedMember).max(50) });
 
 /** Asks a host's member for its status and for the peer URLs of all members. */
 export async function queryEtcd(
@@ -51,11 +56,13 @@ export async function queryEtcd(
     return argv && (await node.request([run(20, argv)], signal))[0];
   };
   const answer = await ask('endpoint', 'status');
-  if (answer === undefined) return { status: { ok: false, reason: '' } };
+  // an active unit may run etcd where the probe does not look, as in a network namespace of its own
+  if (answer === undefined) return { status: { ok: false, reason: '', isUnknown: member.unit?.isActive === true } };
   const [endpoint] = endpointStatus.safeParse(parseEtcdctlJson(answer.output)).data ?? [];
   if (endpoint === undefined) return { status: failureOf(answer) };
   const { header, version, dbSize, leader, errors } = endpoint.Status;
   const listed = leader === '0' ? undefined : await ask('member', 'list');
+  const members = memberList.safeParse(parseEtcdctlJson(listed?.output ?? '')).data?.members;
   return {
     status: {
       ok: true,
@@ -65,7 +72,9 @@ export async function queryEtcd(
       revision: header.revision,
       sizeBytes: dbSize,
       alarms: parseEtcdAlarms(errors),
+      clusterId: header.cluster_id,
+      members: members?.map(({ ID, isLearner }) => ({ id: ID, learner: isLearner })),
     },
-    members: memberList.safeParse(parseEtcdctlJson(listed?.output ?? '')).data?.members.map(({ peerURLs }) => peerURLs.join(',')),
+    members: members?.map(({ peerURLs }) => peerURLs.join(',')),
   };
 }

@@ -1,5 +1,5 @@
 import { type Component, controlPlanePods } from '../../../shared/adopt/layout.ts';
-import { type HostCertificate, isMaster, type ObservedHost, processesOf } from '../../../shared/adopt/observed.ts';
+import { type HostCertificate, isMaster, isNewerThan, type ObservedHost, processesOf } from '../../../shared/adopt/observed.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { extendAuthority } from '../secrets/pki/authority.ts';
@@ -70,15 +70,12 @@ const componentsOf = (host: ObservedHost): Component[] => [
 
 /** The components that are older than a CA file on their host: an earlier run ended before it had restarted them. */
 function findUnrestarted(host: ObservedHost): Component[] {
-  const written = Math.max(
-    ...host.certificates.flatMap(({ users, modified }) =>
-      users.includes('authority') && modified <= host.clock + 2000 ? [modified] : [],
-    ),
-  );
-  const hasStaleProcess = (component: Component): boolean =>
-    (component === 'kubelet' ? host.probe.processes.filter(({ name }) => name === component) : processesOf(host, component)).some(
-      ({ ageSeconds }) => host.clock - ageSeconds * 1000 + 3000 < written,
-    );
+  const authorities = host.certificates.filter(({ users }) => users.includes('authority'));
+  const hasStaleProcess = (component: Component): boolean => {
+    const processes =
+      component === 'kubelet' ? host.probe.processes.filter(({ name }) => name === component) : processesOf(host, component);
+    return authorities.some((authority) => isNewerThan(host, authority, processes));
+  };
   return componentsOf(host).filter(hasStaleProcess);
 }
 
@@ -108,6 +105,8 @@ export async function planExtension(context: CareContext, only: HostFilter = () 
     {
       only,
       alsoRestart: (host) => (outdated.some(({ entry }) => entry === host.entry) ? componentsOf(host) : findUnrestarted(host)),
+      alsoReplaced: ({ entry }) =>
+        outdated.flatMap((host) => (host.entry === entry ? outdatedOn(host).map(({ path }) => path) : [])),
       planOthers: planExtension,
     },
   );
@@ -121,6 +120,7 @@ export async function planExtension(context: CareContext, only: HostFilter = () 
   };
   const paths = outdated.flatMap((host) => outdatedOn(host).map(({ path }) => path));
   return {
+    ...renewal,
     steps: [
       ...(toSign.length === 0 ? [] : [{ step: 'sign-ca' as const, hosts: [], details: toSign, run: signAll }]),
       ...stepOn('replace-ca', outdated, paths, replaceOn),

@@ -8,16 +8,12 @@ const stepSeconds: Partial<Record<StepName, number>> = {
   ...{ defragment: 10, drain: 30, reboot: 180, 'await-workloads': 20, 'inject-fault': 30 },
 };
 
-const losses: readonly Notice[] = ['data-lost', 'snapshots-deleted'];
+const losses: readonly Notice[] = ['data-lost', 'kept-data-deleted', 'snapshots-deleted'];
 const interruptions: readonly Notice[] = ['api-down', 'api-interrupted', 'not-drained', 'faults-injected'];
 
 const keptByRestore = {
   en: 'The data in persistent volumes, which is not restored, and etcd’s current data, next to the restored data.',
   zh: '持久卷中的数据（不会恢复），以及 etcd 当前的数据（保留在恢复后的数据旁）。',
-};
-const dataBeforeRestores = {
-  en: 'The previous etcd data that restores have kept on the hosts, if there is any.',
-  zh: '历次恢复在主机上保留的 etcd 原数据（如有）。',
 };
 const podsEvicted = { en: 'Evicted pods restart on other nodes.', zh: '被驱逐的 Pod 将在其他节点上重新启动。' };
 const memberBlocked = {
@@ -35,11 +31,7 @@ export function withImpact(request: CareRequest, { steps, notices }: CarePreview
     steps,
     notices: notices.filter((one) => !losses.includes(one) && !interruptions.includes(one)),
     impact: {
-      lost: sentences(
-        ...textsOf(losses),
-        drains && lostByDrain('losePods' in request ? request : {}),
-        count('remove-leftovers') > 0 && dataBeforeRestores,
-      ),
+      lost: sentences(...textsOf(losses), drains && lostByDrain('losePods' in request ? request : {})),
       kept: request.action === 'restore' ? keptByRestore : everythingKept,
       interrupted: sentences(
         drains && podsEvicted,

@@ -1,16 +1,19 @@
+import { createHash } from 'node:crypto';
+import { type EncryptionConfig, parseEncryptionKeys } from '../../../shared/adopt/encryption.ts';
 import {
   type CertificateUse,
   deriveLayout,
   directoryOf,
   findEtcdMember,
   findRuntime,
+  findStaticPods,
   kubeletConfigPath,
   kubeletFlags,
   listCertificateUses,
+  listDataDirectories,
   podFile,
+  safePath,
   staticPodDirectory,
-  staticPodNames,
-  type StaticPods,
 } from '../../../shared/adopt/layout.ts';
 import {
   type HostCertificate,
@@ -24,14 +27,22 @@ import {
   hostOfUrl,
   parseCertificateFiles,
   parseProbe,
-  parseStaticPod,
   telltalePaths,
 } from '../../../shared/adopt/probe.ts';
-import { certificatesScript, probeScript, readyScript, resolveScript, storedPeersScript } from '../../../shared/adopt/scripts.ts';
+import {
+  certificatesScript,
+  manifestsScript,
+  pathsScript,
+  probeScript,
+  readyScript,
+  resolveScript,
+  storedPeersScript,
+} from '../../../shared/adopt/scripts.ts';
 import type { AdoptedHost } from '../../../shared/adopt/stored.ts';
 import { evaluateBenchmark, scannedFiles } from '../../../shared/cluster/scan/items.ts';
 import { parseKubeletConfiguration } from '../../../shared/cluster/scan/read.ts';
 import type { ScannedItem } from '../../../shared/cluster/scan/scan.ts';
+import { kubectl } from '../../../shared/model/host-layout.ts';
 import type { JsonObject } from '../../../shared/model/merge.ts';
 import { address } from '../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -60,19 +71,18 @@ export async function inspectSetup(node: Node, signal: AbortSignal): Promise<Ins
   const skew = clock - Date.now();
   const [config] = await node.request([read(kubeletConfigPath(probe), maxFileBytes)], signal);
   const kubelet = parseKubeletConfiguration(config?.toString('utf8') ?? '');
-  const directory = staticPodDirectory(probe, kubelet);
-  const manifests = await node.request(
-    staticPodNames.map((name) => read(`${directory}/${name}.yaml`, maxFileBytes)),
+  const [listing] = await node.request([run(30, manifestsScript(staticPodDirectory(probe, kubelet)))], signal);
+  const paths = listing.output
+    .split('\n')
+    .filter((path) => /^\/\P{C}+$/u.test(path))
+    .slice(0, 100);
+  const texts = await node.request(
+    paths.map((path) => read(path, maxFileBytes)),
     signal,
   );
-  const pods: StaticPods = Object.fromEntries(
-    staticPodNames.flatMap((name, index) => {
-      const pod = parseStaticPod(manifests[index]?.toString('utf8') ?? '');
-      return pod ? [[name, pod]] : [];
-    }),
-  );
-  const layout = deriveLayout(probe, kubelet, pods);
-  return { probe, clock, skew, kubelet, pods, layout, runtime: findRuntime(probe, kubelet), etcd: findEtcdMember(probe, pods) };
+  const { pods, otherPods } = findStaticPods(new Map(paths.map((path, index) => [path, texts[index]?.toString('utf8') ?? ''])));
+  const [layout, runtime] = [deriveLayout(probe, kubelet, pods), findRuntime(probe, kubelet)];
+  return { probe, clock, skew, kubelet, pods, otherPods, layout, runtime, etcd: findEtcdMember(probe, pods) };
 }
 
 /** kubectl's flag for a master's own API server. */
@@ -89,7 +99,44 @@ export async function queryReady(
   signal: AbortSignal,
 ): Promise<Outcome<object>> {
   const [result] = await node.request([run(30, readyScript(layout.kubectl, layout.adminConf, ...flags))], signal);
-  return result.status === 0 ? { ok: true } : failureOf(result);
+  if (result.status === 0) return { ok: true };
+  // a server that rejects admin.conf, or fails another check than etcd's, may be serving others
+  const mayServe = /Error from server|must be logged in/.test(result.errors) && !result.errors.includes('[-]etcd');
+  return { ...failureOf(result), ...(mayServe && { isUnknown: true }) };
+}
+
+async function queryOwnServer(node: Node, setup: HostSetup, signal: AbortSignal): Promise<ObservedHost['apiServer']> {
+  const ready = await queryReady(node, setup, [ownServerFlag(setup)], signal);
+  if (!ready.ok) return ready;
+  const query = kubectl(setup.layout, ownServerFlag(setup), 'get', 'namespace', 'kube-system', '-o', 'jsonpath={.metadata.uid}');
+  const [{ status, output }] = await node.request([run(30, query)], signal);
+  return { ok: true, uid: status === 0 ? /^\S{1,100}/.exec(output)?.[0] : undefined };
+}
+
+/** Resolves the symbolic links in a host's data directories and in its static pods' mounts. */
+async function resolvePaths(node: Node, { probe, layout, runtime, etcd, otherPods }: HostSetup, signal: AbortSignal) {
+  const directories = listDataDirectories(probe, layout, runtime, etcd);
+  const paths = new Set([...directories, ...otherPods.flatMap(({ mounts }) => mounts).flatMap((path) => safePath(path) ?? [])]);
+  const [{ output }] = await node.request([run(60, pathsScript(...paths))], signal);
+  const lines = output.split('\n').map((line) => line.split(' '));
+  const resolve = (path: string) => safePath(lines.find(([key, from]) => key === 'real' && from === path)?.[2]) ?? [];
+  return {
+    dataDirectories: directories.flatMap(resolve),
+    otherPods: otherPods.map((pod) => ({ ...pod, mounts: pod.mounts.flatMap(resolve) })),
+    keptData: lines.flatMap(([key, path = '']) => (key === 'kept' && directoryOf(path) === etcd?.dataDirectory ? [path] : [])),
+  };
+}
+
+/** Reads a master's keys for encryption at rest. Their secrets are only hashed. */
+export async function readEncryptionConfig(node: Node, host: ObservedHost, signal: AbortSignal): Promise<EncryptionConfig> {
+  const path = podFile(host.pods['kube-apiserver'], 'encryption-provider-config');
+  const [text, [state] = []] = path ? await node.request([read(path, maxFileBytes), statPaths([path])], signal) : [];
+  const fingerprint = (secret: string) => createHash('sha256').update(secret.trim()).digest('hex').slice(0, 16);
+  return {
+    host: host.entry.name,
+    keys: parseEncryptionKeys(text?.toString('utf8') ?? '', fingerprint),
+    changed: state?.type === 'file' ? state.changed * 1000 - host.skew : undefined,
+  };
 }
 
 /** Reads everything about a host that an assessment or an operation needs. Changes nothing, and no private key leaves the host. */
@@ -105,11 +152,12 @@ export async function inspectHost(node: Node, entry: AdoptedHost, signal: AbortS
   const files = parseCertificateFiles(listing.output);
   const fileAt = (path: string) => files.find((file) => file.path === path);
   const certificates = describeCertificates(files, uses, layout.adminConf);
-  const [apiServer, endpointReady, etcdAnswer, scan] = await Promise.all([
-    isMaster(setup) ? queryReady(node, setup, [ownServerFlag(setup)], signal) : undefined,
+  const [apiServer, endpointReady, etcdAnswer, scan, paths] = await Promise.all([
+    isMaster(setup) ? queryOwnServer(node, setup, signal) : undefined,
     isMaster(setup) ? queryReady(node, setup, [], signal) : undefined,
     etcd && queryEtcd(node, setup, etcd, signal),
     scanHost(node, setup, kubelet, signal),
+    resolvePaths(node, setup, signal),
   ]);
   // without a quorum, a member's database still names the other masters
   const [stored] =
@@ -123,6 +171,7 @@ export async function inspectHost(node: Node, entry: AdoptedHost, signal: AbortS
   const pinOf = (file = '') => certificates.find(({ path }) => path === fileAt(file)?.realPath)?.pin;
   return {
     ...setup,
+    ...paths,
     entry,
     failsOnSwap: kubelet?.['failSwapOn'] !== false && kubeletFlags(probe).get('fail-swap-on') !== 'false',
     certificates,

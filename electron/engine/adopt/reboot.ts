@@ -1,17 +1,11 @@
-import { findRebootBlockers } from '../../../shared/adopt/assess.ts';
+import { findRebootObstacles } from '../../../shared/adopt/assess.ts';
 import type { CareRequestFor } from '../../../shared/adopt/care.ts';
-import {
-  canRestartMember,
-  countEtcdMembers,
-  hasEtcdLeader,
-  isMaster,
-  leaderLast,
-  type ObservedHost,
-} from '../../../shared/adopt/observed.ts';
+import { findRestartBlockers } from '../../../shared/adopt/etcd.ts';
+import { isMaster, leaderLast, type ObservedHost } from '../../../shared/adopt/observed.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import { cordonedNodeWarnings, cordonLabels, cordonsQuery, unfinishedFirst } from '../../../shared/operations/planner/drain.ts';
-import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { problem, throwAll } from '../../../shared/problems/problem.ts';
 import { put, run, statPaths } from '../node/verbs.ts';
 import { rebootAndDisconnect } from '../resources/rebooted.ts';
 import { awaitReady, type CareContext, type CarePlan, mustRun, pollUntilReady, requireApi, stepOn } from './care.ts';
@@ -23,7 +17,7 @@ const marker = `${barqueFiles.run}/before-reboot`;
 
 /**
  * Plans a rolling reboot: the workers, then the masters, with etcd's leader last.
- * @throws {ProblemError} `adopt.api-down`, `adopt.quorum`, `adopt.reboot-unsafe`, `leave.*`, and those of unreachable nodes
+ * @throws {ProblemError} `adopt.api-down`, `adopt.quorum`, `adopt.etcd-*`, `adopt.reboot-unsafe`, `leave.*`, and those of unreachable nodes
  */
 export async function planReboot(context: CareContext, request: CareRequestFor<'reboot'>): Promise<CarePlan> {
   const { cluster, nodeOf, signal } = context;
@@ -35,15 +29,13 @@ export async function planReboot(context: CareContext, request: CareRequestFor<'
   const hosts = cluster.hosts.filter(({ entry }) => names.includes(entry.name));
   const reached = hosts.map(({ entry }) => entry.name);
   throwAll(names.filter((node) => !reached.includes(node)).map((node) => problem('leave.unknown', { node, nodes: reached })));
-  throwAll(
+  const obstacles = (kind: 'certain' | 'possible', code: 'adopt.reboot-unsafe' | 'adopt.reboot-uncertain') =>
     hosts.flatMap((host) => {
-      const findings = findRebootBlockers(host, Date.now());
-      return findings.length === 0 ? [] : [problem('adopt.reboot-unsafe', { findings }, { host: host.entry.name })];
-    }),
-  );
-  const available = cluster.hosts.filter(hasEtcdLeader).length;
-  if (hosts.some(hasEtcdLeader) && !canRestartMember(cluster, available))
-    throw new ProblemError(problem('adopt.quorum', { available, members: countEtcdMembers(cluster) }));
+      const findings = findRebootObstacles(host, Date.now())[kind];
+      return findings.length === 0 ? [] : [problem(code, { findings }, { host: host.entry.name })];
+    });
+  throwAll(obstacles('certain', 'adopt.reboot-unsafe'));
+  throwAll(findRestartBlockers(cluster, hosts));
 
   // the pods of a cluster's only node have nowhere to go
   const drains = request.skipDrain !== true && all.length > 1;
@@ -61,6 +53,7 @@ export async function planReboot(context: CareContext, request: CareRequestFor<'
     notices: [...(drains ? [] : (['not-drained'] as const)), ...(hosts.some(isMaster) ? (['api-interrupted'] as const) : [])],
     warnings: [],
     risks: [
+      ...obstacles('possible', 'adopt.reboot-uncertain'),
       ...(drains ? [...(await findDrainRisks(context, reached, request.losePods)), ...cordonedNodeWarnings(cordons)] : []),
       ...(hosts.some(isMaster) && masters < 3 ? [problem('cluster.api-outage', { masters })] : []),
     ],
@@ -68,11 +61,8 @@ export async function planReboot(context: CareContext, request: CareRequestFor<'
 }
 
 /** A Node stays Ready for a while without its kubelet, so only a new boot ID shows that the kubelet is back. */
-async function rebootNode(
-  { nodeOf, withReconnect, signal }: CareContext,
-  master: ObservedHost,
-  host: ObservedHost,
-): Promise<void> {
+async function rebootNode(context: CareContext, master: ObservedHost, host: ObservedHost): Promise<void> {
+  const { nodeOf, withReconnect, signal } = context;
   const node = nodeOf(host);
   const jsonPath = 'jsonpath={.status.nodeInfo.bootID} {.status.conditions[?(@.type=="Ready")].status}';
   const query = kubectl(master.layout, 'get', 'node', host.entry.name, '-o', jsonPath);
@@ -87,7 +77,7 @@ async function rebootNode(
   await withReconnect(async () => {
     const [[state]] = await node.request([statPaths([marker])], signal);
     if (state?.type !== 'missing') await rebootAndDisconnect(marker, { node, signal });
-    await awaitReady(node, signal);
+    await awaitReady(context, host);
     await pollUntilReady(node, findUnready, signal);
   }, signal);
 }

@@ -3,6 +3,7 @@ import { evictedAnnotation } from '../../../shared/cluster/health/workloads.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import { cordonLabels } from '../../../shared/operations/planner/drain.ts';
+import { problem } from '../../../shared/problems/problem.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { scheduleFiles, snapshotDirectory } from './backup.ts';
 import { type CareContext, type CarePlan, mustRun, stepOn, unreachableProblems } from './care.ts';
@@ -21,14 +22,16 @@ const objectRemovals = [
 export function planRelease({ workspace, cluster, nodeOf, signal }: CareContext): CarePlan {
   const { hosts } = cluster;
   const hasSnapshots = hosts.some(({ probe }) => probe.snapshots.length > 0);
+  const keptData = hosts.flatMap((host) => host.keptData);
+  const masters = hosts.filter(({ apiServer }) => apiServer?.ok).slice(0, 1);
   const paths = [
-    ...hosts.flatMap(({ etcd }) => (etcd ? [`${etcd.dataDirectory}/barque-before-restore-*`] : [])),
+    ...keptData,
     ...(hosts.some(({ probe }) => probe.backupIntervalHours !== undefined) ? scheduleFiles : []),
     ...(hasSnapshots ? [barqueFiles.backups] : []),
   ];
   return {
     steps: [
-      ...stepOn('remove-objects', hosts.filter(({ apiServer }) => apiServer?.ok).slice(0, 1), [], async (master) => {
+      ...stepOn('remove-objects', masters, [], async (master) => {
         for (const args of objectRemovals)
           await mustRun(
             nodeOf(master),
@@ -49,8 +52,11 @@ export function planRelease({ workspace, cluster, nodeOf, signal }: CareContext)
       }),
       { step: 'forget', hosts: [], details: [], run: () => forgetAdopted(workspace) },
     ],
-    notices: hasSnapshots ? ['snapshots-deleted'] : [],
-    warnings: unreachableProblems(cluster),
+    notices: [
+      ...(keptData.length > 0 ? (['kept-data-deleted'] as const) : []),
+      ...(hasSnapshots ? (['snapshots-deleted'] as const) : []),
+    ],
+    warnings: [...unreachableProblems(cluster), ...(masters.length === 0 ? [problem('adopt.api-down', {})] : [])],
     // the leases are in this directory
     finish: () => concurrently(hosts, 16, (host) => mustRun(nodeOf(host), 'rm', 60, ['rm', '-rf', barqueFiles.run], signal)),
   };

@@ -1,25 +1,34 @@
 import type { KeyObject } from 'node:crypto';
 import { maxSkewMs } from '../../../shared/adopt/assess.ts';
+import { listUnrecognisedMembers, planRestarts } from '../../../shared/adopt/etcd.ts';
 import { type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
 import {
-  canRestartMember,
-  countEtcdMembers,
+  findPodsToRestart,
   findStaleComponents,
   hasEtcdLeader,
   type HostCertificate,
   isMaster,
-  leaderLast,
   type ObservedCluster,
   type ObservedHost,
+  processesIn,
 } from '../../../shared/adopt/observed.ts';
-import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
 import { encodedSubject } from '../secrets/pki/authority.ts';
 import { DAY, MINUTE, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
 import { parseCertificatePem } from '../secrets/pki/inspect.ts';
-import { awaitReady, type CareContext, type CarePlan, stepOn, stopPods, systemctl, unreachableProblems } from './care.ts';
+import {
+  awaitReady,
+  type CareContext,
+  type CarePlan,
+  pollUntilReady,
+  stepOn,
+  stopPods,
+  systemctl,
+  unreachableProblems,
+} from './care.ts';
 import { readAuthorityKey, replaceCertificate } from './certificate-files.ts';
-import { isIssuedBy } from './inspect-host.ts';
+import { inspectSetup, isIssuedBy, queryReady } from './inspect-host.ts';
 
 /** A CA whose private key is on a host. */
 interface Signer {
@@ -34,7 +43,8 @@ interface Renewal {
 
 interface HostWork extends ObservedHost {
   readonly renewals: readonly Renewal[];
-  readonly restarts: readonly Component[];
+  /** Components, and the containers of other static pods. */
+  readonly restarts: readonly string[];
 }
 
 /** etcd's clients that no component is configured with: kubeadm's health check, and those of installers' backup scripts. */
@@ -89,6 +99,8 @@ interface RenewalOptions {
   readonly only?: HostFilter | undefined;
   /** Components that restart even if their own certificates stay. */
   readonly alsoRestart?: (host: ObservedHost) => readonly Component[];
+  /** The files that it replaces. */
+  readonly alsoReplaced?: (host: ObservedHost) => readonly string[];
   /** Plans the work on the hosts that are discovered only after the API has come back. */
   readonly planOthers?: (context: CareContext, only: HostFilter) => CarePlan | Promise<CarePlan>;
 }
@@ -98,6 +110,7 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
   const {
     only = () => true,
     alsoRestart,
+    alsoReplaced,
     planOthers = (later: CareContext, filter: HostFilter) => planRenewal(later, { only: filter }),
   } = options;
   const { cluster, nodeOf, signal } = context;
@@ -122,7 +135,9 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
       ...findUnstartedKubelet(host),
       ...(alsoRestart?.(host) ?? []),
     ];
-    const restarts = [...new Set(users.filter((user) => user !== 'authority' && user !== 'administrator'))];
+    const replaced = [...renewals.map(({ certificate }) => certificate.path), ...(alsoReplaced?.(host) ?? [])];
+    const components = users.filter((user) => user !== 'authority' && user !== 'administrator');
+    const restarts = [...new Set([...components, ...findPodsToRestart(host, replaced).map(({ name }) => name)])];
     const paths = due.flatMap(({ certificate, signer }) => (!signer && certificate.users.length > 0 ? [certificate.path] : []));
     return { work: { ...host, renewals, restarts }, paths };
   });
@@ -141,6 +156,8 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
     ),
   );
   const controlPlane = work.filter((host) => isMaster(host) || host.etcd !== undefined);
+  const { batches, blockers } = planRestarts(cluster, controlPlane, ({ restarts }) => restarts.includes('etcd'));
+  throwAll(blockers);
   const signed = new Map<Renewal, string>();
   const renewOn = (hosts: readonly HostWork[]) => [
     ...stepOn(
@@ -162,10 +179,23 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
       'await-ready',
       hosts.filter((host) => controlPlane.includes(host)),
       [],
-      (host) => awaitReady(nodeOf(host), signal),
+      async (host) => {
+        await awaitReady(context, host);
+        await awaitOtherPods(nodeOf(host), host, signal);
+      },
     ),
   ];
   const renewals = work.flatMap((host) => host.renewals);
+  const members = listUnrecognisedMembers(cluster);
+  if (members.length === 0 && !cluster.hosts.some(({ etcd }) => etcd)) members.push('--etcd-servers');
+  const warnings = [
+    ...unsigned,
+    ...(members.length > 0 ? [problem('adopt.etcd-left-out', { members })] : []),
+    ...unreachableProblems(cluster),
+    // without the API, and without work that brings it back, nodes may be unknown
+    ...(cluster.objects === undefined && controlPlane.length === 0 ? [problem('adopt.api-down', {})] : []),
+  ];
+  const leftOut: Problem[] = [];
   const renewOthers = async () => {
     const known = new Set(cluster.hosts.map((host) => nodeOf(host).host));
     const plan = await planOthers(
@@ -173,39 +203,46 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
       (host) => !known.has(nodeOf(host).host),
     );
     for (const step of plan.steps) await step.run();
+    await plan.finish?.();
+    leftOut.push(...plan.warnings);
+  };
+  const awaitEndpoint = (host: HostWork) => {
+    const findUnready = async () => {
+      const ready = await queryReady(nodeOf(host), host, [], signal);
+      return ready.ok ? undefined : ([host.endpoint?.url ?? 'endpoint', ready] as const);
+    };
+    return pollUntilReady(nodeOf(host), findUnready, signal);
   };
   return {
     steps: [
       ...(renewals.length === 0
         ? []
         : [{ step: 'sign' as const, hosts: [], details: [], run: () => sign(context, renewals, signed) }]),
-      ...inBatches(cluster, controlPlane).flatMap(renewOn),
+      ...batches.flatMap(renewOn),
       ...renewOn(work.filter((host) => !controlPlane.includes(host))),
       ...(cluster.objects === undefined && controlPlane.length > 0
         ? [{ step: 'renew-others' as const, hosts: [], details: [], run: renewOthers }]
         : []),
+      ...stepOn('await-endpoint', controlPlane.filter(isMaster), [], awaitEndpoint),
     ],
     notices: controlPlane.length === 0 ? [] : ['api-interrupted', 'copied-kubeconfigs'],
-    warnings: [...unsigned, ...unreachableProblems(cluster)],
+    warnings,
+    // what turned out only while it ran
+    finish: () => Promise.resolve(leftOut).then(throwAll),
   };
 }
 
-/**
- * While the cluster works, one host at a time, those that are already broken first. Otherwise all at once: no member gets a
- * quorum alone.
- * @throws {ProblemError} `adopt.quorum`
- */
-function inBatches(cluster: ObservedCluster, hosts: readonly HostWork[]): (readonly HostWork[])[] {
-  const members = countEtcdMembers(cluster);
-  const working = cluster.hosts.filter(hasEtcdLeader).length;
-  if (working === 0 && !cluster.hosts.some(({ apiServer }) => apiServer?.ok)) return [hosts];
-  const broken = hosts.filter((host) => host.etcd !== undefined && !hasEtcdLeader(host));
-  const available = working + broken.length;
-  const restartsWorkingMember = hosts.some((host) => hasEtcdLeader(host) && host.restarts.includes('etcd'));
-  if (restartsWorkingMember && !canRestartMember(cluster, available))
-    throw new ProblemError(problem('adopt.quorum', { available, members }));
-  const others = leaderLast(hosts.filter((host) => !broken.includes(host)));
-  return [broken, ...others.map((host) => [host])];
+/** Waits for the restarted pods that were running, so that a VIP does not lose one holder after the other. */
+async function awaitOtherPods(node: Node, host: HostWork, signal: AbortSignal): Promise<void> {
+  const names = host.otherPods
+    .map(({ name }) => name)
+    .filter((name) => host.restarts.includes(name) && processesIn(host, name).length > 0);
+  const findStopped = async () => {
+    const setup = await inspectSetup(node, signal);
+    const stopped = names.find((name) => processesIn(setup, name).length === 0);
+    return stopped === undefined ? undefined : ([stopped] as const);
+  };
+  if (names.length > 0) await pollUntilReady(node, findStopped, signal);
 }
 
 /** Signs all certificates before any is replaced. The CAs' keys are only held in memory. */
@@ -228,13 +265,9 @@ async function sign({ nodeOf, signal }: CareContext, renewals: readonly Renewal[
 async function restart(node: Node, host: HostWork, signal: AbortSignal): Promise<void> {
   const { restarts, etcd, kubeletServer } = host;
   // a member that waits for a quorum does not report that it has started
-  if (restarts.includes('etcd') && etcd && 'unit' in etcd.runsAs)
-    await systemctl(node, ['restart', ...(hasEtcdLeader(host) ? [] : ['--no-block']), etcd.runsAs.unit], signal);
-  await stopPods(
-    node,
-    restarts.filter((name) => name !== 'kubelet'),
-    signal,
-  );
+  if (restarts.includes('etcd') && etcd?.unit)
+    await systemctl(node, ['restart', ...(hasEtcdLeader(host) ? [] : ['--no-block']), etcd.unit.name], signal);
+  await stopPods(node, restarts, signal);
   // a new kubelet does not wait for the back-off of containers that have crashed, which takes up to five minutes
   if (kubeletServer !== undefined) await systemctl(node, ['restart', kubeletUnit], signal);
 }

@@ -1,10 +1,15 @@
 import { randomUUID } from 'node:crypto';
+import { z } from 'zod';
 import { apiVersionOf } from '../../../shared/adopt/assess.ts';
+import { checkEncryptionKeys, findKeysAt } from '../../../shared/adopt/encryption.ts';
 import { type EtcdMember, kubeletUnit, staticPodNames } from '../../../shared/adopt/layout.ts';
 import { isMaster, type ObservedCluster, type ObservedHost } from '../../../shared/adopt/observed.ts';
 import { swapMemberScript } from '../../../shared/adopt/scripts.ts';
-import type { AdoptedBackup } from '../../../shared/adopt/stored.ts';
-import { formatBackupName, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
+import type { AdoptedBackup, AdoptedHost } from '../../../shared/adopt/stored.ts';
+import { formatBackupName, parseBackupTime, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
+import { ctr } from '../../../shared/model/host-layout.ts';
+import { digest as imageId } from '../../../shared/model/scalars.ts';
+import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
 import { run, uploadBlob } from '../node/verbs.ts';
@@ -25,10 +30,15 @@ import {
   systemctl,
   unreachableProblems,
 } from './care.ts';
-import { listAdoptedBackups } from './store.ts';
+import { readEncryptionConfig } from './inspect-host.ts';
+import { listAdoptedBackups, readBackupKeys } from './store.ts';
 
 type MemberHost = ObservedHost & { readonly etcd: EtcdMember };
-type Tool = 'etcdutl' | 'etcdctl';
+/** A program that restores snapshots, and the reference of the image that has it. */
+interface Tool {
+  readonly name: 'etcdutl' | 'etcdctl';
+  readonly image: string;
+}
 
 /** Inside the data directory, which may be a file system of its own: the restored member is then moved by a rename. */
 const workDirectoryOf = ({ etcd }: MemberHost): string => `${etcd.dataDirectory}/barque-restore`;
@@ -36,7 +46,7 @@ const workDirectoryOf = ({ etcd }: MemberHost): string => `${etcd.dataDirectory}
 /**
  * Plans the restore of a backup on the cluster's etcd members. Every member restores the snapshot beside its data before anything
  * is stopped, so a full disk or a damaged snapshot causes no outage.
- * @throws {ProblemError} `adopt.unknown-backup`, `adopt.cannot-restore`, `backup.unreadable`, and those of unreachable masters
+ * @throws {ProblemError} `adopt.unknown-backup`, `adopt.cannot-restore`, `adopt.encryption-key`, `backup.unreadable`, and those of unreachable masters
  */
 export async function planRestore(context: CareContext, name: string): Promise<CarePlan> {
   const { workspace, cluster, authority, nodeOf, signal } = context;
@@ -48,7 +58,13 @@ export async function planRestore(context: CareContext, name: string): Promise<C
   const members = cluster.hosts.filter((host): host is MemberHost => host.etcd !== undefined);
   refuseMismatch(cluster, members, backup);
   const file = snapshotFile(workspace, name, key, backup.snapshot);
-  await verifyBackupFile(file, signal);
+  const usedKeys = await verifyBackupFile(file, signal);
+  const configs = await Promise.all(
+    cluster.hosts.filter(isMaster).map((host) => readEncryptionConfig(nodeOf(host), host, signal)),
+  );
+  const keysThen = (await readBackupKeys(workspace, name)) ?? findKeysAt(configs, parseBackupTime(name));
+  const { blockers, risks } = checkEncryptionKeys(configs, usedKeys, keysThen);
+  throwAll(blockers);
   const tools = await concurrently(members, members.length, async (host) => ({
     ...host,
     ...(await findTool(nodeOf(host), host, signal)),
@@ -75,7 +91,7 @@ export async function planRestore(context: CareContext, name: string): Promise<C
     ];
     const own = [`--name=${host.etcd.name}`, `--initial-advertise-peer-urls=${host.etcd.peerUrls}`];
     const command = toolCommand(host, host.tool, [...args, ...own], directory);
-    await mustRun(node, `${host.tool} snapshot restore`, snapshotTimeoutSeconds(size, 300), command, signal);
+    await mustRun(node, `${host.tool.name} snapshot restore`, snapshotTimeoutSeconds(size, 300), command, signal);
   };
   // the copies have the cluster's Secrets, and take the disk space that may have been lacking
   const removingCopiesOnFailure = (step: PlannedStep): PlannedStep => ({
@@ -102,7 +118,7 @@ export async function planRestore(context: CareContext, name: string): Promise<C
   };
   const controlPlane = cluster.hosts.filter((host) => isMaster(host) || host.etcd !== undefined);
   const workers = cluster.hosts.filter(
-    (host) => !isMaster(host) && !host.pods.etcd && host.probe.units.get(kubeletUnit)?.isActive,
+    (host) => !unitsOf(host).includes(kubeletUnit) && host.probe.units.get(kubeletUnit)?.isActive,
   );
   return {
     steps: [
@@ -112,23 +128,29 @@ export async function planRestore(context: CareContext, name: string): Promise<C
       ...stepOn('start-control-plane', controlPlane, [], (host) =>
         systemctl(nodeOf(host), ['start', '--no-block', ...unitsOf(host)], signal),
       ),
-      ...stepOn('await-ready', controlPlane, [], (host) => awaitReady(nodeOf(host), signal)),
+      ...stepOn('await-ready', controlPlane, [], (host) => awaitReady(context, host)),
       ...stepOn('restart-kubelets', workers, [], (host) => systemctl(nodeOf(host), ['restart', kubeletUnit], signal)),
     ],
     notices: ['data-lost', 'api-down', ...(canBump ? [] : (['revision-not-bumped'] as const))],
     warnings: unreachableProblems(cluster),
+    risks,
   };
 }
 
 /** Raises the revision to ten for each millisecond since 1970: above any that clients have seen, also after earlier restores. */
 const revisionBump = ({ etcd }: AdoptedBackup, now: Date): number => Math.max(1e9, now.getTime() * 10 - Number(etcd.revision));
 
-function refuseMismatch({ hosts, unreachable }: ObservedCluster, members: readonly MemberHost[], backup: AdoptedBackup): void {
+export function refuseMismatch(
+  { hosts, unreachable }: ObservedCluster,
+  members: readonly MemberHost[],
+  backup: AdoptedBackup,
+): void {
   const refuse = (found: string, expected: string) => new ProblemError(problem('adopt.cannot-restore', { found, expected }));
-  // a master that keeps running would serve the old data from its cache
-  throwAll(
-    unreachable.flatMap(({ entry: { roles }, problems }) => (roles.includes('master') || roles.includes('etcd') ? problems : [])),
-  );
+  // A master that keeps running would serve the old data from its cache, and a host without roles may be one. An address that only
+  // etcd has named may be a removed member's; the members are compared below.
+  const mayBeMaster = ({ roles, name, address, addresses }: AdoptedHost) =>
+    roles.length === 0 ? name !== address || addresses.length === 0 : roles.some((role) => role !== 'worker');
+  throwAll(unreachable.flatMap(({ entry, problems }) => (mayBeMaster(entry) ? problems : [])));
   const describe = (urls: readonly string[]) =>
     `etcd: ${
       urls
@@ -147,19 +169,19 @@ function refuseMismatch({ hosts, unreachable }: ObservedCluster, members: readon
     .find((version) => minor(version) !== minor(backup.kubernetes));
   if (other !== undefined) throw refuse(`Kubernetes ${other}`, `Kubernetes ${minor(backup.kubernetes)}`);
   if (members.some(({ etcd }) => etcd.flags.get('wal-dir'))) throw refuse('etcd --wal-dir', 'etcd --data-dir');
-  if (members.some(({ pods, runtime }) => pods.etcd && runtime.name === 'crio')) throw refuse('CRI-O', 'containerd, Docker');
+  if (members.some(({ etcd, runtime }) => !etcd.unit && runtime.name === 'crio')) throw refuse('CRI-O', 'containerd, Docker');
 }
 
-/** A program of the member's own etcd: on the host, or in a container of the static pod's image that has `directory` mounted. */
+/** A program of the member's own etcd: on the host, or in a container of its image that has `directory` mounted. */
 function toolCommand(
-  { etcd: { runsAs }, layout, runtime }: MemberHost,
-  tool: Tool,
+  { etcd: { runsAs, unit }, layout, runtime }: MemberHost,
+  { name: tool, image }: Tool,
   args: readonly string[],
   directory?: string,
 ): string[] {
   const variable = 'ETCDCTL_API=3';
-  if ('unit' in runsAs) return ['env', variable, layout[tool], ...args];
-  if (runtime.name === 'docker') {
+  if ('executable' in runsAs) return ['env', variable, layout[tool], ...args];
+  if (unit || runtime.name === 'docker') {
     const mount = directory === undefined ? [] : [`--volume=${directory}:${directory}`];
     const options = [
       '--rm',
@@ -169,19 +191,31 @@ function toolCommand(
       ...mount,
       `--entrypoint=${tool}`,
     ];
-    return ['docker', 'run', ...options, '--', runsAs.image, ...args];
+    return ['docker', 'run', ...options, '--', image, ...args];
   }
   const mount = directory === undefined ? [] : ['--mount', `type=bind,src=${directory},dst=${directory},options=rbind:rw`];
   // ctr does not add the default registry
-  const image = /^[^/]*[.:][^/]*\//.test(runsAs.image) ? runsAs.image : `docker.io/${runsAs.image}`;
-  const ctr = [layout.ctr, '-a', layout.containerdSocket, '-n', 'k8s.io'];
-  return [...ctr, 'run', '--rm', '--env', variable, ...mount, image, `barque-${randomUUID()}`, tool, ...args];
+  const reference = /^(sha256:|[^/]*[.:][^/]*\/)/.test(image) ? image : `docker.io/${image}`;
+  return ctr(layout, 'run', '--rm', '--env', variable, ...mount, reference, `barque-${randomUUID()}`, tool, ...args);
+}
+
+const imageStatus = z.object({ status: z.object({ id: imageId }) });
+
+/** The ID of a member's image. The kubelet's image service may store it under another name than the manifest's. */
+async function resolveImage(node: Node, { etcd: { runsAs, unit }, runtime }: MemberHost, signal: AbortSignal): Promise<string> {
+  if (!('image' in runsAs)) return '';
+  if (unit || runtime.imageService === '') return runsAs.image;
+  const query = ['crictl', `--image-endpoint=${runtime.imageService}`, 'inspecti', '--output=json', runsAs.image];
+  const [{ output }] = await node.request([run(30, query)], signal);
+  return imageStatus.safeParse(tryParseJson(output)).data?.status.id ?? runsAs.image;
 }
 
 /** etcdutl restores since etcd 3.5, and etcdctl until 3.5. Only later patch releases can bump the revision. */
-async function findTool(node: Node, host: MemberHost, signal: AbortSignal): Promise<{ tool: Tool; canBump: boolean }> {
+export async function findTool(node: Node, host: MemberHost, signal: AbortSignal): Promise<{ tool: Tool; canBump: boolean }> {
+  const image = await resolveImage(node, host, signal);
   let errors = '';
-  for (const tool of ['etcdutl', 'etcdctl'] as const) {
+  for (const name of ['etcdutl', 'etcdctl'] as const) {
+    const tool = { name, image };
     const [help] = await node.request([run(120, toolCommand(host, tool, ['snapshot', 'restore', '--help']))], signal);
     const text = help.output + help.errors;
     if (text.includes('--initial-cluster-token')) return { tool, canBump: text.includes('--bump-revision') };
@@ -192,8 +226,8 @@ async function findTool(node: Node, host: MemberHost, signal: AbortSignal): Prom
 
 /** The units that run a host's control plane and etcd member. */
 const unitsOf = (host: ObservedHost): string[] => [
-  ...(isMaster(host) || host.pods.etcd ? [kubeletUnit] : []),
-  ...(host.etcd && 'unit' in host.etcd.runsAs ? [host.etcd.runsAs.unit] : []),
+  ...(isMaster(host) || (host.etcd && !host.etcd.unit) ? [kubeletUnit] : []),
+  ...(host.etcd?.unit ? [host.etcd.unit.name] : []),
 ];
 
 /** With the kubelet stopped, static pods stay down without a change to their manifests. */

@@ -1,7 +1,13 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Assessment, assessment } from '../../../shared/adopt/assessment.ts';
-import { type AdoptedBackup, adoptedBackup, type AdoptedRecord, adoptedRecord } from '../../../shared/adopt/stored.ts';
+import {
+  type AdoptedBackup,
+  adoptedBackup,
+  adoptedKeys,
+  type AdoptedRecord,
+  adoptedRecord,
+} from '../../../shared/adopt/stored.ts';
 import { backupName } from '../../../shared/cluster/backups/backup.ts';
 import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
@@ -31,6 +37,13 @@ export async function forgetAdopted(workspace: Folder): Promise<void> {
 export const readAssessment = (workspace: Folder): Promise<Assessment | undefined> =>
   readOwnedJson(assessmentFile(workspace), assessment);
 export const saveAssessment = (workspace: Folder, latest: Assessment): Promise<void> => save(assessmentFile(workspace), latest);
+
+const keysFile = (workspace: Folder, name: string): string => join(backupFolder(workspace, name), 'keys.json');
+export const saveBackupKeys = (workspace: Folder, name: string, keys: readonly string[]): Promise<void> =>
+  save(keysFile(workspace, name), adoptedKeys.parse({ schema: 'barque-adopted-keys/v1', keys }));
+/** @throws {ProblemError} `workspace.*` */
+export const readBackupKeys = async (workspace: Folder, name: string): Promise<string[] | undefined> =>
+  (await readOwnedJson(keysFile(workspace, name), adoptedKeys))?.keys;
 
 /** Written last: a folder without it is not a backup. */
 export const saveAdoptedBackup = (workspace: Folder, backup: AdoptedBackup): Promise<void> =>

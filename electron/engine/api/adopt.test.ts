@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { CareRequest } from '../../../shared/adopt/care.ts';
 import type { Input, Output } from '../../../shared/contract/engine-api.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
-import { read, remove, statPaths } from '../node/verbs.ts';
+import { put, read, remove, statPaths } from '../node/verbs.ts';
 import { openNode } from '../node/node.ts';
 import { clusterInfo, etcdDatabase, pki } from '../simulator/foreign/install.ts';
 import { startPracticeHosts } from '../simulator/practice-hosts.ts';
@@ -60,6 +60,8 @@ async function startSite(ageDays: number | undefined) {
       (await collect(api['adopt.care']({ dir, request, dryRun }, signal))).flatMap((item) =>
         item.type === 'step' ? [[item.step, ...item.hosts].join(' ')] : [],
       ),
+    write: (host: string, path: string, text: string) =>
+      nodeOf(host).request([put(path, 0o600, Buffer.from(text), 'secret')], signal),
     text: async (host: string, path: string) => (await nodeOf(host).request([read(path, 100_000)], signal))[0]?.toString(),
   };
 }
@@ -118,6 +120,7 @@ test('after expiry all masters are renewed at once with the same names, keys and
     `restart ${all}`,
     `await-ready ${all}`,
     'renew-others',
+    `await-endpoint ${all}`,
   ]);
   expect((await certificate()).identity).toEqual(old.identity);
   const after = await site.assess();
@@ -125,6 +128,69 @@ test('after expiry all masters are renewed at once with the same names, keys and
   expect(after.hosts).toHaveLength(4);
   expect(after.certificates.filter(({ notAfter }) => notAfter < after.at)).toEqual([]);
   expect(await site.care({ action: 'renew' })).toEqual([]);
+});
+
+test('after expiry a worker that rejects the login is named, and the renewal fails', async () => {
+  const site = await startSite(367);
+  await site.adopt();
+  site.hosts.injectFault('worker-1', 'wrong-password');
+  await expect(site.care({ action: 'renew' })).rejects.toThrow(/worker-1 ssh\./);
+  expect((await site.assess()).codes).not.toContain('api-down');
+});
+
+test('etcd is renewed and backed up whatever its manifest is called; without one, the renewal is incomplete', async () => {
+  const site = await startSite(30);
+  const manifests = '/etc/kubernetes/manifests';
+  const texts = new Map<string, string>();
+  for (const host of ['master-1', 'master-2', 'master-3']) {
+    texts.set(host, (await site.text(host, `${manifests}/etcd.yaml`)) ?? '');
+    site.hosts.onHost(host).removeFile(`${manifests}/etcd.yaml`);
+  }
+  await site.adopt();
+  const before = await site.text('master-2', `${pki}/etcd/peer.crt`);
+  const items = await site.collect(
+    site.api['adopt.care']({ dir: site.dir, request: { action: 'renew' }, dryRun: false }, signal),
+  );
+  expect([items[0], items.at(-1)]).toMatchObject([{ warnings: [{ code: 'adopt.etcd-left-out' }] }, { type: 'incomplete' }]);
+
+  for (const [host, text] of texts) await site.write(host, `${manifests}/store.yml`, text);
+  await site.care({ action: 'renew' });
+  expect(await site.text('master-2', `${pki}/etcd/peer.crt`)).not.toBe(before);
+  expect(await site.care({ action: 'backup' })).toEqual(['snapshot master-1']);
+});
+
+test('a backup is not taken from a member with other data', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  await site.write('master-1', etcdDatabase, 'another-uid');
+  expect((await site.assess()).findings[0]).toMatchObject({ code: 'data-replaced', hosts: ['master-1'] });
+  expect(await site.care({ action: 'backup' })).toEqual(['snapshot master-2']);
+  await expect(site.care({ action: 'defrag' })).rejects.toThrow('adopt.etcd-split');
+});
+
+test('a restore is refused if an encryption key has another secret than at the backup', async () => {
+  const site = await startSite(10);
+  const [manifest, config] = ['/etc/kubernetes/manifests/kube-apiserver.yaml', `${pki}/encryption.yaml`];
+  const withSecret = (secret: string) => `resources: [{ providers: [{ aescbc: { keys: [{ name: key, secret: ${secret} }] } }] }]`;
+  for (const host of ['master-1', 'master-2', 'master-3']) {
+    const text = (await site.text(host, manifest)) ?? '';
+    await site.write(host, manifest, text.replace(/--authorization-mode=[\w,]+/, `--encryption-provider-config=${config}`));
+    await site.write(host, config, withSecret('first'));
+    await site.write(host, etcdDatabase, 'k8s:enc:aescbc:v1:key:data');
+  }
+  await site.adopt();
+  await site.care({ action: 'backup' });
+  const [{ name: backup } = { name: '' }] = (await site.api['adopt.open']({ dir: site.dir }, signal)).backups;
+  const restore = { action: 'restore', backup, cluster: 'shop' } as const;
+  expect(await site.impactOf(restore)).toBeDefined();
+  await site.write('master-3', config, withSecret('second'));
+  await expect(site.care(restore)).rejects.toThrow('master-3 adopt.encryption-key');
+});
+
+test('a node that was never reached has the role that the API shows', async () => {
+  const site = await startSite(10);
+  for (const host of ['master-3', 'worker-1']) site.hosts.injectFault(host, 'wrong-password');
+  expect((await site.adopt()).hosts.slice(2).map(({ roles }) => roles)).toEqual([['master'], ['worker']]);
 });
 
 test('a working cluster is renewed one master at a time, the leader last, and not if that would cost the quorum', async () => {
@@ -174,6 +240,8 @@ test('a restore needs the name, every member and room on its disk; a release rem
   expect(await site.text('master-3', etcdDatabase)).toBe(data);
   expect((await site.assess()).works).toBe('yes');
 
+  const impact = await site.impactOf({ action: 'release' });
+  expect([impact?.lost?.en, impact?.risk]).toEqual([expect.stringContaining('previous etcd data'), 'data-loss']);
   await site.care({ action: 'release' });
   const [states] = await site
     .nodeOf('master-1')
@@ -300,7 +368,7 @@ test('a confirmation says what is lost, and asks for the name only if data or se
   const reboot = await site.impactOf({ action: 'reboot', nodes: [] });
   expect(reboot?.risk).toBe('outage');
   expect(reboot?.interrupted?.en).not.toMatch(/not affected|keep running/);
-  expect((await site.impactOf({ action: 'release' }))?.lost?.en).toContain('previous etcd data');
+  expect((await site.impactOf({ action: 'release' }))?.lost).toBeUndefined();
   await site.care({ action: 'schedule-backup', schedule: { interval: '6h', retention: 3 } });
   expect((await site.impactOf({ action: 'release' }))?.risk).toBe('data-loss');
 });

@@ -169,7 +169,6 @@ async function saveObservation(
   const assessment = assess(cluster, {
     name,
     now: Date.now(),
-    kubeSystem: record.kubeSystem,
     lastBackup: newest && parseBackupTime(newest.name),
   });
   await saveAdopted(workspace, record);

@@ -13,7 +13,7 @@ const scan = [
 const cluster = observedCluster(
   observedHost('m1', { certificates, scan }, 'path /etc/kubekey', 'os <b>Linux</b>', 'job renewal k8s-certs-renew.service'),
 );
-const assessment = assess(cluster, { name: 'shop', now, kubeSystem: 'uid', lastBackup: undefined });
+const assessment = assess(cluster, { name: 'shop', now, lastBackup: undefined });
 
 test.each(['en', 'zh'] as const)('the assessment in %s', async (language) => {
   await expect(assessmentMarkdown(assessment, language)).toMatchFileSnapshot(`golden/assessment.${language}.md`);

@@ -37,10 +37,13 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   },
   'data-replaced': {
     en: [
-      'The cluster’s data has been replaced since the cluster was adopted',
-      'etcd has probably started with an empty data directory. Restore a backup.',
+      'The cluster’s data has been replaced, on some or all etcd members',
+      'etcd has probably started with an empty data directory. If several etcd clusters are listed, stop the members with the wrong data, and add them to the right cluster again. Otherwise restore a backup.',
     ],
-    zh: ['集群数据与纳管时不是同一份', 'etcd 可能以空数据目录启动了。请从备份恢复。'],
+    zh: [
+      '部分或全部 etcd 成员上的集群数据已被替换',
+      'etcd 可能以空数据目录启动了。如列出了多个 etcd 集群，请停止数据有误的成员，并将其重新加入正确的集群；否则请从备份恢复。',
+    ],
   },
   'component-stopped': {
     en: ['Components are not running', 'Read the kubelet’s journal on these hosts.'],
@@ -68,9 +71,12 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   'etcd-unknown': {
     en: [
       'etcd could not be inspected',
-      'Barque detects etcd members that run as static pods, and those that run as systemd units configured by flags or environment variables.',
+      'Barque recognises members that a static pod or a systemd unit starts with flags or environment variables. A member that runs outside a container needs etcdctl on its host.',
     ],
-    zh: ['无法检查 etcd', 'Barque 仅能识别以静态 Pod 运行的成员，或通过参数、环境变量配置的 systemd 单元。'],
+    zh: [
+      '无法检查 etcd',
+      'Barque 能识别由静态 Pod 或 systemd 单元通过参数、环境变量启动的成员。不在容器中运行的成员，其主机上需要有 etcdctl。',
+    ],
   },
   'single-master': {
     en: [
@@ -109,15 +115,24 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['单点故障：就绪的 DNS Pod 都在同一节点上', '请重启 CoreDNS 的 Deployment，使 Pod 分散到不同节点。'],
   },
   'unit-disabled': {
-    en: ['systemd units are not enabled at boot', 'Enable the units with systemctl enable.'],
-    zh: ['有 systemd 单元未设置开机启动', '请用 systemctl enable 启用。'],
+    en: [
+      'No enabled systemd unit or fstab entry keeps these services or mounts as they are after a reboot',
+      'Enable the units with systemctl enable, and make /etc/fstab match the mounts. For a program that runs outside a unit, check what starts it.',
+    ],
+    zh: [
+      '没有已启用的 systemd 单元或 fstab 条目使这些服务或挂载在重启后保持现状',
+      '请用 systemctl enable 启用相应单元，并使 /etc/fstab 与当前挂载一致。对于不在单元中运行的程序，请确认由谁启动。',
+    ],
   },
   'swap-at-boot': {
     en: [
-      'Swap is turned on at boot, and the kubelet then refuses to start',
+      'Swap is configured to be on at boot, and the kubelet refuses to start with swap',
       'Add noauto to the swap entry in /etc/fstab, or mask the unit that turns swap on.',
     ],
-    zh: ['开机时会启用 swap，kubelet 将无法启动', '请为 /etc/fstab 中的 swap 行添加 noauto 选项，或屏蔽启用 swap 的单元。'],
+    zh: [
+      '已配置为开机启用 swap，而启用 swap 时 kubelet 无法启动',
+      '请为 /etc/fstab 中的 swap 行添加 noauto 选项，或屏蔽启用 swap 的单元。',
+    ],
   },
   'certificates-expiring': {
     en: ['Certificates need renewal', 'Renew the certificates before components stop working.'],

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import type { Machine } from '../machine/machine.ts';
 import type { Call } from '../program/program.ts';
-import { clusterInfo, isForeign } from './install.ts';
+import { clusterInfo, etcdDatabase, isForeign } from './install.ts';
 
 // kubectl on a foreign cluster, which has no workloads. A Node's state is kept in files of its machine.
 
@@ -26,7 +26,7 @@ function describeNode(machine: Machine, jsonPath: string): string {
 }
 
 /** Returns the command's output. */
-export function runKubectl({ argv, cluster }: Call): string {
+export function runKubectl({ argv, cluster, machine }: Call): string {
   const machines = [...cluster.machines.values()].filter(isForeign);
   const [output = '', patch] = [argv.at(-1), argv.find((word) => word.startsWith('--patch='))?.slice('--patch='.length)];
   const node = argv.includes('node') ? machines.find(({ hostname }) => argv.includes(hostname)) : undefined;
@@ -41,6 +41,7 @@ export function runKubectl({ argv, cluster }: Call): string {
     return '';
   }
   if (node && argv.includes('get')) return describeNode(node, output);
+  if (output.includes('.metadata.uid') && argv.includes('namespace')) return machine.files.text(etcdDatabase) ?? '';
   if (output === 'json') return '{"items":[]}';
   if (output.includes('.spec.unschedulable'))
     return machines

@@ -51,6 +51,9 @@ const expired = 'tls: failed to verify certificate: x509: certificate has expire
 const printLines = ({ print }: Call, lines: readonly string[]): number => (print(lines.map((line) => `${line}\n`).join('')), 0);
 const fail = ({ printError }: Call, message: string): number => (printError(`${message}\n`), 1);
 
+const listPaths = ({ files }: Machine, directory: string): string[] =>
+  files.at(directory)?.type === 'directory' ? files.list(directory).map((name) => `${directory}/${name}`) : [];
+
 function start(machine: Machine, pod: string): void {
   machine.files.removeTree(stoppedFile(pod));
   machine.files.write(startedFile(pod), 0o600, String(machine.date()));
@@ -87,12 +90,7 @@ function probe(call: Call): number {
 function listCertificates(call: Call, paths: readonly string[]): number {
   const { files } = call.machine;
   const expand = (path: string) =>
-    files.at(path)?.type === 'directory'
-      ? files
-          .list(path)
-          .filter((name) => /\.(crt|pem|key)$/.test(name))
-          .map((name) => `${path}/${name}`)
-      : [path];
+    files.at(path)?.type === 'directory' ? listPaths(call.machine, path).filter((one) => /\.(crt|pem|key)$/.test(one)) : [path];
   const describe = (path: string): string[] => {
     const text = files.text(path);
     if (text === undefined) return [];
@@ -126,6 +124,7 @@ function listObjects(call: Call): number {
     ...machines.map(
       (one) => `node|${one.hostname}|${one.config.address}|${isReady(one)}|v${foreignVersions.kubernetes}|containerd://1.7.24`,
     ),
+    ...machines.filter(isMaster).map(({ hostname }) => `pod|kube-apiserver-${hostname}|${hostname}|True|Running|`),
     ...machines.slice(-2).map((one, index) => `pod|coredns-${index}|${one.hostname}|${isReady(one)}|Running|kube-dns`),
   ]);
 }
@@ -135,7 +134,9 @@ function etcdctl(call: Call, args: readonly string[]): number {
   if (!isValid(machine, `${pki}/etcd/server.crt`)) return fail(call, expired);
   const members = peersOf(call).filter(isMaster);
   if (args.includes('list'))
-    return printLines(call, [JSON.stringify({ members: members.map((one) => ({ peerURLs: [peerUrlOf(one)] })) })]);
+    return printLines(call, [
+      JSON.stringify({ members: members.map((one, index) => ({ ID: index + 1, peerURLs: [peerUrlOf(one)] })) }),
+    ]);
   if (args.includes('save')) {
     const data = machine.files.read(etcdDatabase) ?? Buffer.alloc(0);
     machine.files.write(args.at(-1) ?? '', 0o600, Buffer.concat([data, createHash('sha256').update(data).digest()]));
@@ -154,6 +155,15 @@ function moveOver({ files }: Machine, from: string, to: string): void {
 
 const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => number | Promise<number>>> = {
   probe,
+  manifests: (call, [directory = '']) => printLines(call, listPaths(call.machine, directory)),
+  paths: (call, paths) =>
+    printLines(
+      call,
+      paths.flatMap((path) => [
+        `real ${path} ${path}`,
+        ...listPaths(call.machine, path).flatMap((one) => (one.includes('/barque-before-restore-') ? [`kept ${one}`] : [])),
+      ]),
+    ),
   certificates: listCertificates,
   objects: listObjects,
   etcdctl,
