@@ -15,10 +15,10 @@ const [manifest, original] = [`${layout.staticPods}/etcd.yaml`, '/root/etcd.yaml
 /** Shell commands for a master's member. `force` starts it with --force-new-cluster. */
 const commands = {
   external: {
-    stop: 'systemctl stop etcd',
-    start: 'systemctl start etcd',
-    force: 'systemctl set-environment ETCD_FORCE_NEW_CLUSTER=true && systemctl start etcd',
-    stopForced: 'systemctl stop etcd && systemctl unset-environment ETCD_FORCE_NEW_CLUSTER',
+    stop: `systemctl stop ${layout.etcdUnit}`,
+    start: `systemctl start ${layout.etcdUnit}`,
+    force: `systemctl set-environment ETCD_FORCE_NEW_CLUSTER=true && systemctl start ${layout.etcdUnit}`,
+    stopForced: `systemctl stop ${layout.etcdUnit} && systemctl unset-environment ETCD_FORCE_NEW_CLUSTER`,
   },
   stacked: {
     stop: `mv ${manifest} ${original}`,
