@@ -53,3 +53,17 @@ test('a stopped kubelet blocks the restart of a static pod, unless the kubelet i
     countRefusals(writeConfig),
   ]).toEqual([1, 0, 0]);
 });
+
+test.each<[string, Resource, boolean, 'refused' | 'warnings']>([
+  ['refuses an operation that would start it', restartKubelet, false, 'refused'],
+  ['only warns if the operation names the node', restartKubelet, true, 'warnings'],
+  ['only warns if the operation leaves it stopped', writeConfig, false, 'warnings'],
+])('a kubelet that is stopped for maintenance %s', (_, change, isNamed, expected) => {
+  const stopped = problem('drift.unit-stopped', { unit: layout.kubeletUnit, state: 'inactive' }, { host: 'w1' });
+  const finding = problem('health.node-maintenance', { node: 'w1', findings: [stopped.code] }, { host: 'w1' });
+  const result = healthPreflight([warning('redundancy', finding, { covers: [critical('works', stopped)] })], {
+    ...{ layoutOn: () => layout, changesOn: () => [change], overridesMaintenanceOf: () => isNamed },
+    ...{ isResumed: false, protectsEdits: false },
+  });
+  expect(result).toEqual({ refused: [], warnings: [], [expected]: [finding] });
+});

@@ -18,6 +18,8 @@ export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
   readonly isResumed: boolean;
   /** Whether overwriting a manual edit blocks the operation. Otherwise it is a warning. */
   readonly protectsEdits: boolean;
+  /** Whether it may start the services of a node under maintenance; by default it may not. */
+  readonly overridesMaintenanceOf?: (host: string) => boolean;
 }
 
 /** The maximum number of findings reported as warnings; the cluster status shows all of them. */
@@ -44,7 +46,9 @@ export function healthPreflight(
     ({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state',
   );
   const isEndpointDown = findings.some(({ problem: { code } }) => code === 'health.endpoint-down');
-  const blockers = uncover(findings).filter((one) => blocksOperation(one, operation, isEndpointDown));
+  const maintained = findings.filter((one) => undoesMaintenance(one, operation));
+  const blockers =
+    maintained.length > 0 ? maintained : uncover(findings).filter((one) => blocksOperation(one, operation, isEndpointDown));
   const others = findings.filter((one) => !blockers.includes(one)).slice(0, maxWarnings);
   return {
     refused: [
@@ -124,6 +128,15 @@ function startsWithoutFile(
 const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean =>
   changes.find((one) => one.kind === 'static-pods' || (one.kind === 'service' && one.unit === layout.kubeletUnit))?.kind ===
   'static-pods';
+
+/** Whether the operation starts a service that was stopped on a node under maintenance. */
+function undoesMaintenance({ problem: { code, host = '' }, covers = [] }: Diagnosis, operation: PendingOperation): boolean {
+  if (code !== 'health.node-maintenance' || operation.overridesMaintenanceOf?.(host) === true) return false;
+  const stopped = covers.flatMap(({ problem: one }) => (one.code === 'drift.unit-stopped' ? [one.params['unit']] : []));
+  return operation
+    .changesOn(host)
+    .some((one) => (one.kind === 'rebooted' ? stopped.length > 0 : one.kind === 'service' && stopped.includes(one.unit)));
+}
 
 function blocksOperation(
   { question: category, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,

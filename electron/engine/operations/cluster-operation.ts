@@ -9,7 +9,7 @@ import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { changeList } from '../../../shared/operations/summary.ts';
 import { snapshotCleanup } from '../../../shared/operations/planner/snapshot/steps.ts';
 import { backupFirst } from '../../../shared/operations/planner/snapshot/backup-first.ts';
-import { type AnyRequest, type OperationRequest, clusterOperationOf } from '../../../shared/operations/requests.ts';
+import { type AnyRequest, type OperationRequest, buildRunName, clusterOperationOf } from '../../../shared/operations/requests.ts';
 import { buildPlan } from '../../../shared/operations/planner/plan.ts';
 import type { StepDraft } from '../../../shared/operations/planner/step.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -134,6 +134,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     {
       ...(operation.restarts && { restarts: operation.restarts }),
       isResumed: firstAttempt !== undefined,
+      overridesMaintenanceOf: (host) => operation.overridesMaintenance ?? buildRunName(request).nodes?.includes(host) === true,
       protectsEdits: operation.restarts === 'kubelets' && !('discardEdits' in request && request.discardEdits === true),
     },
   );

@@ -19,6 +19,7 @@ export const restoreOperation = clusterOperation(restoreRequest, {
   ],
   leaves: { change: 'data', from: ({ title }) => title === stopControlPlane.title },
   runsDuring: anyChange,
+  overridesMaintenance: true,
   settles: () => ['deletion'],
   confirmByName: {
     prompt: (name) => ({

@@ -12,6 +12,7 @@ export const startOperation = clusterOperation(startRequest, {
   steps: [startNode],
   leaves: { change: 'nothing' },
   runsDuring: whileDataIsWhole,
+  overridesMaintenance: true,
   impact: (_, { typicalSeconds }) => ({ kept: everythingKept, seconds: typicalSeconds }),
   titles: {
     en: { name: 'Start', running: 'Starting the cluster', success: 'Cluster started', failed: 'The cluster did not start' },
