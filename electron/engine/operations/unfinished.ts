@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
+import { unfinishedCaChange } from '../../../shared/cluster/certificates/ca-change.ts';
 import { unknownGenerations, withNewestOperations } from '../../../shared/cluster/generation.ts';
 import { type ClusterRecord, isDeployed, listMovingMasters, type UnfinishedRun } from '../../../shared/cluster/record.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
@@ -18,6 +19,7 @@ import {
 } from '../../../shared/operations/unfinished/rules.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { type Problem, problem } from '../../../shared/problems/problem.ts';
+import { describeCaChange } from '../cluster/material/ca-generations.ts';
 import { readReplicas, recordedMasterNames, type RecordStore } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { isRotationBundle } from '../secrets/pki/inspect.ts';
@@ -49,13 +51,15 @@ export async function findRefusals(
 
 export async function listRefusals(workspace: Workspace, request: AnyRequest, record: ClusterRecord): Promise<Refusals> {
   const recorded = record.operations?.unfinished ?? [];
-  const { before, after, foreignRotation } = await listImpliedRuns(workspace, record);
+  const { before, after, caRun, change } = await listImpliedRuns(workspace, record);
   const isNew = (run: UnfinishedRun) => !recorded.some((other) => changeOf(other) === changeOf(run));
   const unfinished = [...before.filter(isNew), ...recorded, ...after.filter(isNew)];
   return (recoversExpiry) => {
     const [newest] = listBlockingRuns(request, unfinished, record, recoversExpiry);
     if (newest === undefined) return [];
-    return newest === foreignRotation ? [problem('ca.rotation-elsewhere', {})] : explainRefusal(newest, record);
+    // only the workspace knows which phases its keys allow
+    if (change && changeOf(newest) === changeOf(caRun)) return [unfinishedCaChange(describeCaChange(change))];
+    return newest === caRun ? [problem('ca.rotation-elsewhere', {})] : explainRefusal(newest, record);
   };
 }
 
@@ -69,7 +73,7 @@ async function listImpliedRuns({ dir, pki }: Workspace, record: ClusterRecord) {
     unfinishedRun(request, { run: '', by: '', startedAt: new Date(time).getTime() || 0 }, isPaused);
   const requestedAt = formatBackupName(new Date(record.renewedAt ?? 0));
   const { phase = 'trust', startedAt, isPaused = true } = change ?? {};
-  const caChange = implied(
+  const caRun = implied(
     phase === 'extend' ? { operation: 'extend-ca', requestedAt } : { operation: 'rotate-ca', requestedAt, phase },
     startedAt,
     isPaused,
@@ -79,10 +83,11 @@ async function listImpliedRuns({ dir, pki }: Workspace, record: ClusterRecord) {
   const endpoint = { from: address, to: address };
   const move = implied({ operation: 'move', ordered: requestedAt, strategy: 'all-at-once', hosts: [], endpoint });
   return {
-    before: [...(renewal ? [implied({ operation: 'renew' }, renewal.begun)] : []), ...(change || trustsTwoCas ? [caChange] : [])],
+    before: [...(renewal ? [implied({ operation: 'renew' }, renewal.begun)] : []), ...(change || trustsTwoCas ? [caRun] : [])],
     // a move may have begun during any other operation
     after: listMovingMasters(record).length > 0 ? [move] : [],
-    foreignRotation: change ? undefined : caChange,
+    caRun,
+    change,
   };
 }
 

@@ -4,29 +4,29 @@ import { clusterOperation, states, type Titles } from '../operation.ts';
 import { type CaChangeRequest, extendCaRequest, phaseOf, rotateCaRequest } from './request.ts';
 import * as steps from './steps.ts';
 import { caChangeImpact } from './impact.ts';
-import { type UnfinishedTraits, whileDataIsWhole } from '../unfinished/declaration.ts';
+import type { Change, UnfinishedTraits } from '../unfinished/declaration.ts';
 
 // with an expired CA, and halfway through its extension, no API server answers
 const allowedIn = [states.running, states.degraded, states.credentialsRejected, states.unresponsive];
 const planner = async () => (await import('./ca-change.ts')).caChangePlanner();
 
-const unfinished: UnfinishedTraits<CaChangeRequest> = {
+const leaving = (change: Change): UnfinishedTraits<CaChangeRequest> => ({
   leaves: {
-    change: 'cas',
+    change,
     isPausedAfter: (request) => trustsBoth(phaseOf(request)),
     refusal: (request, { isPaused }) => [unfinishedCaChange({ phase: phaseOf(request), isPaused })],
   },
   // every certificate is reissued
   runsDuring: ['certificates'],
   settles: () => ['certificates'],
-  recoversExpiryDuring: whileDataIsWhole,
-};
+  recoversExpiryDuring: ['settings', 'addresses', 'versions', 'removal'],
+});
 
 /** Signs the CAs again with the same keys and a later expiry. */
 export const extendCaOperation = clusterOperation(extendCaRequest, {
   planner,
   allowedIn,
-  ...unfinished,
+  ...leaving('ca-expiry'),
   steps: Object.values(steps),
   resumable: 'until-done',
   impact: caChangeImpact,
@@ -134,7 +134,7 @@ const nextCommands: Readonly<Partial<Record<RotationPhase, string>>> = {
 export const rotateCaOperation = clusterOperation(rotateCaRequest, {
   planner,
   allowedIn,
-  ...unfinished,
+  ...leaving('ca-keys'),
   impact: caChangeImpact,
   titles: titles(phaseTexts.trust),
   variants: byPhase(titles),

@@ -13,7 +13,8 @@ export const moveOperation = engineOperation(moveRequest, {
   leaves: leavesAddresses,
   // no other operation reaches hosts that have lost their addresses
   runsDuring: anyChange,
-  settles: ({ strategy }) => (strategy === 'all-at-once' ? ['certificates'] : []),
+  // it replaces a renewal's certificates, and finishes an extension
+  settles: ({ strategy }) => (strategy === 'all-at-once' ? ['certificates', 'ca-expiry'] : []),
   impact: moveImpact,
   titles: {
     en: {

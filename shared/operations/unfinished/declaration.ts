@@ -4,7 +4,18 @@ import type { Step } from '../../plan/plan.ts';
 import type { Problem } from '../../problems/problem.ts';
 
 /** What an unfinished operation leaves half changed. `other` is the default, and stands for the operations of later releases. */
-const changes = ['settings', 'certificates', 'cas', 'addresses', 'versions', 'removal', 'data', 'deletion', 'other'] as const;
+const changes = [
+  'settings',
+  'certificates',
+  'ca-expiry',
+  'ca-keys',
+  'addresses',
+  'versions',
+  'removal',
+  'data',
+  'deletion',
+  'other',
+] as const;
 export type Change = (typeof changes)[number];
 
 export const anyChange: readonly Change[] = changes;
@@ -33,6 +44,8 @@ export interface UnfinishedTraits<Request> {
   readonly runsDuring?: readonly (Change | 'pause')[];
   /** Further ones, if it finds expired certificates: no operation can be finished with those. */
   readonly recoversExpiryDuring?: readonly Change[];
+  /** Whether it may start what a person has stopped on a node under maintenance. By default only if the request names the node. */
+  readonly overridesMaintenance?: true;
   /** The unfinished changes that its success replaces. */
   readonly settles?: (request: Request) => readonly Change[];
 }

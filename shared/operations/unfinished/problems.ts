@@ -25,7 +25,8 @@ const ways: Readonly<Record<Language, Ways>> = {
   en: {
     settings: [resume.en, 'To go back, apply the previous spec', lostHost.en],
     certificates: [resume.en, 'No way back is needed: the old and the new certificates have the same CAs', lostHost.en],
-    cas: [{ cli: 'See the next phases: `barque certs list`', ui: 'Continue or undo it on the “Certificates” page' }],
+    'ca-expiry': [resume.en, 'No way back is needed: the CAs keep their keys', lostHost.en],
+    'ca-keys': [{ cli: 'See the next phases: `barque certs list`', ui: 'Continue or undo it on the “Certificates” page' }],
     addresses: [
       { cli: 'To finish it, run `barque move`', ui: 'To finish it, click “Change addresses…” on the “Overview” page' },
       'To go back, move to the previous addresses',
@@ -44,7 +45,8 @@ const ways: Readonly<Record<Language, Ways>> = {
   zh: {
     settings: [resume.zh, '如需回退，应用之前的配置', lostHost.zh],
     certificates: [resume.zh, '无需回退：新旧证书由相同的 CA 签发', lostHost.zh],
-    cas: [{ cli: '查看后续阶段：`barque certs list`', ui: '在“证书”页面继续或撤销' }],
+    'ca-expiry': [resume.zh, '无需回退：CA 的密钥不变', lostHost.zh],
+    'ca-keys': [{ cli: '查看后续阶段：`barque certs list`', ui: '在“证书”页面继续或撤销' }],
     addresses: [
       { cli: '如需完成该操作，执行 `barque move`', ui: '如需完成该操作，在“概览”页面选择“更换 IP…”' },
       '如需回退，更换回原来的 IP',

@@ -91,7 +91,7 @@ export async function readClusterPki(
 
 /** Only the request of a rotation names a phase. */
 function findRecordedProgress({ operations }: ClusterRecord): Progress | undefined {
-  const run = operations?.unfinished.findLast((one) => changeOf(one) === 'cas');
+  const run = operations?.unfinished.findLast((one) => ['ca-expiry', 'ca-keys'].includes(changeOf(one)));
   return run && { phase: rotationPhases.find((phase) => phase === run.request['phase']) ?? 'extend', isPaused: run.isPaused };
 }
 
