@@ -20,7 +20,7 @@ const lease: readonly Mutant[] = [
   {
     name: 'lease-taken-without-changes',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: 'const needsLease = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));',
+    text: 'const needsLease = changesCluster || entry.endsEarlierRuns(recordTransition.stored);',
     replacement: 'const needsLease = true;',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
