@@ -24,6 +24,8 @@ export async function startCommand(
   const blocker = await checkGuards(helper, forbiddenPath, guardAndArgv.slice(0, Number(guardLength)));
   if (blocker !== undefined) return { output: `guarded ${blocker}\n` };
   if (machine.isDiskFull) return { status: 1, errors: `mkdir: cannot create directory '${stateDir}': No space left on device` };
+  // a clean-up finds the results there, also if a foreign file keeps it from removing the whole directory
+  machine.files.makeDirectories(`${stateDir}/commands`, 0o755);
   const stopped = new AbortController();
   const append = (text: string | Buffer) => {
     command.output = Buffer.concat([command.output, Buffer.from(text)]);
