@@ -21,6 +21,8 @@ export function expireCertificates(machine: Machine): void {
   );
   const authorities = paths.flatMap((path) => readAuthority(machine, path) ?? []);
   const expiresAt = new Date(Math.floor(machine.date() / 1000) * 1000);
+  // time passes for what is in memory too
+  machine.loadedAtStart.clear();
   for (const path of paths) {
     const entry = files.at(path);
     const text = files.text(path);

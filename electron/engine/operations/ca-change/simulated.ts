@@ -20,7 +20,7 @@ export const caChangeCommands: readonly SimulatedCommand[] = [
   },
 ];
 
-/** `kubectl patch configmap cluster-info --patch-file=FILE`. The simulated kubeadm does not create it. */
+/** `kubectl patch configmap cluster-info --patch-file=FILE`. Clusters that earlier releases saved have none. */
 function patchClusterInfo({ machine: { files }, cluster }: Call, { etcd: { store } }: KubeView, args: KubectlArgs): number {
   const { metadata, data } = clusterInfoPatch.parse(load(files.text(args.option('--patch-file') ?? '') ?? ''));
   const identity = { name: 'cluster-info', namespace: 'kube-public' };
@@ -29,14 +29,21 @@ function patchClusterInfo({ machine: { files }, cluster }: Call, { etcd: { store
   return 0;
 }
 
-/** The simulated API server has no `extension-apiserver-authentication`, so only `cluster-info` is compared. */
+/** Runs the queries of `isPublishedScript`, and compares as it does. */
 async function isPublished(call: Call): Promise<number> {
   const [, , , requestedAt = '', pki = '', ...kubectl] = call.argv;
-  let output = '';
-  const query = ['--namespace', 'kube-public', 'get', 'configmap', 'cluster-info', '--ignore-not-found', '-o', 'json'];
-  const status = await execute({ ...call, argv: [...kubectl, ...query], print: (text) => void (output += text.toString()) });
-  const ca = Buffer.from(call.machine.files.text(`${pki}/ca.crt`) ?? '').toString('base64');
-  return status === 0 && (output.trim() === '' || output.includes(`"${requestedAt}"`) || output.includes(` ${ca}\\n`)) ? 0 : 1;
+  const get = async (namespace: string, name: string, ...options: readonly string[]): Promise<string | undefined> => {
+    let output = '';
+    const argv = [...kubectl, '--namespace', namespace, 'get', 'configmap', name, ...options];
+    return (await execute({ ...call, argv, print: (text) => void (output += text.toString()) })) === 0 ? output : undefined;
+  };
+  const [ca = '', frontProxyCa = ''] = ['ca', 'front-proxy-ca'].map((name) => call.machine.files.text(`${pki}/${name}.crt`));
+  const info = await get('kube-public', 'cluster-info', '--ignore-not-found', '-o', 'json');
+  if (info === undefined) return 1;
+  if (info.includes(`"${requestedAt}"`)) return 0;
+  if (info.trim() !== '' && !info.includes(` ${Buffer.from(ca).toString('base64')}\\n`)) return 1;
+  const bundles = 'jsonpath={.data.client-ca-file}{.data.requestheader-client-ca-file}';
+  return (await get('kube-system', 'extension-apiserver-authentication', '-o', bundles)) === ca + frontProxyCa ? 0 : 1;
 }
 
 const strings = z.record(z.string(), z.string());

@@ -44,13 +44,13 @@ async function recoverMember(call: Call): Promise<number> {
   return 0;
 }
 
-function describeData({ id, term, members, store }: Etcd): string[] {
+function describeData({ id, term, raftIndex, members, store }: Etcd): string[] {
   const list = members.map((member) => ({
     ...{ ID: String(idToBigInt(member.id)), name: member.name },
     ...{ peerURLs: member.peerUrls, isLearner: member.learner },
   }));
   return [
-    `${term} ${store.revision}`,
+    `${term} ${raftIndex}`,
     `revision ${store.revision}`,
     `uid ${store.object('Namespace', undefined, 'kube-system')?.uid ?? ''}`,
     JSON.stringify({ header: { cluster_id: String(idToBigInt(id)) }, members: list }),

@@ -20,7 +20,10 @@ export interface InitialMember {
 
 /** The saved state of a simulated etcd cluster, besides its members and its data. The keys are stored names. */
 export interface EtcdState {
-  /** Unique to this etcd cluster, unlike `id`, which is the same for clusters with the same initial members and token. */
+  /**
+   * Unique to this etcd cluster, unlike `id`, which is the same for clusters with the same initial members and token. That of a restored
+   * one is `restored ID REVISION HASH`.
+   */
   readonly key: string;
   /** The cluster id that etcd itself reports, hexadecimal. */
   readonly id: string;
@@ -61,6 +64,12 @@ export class Etcd {
 
   get members(): readonly EtcdMember[] {
     return this.#members;
+  }
+
+  /** The index of the last entry in the Raft log. A restore starts a new log, however high the revision is. */
+  get raftIndex(): number {
+    const restoredRevision = Number(/^restored \w+ (\d+) /.exec(this.key)?.[1] ?? 0);
+    return this.store.revision - restoredRevision + this.#members.length + this.term;
   }
 
   /** The members that count for quorum. */

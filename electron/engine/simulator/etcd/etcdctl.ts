@@ -1,4 +1,4 @@
-import { formatExpiredError, hasExpired, readExpiry } from '../machine/certificate-expiry.ts';
+import { readCertificates } from '../machine/tls.ts';
 import { type EtcdMember, idToBigInt } from '../cluster/etcd.ts';
 import { type RunningMember, findRunningMember, listRunningMembers, findEtcdWithLeader } from './members.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -7,6 +7,7 @@ import { hexDigest } from '../machine/file-tree.ts';
 import { changeMembers } from './etcdctl-members.ts';
 import { buildSnapshot } from './snapshot.ts';
 import { compact, disarm } from './space.ts';
+import { findHandshakeError } from './tls.ts';
 import { type Call, type Program, simulateDelay } from '../program/program.ts';
 
 /** An etcdctl command after it has connected to a member. */
@@ -37,7 +38,12 @@ export const withMember = (command: MemberCommand): Program =>
     const target = findTargetMachine(call);
     const local = target && findRunningMember(cluster, target);
     if (!local) return failWithTimeout(call);
-    const tlsError = findTlsError(machine, local, findOption(argv, 'cert'));
+    const tlsError = findHandshakeError(local.machine, {
+      trusted: readCertificates(machine, findOption(argv, 'cacert')),
+      certificate: readCertificates(machine, findOption(argv, 'cert')),
+      dials: readEndpointHost(argv),
+      at: machine.date(),
+    });
     if (tlsError === undefined) return command(call, local);
     printError(
       `{"level":"warn","msg":"retrying of unary invoker failed","error":"authentication handshake failed: ${tlsError}"}\n`,
@@ -120,17 +126,12 @@ export const findOption = (argv: readonly string[], name: string): string | unde
 
 /** The machine at `--endpoints`, or else the local one. */
 function findTargetMachine({ argv, machine, cluster }: Call): Machine | undefined {
-  const address = /^https?:\/\/([^:/]+)/.exec(findOption(argv, 'endpoints') ?? '')?.[1];
-  return address === undefined || address.startsWith('127.') ? machine : cluster.findByAddress(address);
+  const address = readEndpointHost(argv);
+  return address.startsWith('127.') ? machine : cluster.findByAddress(address);
 }
 
-/** Why the TLS handshake fails, in Go's words. The client checks the member's certificate first. */
-function findTlsError(machine: Machine, { machine: target }: RunningMember, cert: string | undefined): string | undefined {
-  const serverExpiry = target.etcd?.certificate === undefined ? undefined : readExpiry(target, target.etcd.certificate);
-  if (hasExpired(machine, serverExpiry)) return `tls: failed to verify certificate: ${formatExpiredError(machine, serverExpiry)}`;
-  const clientExpiry = cert === undefined ? undefined : readExpiry(machine, cert);
-  return hasExpired(target, clientExpiry) ? 'remote error: tls: expired certificate' : undefined;
-}
+const readEndpointHost = (argv: readonly string[]): string =>
+  /^https?:\/\/([^:/]+)/.exec(findOption(argv, 'endpoints') ?? '')?.[1] ?? '127.0.0.1';
 
 const readEndpoint = (argv: readonly string[]): string => findOption(argv, 'endpoints') ?? '127.0.0.1:2379';
 

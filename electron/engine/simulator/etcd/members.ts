@@ -8,6 +8,7 @@ import { writeData } from './data-directory.ts';
 import type { Etcd, EtcdMember } from '../cluster/etcd.ts';
 import { type EtcdSettings, readPodSettings, readUnitSettings } from './settings.ts';
 import { removedMessage, startEtcd } from './start.ts';
+import { doPeersTrustEachOther, loadMemberTls } from './tls.ts';
 
 // Simulates etcd's members. An `Etcd` is one etcd cluster; `cluster.touch()` marks the simulator's shared state as changed.
 
@@ -32,7 +33,11 @@ export function reconcileEtcd(cluster: PracticeCluster): void {
     for (const machine of pending) start(cluster, machine);
   } while (pending.filter((machine) => !isMember(machine)).length < pendingCount);
   for (const machine of machines) failIfRemoved(cluster, machine);
-  for (const etcd of cluster.etcds.values()) if (hasQuorum(cluster, etcd)) activateMembers(cluster, etcd);
+  for (const etcd of cluster.etcds.values()) {
+    if (hasQuorum(cluster, etcd)) activateMembers(cluster, etcd);
+    // a leader without a quorum steps down, so the next one has a higher term
+    else etcd.leader = undefined;
+  }
   for (const machine of machines) rejoinCluster(cluster, machine);
 }
 
@@ -73,7 +78,9 @@ function start(cluster: PracticeCluster, machine: Machine): void {
   const { name, dataDir, clientUrl, certificate } = settings;
   const outcome = startEtcd(cluster, machine, settings);
   machine.etcd = { container: desired.container, since: machine.clock.now(), name, dataDir, clientUrl, certificate, is: outcome };
-  if ('member' in outcome) cluster.touch();
+  if (!('member' in outcome)) return;
+  loadMemberTls(machine);
+  cluster.touch();
 }
 
 function failIfRemoved(cluster: PracticeCluster, machine: Machine): void {
@@ -151,7 +158,13 @@ const isAtPeerUrl = ({ machine, member }: RunningMember): boolean =>
   member.peerUrls.some((url) => url.includes(`//${machine.config.address}:`));
 
 const arePeersConnected = (one: Machine, other: Machine): boolean =>
-  acceptsTraffic(one, other, 'tcp', 2380) && acceptsTraffic(other, one, 'tcp', 2380);
+  acceptsTraffic(one, other, 'tcp', 2380) && acceptsTraffic(other, one, 'tcp', 2380) && doPeersTrustEachOther(one, other);
+
+/** Whether a member and all other running voters reject each other's certificates. */
+function isRejectedByPeers(cluster: PracticeCluster, { machine, etcd }: RunningMember): boolean {
+  const peers = listUpMembers(cluster, etcd).filter((other) => other.machine !== machine && !other.member.learner);
+  return peers.length > 0 && !peers.some((peer) => doPeersTrustEachOther(machine, peer.machine));
+}
 
 /** The running member on a machine. */
 export function findRunningMember(cluster: PracticeCluster, machine: Machine): RunningMember | undefined {
@@ -175,12 +188,14 @@ export function listRunningMembers(cluster: PracticeCluster, etcd: Etcd): Runnin
 /** The etcd cluster of this machine's member, if that member runs and the cluster has quorum. The member may be a learner. */
 export function findEtcdWithLeader(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
   const local = findRunningMember(cluster, machine);
-  return local && hasQuorum(cluster, local.etcd) ? local.etcd : undefined;
+  return local && hasQuorum(cluster, local.etcd) && !isRejectedByPeers(cluster, local) ? local.etcd : undefined;
 }
 
 /** The etcd cluster of this machine's member, if that member is a voter and the cluster has quorum. */
-export const findServingEtcd = (cluster: PracticeCluster, machine: Machine): Etcd | undefined =>
-  findRunningMember(cluster, machine)?.member.learner === false ? findEtcdWithLeader(cluster, machine) : undefined;
+export function findServingEtcd(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
+  const etcd = findEtcdWithLeader(cluster, machine);
+  return findMember(cluster, machine)?.member.learner === false ? etcd : undefined;
+}
 
 /** The last line that etcd printed on a machine where it cannot start. */
 export function findEtcdFailure(cluster: PracticeCluster, machine: Machine): string | undefined {

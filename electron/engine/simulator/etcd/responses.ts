@@ -22,7 +22,7 @@ export function listAlarms({ etcd }: RunningMember): string[] {
 /** The state of the member at an endpoint. Without quorum it has no leader. */
 export function buildStatus(running: RunningMember, endpoint: string, hasLeader: boolean) {
   const { etcd, member } = running;
-  const index = etcd.store.revision + etcd.members.length + etcd.term;
+  const index = etcd.raftIndex;
   const { dbSize, dbSizeInUse } = computeSizes(running);
   const errors = [...(hasLeader ? [] : ['etcdserver: no leader']), ...listAlarms(running)];
   return {

@@ -17,6 +17,8 @@ export interface EtcdSettings {
   readonly token: string;
   /** Its serving certificate. */
   readonly certificate: string | undefined;
+  readonly peerCertificate: string | undefined;
+  readonly trustedCa: string | undefined;
   /** In bytes; undefined for etcd's default. */
   readonly quota: number | undefined;
 }
@@ -39,6 +41,8 @@ function parseSettings(flags: ReadonlyMap<string, string>): EtcdSettings {
     state: flags.get('initial-cluster-state') === 'existing' ? 'existing' : 'new',
     token: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     certificate: flags.get('cert-file'),
+    peerCertificate: flags.get('peer-cert-file'),
+    trustedCa: flags.get('trusted-ca-file'),
     quota: flags.has('quota-backend-bytes') ? Number(flags.get('quota-backend-bytes')) : undefined,
   };
 }

@@ -1,10 +1,10 @@
 import { layout } from '../../../../shared/model/layout.ts';
 import { kubeletClientCertPath } from '../../../../shared/cluster/certificates/leaves.ts';
-import { hasExpired, readExpiry } from '../machine/certificate-expiry.ts';
 import { preserveContainers } from '../machine/containers.ts';
 import { durations } from '../machine/durations.ts';
 import { findEtcdFailure, reconcileEtcd } from '../etcd/members.ts';
 import type { Machine } from '../machine/machine.ts';
+import { hasExpired } from '../machine/tls.ts';
 import { registerKubelet } from '../kubernetes/registration.ts';
 import { execute } from '../program/execute.ts';
 import type { Host } from '../program/program.ts';
@@ -94,7 +94,7 @@ function findStartError(machine: Machine, name: string, program: string): string
   if (machine.swapKib > 0)
     return '"command failed" err="failed to run Kubelet: running with swap on is not supported, please disable swap"\n';
   // a running kubelet tolerates an expired certificate, but a new one does not start with it, and neither do its static pods
-  return hasExpired(machine, readExpiry(machine, kubeletClientCertPath(layout)))
+  return hasExpired(machine, kubeletClientCertPath(layout))
     ? '"command failed" err="failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory"\n'
     : undefined;
 }

@@ -2,6 +2,7 @@ import { kubeadmTags, findRelease } from '../../../../shared/catalog/releases.ts
 import { repositories } from '../../../../shared/catalog/repositories.ts';
 import { connectToApi } from '../kubernetes/connect.ts';
 import type { KubeObject } from '../cluster/kube-store.ts';
+import { buildClusterInfo } from '../kubernetes/published-cas.ts';
 import { findServingEtcd } from '../etcd/members.ts';
 import { writeKubeletCertificates, writeMasterCertificates, writeMasterKubeconfigs } from './certificates.ts';
 import { buildConfigMap, type InitDocuments, readSigningDays, stackedEtcdDataDir } from './config.ts';
@@ -32,7 +33,8 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
       'error execution phase preflight: [ERROR ExternalEtcdVersion]: Get "https://127.0.0.1:2379/version": dial tcp 127.0.0.1:2379: connect: connection refused',
     );
   await simulateDelay(call, 2_000);
-  await writeMasterCertificates(call, dataDir !== undefined, config.apiServer.certSANs);
+  const { address = '', port = '' } = /^(?<address>.+):(?<port>\d+)$/.exec(config.controlPlaneEndpoint)?.groups ?? {};
+  await writeMasterCertificates(call, dataDir !== undefined, [address, ...config.apiServer.certSANs]);
   await writeMasterKubeconfigs(call, `https://${config.controlPlaneEndpoint}`, buildApiUrl(documents.localAPIEndpoint), true);
   writeControlPlane(call, config);
   if (dataDir !== undefined) {
@@ -46,7 +48,6 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
     '[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "/etc/kubernetes/manifests"\n',
   );
   await waitForControlPlane(call);
-  const { address = '', port = '' } = /^(?<address>.+):(?<port>\d+)$/.exec(config.controlPlaneEndpoint)?.groups ?? {};
   await simulateDelay(call, 1_500);
   const connection = connectToApi(cluster, address, port, machine);
   if ('error' in connection)
@@ -64,6 +65,7 @@ export async function init(call: Call, documents: InitDocuments, ignored: readon
   print(
     `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [node-role.kubernetes.io/control-plane]\n`,
   );
+  apply(buildClusterInfo(machine, `https://${config.controlPlaneEndpoint}`));
   print('[bootstrap-token] Configured RBAC rules to allow Node Bootstrap tokens to get nodes\n');
   await simulateDelay(call, 1_500);
   const release = findRelease(version.replace(/^v/, ''));

@@ -1,6 +1,7 @@
-import { connectToApi } from '../kubernetes/connect.ts';
+import { connectClient } from '../kubernetes/connect.ts';
 import type { Etcd } from '../cluster/etcd.ts';
-import { KubeView, parseServerUrl } from '../kubernetes/kube-view.ts';
+import { KubeView } from '../kubernetes/kube-view.ts';
+import { parseKubeconfig, parseServer } from '../kubernetes/kubeconfig.ts';
 import { isReady } from '../kubernetes/pods.ts';
 import { writeKubeletCertificates, writeMasterCertificates, writeMasterKubeconfigs } from './certificates.ts';
 import { type JoinDocument, readSigningDays, stackedEtcdDataDir, parseUploadedConfig } from './config.ts';
@@ -29,11 +30,12 @@ export async function joinNode(
   const isMaster = masterConfig !== undefined;
   const fail = (phase: string, reason: string) => new KubeadmError(`error execution phase ${phase}: ${reason}`);
   const discoveryError = "couldn't validate the identity of the API Server";
-  const credential = machine.files.text(discovery.file.kubeConfigPath);
+  const credential = machine.files.read(discovery.file.kubeConfigPath);
   if (credential === undefined)
     throw fail('preflight', `${discoveryError}: stat ${discovery.file.kubeConfigPath}: no such file or directory`);
-  const server = parseServerUrl(credential) ?? '';
-  const [, address = '', port = ''] = /^https:\/\/([^:/]+):(\d+)/.exec(server) ?? [];
+  const client = parseKubeconfig(machine, credential);
+  const { server } = client;
+  const { address = '' } = parseServer(server) ?? {};
   runPreflight(
     call,
     { kind: 'join', controlPlane: isMaster, dataDir: undefined },
@@ -41,7 +43,7 @@ export async function joinNode(
     undefined,
   );
   await simulateDelay(call, 1_500);
-  const connection = connectToApi(cluster, address, port, machine);
+  const connection = connectClient(cluster, machine, client);
   if ('error' in connection)
     throw fail('preflight', `${discoveryError}: failed to request the cluster-info ConfigMap: ${connection.error}`);
   const { etcd, machine: apiMachine } = connection;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
 import { etcdManifest } from '../etcd/settings.ts';
-import { connectToApi } from '../kubernetes/connect.ts';
-import { parseServerUrl } from '../kubernetes/kube-view.ts';
+import { connectClient } from '../kubernetes/connect.ts';
+import { parseKubeconfig } from '../kubernetes/kubeconfig.ts';
 import { type Call, simulateDelay } from '../program/program.ts';
 import {
   buildCommand,
@@ -59,9 +59,7 @@ export async function kubeletConfigPhase(
   { machine, cluster, signal, print }: Call,
   kubeconfig = '/etc/kubernetes/kubelet.conf',
 ): Promise<void> {
-  const server = parseServerUrl(machine.files.text(kubeconfig)) ?? '';
-  const [, address = '', port = ''] = /^https:\/\/([^:/]+):(\d+)/.exec(server) ?? [];
-  const connection = connectToApi(cluster, address, port);
+  const connection = connectClient(cluster, machine, parseKubeconfig(machine, machine.files.read(kubeconfig)));
   if ('error' in connection) throw new KubeadmError(`error: unable to fetch the kubeadm-config ConfigMap: ${connection.error}`);
   const stored = connection.etcd.store.object('ConfigMap', 'kube-system', 'kubelet-config')?.object;
   // the simulated init uploads no kubelet-config, so the node's file is used until the settings change

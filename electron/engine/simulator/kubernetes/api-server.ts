@@ -2,10 +2,12 @@ import { layout } from '../../../../shared/model/layout.ts';
 import { findContainerOlderThan } from '../machine/containers.ts';
 import { durations } from '../machine/durations.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
-import { readExpiry } from '../machine/certificate-expiry.ts';
+import { certificatesIn, readAtStart, readCertificates } from '../machine/tls.ts';
 import type { Etcd } from '../cluster/etcd.ts';
 import { findServingEtcd } from '../etcd/members.ts';
-import type { Machine } from '../machine/machine.ts';
+import { findHandshakeError, loadMemberTls } from '../etcd/tls.ts';
+import type { Container, Machine } from '../machine/machine.ts';
+import { publishClientCas } from './published-cas.ts';
 
 /** The namespaces that an API server creates if its etcd has none. */
 const systemNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
@@ -17,18 +19,27 @@ const etcdClient = `${layout.kubernetesPki}/apiserver-etcd-client.crt`;
 export function findBackingEtcd(cluster: PracticeCluster, machine: Machine): Etcd | undefined {
   const container = findContainerOlderThan(machine, 'kube-apiserver', durations.apiServer);
   if (!container) return undefined;
-  const { entered: startedAtSeconds } = container;
-  const expiry = readExpiry(machine, etcdClient);
-  // an open connection to etcd continues after its certificate has expired
-  if (expiry !== undefined && startedAtSeconds * 1000 > expiry) return undefined;
   const etcd = findServingEtcd(cluster, machine);
-  if (!etcd) return undefined;
+  if (!etcd || !isConnectedToEtcd(machine, container)) return undefined;
   for (const name of systemNamespaces)
     if (!etcd.store.object('Namespace', undefined, name)) {
       etcd.store.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }, cluster.clock.now());
       cluster.touch();
     }
+  publishClientCas(cluster, machine, etcd.store);
   return etcd;
+}
+
+/** An API server reads etcd's CA only when it starts. Its connection continues after a certificate has expired. */
+function isConnectedToEtcd(machine: Machine, { since, entered }: Container): boolean {
+  const { caPath, startedAt = 0 } = loadMemberTls(machine) ?? {};
+  const error = findHandshakeError(machine, {
+    trusted: certificatesIn(readAtStart(machine, 'kube-apiserver', since, caPath)),
+    certificate: readCertificates(machine, etcdClient),
+    dials: '127.0.0.1',
+    at: Math.max(entered * 1000, startedAt),
+  });
+  return error === undefined;
 }
 
 /** Whether a master's own API server answers. */

@@ -3,10 +3,19 @@ import type { Etcd } from '../cluster/etcd.ts';
 import { acceptsTraffic } from '../machine/firewall.ts';
 import type { Machine } from '../machine/machine.ts';
 import { isApiServerUp, findBackingEtcd } from './api-server.ts';
+import { type ApiClient, findTlsError, parseServer } from './kubeconfig.ts';
 import { endpoints, vips } from '../endpoints/endpoints.ts';
 
 /** The server that answers at an API address, and the etcd behind it; or the error that kubectl prints if none does. */
 export type ApiConnection = { readonly machine: Machine; readonly etcd: Etcd } | { readonly error: string };
+
+/** Connects a client on a machine to the API server of its kubeconfig, if they accept each other's certificates. */
+export function connectClient(cluster: PracticeCluster, machine: Machine, client: ApiClient): ApiConnection {
+  const { address = '', port = '' } = parseServer(client.server) ?? {};
+  const connection = connectToApi(cluster, address, port, machine);
+  const error = 'error' in connection ? undefined : findTlsError(connection.machine, client, machine.date());
+  return error === undefined ? connection : { error };
+}
 
 /** Finds the API server behind an address. @param from the client, if a firewall may block it */
 export function connectToApi(cluster: PracticeCluster, address: string, port: string, from?: Machine): ApiConnection {

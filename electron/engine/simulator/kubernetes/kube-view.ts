@@ -1,16 +1,17 @@
-import { z } from 'zod';
 import { layout } from '../../../../shared/model/layout.ts';
-import { connectToApi } from './connect.ts';
+import { type ApiConnection, connectToApi } from './connect.ts';
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Etcd } from '../cluster/etcd.ts';
 import type { KubeNode } from '../cluster/kube-store.ts';
 import { durations } from '../machine/durations.ts';
 import type { Machine } from '../machine/machine.ts';
-import { parseYaml } from '../program/yaml.ts';
+import { findContainer } from '../machine/containers.ts';
+import { type ApiClient, findTlsError, parseServer, readKubeletClient } from './kubeconfig.ts';
 
 /** The state of a simulated cluster as one API server returns it at one moment. */
 export class KubeView {
-  readonly #etcdByServer = new Map<string, Etcd | undefined>();
+  readonly #connections = new Map<string, ApiConnection | undefined>();
+  readonly #reporting = new Map<Machine, boolean>();
 
   constructor(
     readonly cluster: PracticeCluster,
@@ -30,8 +31,22 @@ export class KubeView {
   isReporting(node: KubeNode): boolean {
     const machine = this.findMachine(node);
     if (machine?.isActive(layout.kubeletUnit) !== true) return false;
-    const target = this.#findEtcd(parseServerUrl(machine.files.text('/etc/kubernetes/kubelet.conf')) ?? '');
-    return target === undefined || target === this.etcd;
+    const isReporting =
+      this.#reporting.get(machine) ??
+      !this.isTurnedAway(readKubeletClient(machine), machine.unit(layout.kubeletUnit)?.entered ?? 0);
+    this.#reporting.set(machine, isReporting);
+    return isReporting;
+  }
+
+  /**
+   * Whether a long-running client reaches the API server of another cluster, or one with which TLS fails.
+   * @param startedAt in seconds since the epoch. It connects then, or when the server starts
+   */
+  isTurnedAway(client: ApiClient, startedAt: number): boolean {
+    const connection = this.#connect(client.server);
+    if (!connection || 'error' in connection) return false;
+    const connectedAt = 1000 * Math.max(startedAt, findContainer(connection.machine, 'kube-apiserver')?.entered ?? 0);
+    return connection.etcd !== this.etcd || findTlsError(connection.machine, client, connectedAt) !== undefined;
   }
 
   /** Whether a node's status in the API predates the start of its kubelet. */
@@ -43,18 +58,11 @@ export class KubeView {
     return node.registered < kubeletStartedAt && this.cluster.clock.now() < kubeletStartedAt + durations.firstReport;
   }
 
-  #findEtcd(server: string): Etcd | undefined {
-    if (!this.#etcdByServer.has(server)) {
-      const [, address, port] = /^https:\/\/([^:/]+):(\d+)/.exec(server) ?? [];
-      const connection = address === undefined || port === undefined ? undefined : connectToApi(this.cluster, address, port);
-      this.#etcdByServer.set(server, connection && 'etcd' in connection ? connection.etcd : undefined);
+  #connect(url: string): ApiConnection | undefined {
+    if (!this.#connections.has(url)) {
+      const server = parseServer(url);
+      this.#connections.set(url, server && connectToApi(this.cluster, server.address, server.port));
     }
-    return this.#etcdByServer.get(server);
+    return this.#connections.get(url);
   }
 }
-
-const kubeconfig = z.object({ clusters: z.array(z.object({ cluster: z.object({ server: z.string() }) })).min(1) });
-
-/** The first server in a kubeconfig. */
-export const parseServerUrl = (text: string | undefined): string | undefined =>
-  kubeconfig.safeParse(parseYaml(text)).data?.clusters[0]?.cluster.server;

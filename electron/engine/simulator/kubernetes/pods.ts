@@ -47,6 +47,10 @@ const workload = z.object({
           image: z.string(),
           imagePullPolicy: z.string().optional(),
           command: z.array(z.string()).optional(),
+          env: z
+            .array(z.object({ name: z.string(), value: z.string().optional() }))
+            .optional()
+            .catch(undefined),
           readinessProbe: z.object({ initialDelaySeconds: z.number().default(0) }).optional(),
         }),
       ),
@@ -110,9 +114,17 @@ function daemonReadyAt(view: KubeView, node: KubeNode, stored: StoredObject): nu
   const images = parseWorkload(stored)?.template.spec.containers.map(({ image }) => image) ?? [];
   const machine = view.findMachine(node);
   if (!machine || !view.isReporting(node) || images.some((image) => !machine.images.has(image))) return undefined;
+  if (isRejectingApi(view, stored)) return undefined;
   const isTestPod = object.metadata.namespace !== 'kube-system' && !isCni(stored);
   const startedAt = latest(appliedAt, node.registered, isTestPod ? nodeReadyAt(view, node) : 0);
   return after(startedAt, isTestPod ? durations.healthCheckPod : durations.daemonPod);
+}
+
+/** Whether a workload is given an address of the API that the server's certificate lacks. Pods have the current CA and a token. */
+function isRejectingApi(view: KubeView, stored: StoredObject): boolean {
+  const variables = parseWorkload(stored)?.template.spec.containers[0]?.env ?? [];
+  const [host, port] = ['HOST', 'PORT'].map((part) => variables.find(({ name }) => name === `KUBERNETES_SERVICE_${part}`)?.value);
+  return host !== undefined && view.isTurnedAway({ server: `https://${host}:${port ?? 443}`, trusted: [], certificate: [] }, 0);
 }
 
 /** All pods of the cluster. */
@@ -303,7 +315,7 @@ function listDeploymentPods(view: KubeView, nodes: readonly KubeNode[], stored: 
       readyAt: node && replicaReadyAt(view, node, stored, latest(at, evicted ?? 0)),
       isEvictionBlocked: isBlocked,
       spec: spec && {
-        containers: spec.containers,
+        containers: spec.containers.map(({ env: _env, ...container }) => container),
         nodeSelector: spec.nodeSelector,
         ...(failure?.kind === 'claim' && { volumes: spec.volumes }),
       },

@@ -97,6 +97,8 @@ export class Machine {
   readonly journals = new Map<string, string>();
   /** The static pods' containers, by the manifest's file name without its extension. */
   readonly containers = new Map<string, Container>();
+  /** By process, the file that it has read when it started. Not saved: after a load, processes read their files again. */
+  readonly loadedAtStart = new Map<string, { readonly since: number; readonly content: Buffer }>();
   readonly images = new Map<string, Image>();
   /** The digests in containerd's content store. */
   readonly content = new Set<string>();
