@@ -6,7 +6,11 @@ const timeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
 /** Tests that replace modules by `vi.mock`. */
 const isolated = '**/*.isolated.test.ts';
 /** The folders whose tests work on hosts: simulated ones, SSH servers and real shells. */
-const onHosts = ['electron/engine/{api,operations,simulator,reports/support,ssh}/**/*.test.ts', 'test/contract/**/*.test.ts'];
+const onHosts = [
+  'electron/engine/{api,operations,simulator,reports/support,ssh}/**/*.test.ts',
+  'test/contract/**/*.test.ts',
+  'test/life/pairs/share.test.ts',
+];
 const e2e = 'test/e2e/**/*.test.ts';
 const packages = 'test/packages/**/*.test.ts';
 

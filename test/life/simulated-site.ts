@@ -2,77 +2,40 @@ import { EventEmitter, once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseCommandLine } from '../../electron/cli/command-line/program.ts';
-import type { Console } from '../../electron/cli/console.ts';
-import { exit } from '../../electron/cli/exit.ts';
-import { formatProblem } from '../../electron/cli/explain.ts';
 import { makePracticeBundle } from '../../electron/engine/simulator/practice-bundle.ts';
 import type { Practice } from '../../electron/engine/simulator/practice.fixture.ts';
 import { layout } from '../../shared/model/layout.ts';
 import type { RunEvent } from '../../shared/operations/run/event.ts';
-import { ProblemError } from '../../shared/problems/problem.ts';
-import { type Barque, type BarqueOptions, type BarqueResult, createOutputParser } from '../lab/scenarios/barque.ts';
+import type { Barque } from '../lab/scenarios/barque.ts';
 import { parseHealth } from '../lab/scenarios/health/status.ts';
-import type { Site } from './site.ts';
+import { commandLine } from './command-line.ts';
+import type { Hosts, Site } from './site.ts';
 
 /** Wraps a synchronous change of a simulated host in a promise. */
 const applyChange = (change: () => void): Promise<void> => Promise.resolve().then(change);
 
-const rejectPrompt = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
-
 /** These commands identify their runs by a timestamp in seconds, so two must not start in the same second. */
 const timestamped = ['backup', 'restore', 'move', 'extend-ca', 'rotate-ca'];
 
-/** A command that prints nothing for this long is considered hung. */
-const hangTimeoutMs = 60_000;
-
-/** The command line in this process. It cannot be killed, so it is cancelled. */
-function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, 'onEvent'> = {}): Barque & { lines: string[] } {
-  const { collected, read } = createOutputParser(onEvent);
-  const lines: string[] = [];
-  const cancel = new AbortController();
-  const watchdog = setTimeout(
-    () => cancel.abort(new Error(`${argv.join(' ')} hangs after:\n${lines.slice(-4).join('')}`)),
-    hangTimeoutMs,
-  );
-  const console: Console = {
-    ...{
-      language: 'en',
-      interactive: false,
-      confirm: rejectPrompt,
-      secret: rejectPrompt,
-      line: rejectPrompt,
-      lines: rejectPrompt,
-    },
-    print: (text) => {
-      watchdog.refresh();
-      lines.push(text);
-      read(text);
-    },
-    note: () => undefined,
-    problems: (problems) => collected.problems.push(...problems),
-    warnings: (findings) => collected.warnings.push(...findings),
-  };
-  const run = async (): Promise<BarqueResult> => {
-    const from = performance.now();
-    const parsed = parseCommandLine(argv, 'en');
-    if ('output' in parsed) throw new Error(parsed.output);
-    const status = await parsed.definition.run(parsed.args, console, cancel.signal).catch((error: unknown) => {
-      if (error instanceof ProblemError) {
-        console.problems(error.problems);
-        return exit.refused;
-      }
-      if (cancel.signal.aborted) return exit.cancelled;
-      throw error;
-    });
-    clearTimeout(watchdog);
-    if (cancel.signal.reason instanceof Error && cancel.signal.reason.name !== 'AbortError') throw cancel.signal.reason;
-    const stderr = collected.problems.flatMap((one) => formatProblem(one, 'en')).join('\n');
-    const isKilled = cancel.signal.aborted && status !== exit.success;
-    return { ...collected, status: isKilled ? null : status, seconds: (performance.now() - from) / 1000, stderr };
-  };
-  return { lines, ended: run(), kill: () => cancel.abort() };
-}
+export const simulatedHosts = (practice: Practice): Hosts => ({
+  readFile: (host, path) => Promise.resolve(practice.onHost(host).readFile(path)),
+  writeFile: (host, path, text) =>
+    applyChange(() => {
+      if (text === undefined) practice.onHost(host).removeFile(path);
+      else practice.onHost(host).writeFile(path, text);
+    }),
+  relocate: async () => {
+    const { hosts } = practice;
+    const [from, to] = hosts.all[0]?.nodeAddress.startsWith('10.90.') ? ['10.90.', '10.91.'] : ['10.91.', '10.90.'];
+    await hosts.readdress(new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
+    return `${from}0.0/16=${to}0.0/16`;
+  },
+  readdress: (host, address) => practice.hosts.readdress(new Map([[host, address]]), { keepsOthersRunning: true }),
+  removeAddress: (host, address) => Promise.reject(new Error(`${host} cannot still have ${address}`)),
+  powerOff: (host) => applyChange(practice.onHost(host).cutPower),
+  powerOn: (host) => practice.onHost(host).start(),
+  reinstall: (host) => practice.onHost(host).reinstall(),
+});
 
 /** @param practice a deployed cluster with two workers, and a third one that is not in its spec */
 export async function simulatedSite(practice: Practice, say: Site['say']): Promise<Site> {
@@ -100,6 +63,7 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
   let lastTimestamp = 0;
   const runs = new EventEmitter();
   return {
+    ...simulatedHosts(practice),
     ...{ masters, workers: ['worker-1', 'worker-2'], spare: 'worker-3', workspace: workspace.dir, say, wait },
     ...{ bundles: { deployed: hosts.bundle, next }, shellImage: 'busybox', startSeconds: 600 },
     webhookKeys: { certificate: 'certificate', key: 'key' },
@@ -125,12 +89,6 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     put: async (...objects) => {
       await kubectl(['apply', '-f', '/run/input.yaml'], objects.map((one) => JSON.stringify(one)).join('\n---\n'));
     },
-    readFile: (host, path) => Promise.resolve(practice.onHost(host).readFile(path)),
-    writeFile: (host, path, text) =>
-      applyChange(() => {
-        if (text === undefined) practice.onHost(host).removeFile(path);
-        else practice.onHost(host).writeFile(path, text);
-      }),
     systemctl: async (host, verb, unit) => {
       const { stopUnit, disableUnit, startUnit } = practice.onHost(host);
       // its kubelet has no unit file, and reads its kubeconfig for each request
@@ -145,18 +103,8 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
       await kubectl(['delete', 'node', 'worker-3', '--ignore-not-found']);
       await practice.onHost('worker-3').reinstall();
     },
-    // the simulator does not verify clients, and kubectl runs on the masters
+    // kubectl runs on the masters, with their own kubeconfig
     handOutKubeconfig: () => Promise.resolve(),
-    relocate: async () => {
-      const [from, to] = hosts.all[0]?.nodeAddress.startsWith('10.90.') ? ['10.90.', '10.91.'] : ['10.91.', '10.90.'];
-      await hosts.readdress(new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress.replace(from, to)])));
-      return `${from}0.0/16=${to}0.0/16`;
-    },
-    readdress: (host, address) => hosts.readdress(new Map([[host, address]]), { keepsOthersRunning: true }),
-    removeAddress: (host, address) => Promise.reject(new Error(`${host} cannot still have ${address}`)),
-    powerOff: (host) => applyChange(practice.onHost(host).cutPower),
-    powerOn: (host) => practice.onHost(host).start(),
-    reinstall: (host) => practice.onHost(host).reinstall(),
     // counted in attempts, so that a busy machine does not shorten it
     eventually: async (what, seconds, check) => {
       for (let waited = 0; ; waited += 10) {

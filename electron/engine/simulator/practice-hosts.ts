@@ -18,6 +18,7 @@ import { makePracticeBundle, practiceKubernetes } from './practice-bundle.ts';
 import { practicePrograms } from './programs.ts';
 import { PracticeRegistry } from './connection/registry.ts';
 import { Autosave } from './saved/autosave.ts';
+import { checkpoint, type Rewind } from './saved/checkpoint.ts';
 import {
   serializeCluster,
   hostSchema,
@@ -97,6 +98,8 @@ export interface PracticeHosts {
   readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
   readonly transport: (host: string) => Transport;
+  /** Copies the hosts' state in memory, for tests that also control the clock. */
+  readonly checkpoint: () => Rewind;
   /** Ends every connection and every command, and saves the hosts. */
   readonly close: () => Promise<void>;
 }
@@ -233,6 +236,7 @@ async function launchHosts(
       ),
     onHost: injectorFor,
     transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),
+    checkpoint: () => checkpoint(cluster),
     close: async () => {
       closing.abort();
       await Promise.all(running.map(({ port }) => port.close()));

@@ -19,6 +19,7 @@ const report = z.discriminatedUnion('type', [
   z.object({ type: z.literal('warnings'), findings: z.array(warning) }),
   z.object({ type: z.literal('problems'), problems: z.array(problem) }),
   z.object({ type: z.literal('plan'), steps: z.array(plannedStep) }),
+  z.object({ type: z.literal('status'), health: z.unknown().optional() }),
 ]);
 
 /** The result of a barque process, and its output with `--json`. */
@@ -33,6 +34,8 @@ export interface BarqueResult {
   readonly plan: readonly z.infer<typeof plannedStep>[];
   /** Its other messages for the user. */
   readonly notes: readonly string[];
+  /** The health report of `barque status`. */
+  readonly health?: unknown;
   readonly stderr: string;
 }
 
@@ -48,6 +51,8 @@ export interface BarqueOptions {
   readonly onEvent?: ((event: RunEvent) => void) | undefined;
   /** Called with all output as it is written. */
   readonly onText?: (text: string) => void;
+  /** For a command that has no `--json`. Its result has only the exit status and stderr. */
+  readonly withoutJson?: boolean;
   /** A module that Node loads first. */
   readonly preload?: string;
   /** Runs it at a high CPU priority, for measurements. */
@@ -84,7 +89,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
     ...preloads,
     file,
     ...args,
-    '--json',
+    ...(options.withoutJson ? [] : ['--json']),
   ]);
   const from = performance.now();
   const child = spawn(command, argv, {
@@ -112,7 +117,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
       const seconds = (performance.now() - from) / 1000;
       void drained.then(() => {
         // SIGKILL may leave an incomplete last line
-        if (unknownLines.length > 0 && killed !== 'SIGKILL')
+        if (unknownLines.length > 0 && killed !== 'SIGKILL' && !options.withoutJson)
           reject(new Error(`not JSON events:\n${unknownLines.join('\n')}\n${stderr}`));
         else resolve({ status, seconds, ...collected, stderr });
       });
@@ -131,6 +136,7 @@ export function createOutputParser(onEvent: BarqueOptions['onEvent']) {
     warnings: new Array<z.infer<typeof warning>>(),
     plan: new Array<z.infer<typeof plannedStep>>(),
     notes: new Array<string>(),
+    health: undefined as unknown,
   };
   const unknownLines: string[] = [];
   const read = (line: string): void => {
@@ -145,6 +151,7 @@ export function createOutputParser(onEvent: BarqueOptions['onEvent']) {
     else if (data.type === 'problems') collected.problems.push(...data.problems);
     else if (data.type === 'warnings') collected.warnings.push(...data.findings);
     else if (data.type === 'plan') collected.plan.push(...data.steps);
+    else if (data.type === 'status') collected.health = data.health;
     else collected.notes.push(data.line);
   };
   return { collected, unknownLines, read };

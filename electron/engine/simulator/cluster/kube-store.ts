@@ -92,6 +92,14 @@ export class KubeStore {
     return this.#objects.values();
   }
 
+  copy(): KubeStore {
+    const copy = new KubeStore(this.revision);
+    copy.spaceUsage = structuredClone(this.spaceUsage);
+    for (const [name, node] of this.#nodes) copy.#nodes.set(name, node);
+    for (const [key, stored] of this.#objects) copy.#objects.set(key, stored);
+    return copy;
+  }
+
   /** Writes an object; an existing one keeps its uid. */
   put(object: KubeObject, now: number): void {
     const uid = this.object(object.kind, object.metadata.namespace, object.metadata.name)?.uid ?? randomUUID();

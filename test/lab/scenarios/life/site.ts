@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { layout } from '../../../../shared/model/layout.ts';
 import { bundleManifest, type ImagePart } from '../../../../shared/model/bundle.ts';
 import { siteImages } from '../../../life/workloads.ts';
-import type { Site } from '../../../life/site.ts';
+import type { Hosts, Site } from '../../../life/site.ts';
 import { Blobs } from '../../bundle/blobs.ts';
 import { imageParts } from '../../bundle/bundle.ts';
 import { run } from '../../command.ts';
@@ -48,6 +48,33 @@ async function webhookKeys({ directory, signal }: Stage): Promise<Site['webhookK
   return { certificate: await readFile(join(cwd, 'certificate'), 'utf8'), key: await readFile(join(cwd, 'key'), 'utf8') };
 }
 
+export function labHosts(stage: Stage): Hosts {
+  const { lab, signal } = stage;
+  const shell = (host: string, command: string, input?: string) =>
+    onNode(lab, host, command, { signal, ...(input !== undefined && { input }) });
+  return {
+    readFile: async (host, path) => (await shell(host, `! test -e ${path} || cat ${path}`)) || undefined,
+    writeFile: async (host, path, text) => {
+      await shell(host, text === undefined ? `rm ${path}` : `mkdir -p $(dirname ${path}) && cat >${path}`, text);
+    },
+    relocate: async () => {
+      const from = networkOf(await findLabNode(lab, 'w1'));
+      const to = from === newNetwork ? networks[0] : newNetwork;
+      await move(lab, { network: to, signal });
+      return `${from}.0/24=${to}.0/24`;
+    },
+    readdress: async (host, address, keepsOld) => {
+      await readdress(lab, host, address, { keepsOld });
+    },
+    removeAddress: async (host, address) => {
+      await removeAddress(lab, host, address);
+    },
+    powerOff: (host) => off(lab, host),
+    powerOn: (host) => on(lab, host, { signal }),
+    reinstall: (host) => reinstall(stage, host),
+  };
+}
+
 /** @param cluster on all nodes of the lab but `w3` */
 export async function labSite(stage: Stage, cluster: Cluster, next: string, say: Site['say']): Promise<Site> {
   const { lab, signal } = stage;
@@ -56,13 +83,13 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
   const nodes = await list(lab);
   // addresses change
   const findNode = (host: string) => findLabNode(lab, host);
-  const shell = (host: string, command: string, input?: string) =>
-    onNode(lab, host, command, { signal, ...(input !== undefined && { input }) });
+  const shell = (host: string, command: string) => onNode(lab, host, command, { signal });
 
   const blobs = await stage.directory();
   const { parts } = await readManifest(next);
   const customImages = await buildSiteImages(stage, blobs);
   return {
+    ...labHosts(stage),
     masters: nodes.filter(({ role }) => role === 'master').map(({ name }) => name),
     ...{ workers: ['w1', 'w2'], spare, workspace: operator.workspace, bundles: { deployed: operator.bundle, next } },
     ...{ shellImage: image, startSeconds: 9, webhookKeys: await webhookKeys(stage), say },
@@ -72,10 +99,6 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
     put: async (...items) => {
       const verb = JSON.stringify(items).includes('"resourceVersion"') ? 'replace' : 'create';
       await kubectl([verb, '--validate=false', '-f', '-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
-    },
-    readFile: async (host, path) => (await shell(host, `! test -e ${path} || cat ${path}`)) || undefined,
-    writeFile: async (host, path, text) => {
-      await shell(host, text === undefined ? `rm ${path}` : `mkdir -p $(dirname ${path}) && cat >${path}`, text);
     },
     systemctl: async (host, verb, unit) => {
       await shell(host, `systemctl ${verb} ${unit}`);
@@ -107,21 +130,6 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       await copyFile(operator.adminConf, adminConf);
       kubectl = await kubectlOutside(stage, { adminConf }, cluster.version);
     },
-    relocate: async () => {
-      const from = networkOf(await findNode(spare));
-      const to = from === newNetwork ? networks[0] : newNetwork;
-      await move(lab, { network: to, signal });
-      return `${from}.0/24=${to}.0/24`;
-    },
-    readdress: async (host, address, keepsOld) => {
-      await readdress(lab, host, address, { keepsOld });
-    },
-    removeAddress: async (host, address) => {
-      await removeAddress(lab, host, address);
-    },
-    powerOff: (host) => off(lab, host),
-    powerOn: (host) => on(lab, host, { signal }),
-    reinstall: (host) => reinstall(stage, host),
     wait: (seconds) => sleep(1000 * seconds, undefined, { signal }),
     nextPoll: (done) => sleep(3000, undefined, { signal: done }).catch(() => undefined),
     eventually: async (what, seconds, check) => {

@@ -1,0 +1,39 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { launchJudge } from './launch.ts';
+
+// Two small parts of the matrix, which `npm run pairs` runs whole. BARQUE_SEED chooses another share.
+const round = process.env['BARQUE_SEED'] ?? '1';
+const timeout = 1_200_000;
+
+/** @returns the number of cases, all of which have passed */
+async function expectToPass(args: readonly string[], signal: AbortSignal): Promise<number> {
+  const folder = await mkdtemp(join(tmpdir(), 'barque-share-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  let output = '';
+  const status = await launchJudge([...args, '--results', join(folder, 'results.jsonl')], (text) => (output += text), signal);
+  process.stdout.write(output);
+  expect(status, output).toBe(0);
+  return Number(/^(\d+) cases/m.exec(output)?.[1]);
+}
+
+test('five pairs that have lost data, trusted a dropped CA or had no way out end healthy', { timeout }, async ({ signal }) => {
+  const cases = [
+    'stacked:restored-on-one-master:finished:relocate:same',
+    'stacked:move-vip:kill@endpoint/update-system-addresses:rotate-ca-trust:same',
+    'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
+    'stacked:master-died-in-transit:finished:restore:same',
+    'stacked:deployed-anew-after-rotation:finished:restore:same',
+  ];
+  expect(await expectToPass(cases, signal)).toBe(cases.length);
+});
+
+test(
+  `every operation after three of them, chosen by round ${round}, ends healthy by Barque’s advice`,
+  { timeout },
+  async ({ signal }) => {
+    expect(await expectToPass(['--round', round, '--share', '3'], signal)).toBeGreaterThan(80);
+  },
+);

@@ -1,0 +1,126 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { makePracticeBundle } from '../../../electron/engine/simulator/practice-bundle.ts';
+import { type Practice, startPractice } from '../../../electron/engine/simulator/practice.fixture.ts';
+import type { Transport } from '../../../electron/engine/ssh/transport.ts';
+import { yaml } from '../../../shared/model/text/yaml.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { type Barque, type BarqueOptions, describeExit } from '../../lab/scenarios/barque.ts';
+import { commandLine } from '../command-line.ts';
+import { simulatedHosts } from '../simulated-site.ts';
+import type { PairSite } from '../site.ts';
+import type { Topology } from './cases.ts';
+import { connection } from './memory-connection.ts';
+import { checkpointTime, noteProgress, runInVirtualTime } from './virtual-time.ts';
+
+export interface SimulatedPairSite extends PairSite {
+  /** @returns a function that takes hosts, workspaces and clocks back to this moment */
+  readonly checkpoint: () => () => void;
+}
+
+type Entry = readonly [path: string, mode: number, content: Buffer | undefined];
+
+function readTree(path: string): Entry[] {
+  const found = statSync(path);
+  const mode = found.mode & 0o777;
+  if (!found.isDirectory()) return [[path, mode, readFileSync(path)]];
+  return [[path, mode, undefined], ...readdirSync(path).flatMap((name) => readTree(join(path, name)))];
+}
+
+/** @returns a function that gives a directory its present content again, without locks: their process would be dead */
+function keepDirectory(directory: string): () => void {
+  const entries = readTree(directory).filter(([path]) => !/(\/lease\.json|\.lock)$/.test(path));
+  return () => {
+    rmSync(directory, { recursive: true });
+    for (const [path, mode, content] of entries)
+      if (content) writeFileSync(path, content, { mode });
+      else mkdirSync(path, { mode });
+  };
+}
+
+/** A kill breaks the command's connections, and undoes what it writes into the workspace from then on. */
+function startKillable(
+  practice: Practice,
+  workspace: string,
+  argv: readonly string[],
+  options: Pick<BarqueOptions, 'onEvent'>,
+): Barque {
+  const transports: Transport[] = [];
+  let undoWrites: (() => void) | undefined;
+  const refuseIfKilled = (host: string): void => {
+    if (undoWrites) throw new ProblemError(problem('ssh.unreachable', { address: host, port: 22, reason: 'timeout' }, { host }));
+  };
+  connection.transport = (host) => {
+    refuseIfKilled(host);
+    const transport = practice.hosts.transport(host);
+    transports.push(transport);
+    return { ...transport, startRoot: async (...args) => (refuseIfKilled(host), transport.startRoot(...args)) };
+  };
+  const onEvent = (event: RunEvent): void => {
+    if (event.type !== 'step-waiting') noteProgress();
+    options.onEvent?.(event);
+  };
+  noteProgress();
+  const command = commandLine(argv, { onEvent, hangTimeoutMs: 3 * 3_600_000 });
+  return {
+    kill: () => {
+      undoWrites ??= keepDirectory(workspace);
+      for (const transport of transports) void transport.close();
+      command.kill();
+    },
+    ended: command.ended.then(async (ended) => {
+      // requests are named by the second in which they are made
+      await sleep(2000);
+      if (!undoWrites) return ended;
+      undoWrites();
+      const notes = ended.notes.filter((line) => !line.startsWith('Completed steps are kept'));
+      return { ...ended, status: null, notes, problems: ended.problems.filter(({ code }) => code === 'restore.way-back') };
+    }),
+  };
+}
+
+/** Deploys a cluster on simulated hosts. Call everything on it through `runInVirtualTime`. */
+export async function deploySimulatedSite(topology: Topology, say: PairSite['say']): Promise<SimulatedPairSite> {
+  const practice = await startPractice(3, 2, 1000, 'memory');
+  // these hosts are never loaded again, so the timer that saves them can go
+  checkpointTime()();
+  const { folder, hosts, spec } = practice;
+  const [next, secrets, workspaces] = [join(folder, 'next'), join(folder, 'secrets'), join(folder, 'workspaces')];
+  const [workspace, spare] = [join(workspaces, 'first'), 'worker-2'];
+  await makePracticeBundle(next, '1.35.12');
+  writeFileSync(secrets, JSON.stringify({ [hosts.credentials.secret]: hosts.credentials.password }), { mode: 0o600 });
+  await practice.workspace.saveSpec(yaml({ ...spec, etcd: { ...spec.etcd, topology }, nodes: spec.nodes.slice(0, -1) }));
+  mkdirSync(workspaces);
+  renameSync(practice.workspace.dir, workspace);
+  const site: SimulatedPairSite = {
+    ...simulatedHosts(practice),
+    ...{ masters: ['master-1', 'master-2', 'master-3'], worker: 'worker-1', spare, workspace, say },
+    bundles: { deployed: hosts.bundle, next },
+    barque: (dir, args, options = {}) =>
+      startKillable(
+        practice,
+        dir,
+        [...args, '-w', dir, '--secrets', secrets, '--yes', ...(options.withoutJson ? [] : ['--json'])],
+        options,
+      ),
+    run: async (host, argv) => {
+      const result = await practice.run(host, ...argv).catch(() => undefined);
+      return result?.status === 0 ? result.output : undefined;
+    },
+    describeHost: (host) => {
+      const row = spec.nodes.find(({ name }) => name === host) ?? assert.fail(host);
+      return Promise.resolve({ ...row, nodeAddress: hosts.all.find(({ name }) => name === host)?.nodeAddress });
+    },
+    settle: () => sleep(90_000),
+    checkpoint: () => {
+      const parts = [hosts.checkpoint(), keepDirectory(workspaces), checkpointTime()];
+      return () => parts.forEach((rewind) => rewind());
+    },
+  };
+  const deployed = await runInVirtualTime(site.barque(workspace, ['apply', '-b', hosts.bundle]).ended);
+  assert.equal(deployed.status, 0, describeExit(deployed));
+  return site;
+}
