@@ -107,6 +107,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   reset: [...cleaning, ...shared('operations/reset')],
   upgrade: [...rolling, ...shared('operations/upgrade', 'catalog/upgrade-path.ts')],
   life: shared('operations', 'health'),
+  pairs: shared('operations', 'health'),
   reboot: [...rolling, ...shared('operations/reboot'), ...engine('resources/rebooted.ts')],
   access: engine('ssh'),
   bastion: engine('ssh'),

@@ -118,9 +118,9 @@ describe('the scenarios of the lab', () => {
     expect(() => findScenarios(['none'])).toThrow("no scenario 'none'");
   });
 
-  test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, manual installation)', () => {
+  test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, pairs, manual installation)', () => {
     expect(names(forRelease).join(' ')).toBe(
-      'readme readme-cluster mixed-systems selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded classic',
+      'readme readme-cluster mixed-systems selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded pairs classic',
     );
     expect(rotating[0]?.name).toBe('smoke');
   });

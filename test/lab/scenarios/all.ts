@@ -30,6 +30,7 @@ import { killed } from './killed.ts';
 import { kubeletFails } from './kubelet-fails.ts';
 import { largeBackup } from './large-backup.ts';
 import { lifeScenarios } from './life/life.ts';
+import { pairs } from './life/pairs.ts';
 import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix/matrix.ts';
 import { members, membersStacked } from './members/members.ts';
@@ -113,7 +114,7 @@ export const areas: Areas<SharingScenario> = Object.fromEntries(
 /** Every scenario that comes up in rounds, `smoke` first. */
 export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
 
-/** Scenarios that run only for a release: virtual machines, conformance and the frozen classic procedure. */
+/** Scenarios that run only for a release: virtual machines, conformance, pairs of operations and the frozen classic procedure. */
 export const forRelease: readonly SharingScenario[] = [
   readme,
   readmeCluster,
@@ -123,6 +124,7 @@ export const forRelease: readonly SharingScenario[] = [
   ...withLvs,
   healthLvs,
   conformanceUpgraded,
+  pairs,
   classic,
 ];
 
