@@ -31,7 +31,7 @@ import { normalizeInput } from '../../../shared/spec/draft/normalize.ts';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
-import { readTrustedKeys } from '../operations/move/host-keys.ts';
+import { readTrustedKeys } from '../ssh/trusted-keys.ts';
 import { nameAddresses } from '../operations/move/locate.ts';
 import { readMovableRecord } from '../operations/move/prepare.ts';
 import {

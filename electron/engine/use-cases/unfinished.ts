@@ -12,7 +12,7 @@ import { readReplicas, recordedMasterNames } from '../cluster/replicas.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
-import { readTrustedKeys } from '../operations/move/host-keys.ts';
+import { readTrustedKeys } from '../ssh/trusted-keys.ts';
 import type { RunRequest } from '../workspace/journal/request-schema.ts';
 import { latestDeployRequest, latestRun, readRunRequest } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';

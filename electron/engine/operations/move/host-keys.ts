@@ -1,30 +1,9 @@
 // known_hosts is indexed by address. During a move, a node's key is that in the request, whatever the file has for its new address.
 import { problem, type Problem } from '../../../../shared/problems/problem.ts';
 import type { MovingHost } from '../../../../shared/operations/move/request.ts';
-import {
-  changeKnownHosts,
-  fingerprint,
-  formatKnownHost,
-  type HostKeys,
-  parseKnownHostLines,
-  readKnownHostLines,
-} from '../../ssh/host-keys.ts';
-import { chooseSalt, findHostEntries, type KnownHost, parseKnownHost } from '../../ssh/known-hosts.ts';
-
-type SshAddress = Pick<MovingHost['to'], 'address' | 'port'>;
-
-const hostId = ({ address, port }: SshAddress): string => `[${address}]:${port}`;
-
-/** Reads a known_hosts file. The lookup returns the trusted keys of the first address that has an entry. */
-export async function readTrustedKeys(file: string): Promise<(...addresses: readonly SshAddress[]) => MovingHost['hostKeys']> {
-  const entries = parseKnownHostLines(await readKnownHostLines(file));
-  const revoked = new Set(entries.filter(({ marker }) => marker === '@revoked').map(({ key }) => key));
-  const isTrusted = ({ marker, key }: KnownHost) => marker === undefined && !revoked.has(key);
-  return (...addresses) =>
-    (addresses.map((one) => findHostEntries(entries, hostId(one)).filter(isTrusted)).find(({ length }) => length > 0) ?? []).map(
-      ({ type, key }) => ({ type, key }),
-    );
-}
+import { changeKnownHosts, fingerprint, formatKnownHost, type HostKeys, parseKnownHostLines } from '../../ssh/host-keys.ts';
+import { chooseSalt, findHostEntries, parseKnownHost } from '../../ssh/known-hosts.ts';
+import { hostId } from '../../ssh/trusted-keys.ts';
 
 /** Expects each node's keys at its new address. A node without keys, and a bastion, are checked as usual. */
 export function expectMovedKeys(stored: HostKeys, hosts: readonly MovingHost[]): HostKeys {
