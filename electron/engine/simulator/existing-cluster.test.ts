@@ -152,12 +152,13 @@ describe.each(['external', 'stacked'] as const)('an existing simulated cluster w
     expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
   });
 
-  it('is reported as unresponsive while no API server answers, and apply restores the static pod manifests', async () => {
+  it('is reported as unresponsive while no API server answers, and only a repair restores the static pod manifests', async () => {
     const manifest = `${layout.staticPods}/kube-apiserver.yaml`;
     const texts = masters.map((host) => onHost(host).readFile(manifest) ?? '');
     for (const host of masters) onHost(host).emptyDirectory(layout.staticPods);
     expect((await practice.readState(spec)).kind).toBe('silent');
-    expect(await apply(spec)).toMatch(/^success/);
+    expect(await apply(spec)).toContain('repair.manifest-missing');
+    expect(await practice.operate({ operation: 'repair' }, { spec })).toMatchObject({ outcome: 'success' });
     expect(masters.map((host) => onHost(host).readFile(manifest))).toEqual(texts);
   });
 
