@@ -7,6 +7,8 @@ import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
 /** The input for diffing resources: the host's observed state, and each file's desired content with run-time values filled in. */
 export interface DiffInput {
+  /** The paths that this step has just changed. */
+  readonly written?: ReadonlySet<string>;
   readonly layout: HostLayout;
   readonly observed: ObservedState;
   readonly contents: ReadonlyMap<Resource, Buffer>;

@@ -36,7 +36,10 @@ export class MemoryNode implements Node {
   readonly files = new Map<string, Entry>();
   readonly sysctls = new Map<string, string>();
   readonly modules = new Set<string>();
-  readonly units = new Map<string, { active: string; enabled: string; stamp: string; sub?: string; job?: boolean }>();
+  readonly units = new Map<
+    string,
+    { active: string; enabled: string; stamp: string; sub?: string; job?: boolean; since?: string }
+  >();
   readonly images = new Map<string, { digest: string; pinned: boolean }>();
   readonly content = new Set<string>();
   readonly commands = new Map<string, Command>();
@@ -214,7 +217,7 @@ export class MemoryNode implements Node {
     const stamps = args.map((name) => `${this.units.get(name)?.stamp ?? '-'}\n`).join('');
     const blocks = args.map((name) => {
       const unit = this.units.get(name);
-      return `Id=${name}\nLoadState=${unit ? 'loaded' : 'not-found'}\nActiveState=${unit?.active ?? 'inactive'}\nSubState=${unit?.sub ?? ''}\n${unit?.job ? 'Job=7\n' : ''}UnitFileState=${unit?.enabled ?? ''}\n`;
+      return `Id=${name}\nLoadState=${unit ? 'loaded' : 'not-found'}\nActiveState=${unit?.active ?? 'inactive'}\nSubState=${unit?.sub ?? ''}\n${unit?.job ? 'Job=7\n' : ''}UnitFileState=${unit?.enabled ?? ''}\nExecMainStartTimestamp=${unit?.since ?? ''}\n`;
     });
     return stamps + blocks.join('\n');
   }

@@ -27,17 +27,19 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
   );
   let changed = false;
   let ranHealthCheck = false;
+  const written = new Set<string>();
   for (const group of groupResources(resources.filter((resource) => unsatisfied.has(resource) || dependsOnEarlier(resource)))) {
     const [first] = group;
     const kind = kindOf(first);
     if ('changes' in kind) {
       await changeAndVerify(group, context, () => reconcileQuick(group, current, context, progress));
+      for (const resource of group) if ('path' in resource) written.add(resource.path);
       changed = true;
       continue;
     }
     const observeAgain = () => observeBatch(collectProbes([first], context.node.layout), contents, context);
     // earlier resources may have changed this one or what it depends on, and a health check may have taken minutes
-    const latest = changed || ranHealthCheck ? await observeAgain() : current;
+    const latest = changed || ranHealthCheck ? { ...(await observeAgain()), written } : current;
     ranHealthCheck ||= 'runCheck' in kind;
     if ('runCheck' in kind) {
       await kind.runCheck(first, context);

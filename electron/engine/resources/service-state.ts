@@ -90,7 +90,9 @@ function diffWatchedFiles(resource: ServiceResource, unit: UnitState, current: D
   if (digestAtStart !== undefined) return differs('runs with', digestAtStart, watchedFilesDigest(resource, current));
   const changed = resource.watch.filter((path) => {
     const state = observedPath(current, path);
-    return state.type === 'missing' || startedAt === undefined || state.changed > startedAt;
+    if (state.type === 'missing' || startedAt === undefined) return true;
+    // both times are whole seconds, and a unit that keeps failing starts often
+    return state.changed > startedAt || (state.changed === startedAt && current.written?.has(path) === true);
   });
   return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'the current file' }));
 }

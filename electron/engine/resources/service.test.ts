@@ -54,6 +54,15 @@ describe('a running service', () => {
     expect(starts).toEqual([]);
   });
 
+  it('is restarted if systemd has started it in the second in which its file is written', async () => {
+    answering.add('x');
+    // every file of this node was changed at this time
+    node.units.set(unit, { active: 'active', enabled: 'enabled', stamp: '-', since: 'Thu 1970-01-01 00:16:40 UTC' });
+    expect(await reconcile([service()], context)).toBe('satisfied');
+    await reconcile([{ kind: 'file', path: '/etc/x.conf', mode: 0o644, content: 'b' }, service()], context);
+    expect(starts).toEqual([unit]);
+  });
+
   it('is probed in the same round trip that reads its state', async () => {
     await startUnresponsive();
     node.trips.length = 0;
