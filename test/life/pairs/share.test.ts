@@ -19,13 +19,14 @@ async function expectToPass(args: readonly string[], signal: AbortSignal): Promi
   return Number(/^(\d+) cases/m.exec(output)?.[1]);
 }
 
-test('five pairs that have lost data, trusted a dropped CA or had no way out end healthy', { timeout }, async ({ signal }) => {
+test('pairs that have lost data, trusted a dropped CA or had no way out end healthy', { timeout }, async ({ signal }) => {
   const cases = [
     'stacked:restored-on-one-master:finished:relocate:same',
     'stacked:move-vip:kill@endpoint/update-system-addresses:rotate-ca-trust:same',
     'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
     'stacked:master-died-in-transit:finished:restore:same',
     'stacked:deployed-anew-after-rotation:finished:restore:same',
+    'stacked:change-hardening:lose@workers:restore:copy',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });

@@ -8,6 +8,7 @@ import { encryptionKey, nodePkiNames, nodeSshKeyName, pkiNames } from '../../../
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
+import { switchesEncryption } from '../../../../shared/operations/planner/hardening.ts';
 import { certificatesToReissue } from '../../../../shared/operations/planner/reconfigure/reissued-certificates.ts';
 import type { Site } from '../../../../shared/cluster/site.ts';
 import type { Authority } from '../../secrets/pki/authority.ts';
@@ -71,7 +72,9 @@ export async function ensureClusterPki(context: PkiContext, now: Date, signal: A
   const leaves = selectLeavesToIssue(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
   const pki = await ensurePki(existing, buildDesiredPki(context, leaves, now), now, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
-  if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
+  // taking back another copy's change needs a key too; if no master has one, no Secret is encrypted yet
+  if (site.spec.hardening === 'strict' || switchesEncryption(site))
+    pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
   await saveClusterPki(workspace, pki, existing);
   return pki;
 }
