@@ -11,6 +11,7 @@ import { assembleSite } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import { publishedMarker } from '../ca-change/node-resources.ts';
+import { recordWithoutNodes } from '../remove-node/remove-node.ts';
 import { restore } from './restore.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { versionsQuery } from './guards.ts';
@@ -206,6 +207,16 @@ describe('the plan of a restore', () => {
     ).toContain('old-w1');
     // w1 only has another host now, so it is not also listed as removed
     expect(intent.warnings.at(-1)?.params).toMatchObject({ joined: ['m3', 'w1'], gone: [] });
+  });
+
+  test('deletes the Node of a replaced host whose successor has not joined, since its pods never become Ready', () => {
+    const cluster = buildCluster();
+    const without = recordWithoutNodes(cluster.record, ['w1']);
+    const record = { ...without, nodes: cluster.record.nodes.map((node) => ({ ...node, joined: node.name !== 'w1' })) };
+    const site = assembleSite(record.spec, clusterUid, buildAllFacts(record.spec), buildTestBundle(record.spec), { record });
+    const { steps, warnings } = planWith(restore, { ...cluster, ...site, record }, request, noneRestored);
+    expect(buildPlan(site, steps).steps.map(({ id }) => id)).toContain('remove-former-nodes/m1');
+    expect(warnings.at(-1)?.params).toMatchObject({ joined: [], gone: ['w1'] });
   });
 
   test('resumes with the same masters that it started with', () => {

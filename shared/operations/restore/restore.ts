@@ -177,9 +177,11 @@ function hasJoinedSince(cluster: ObservedCluster, backup: Backup, name: string):
   return !isKnown || joinedAt > parseBackupTime(backup.name) || isFromPreviousCluster(backup.kubeSystem, cluster.record);
 }
 
-/** The host names of nodes that are in the backup but no longer in the cluster. */
+/** The host names of nodes that are in the backup but no longer in the cluster, even if a successor has begun to join. */
 const findRemovedNodes = (backup: Backup, { nodes }: ClusterRecord): string[] =>
-  backup.record.nodes.map(({ hostname }) => hostname).filter((name) => !nodes.some(({ hostname }) => hostname === name));
+  backup.record.nodes
+    .filter((former) => !nodes.some(({ hostname, joined }) => hostname === former.hostname && (joined || !former.joined)))
+    .map(({ hostname }) => hostname);
 
 /** The backup's spec with the current Kubernetes version and endpoint, because an apply can change neither. */
 const backupSpec = ({ record: { spec } }: Backup, { spec: { kubernetes, endpoint } }: ClusterRecord): ClusterSpec => ({
