@@ -160,6 +160,7 @@ export const backupProblems = {
       expected: 'a current etcd backup before any change is made',
       remedies: [
         'Fix the backup failure, and try again',
+        'If another copy of the workspace began this operation, any backup that it took is in that copy: continue there',
         {
           cli: 'Or accept the risk: add --skip-backup to the command',
           ui: 'Or accept the risk, and continue without a backup',
@@ -170,7 +171,11 @@ export const backupProblems = {
       what: '此操作不可撤销，但目前无法先做备份',
       found: p.latest === '' ? '工作区中没有任何备份' : `工作区中最新的备份是 ${p.latest}`,
       expected: 'etcd 当前状态的备份；未做任何更改',
-      remedies: ['排除无法备份的原因后重试', { cli: '或接受风险：在命令后加上 --skip-backup', ui: '或接受风险，不备份直接继续' }],
+      remedies: [
+        '排除无法备份的原因后重试',
+        '如果此操作由工作区的另一份副本发起，它所做的备份在那份副本中：请在那里继续',
+        { cli: '或接受风险：在命令后加上 --skip-backup', ui: '或接受风险，不备份直接继续' },
+      ],
     }),
   }),
   'backup.skipped': kind<{ latest: string }>({

@@ -160,11 +160,12 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
   const findUntried = (options: readonly Option[]) => options.find(({ args }) => !tried.has(keyOf(args)));
   const complete = async (all: readonly Advice[]) => (await Promise.all(all.map((one) => listOptions(trial, one)))).flat();
   let advice = firstAdvice;
+  let withoutBackup: Option[] = [];
   let status: Awaited<ReturnType<typeof readStatus>> | undefined;
   for (let runs = 0, waits = 0; runs < maxRuns;) {
     // nobody goes on in a copy after deleting the cluster in the other
     memory.copy = memory.deletedBy ?? memory.copy;
-    let option = findUntried([...(await complete(advice)), ...(memory.owed ? [{ args: memory.owed }] : [])]);
+    let option = findUntried([...withoutBackup, ...(await complete(advice)), ...(memory.owed ? [{ args: memory.owed }] : [])]);
     if (!option) {
       status ??= await readStatus(trial);
       const isComplete =
@@ -197,6 +198,10 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
     if (ended.status === 0 && !succeeded.includes(key)) tried.clear();
     if (ended.status === 0) succeeded.push(key);
     tried.set(key, ended.status === 0 ? 'succeeds' : listCodes(ended).join(' '));
+    // what was begun may have stopped etcd for good; the verdict excuses no lost write for a skipped backup
+    const isContinued = option.args[0] === 'resume' || option.args === memory.owed;
+    withoutBackup =
+      isContinued && listCodes(ended).includes('backup.required') ? [{ args: [...option.args, '--skip-backup'] }] : [];
     // what is left of the earlier advice is still good after a refusal
     advice = hasStarted(ended) || ended.status === 0 ? adviceOf(ended) : [...adviceOf(ended), ...advice];
     if (hasStarted(ended) || ended.status === 0 || option.prepare) status = undefined;

@@ -27,6 +27,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:master-died-in-transit:finished:restore:same',
     'stacked:deployed-anew-after-rotation:finished:restore:same',
     'stacked:change-hardening:lose@workers:restore:copy',
+    'stacked:roll-back:lose@leave:drill:copy',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });
