@@ -129,6 +129,19 @@ describe('applying a spec to a running cluster', () => {
       expect(codes(changesBetween({ spec: wanted, record, state, observed }))).toEqual(['cluster.member-unlisted w2']);
     });
 
+    test.each([
+      ['has run', ['m1', 'm2', 'm3', 'w2'], ['cluster.emptied w2']],
+      ['was never added', ['m1', 'm2', 'm3'], []],
+    ])('resumes the join on an empty host only if no member is lost: its member %s', (_, members, expected) => {
+      const observed = buildObservedHosts(wanted, {
+        ...Object.fromEntries(['m1', 'm2', 'm3'].map((name) => [name, { etcd: buildEtcdMember(name, members) }])),
+        w2: emptyHost,
+      });
+      const record = interruptedJoin('master');
+      const state = deriveClusterState(clusterUid, record, observed);
+      expect(codes(changesBetween({ spec: wanted, record, state, observed }))).toEqual(expected);
+    });
+
     test('refuses the join while any node is unreachable', () => {
       expect(codes(changes(wanted, { views: { w1: { ...emptyHost, reached: false } } }))).toEqual(['cluster.master-waits']);
       expect(changes(wanted, { views: { m2: { ...emptyHost, reached: false } } }).refused[0]?.params).toEqual({

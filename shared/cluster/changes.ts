@@ -12,7 +12,7 @@ import {
   isMutableSetting,
   needsNodes,
 } from './mutability.ts';
-import { findMemberList, isListedMember } from './etcd-lineage.ts';
+import { findMemberList, isListedMember, listLostJoiningMasters } from './etcd-lineage.ts';
 import { fitsQuota } from './health/etcd-space.ts';
 import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
@@ -145,6 +145,9 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   // a member that already votes no longer puts quorum at risk, wherever its join was interrupted
   const voting = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
   const joiningMasters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
+  const wipedWhileJoining = listLostJoiningMasters(observed, record).filter((name) =>
+    observed.hosts.some(({ host, reached }) => host === name && reached),
+  );
   return {
     scope: {
       kind: 'reconcile',
@@ -156,7 +159,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
     },
     refused: [
       ...(isUnresponsive(state) && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
-      ...wipedHosts(state).map((host) => problem('cluster.emptied', {}, { host })),
+      ...[...wipedHosts(state), ...wipedWhileJoining].map((host) => problem('cluster.emptied', {}, { host })),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
       ...(joiningMasters.length > 0 && unreachable.length > 0

@@ -12,11 +12,16 @@ import { listPastRuns } from '../workspace/journal/run-request.ts';
 import { resolve } from 'node:path';
 import { findPendingRemovals } from '../../../shared/operations/remove-node/pending-removals.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
-import type { ConnectionContext } from '../hosts/connection-context.ts';
+import { listLostJoiningMasters } from '../../../shared/cluster/etcd-lineage.ts';
+import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { observeCluster } from '../cluster/observe.ts';
+import { type ConnectionContext, withVault } from '../hosts/connection-context.ts';
+import { withFleet } from '../hosts/fleet.ts';
 import type { RunOptions } from '../operations/runner.ts';
 import { openHostKeys } from '../ssh/host-keys.ts';
 import { readRecord } from '../workspace/record.ts';
 import { readBundleVersion, applyRequest } from './run-requests.ts';
+import type { ClusterAccess } from './session.ts';
 
 // `leave` is the stored name of node removal, in requests and problem codes.
 
@@ -48,12 +53,28 @@ async function listRemovedNodes(workspace: Workspace): Promise<string[]> {
   return names;
 }
 
+/** The named masters that were lost while they joined. Only etcd knows whether such a master has a member to remove. */
+async function findLostWhileJoining(
+  access: ClusterAccess,
+  record: ClusterRecord | undefined,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<string[]> {
+  const { workspace, spec, connectOptions } = access;
+  if (!record?.nodes.some(({ name, master, joined }) => master && !joined && names.includes(name))) return [];
+  const masters = { ...spec, nodes: spec.nodes.filter(({ roles }) => roles.includes('master')) };
+  const { observed } = await withVault(workspace, access, () =>
+    withFleet(masters, connectOptions, signal, (fleet) => observeCluster(masters, fleet, signal)),
+  );
+  return listLostJoiningMasters(observed, record).filter((name) => names.includes(name));
+}
+
 /**
  * Yields the runs that replace lost nodes: one removes those still in the cluster, then an apply joins the hosts that the spec
  * now lists under their names. Take the next run only after the previous one has succeeded.
  */
 export async function* replacementRuns(
-  { workspace, spec, connectOptions, allowUnsigned }: Pick<RunOptions, 'workspace' | 'spec' | 'connectOptions' | 'allowUnsigned'>,
+  options: ClusterAccess & Pick<RunOptions, 'allowUnsigned'>,
   names: readonly string[],
   bundle: string,
   signal: AbortSignal,
@@ -61,7 +82,10 @@ export async function* replacementRuns(
   { readonly request: AnyRequest; readonly connectOptions: ConnectionContext['connectOptions']; readonly isLast: boolean },
   undefined
 > {
-  const nodes = findPendingRemovals(names, spec, await readRecord(workspace.dir), await listRemovedNodes(workspace));
+  const { workspace, spec, connectOptions, allowUnsigned } = options;
+  const record = await readRecord(workspace.dir);
+  const pending = findPendingRemovals(names, spec, record, await listRemovedNodes(workspace));
+  const nodes = [...new Set([...pending, ...(await findLostWhileJoining(options, record, names, signal))])];
   const apply = await applyRequest(workspace, bundle);
   if (nodes.length > 0) {
     // fail on an unreadable bundle now, before the lost nodes are irreversibly removed

@@ -28,6 +28,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:deployed-anew-after-rotation:finished:restore:same',
     'stacked:change-hardening:lose@workers:restore:copy',
     'stacked:roll-back:lose@leave:drill:copy',
+    'stacked:replace-master:lose@endpoint:replace-master:same',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });
