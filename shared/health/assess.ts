@@ -53,6 +53,8 @@ export interface Evidence {
   readonly moved?: readonly MovedHost[];
   /** What is said about each unfinished operation. It is advice, because the run that continues it checks the health too. */
   readonly unfinished?: readonly Problem[];
+  /** Says that the masters have a newer record than `record`. */
+  readonly stale?: Problem | undefined;
 }
 
 export interface Assessment extends DeliberateWork {
@@ -104,8 +106,11 @@ export function assessHealth(evidence: Evidence): Assessment {
     inMaintenance: listNodesInMaintenance(record, evidence.observed),
     inRemoval: listNodesInRemoval(evidence.unfinished ?? []),
   };
-  const sorted = [...unfinished, ...explainByWork(diagnoses, work)].toSorted(
-    (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+  const sorted = withStaleFirst(
+    evidence,
+    [...unfinished, ...explainByWork(diagnoses, work)].toSorted(
+      (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+    ),
   );
   const wontReboot = new Set(
     uncover(sorted)
@@ -136,6 +141,10 @@ export function assessHealth(evidence: Evidence): Assessment {
     },
   };
 }
+
+/** An outdated record may be the cause of any finding, so it leads them. It is no fault of the cluster, and keeps the verdict. */
+const withStaleFirst = ({ stale }: Evidence, sorted: Diagnosis[]): Diagnosis[] =>
+  stale ? [{ ...advice(maintenance, stale), severity: sorted[0]?.severity ?? 'advice' }, ...sorted] : sorted;
 
 /** Whether the host of a finding would not come back from a reboot. */
 export const preventsReboot = ({

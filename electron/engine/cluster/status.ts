@@ -14,9 +14,11 @@ import type { Workspace } from '../workspace/workspace.ts';
 import { readClusterCondition, recordClusterRestarted } from '../workspace/condition.ts';
 import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
-import { withNewestOperations } from '../../../shared/cluster/generation.ts';
+import { checkRecordIsCurrent, unknownGenerations, withNewestOperations } from '../../../shared/cluster/generation.ts';
 import { describeUnfinished, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
 import { readReplicas, recordedMasterNames } from './replicas.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
+import { readRecord } from '../workspace/record.ts';
 import { findMovedHosts } from './moved-hosts.ts';
 import { collectStatusDetails } from './status-details.ts';
 import { examineCluster } from './examine/examine.ts';
@@ -60,16 +62,16 @@ export async function checkCluster(
 ): Promise<ClusterCheckResult> {
   // read before querying the hosts, because a shutdown may finish meanwhile; a damaged journal must not hide the status
   const condition = await readClusterCondition(workspace).catch(() => undefined);
-  const [{ observation, record, examined, ...details }] = await retryWithoutFaultyHosts(
+  const [{ observation, record, stale, examined, ...details }] = await retryWithoutFaultyHosts(
     fleet,
     new Set(fleet.nodes.keys()),
     async (hosts) => {
       const observation = hosts === fleet && known?.observation ? known.observation : await observeCluster(spec, hosts, signal);
-      const record = known?.record ?? (await loadCurrentRecord(workspace, observation, hosts, signal));
+      const { record, stale }: CurrentRecord = known ?? (await loadCurrentRecord(workspace, observation, hosts, signal));
       // sequentially: concurrent requests would open a second session, with its own sudo, on every host
       const collected = await collectStatusDetails(spec, hosts, observation, signal);
       const examined = isDeployed(record) ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
-      return { ...collected, observation, record, examined };
+      return { ...collected, observation, record, stale, examined };
     },
   );
   const expires = await firstToExpire(workspace, spec);
@@ -87,9 +89,23 @@ export async function checkCluster(
   if (record === undefined || examined === undefined) return { status, health: undefined };
   const moved = await findMovedHosts(workspace, record, status.problems);
   const unfinished = listOpenRuns(record).map(describeUnfinished);
-  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed, moved, unfinished };
+  const evidence: Evidence = {
+    ...examined,
+    cluster: uid,
+    status,
+    record,
+    observed: observation.observed,
+    moved,
+    unfinished,
+    stale,
+  };
   const assessment = assessHealth(evidence);
   return { status: { ...status, health: assessment.report }, health: { ...evidence, ...assessment } };
+}
+
+interface CurrentRecord {
+  readonly record: ClusterRecord | undefined;
+  readonly stale?: Problem | undefined;
 }
 
 /** The workspace's record, with the runs that other copies have left unfinished. */
@@ -98,10 +114,15 @@ async function loadCurrentRecord(
   observation: Observation,
   fleet: Fleet,
   signal: AbortSignal,
-): Promise<ClusterRecord | undefined> {
+): Promise<CurrentRecord> {
   const record = await loadOrDeriveRecord(workspace, observation);
-  if (!isDeployed(record)) return record;
-  return withNewestOperations(record, await readReplicas(workspace.cluster.uid, recordedMasterNames(record), fleet, signal));
+  if (!isDeployed(record)) return { record };
+  const replicas = await readReplicas(workspace.cluster.uid, recordedMasterNames(record), fleet, signal);
+  const current = { record: withNewestOperations(record, replicas) };
+  if (unknownGenerations(record, replicas).length === 0) return current;
+  // a run of this workspace may have written that generation meanwhile
+  const problems = checkRecordIsCurrent((await readRecord(workspace.dir)) ?? record, replicas, observation.observed);
+  return { ...current, stale: problems.find(({ code }) => code === 'workspace.stale') };
 }
 
 /** Finds the first to expire among the workspace's certificates that a renewal covers. */

@@ -57,6 +57,21 @@ describe('a stale copy of a workspace', () => {
     expect(await b.sync()).toMatchObject({ changed: false });
   });
 
+  it('is told by its status to sync: as advice while the cluster is healthy, and before any fault', async () => {
+    const spec = await twoCopies(3, 1);
+    await a.deploy({ spec: withPorts(spec) });
+    const readHealth = async (copy: Practice) => (await copy.readStatus(spec)).health ?? expect.unreachable();
+    const stale = { problem: { code: 'workspace.stale' } };
+    const healthy = await readHealth(b);
+    expect([healthy.verdict, healthy.findings[0]]).toMatchObject(['healthy', { ...stale, severity: 'advice' }]);
+    expect((await readHealth(a)).findings.map(({ problem }) => problem.code)).not.toContain('workspace.stale');
+
+    await a.run('worker-1', 'rm', '-f', '/var/lib/kubelet/config.yaml');
+    const faulty = await readHealth(b);
+    expect(faulty.verdict).toBe((await readHealth(a)).verdict);
+    expect(faulty.findings.slice(0, 2)).toMatchObject([stale, { problem: { host: 'worker-1' } }]);
+  });
+
   it('is refused by every operation after another copy added nodes, and receives those nodes in a sync', async () => {
     const spec = await twoCopies(3, 2, { spare: ['master-2', 'master-3', 'worker-2'] });
     await b.operate({ operation: 'back-up', name: backup }, { spec });
