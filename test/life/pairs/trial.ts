@@ -213,6 +213,8 @@ export class Trial {
     const hasSeveralRuns = args[1] === 'replace' || said.some(({ code }) => code === 'restore.way-back');
     if (hasSeveralRuns || String(args) === String(memory.owed)) memory.owed = isSuccess ? undefined : args;
     if (args[0] === 'reset' && said.some(({ code }) => code === 'reset.unreached')) memory.owed = args;
+    // that reset was owed to the deleted cluster, not to a new one
+    if (args[0] === 'apply' && isSuccess && memory.owed?.[0] === 'reset') memory.owed = undefined;
     const others = memory.begun.filter((one) => String(one.args) !== String(args));
     memory.begun = isSuccess || args[0] === 'resume' ? others : [...others, { args, copy: memory.copy }];
   }
