@@ -101,11 +101,13 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
           ...(lostHosts.includes(one) && { prepare: () => trial.reinstall(one) }),
         }));
     }
-    case 'node remove':
-      return [
-        ...again('node', 'remove'),
-        ...(flags.includes('--gone') ? lostHosts.map((one) => ({ args: ['node', 'remove', one, '--gone'] })) : []),
-      ];
+    case 'node remove': {
+      const gone = flags.includes('--gone') ? [...lostHosts] : [];
+      // a host with an empty disk is as lost as one that is off
+      for (const one of flags.includes('--gone') ? memory.reinstalled : [])
+        if (!lostHosts.includes(one) && (await site.readFile(one, layout.clusterMarker)) === undefined) gone.push(one);
+      return [...again('node', 'remove'), ...gone.map((one) => ({ args: ['node', 'remove', one, '--gone'] }))];
+    }
     case 'restore':
     case 'reset':
       return again(command);
@@ -156,7 +158,7 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
   const tried = new Map<string, string>();
   const [succeeded, prepared] = [new Array<string>(), new Array<string>()];
   const keyOf = (args: Args) =>
-    `${formatArgs(args).replace(/ (-f|--confirm) \S+/, '')}${memory.copy === 'copy' ? ' (copy)' : ''}`;
+    `${formatArgs(args).replace(/ --confirm \S+|(?<= -f) \S+/, '')}${memory.copy === 'copy' ? ' (copy)' : ''}`;
   const findUntried = (options: readonly Option[]) => options.find(({ args }) => !tried.has(keyOf(args)));
   const complete = async (all: readonly Advice[]) => (await Promise.all(all.map((one) => listOptions(trial, one)))).flat();
   let advice = firstAdvice;

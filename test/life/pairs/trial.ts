@@ -210,7 +210,9 @@ export class Trial {
       if (memory.off[host] === 'returns') memory.off = { ...memory.off, [host]: 'excluded' };
     const hasMoved = events.some((event) => event.type === 'step-started' && event.step.startsWith('move-node'));
     if (isSuccess && hasMoved) memory.move = undefined;
-    const hasSeveralRuns = args[1] === 'replace' || said.some(({ code }) => code === 'restore.way-back');
+    // a rollback stays owed after a replacement
+    const hasSeveralRuns =
+      (args[1] === 'replace' && memory.owed?.[0] !== 'restore') || said.some(({ code }) => code === 'restore.way-back');
     if (hasSeveralRuns || String(args) === String(memory.owed)) memory.owed = isSuccess ? undefined : args;
     if (args[0] === 'reset' && said.some(({ code }) => code === 'reset.unreached')) memory.owed = args;
     // that reset was owed to the deleted cluster, not to a new one
