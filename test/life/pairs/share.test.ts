@@ -29,6 +29,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:change-hardening:lose@workers:restore:copy',
     'stacked:roll-back:lose@leave:drill:copy',
     'stacked:replace-master:lose@endpoint:replace-master:same',
+    'stacked:rotate-ca-trust:finished:rotate-ca-switch:copy',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });

@@ -60,14 +60,14 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   // any phase would drop the second CA
   if (!change && isRotationBundle(stored.certificates[kubernetesAuthority.certificate] ?? ''))
     throw new ProblemError(problem('ca.rotation-elsewhere', {}));
-  refuseOutOfOrder(change, phase, wasExpired);
+  if (change) refuseOutOfOrder(change, phase, wasExpired);
   const isResumed = change !== undefined && !change.isPaused;
   const rotationGenerations = change?.rotation && loadGenerations(stored, change.rotation);
   const signer = rotationGenerations?.[signsWithNewCa(phase) ? 'new' : 'old'] ?? stored;
   // a new etcd CA that is lost is created again, with its key
   const lacksEtcdKey =
     !(etcdAuthority.key in signer.secrets) && (!signsWithNewCa(phase) || etcdAuthority.certificate in signer.certificates);
-  if (lacksEtcdKey && (phase === 'switch-back' || (phase === 'extend' && !isResumed)))
+  if (lacksEtcdKey && ((phase === 'switch-back' && change) || (phase === 'extend' && !isResumed)))
     throw new ProblemError(problem('ca.no-etcd-key', {}));
   const startedAt = change?.startedAt ?? now.toISOString();
 
@@ -87,6 +87,8 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   const times = { trustedAt: change?.trustedAt, startedAt: Date.parse(startedAt) };
   const planner = caChangePlanner({ isExpired: wasExpired, isResumed, lacksEtcdKey, ...times });
   const planPhase: typeof planner.plan = (cluster, ...rest) => {
+    // only now is the workspace known to be current: another copy may have begun a rotation
+    if (!change) refuseOutOfOrder(change, phase, wasExpired);
     const planned = planner.plan(cluster, ...rest);
     return { ...planned, leaves: withAddressesInUse(planned.leaves, stored, cluster.record) };
   };
