@@ -1,4 +1,4 @@
-import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, isDeployed, mayHaveData } from '../../../shared/cluster/record.ts';
 import { answeringMasters, type ClusterState, deriveClusterState } from '../../../shared/cluster/state.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
@@ -58,6 +58,8 @@ export async function findCluster(
   const state = deriveClusterState(uid, stored, observation.observed);
   if (stored === undefined) return { state };
   if (!stored.nodes.some(({ name, master }) => master && observation.facts.has(name))) throwAll(fleet.unreachable);
+  // before `kubeadm init` the record has no identity that could stand in for a host's facts
+  if (!mayHaveData(stored)) throwAll(fleet.unreachable.filter(({ host }) => stored.spec.nodes.some(({ name }) => name === host)));
   const record = await refuseStaleRecord(workspace, stored, fleet, observation.observed, signal);
   const knownState = { record, first: pickMasterToQuery(observation.observed, record) };
   const site = assembleSite(

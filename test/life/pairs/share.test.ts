@@ -30,6 +30,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:roll-back:lose@leave:drill:copy',
     'stacked:replace-master:lose@endpoint:replace-master:same',
     'stacked:rotate-ca-trust:finished:rotate-ca-switch:copy',
+    'external:roll-back:lose@packages:uncordon:same',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });
