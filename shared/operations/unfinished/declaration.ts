@@ -20,7 +20,7 @@ export type Change = (typeof changes)[number];
 
 export const anyChange: readonly Change[] = changes;
 
-/** Every change but a restore or a reset, during which the masters may have different data, or none. */
+/** The known changes except a restore and a reset, during which the masters may have different data, or none. */
 export const whileDataIsWhole: readonly Change[] = changes.filter((change) => !['data', 'deletion', 'other'].includes(change));
 
 /** What a run leaves behind if it stops early. */
@@ -40,7 +40,10 @@ export interface Leaves<Request> {
 export interface UnfinishedTraits<Request> {
   /** By default it leaves the change `other`. A read-only operation, or one that cannot be resumed, leaves no run unfinished. */
   readonly leaves?: Leaves<Request>;
-  /** The unfinished changes during which it may run, besides its own; by default none. `pause`: any between two phases. */
+  /**
+   * The unfinished changes during which it may run, besides its own; by default none. `pause` stands for every operation that
+   * has ended a phase and waits for the operator.
+   */
   readonly runsDuring?: readonly (Change | 'pause')[];
   /** Further ones, if it finds expired certificates: no operation can be finished with those. */
   readonly recoversExpiryDuring?: readonly Change[];
