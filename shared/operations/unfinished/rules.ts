@@ -90,7 +90,7 @@ export const listOpenRuns = (record: ClusterRecord): UnfinishedRun[] =>
 
 /**
  * A request without what is valid only on the machine that made it, or must not come from a host: paths, commands, host keys, and
- * the operator's consent to a bundle or to a loss of data.
+ * the operator's consent to a bundle, to deleting the cluster's data or to going without a backup.
  */
 export function portableRequest(request: AnyRequest): AnyRequest {
   const portable = Object.entries(request).flatMap(([key, value]): [string, unknown][] => {
