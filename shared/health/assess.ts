@@ -101,7 +101,9 @@ export function assessHealth(evidence: Evidence): Assessment {
         plane: undefined,
       }
     : diagnose(evidence, diverged);
-  const unfinished = (evidence.unfinished ?? []).map((one) => advice(maintenance, one));
+  const unfinished = (evidence.unfinished ?? []).map((one) =>
+    (one.code === 'restore.pending' ? warning : advice)(maintenance, one),
+  );
   const work = {
     inMaintenance: listNodesInMaintenance(record, evidence.observed),
     inRemoval: listNodesInRemoval(evidence.unfinished ?? []),

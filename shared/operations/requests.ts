@@ -86,8 +86,15 @@ export function titlesOf(operation: RunOperation, language: Language, variant = 
 export const isAllowedInState = (state: StateKind, operation: RunOperation): boolean =>
   byName[operation].allowedIn?.includes(state) ?? true;
 
-/** Sets `skipBackup` on a request, if its operation supports that. */
+/** What an operator may accept for one run: going without the initial backup, and losing pods or manual edits. */
+export const consents = ['skipBackup', 'losePods', 'discardEdits'] as const;
+export type Consents = Readonly<Partial<Record<(typeof consents)[number], boolean | undefined>>>;
+
+/** Returns a request with those of the given consents that its operation knows. */
+export function withConsents<R extends { readonly operation: RunOperation }>(request: R, given: Consents): R {
+  const { shape = {} } = allOperations.find((one) => one.request.shape.operation.value === request.operation)?.request ?? {};
+  return { ...request, ...Object.fromEntries(consents.filter((key) => given[key] && key in shape).map((key) => [key, true])) };
+}
+
 export const withoutBackup = <R extends { readonly operation: RunOperation }>(request: R): R =>
-  allOperations.some(({ request: { shape } }) => shape.operation.value === request.operation && 'skipBackup' in shape)
-    ? { ...request, skipBackup: true }
-    : request;
+  withConsents(request, { skipBackup: true });

@@ -50,10 +50,18 @@ export const resume: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const until = parseUntil(args.until);
   const session = await openSession(args, console, false, signal);
-  const { skip, bundle, 'skip-backup': skipBackup } = args;
+  const { skip, bundle, 'skip-backup': skipBackup, 'lose-pods': losePods, 'discard-edits': discardEdits } = args;
   const { request, spec, yaml, skipped } = await resumeRequest(
     session.workspace,
-    { skip, skipBackup, bundle, access: session, askName: (prompt) => promptClusterName(invocation, prompt) },
+    {
+      skip,
+      skipBackup,
+      losePods,
+      discardEdits,
+      bundle,
+      access: session,
+      askName: (prompt) => promptClusterName(invocation, prompt),
+    },
     signal,
   );
   if (until !== undefined && !operationOf(request).stopsAtWindowEnd)

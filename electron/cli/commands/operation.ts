@@ -95,7 +95,7 @@ export const restore: Command = async (invocation) => {
     signal,
   );
   console.problems(notices);
-  for (const [index, { request, ...spec }] of runs.entries()) {
+  for (const [index, { request, followedBy, ...spec }] of runs.entries()) {
     // the reset's own impact would say that the cluster is gone for good
     const overallImpact = startsWithReset && index === 0 ? rollbackImpact({ skipsBackup: args['skip-backup'] }) : undefined;
     // the later runs can be planned only after the first
@@ -103,6 +103,7 @@ export const restore: Command = async (invocation) => {
     const exitCode = await runInTerminal(invocation, { ...session, ...spec }, request, {
       hasMoreRuns: index < runs.length - 1,
       overallImpact,
+      followedBy,
     });
     if (exitCode !== exit.success) return exitCode;
   }

@@ -4,7 +4,7 @@ import { type AnyRequest, operationOf, withoutBackup } from '../../../shared/ope
 import { skipConsequence } from '../../../shared/operations/step-kinds.ts';
 import { formatLocalTime } from '../../../shared/reports/local-time.ts';
 import { type Skip, stepTitleFromId } from '../../../shared/operations/run/skipping.ts';
-import { listSkippableSteps, type RunEnd, type RunListener, startRun } from '../../engine/use-cases/runs.ts';
+import { listSkippableSteps, type RunEnd, type RunListener, type StartOptions, startRun } from '../../engine/use-cases/runs.ts';
 import { exit, type Exit } from '../exit.ts';
 import { openProgress } from '../progress/open.ts';
 import type { Session } from '../session.ts';
@@ -59,6 +59,7 @@ interface TerminalOptions {
   readonly hasMoreRuns?: boolean;
   /** The impact of all the command's runs, which is shown instead of this run's own. */
   readonly overallImpact?: Impact | undefined;
+  readonly followedBy?: StartOptions['followedBy'];
 }
 
 /** Runs a request in the terminal: prints its plan summary, asks for confirmation, and shows progress and the result. */
@@ -66,7 +67,7 @@ export async function runInTerminal(
   { arguments: args, console, signal }: Invocation,
   session: Session,
   baseRequest: AnyRequest,
-  { skipped, until, speed, hasMoreRuns = false, overallImpact }: TerminalOptions = {},
+  { skipped, until, speed, hasMoreRuns = false, overallImpact, followedBy }: TerminalOptions = {},
 ): Promise<Exit> {
   const { language } = console;
   const msg = messages[language];
@@ -102,6 +103,7 @@ export async function runInTerminal(
     const options = {
       ...session,
       request,
+      followedBy,
       skipped,
       speed,
       language,

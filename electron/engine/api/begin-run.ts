@@ -16,7 +16,7 @@ export async function beginRun(
   }: Pick<EngineState, 'practiceHosts' | 'previews' | 'runs' | 'questions' | 'file'>,
   workspace: Workspace,
   request: NewRequest,
-  options: Pick<LiveRunOptions, 'timeoutFactor' | 'until' | 'beforeStart' | 'afterSuccess'> = {},
+  options: Pick<LiveRunOptions, 'timeoutFactor' | 'until' | 'followedBy' | 'beforeStart' | 'afterSuccess'> = {},
 ): Promise<{ run: string }> {
   const spec = await admitSpec(parseSpecOrThrow(request.spec), workspace);
   // a run without its secrets would fail at once

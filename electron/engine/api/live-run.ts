@@ -25,6 +25,7 @@ export interface LiveRunOptions {
   readonly until?: number | undefined;
   /** The language of the webhook notification. */
   readonly language?: Language | undefined;
+  readonly followedBy?: AnyRequest | undefined;
   /** Called after all checks have passed, before the first step. */
   readonly beforeStart?: (() => Promise<unknown>) | undefined;
   /** Starts the next run of the same operation. This run ends only afterwards, so a watching client finds the next. */
@@ -82,6 +83,7 @@ export class LiveRun {
       {
         ...{ workspace, spec, speed, until, language },
         request: newRequest,
+        followedBy: this.#options.followedBy,
         yaml: newRequest.spec,
         skipped: newRequest.skipped,
         openConnection: () => openConnectionContext(workspace, connectionInputs, signal),

@@ -92,7 +92,7 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
           engine,
           access.workspace,
           { ...first.request, spec: first.yaml, skipped: [] },
-          { afterSuccess: () => begin(rest) },
+          { followedBy: first.followedBy, afterSuccess: () => begin(rest) },
         );
       const started = await begin(runs);
       if (started) emit({ type: 'started', ...started });

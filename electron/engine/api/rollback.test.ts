@@ -46,7 +46,14 @@ it('an upgrade rollback validates before it resets, resumes after each run, and 
   for (const remaining of [['reset', 'deploy', 'restore'], ['deploy', 'restore'], ['restore']]) {
     const runs = await planRemainingRuns(practice.hosts.bundle);
     expect(runs.map(({ request }) => request.operation)).toEqual(remaining);
-    for (const next of runs.slice(0, 1)) expect(await practice.operate(next.request, { spec: next.spec })).toMatchObject(success);
+    for (const { request, spec, followedBy } of runs.slice(0, 1))
+      expect(await practice.operate(request, { spec, followedBy })).toMatchObject(success);
+    if (remaining[0] !== 'deploy') continue;
+    // the empty cluster is neither healthy nor worth a backup
+    const pending = { code: 'restore.pending', params: { name: backup } };
+    await expect(practice.operate({ operation: 'back-up', name: '20260202-000000' }, { spec })).rejects.toMatchObject({
+      problems: [pending],
+    });
   }
   const after = await readClusterView(practice, 'master-1');
   expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);

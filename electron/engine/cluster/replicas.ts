@@ -141,10 +141,11 @@ export class RecordStore {
 
   /**
    * Sends the record to the masters that are behind. The caller holds their leases.
+   * @param only a host, if no other is to get it
    * @returns the masters' problems, or none if a majority now has the record: one full disk must not prevent that master's
    * removal
    */
-  async replicate(signal: AbortSignal): Promise<Problem[]> {
+  async replicate(signal: AbortSignal, only?: string): Promise<Problem[]> {
     const record = this.#current;
     const latest = generationOf(record);
     if (record === undefined || latest === undefined) return [];
@@ -154,8 +155,9 @@ export class RecordStore {
       replicaGeneration.number !== latest.number ||
       replicaGeneration.run !== latest.run ||
       operations?.revision !== record.operations?.revision;
+    const masters = recordedMasterNames(record).filter((host) => (only ?? host) === host);
     const results = await Promise.all(
-      recordedMasterNames(record).map(async (host): Promise<readonly Problem[] | undefined> => {
+      masters.map(async (host): Promise<readonly Problem[] | undefined> => {
         try {
           const [replica] = await readReplicas(this.workspace.cluster.uid, [host], this.fleet, signal);
           // writing it as a `secret` syncs the file to disk and keeps no backup copy

@@ -4,7 +4,9 @@ import { isHealthCheck } from '../../../shared/plan/resources/health-check.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
 import { type Skip, resolveSkips } from '../../../shared/operations/run/skipping.ts';
-import type { ClusterRecord } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, mayHaveData } from '../../../shared/cluster/record.ts';
+import { resolveEndpoint } from '../../../shared/components/chosen.ts';
+import { barqueFiles } from '../../../shared/model/layout.ts';
 import { observedUidAndRevision } from '../../../shared/cluster/state.ts';
 import { deferredForUnreachable } from '../../../shared/operations/planner/scope.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
@@ -40,6 +42,8 @@ import type { ResourceContext } from '../resources/context.ts';
 export interface ExecutionOptions {
   readonly run: string;
   readonly request: AnyRequest;
+  /** The run without which a new deployment is not complete. It is recorded as unfinished from the deployment's start. */
+  readonly followedBy?: AnyRequest | undefined;
   /** Who starts the run, as shown to other operators: `user@machine`. */
   readonly who: string;
   readonly maskSecrets: Mask;
@@ -153,6 +157,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       await baselines
         .begin(recordTransition.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
         .catch(unlessCancelled(runSignal));
+    if (changes.some(releasesVip)) await endVipReleases(deployment, runSignal).catch(unlessCancelled(runSignal));
     distributor = needsLease ? await startBlobTransfer(deployment, runSignal) : undefined;
     monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
     const concurrency = distributor ? { ...limits, uploads: limits.overall } : limits;
@@ -187,12 +192,11 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
             const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
             const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
             const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
-            if (needsLease && record) entry.onSuccess(record);
+            const remaining = needsLease && record ? entry.onSuccess(record) : [];
             await (record === undefined ? archiveRecord(workspace, options.run) : store.save(record));
             // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
-            return {
-              problems: [...(needsLease && record ? await store.replicate(new AbortController().signal) : []), ...notices],
-            };
+            const missed = needsLease && record ? await store.replicate(new AbortController().signal) : [];
+            return { problems: [...missed, ...notices, ...remaining] };
           },
           () => undefined,
           runSignal,
@@ -219,7 +223,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
         // without a lease the run has changed nothing
         if (needsLease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
       }
-      result = { ...result, problems };
+      result = { ...result, problems: [...problems, ...entry.missed] };
     }
     if (needsLease) await baselines.end(store.current);
     const { outcome, problems, skipped } = result;
@@ -239,6 +243,23 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     if (needsLease) await releaseLeases();
     await journal.close();
   }
+}
+
+const releasesVip = ({ resources }: Step): boolean =>
+  resources.some((resource) => isHealthCheck(resource) && resource.check.name === 'vip-released');
+
+/** The master at which an earlier run was interrupted may still refuse the VIP, and be the only one that could take it. */
+async function endVipReleases({ site, fleet, contextOf }: Deployment, signal: AbortSignal): Promise<void> {
+  const resources = resolveEndpoint(site.spec.endpoint).vipRelease?.undo ?? [];
+  const masters = site.masters.filter(({ name }) => fleet.nodes.has(name));
+  await Promise.all(
+    masters.map(({ name }) =>
+      reconcile(
+        resources,
+        contextOf(name, () => undefined, signal),
+      ),
+    ),
+  );
 }
 
 /** Ignores errors after cancellation, which the steps report themselves. */
@@ -302,11 +323,16 @@ function createStepRunner(
       emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
     };
     const reconciled = await reconnector.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
+    // other copies of the workspace would take a marked host without the record for a damaged master of their own cluster
+    if (
+      !mayHaveData(store.current) &&
+      step.resources.some((one) => one.kind === 'file' && one.path === barqueFiles.clusterMarker)
+    )
+      await store.replicate(signal, step.host);
     // changes from before a lost connection are not reported again afterwards
     const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
     // releasing the VIP changes no resource, but the later step that returns the master to service must still run
-    const releasesVip = step.resources.some((resource) => isHealthCheck(resource) && resource.check.name === 'vip-released');
-    if (outcome === 'changed' || releasesVip) touched.add(step.id);
+    if (outcome === 'changed' || releasesVip(step)) touched.add(step.id);
     return outcome;
   };
 }

@@ -30,7 +30,9 @@ export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'wo
 }
 
 export interface RunOptions
-  extends PlanOptions, Pick<ExecutionOptions, 'run' | 'pausing' | 'reconnectPolicy' | 'skipped' | 'speed' | 'until'> {}
+  extends
+    PlanOptions,
+    Pick<ExecutionOptions, 'run' | 'followedBy' | 'pausing' | 'reconnectPolicy' | 'skipped' | 'speed' | 'until'> {}
 
 export interface PlanListener {
   /** Called when a stage begins; `reach` is connecting to the hosts. */

@@ -10,6 +10,7 @@ import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import {
   changeOf,
   continuesAny,
+  describeUnfinished,
   explainRefusal,
   leavesOf,
   listBlockingRuns,
@@ -50,6 +51,7 @@ export async function findRefusals(
 }
 
 export async function listRefusals(workspace: Workspace, request: AnyRequest, record: ClusterRecord): Promise<Refusals> {
+  if (!isDeployed(record)) return () => [];
   const recorded = record.operations?.unfinished ?? [];
   const { before, after, caRun, change } = await listImpliedRuns(workspace, record);
   const isNew = (run: UnfinishedRun) => !recorded.some((other) => changeOf(other) === changeOf(run));
@@ -93,14 +95,18 @@ async function listImpliedRuns({ dir, pki }: Workspace, record: ClusterRecord) {
 
 /** Keeps a run in the record's list of unfinished ones, from the moment at which it has begun until it succeeds. */
 export class RunEntry {
+  /** Why most masters have not learnt that the run has begun. That stops no run: a reset must work on full disks. */
+  missed: readonly Problem[] = [];
   readonly #author: Pick<UnfinishedRun, 'run' | 'by' | 'startedAt'>;
+  readonly #next: AnyRequest | undefined;
   #begun: Promise<void> | undefined;
 
   constructor(
     private readonly store: RecordStore,
     private readonly request: AnyRequest,
-    { run, who }: { readonly run: string; readonly who: string },
+    { run, who, followedBy }: { readonly run: string; readonly who: string; readonly followedBy?: AnyRequest | undefined },
   ) {
+    this.#next = followedBy;
     this.#author = { run, by: who, startedAt: Date.now() };
   }
 
@@ -112,10 +118,12 @@ export class RunEntry {
     );
   }
 
-  /** Called before the record is saved for the first step. The first deployment has the record's `stage` instead. */
+  /** Called before the record is saved for the first step. A new deployment has the record's `stage`, and lists only what follows it. */
   atStart(record: ClusterRecord): void {
     const leaves = leavesOf(this.request);
-    if (!isDeployed(record)) this.store.setUnfinished([]);
+    const { store } = this;
+    const following = isDeployed(store.current) ? [] : [...store.unfinished];
+    if (!isDeployed(record)) store.setUnfinished(this.#next ? [unfinishedRun(this.#next, this.#author, true)] : following);
     else if (leaves && (!leaves.from || continuesAny(this.request, this.store.unfinished))) this.#begin();
   }
 
@@ -127,13 +135,15 @@ export class RunEntry {
     await (this.#begun ??= (async () => {
       this.#begin();
       await store.save(record);
-      await store.replicate(signal);
+      this.missed = await store.replicate(signal);
     })());
   }
 
-  /** Called before the record is saved after the last step. */
-  onSuccess(record: ClusterRecord): void {
-    this.store.setUnfinished(withRunSucceeded(this.store.unfinished, this.request, this.#author, record));
+  /** Called before the record is saved after the last step. @returns what is still to do, if no further run of the command does it */
+  onSuccess(record: ClusterRecord): Problem[] {
+    const unfinished = withRunSucceeded(this.store.unfinished, this.request, this.#author, record);
+    this.store.setUnfinished(unfinished);
+    return this.#next ? [] : unfinished.filter((run) => changeOf(run) === 'data').map(describeUnfinished);
   }
 
   #begin(): void {

@@ -44,7 +44,8 @@ export interface DeployOptions {
   readonly onPlanned?: () => void;
 }
 
-export interface OperateOptions extends Omit<DeployOptions, 'onPlanned'>, Pick<RunOptions, 'reconnectPolicy' | 'speed'> {
+export interface OperateOptions
+  extends Omit<DeployOptions, 'onPlanned'>, Pick<RunOptions, 'reconnectPolicy' | 'speed' | 'followedBy'> {
   readonly maskSecrets?: (text: string) => string;
   readonly onPlanned?: (deployment: Deployment) => void;
   /** Runs between the plan and its first step. */
@@ -121,12 +122,13 @@ export class Practice {
       prepare,
       reconnectPolicy = fastRetries,
       speed,
+      followedBy,
     }: OperateOptions = {},
   ): Promise<RunEnd> {
     const { workspace } = this;
     const yaml = await workspace.readSpec();
     const connectOptions = await this.connectOptions();
-    const runOptions = { maskSecrets, addToMask: () => undefined, who: 'ops@laptop', reconnectPolicy, speed };
+    const runOptions = { maskSecrets, addToMask: () => undefined, who: 'ops@laptop', reconnectPolicy, speed, followedBy };
     const options = { ...runOptions, workspace, spec, yaml, request, connectOptions, skipped, run: await workspace.newRun() };
     const listener: RunListener = {
       missing,

@@ -1,5 +1,6 @@
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import { parseControlPlaneVersions } from '../../../shared/cluster/control-plane-versions.ts';
+import { withNewestOperations } from '../../../shared/cluster/generation.ts';
 import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assembleSite } from '../../../shared/cluster/site.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
@@ -7,6 +8,7 @@ import { type Backup, inferBackupVersion } from '../../../shared/cluster/backups
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { versionsQuery } from '../../../shared/operations/restore/guards.ts';
 import type { RestoreRequest } from '../../../shared/operations/restore/request.ts';
+import { changeOf, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import { bundle as bundleCheck } from '../../../shared/preflight/bundle.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -17,11 +19,12 @@ import { type Bundle, openBundle } from '../bundle/bundle.ts';
 import { signatureFindings, unsignedBundleAcceptances } from '../bundle/signature/trust.ts';
 import { verifyWholeBundle } from '../bundle/verify-contents.ts';
 import { observeCluster } from '../cluster/observe.ts';
+import { readReplicas, recordedMasterNames } from '../cluster/replicas.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { run } from '../node/verbs.ts';
 import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
-import type { PlanOptions } from '../operations/runner.ts';
+import type { PlanOptions, RunOptions } from '../operations/runner.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import { latestRequest, listPastRuns } from '../workspace/journal/run-request.ts';
@@ -32,7 +35,7 @@ type Options = Omit<PlanOptions, 'request'>;
 
 /** The runs of a rollback, in order. Start each only after the previous one has succeeded. */
 export interface RollbackPlan {
-  readonly runs: readonly Pick<PlanOptions, 'request' | 'spec' | 'yaml'>[];
+  readonly runs: readonly Pick<RunOptions, 'request' | 'followedBy' | 'spec' | 'yaml'>[];
   /** Notices to show before the first run. */
   readonly notices: readonly Problem[];
   /** Set if the first run deletes the current cluster. */
@@ -77,7 +80,7 @@ export async function planRollback(
     // masters that an interrupted reset has already cleaned report no version
     const latest = await latestRequest(workspace);
     const isResetting = latest?.operation === 'reset' && latest.nodes === undefined;
-    const deploy = { ...earlier, request: { operation: 'deploy', bundle: path, accepted } as const };
+    const deploy = { ...earlier, request: { operation: 'deploy', bundle: path, accepted } as const, followedBy: restore };
     const restoreRun = { ...earlier, request: restore };
     const record = await readRecord(workspace.dir);
     // the cluster is not deployed, so it needs no reset
@@ -87,7 +90,11 @@ export async function planRollback(
     return await withVault(workspace, options, () =>
       withFleet(currentSpec, connectOptions, signal, async (fleet): Promise<RollbackPlan> => {
         const runningVersions = await readVersions(record, fleet, signal);
-        if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
+        // without a control plane there is nothing to restore into, as after a rollback that another copy of the workspace began
+        const isInstalled =
+          runningVersions.length > 0 && !isResetting && !(await isResetRecorded(record, options, fleet, signal));
+        const versions = [record.spec.kubernetes.version, ...runningVersions];
+        if (isInstalled && versions.every((one) => minorOf(one) === minorOf(version)))
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };
         await checkBeforeReset({ ...options, spec }, { backup, bundle, allowed }, fleet, signal);
         const reset = {
@@ -120,11 +127,21 @@ function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, ve
   };
 }
 
-/** The recorded Kubernetes version, and that of each control plane pod: in an unfinished upgrade they differ. */
-async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
+async function isResetRecorded(
+  record: ClusterRecord,
+  { workspace }: Options,
+  fleet: Fleet,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const replicas = await readReplicas(workspace.cluster.uid, recordedMasterNames(record), fleet, signal);
+  return listOpenRuns(withNewestOperations(record, replicas)).some((one) => changeOf(one) === 'deletion');
+}
+
+/** The Kubernetes version of each control plane pod: in an unfinished upgrade they differ. */
+async function readVersions({ nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
   const results = await Promise.all(masters.map((master) => master.request([run(15, versionsQuery(master.layout))], signal)));
-  return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => parseControlPlaneVersions(output))];
+  return results.flatMap(([{ output }]) => parseControlPlaneVersions(output));
 }
 
 /** Throws unless all hosts are reachable, the earlier bundle fits them and is trusted, and bundle and snapshot are intact. */

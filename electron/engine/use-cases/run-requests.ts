@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { LocalizedText } from '../../../shared/model/language.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
-import { operationOf, type RequestOf, withoutBackup } from '../../../shared/operations/requests.ts';
+import { operationOf, type RequestOf, type Consents, withConsents } from '../../../shared/operations/requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { openBundle } from '../bundle/bundle.ts';
@@ -55,10 +55,9 @@ export async function repairRequest(
   return { ...(isUsable && verification), operation: 'repair', nodes, discardEdits };
 }
 
-export interface ResumeOptions {
+export interface ResumeOptions extends Consents {
   /** Steps that failed in the latest run, and are skipped from now on. */
   readonly skip: readonly string[];
-  readonly skipBackup: boolean;
   /** Replaces the run's bundle. */
   readonly bundle?: string | undefined;
   /** With it, an operation that the masters list as unfinished comes before the workspace's latest run. */
@@ -73,7 +72,7 @@ export interface ResumeOptions {
  */
 export async function resumeRequest(
   workspace: Workspace,
-  { skip, skipBackup, bundle, askName, access }: ResumeOptions,
+  { skip, bundle, askName, access, ...given }: ResumeOptions,
   signal: AbortSignal,
 ): Promise<Pick<RunOptions, 'request' | 'spec' | 'yaml'> & { readonly skipped: Skip[] }> {
   let request = await (access ? findRequestToResume(access, bundle, signal) : latestRequest(workspace));
@@ -88,5 +87,5 @@ export async function resumeRequest(
     request = { ...request, cluster: typedName };
   }
   if (bundle !== undefined && needsBundle(request)) request = { ...request, bundle };
-  return { request: skipBackup ? withoutBackup(request) : request, spec, yaml: request.spec, skipped };
+  return { request: withConsents(request, given), spec, yaml: request.spec, skipped };
 }

@@ -79,7 +79,6 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
     const hasDns = resultOf(dnsQuery(cluster)).output.trim() !== '';
     const { steps } = inSequence(
       [
-        caState.isResumed === true && !isAllAtOnce ? endVipReleases(cluster) : [],
         isAllAtOnce ? cluster.nodes.map((node) => updateAtOnce(context, node)) : rollingUpdateMasters(context),
         [publishCaStep(cluster, cluster.first, requestedAt)],
         isAllAtOnce ? restartAgentsAtOnce(context, requestedAt) : rollingRestartAgents(context, requestedAt),
@@ -113,12 +112,6 @@ function ignoreUnmanagedNodes(cluster: ObservedCluster, steps: readonly StepDraf
       ? { ...resource, check: { ...resource.check, unreachableNodes: [...(resource.check.unreachableNodes ?? []), ...names] } }
       : resource;
   return steps.map((step) => ({ ...step, resources: step.resources.map(ignore) }));
-}
-
-/** The master at which a run was interrupted may still refuse the VIP, and be the only one that could take it from the first. */
-function endVipReleases({ spec, masters }: ObservedCluster): StepDraft[] {
-  const resources = resolveEndpoint(spec.endpoint).vipRelease?.undo;
-  return resources ? masters.map((node) => ({ phase: 'certificates', kind: kinds.endVipRelease, node, resources })) : [];
 }
 
 /** Updates one master at a time, always in the same order, so that a resumed run first finishes the interrupted master. */

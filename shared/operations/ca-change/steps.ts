@@ -2,12 +2,6 @@ import type { StepKind } from '../../plan/step-kind.ts';
 
 // The steps of a CA extension or rotation. A `title` is the step's stored id.
 
-export const endVipRelease: StepKind = {
-  title: 'ca-vip',
-  label: { en: 'let the master hold the VIP again', zh: '允许此 master 重新持有 VIP' },
-  typicalMs: 500,
-};
-
 export const updateControlPlane: StepKind = {
   title: 'ca-control-plane',
   label: { en: 'install the CA certificates and restart the control plane', zh: '安装 CA 并重启控制平面' },

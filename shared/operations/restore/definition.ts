@@ -17,7 +17,12 @@ export const restoreOperation = clusterOperation(restoreRequest, {
     states.unresponsive,
     states.dataDiverged,
   ],
-  leaves: { change: 'data', from: ({ title }) => title === stopControlPlane.title },
+  leaves: {
+    change: 'data',
+    from: ({ title }) => title === stopControlPlane.title,
+    // only a rollback's restore is recorded before it begins
+    describePause: ({ backup }) => problem('restore.pending', { name: backup }),
+  },
   runsDuring: anyChange,
   overridesMaintenance: true,
   settles: () => ['deletion'],

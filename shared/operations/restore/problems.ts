@@ -148,6 +148,27 @@ export const restoreProblems = {
       remedies: ['中断后再次执行同一命令即可继续', '完成后请修改您自己保存的配置中的 kubernetes.version'],
     }),
   }),
+  'restore.pending': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The rollback is unfinished: the cluster does not have its data yet',
+      found: `it was deployed anew, and the backup ${p.name} was not restored`,
+      expected: 'the restore, before anything is written to the empty cluster',
+      remedies: [
+        { cli: `Run \`barque restore ${p.name}\``, ui: `Restore ${p.name} on the “Backups” page` },
+        'To go on without the data, delete the cluster and deploy it again',
+      ],
+    }),
+    zh: (p) => ({
+      what: '回退尚未完成：集群还没有恢复数据',
+      found: `集群已重新部署，但尚未恢复备份 ${p.name}`,
+      expected: '先恢复备份，再向这个空集群写入数据',
+      remedies: [
+        { cli: `执行 \`barque restore ${p.name}\``, ui: `在“备份”页面恢复 ${p.name}` },
+        '如果不再需要这些数据，请卸载集群后重新部署',
+      ],
+    }),
+  }),
   'restore.keeps-version': kind<{ backup: string; runs: string }>({
     retry: false,
     isNotice: true,
@@ -253,15 +274,21 @@ export const restoreProblems = {
     retry: true,
     en: (p) => ({
       what: 'The master lacks etcdutl, which is needed to restore etcd',
-      found: `${p.path} does not exist: the cluster was created by an earlier version of Barque`,
+      found: `${p.path} does not exist: an earlier version of Barque created the cluster, or the host was reset`,
       expected: 'an etcdutl binary that matches the running etcd version',
-      remedies: ['Copy etcdutl to that path, from etcd’s release archive or the etcd image'],
+      remedies: [
+        'Copy etcdutl to that path, from etcd’s release archive or the etcd image',
+        'If all masters were reset, restore with the bundle of the backup’s version: Barque then deploys the cluster first',
+      ],
     }),
     zh: (p) => ({
       what: 'master 上缺少恢复 etcd 的程序',
-      found: `没有 ${p.path}：集群由较早版本的 Barque 创建`,
+      found: `没有 ${p.path}：集群由较早版本的 Barque 创建，或该主机已被重置`,
       expected: '与运行中的 etcd 版本一致的 etcdutl；尚未开始任何操作',
-      remedies: ['将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有'],
+      remedies: [
+        '将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有',
+        '如果所有 master 都已被重置，请在恢复时指定与备份版本相同的离线包，Barque 会先部署集群',
+      ],
     }),
   }),
   'restore.no-key': kind<{ name: string }>({
@@ -408,6 +435,7 @@ export const restoreSamples: SamplesOf<typeof restoreProblems> = {
   'restore.older-version': [{ name: '20260131-093005', backup: '1.36.8', runs: '1.37.3' }],
   'restore.other-bundle': [{ backup: '1.35.12', bundle: '1.36.8' }],
   'restore.way-back': [{ name: '20260131-093005', version: '1.36.8' }],
+  'restore.pending': [{ name: '20260131-093005' }],
   'restore.keeps-version': [{ backup: '1.36.4', runs: '1.36.8' }],
   'restore.encrypted': [{}],
   'restore.cluster-anew': [{}],

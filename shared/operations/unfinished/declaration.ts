@@ -31,6 +31,8 @@ export interface Leaves<Request> {
   readonly from?: (step: Pick<Step, 'title' | 'risk'>, request: Request) => boolean;
   /** Whether a successful run has only ended a phase, and the operation waits for the operator. */
   readonly isPausedAfter?: (request: Request, record: ClusterRecord) => boolean;
+  /** What is said of it during that pause, in place of `operation.unfinished`. */
+  readonly describePause?: (request: Request) => Problem;
   /** Whether the record shows that nothing is left to do, whichever run did it. */
   readonly isOver?: (request: Request, record: ClusterRecord) => boolean;
   /** The problems that refuse other operations, in place of `operation.unfinished`. */

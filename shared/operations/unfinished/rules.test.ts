@@ -117,7 +117,7 @@ describe('the list of unfinished runs', () => {
 
 it('shares no path, command, host key or consent with other copies of a workspace', () => {
   const accepted = [{ check: 'signature' }] as never;
-  expect(portableRequest({ ...requests.upgrade, accepted, skipBackup: true })).toEqual({
+  expect(portableRequest({ ...requests.upgrade, accepted, skipBackup: true, losePods: true, discardEdits: true })).toEqual({
     operation: 'upgrade',
     bundle: '',
     accepted: [],

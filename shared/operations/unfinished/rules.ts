@@ -1,7 +1,7 @@
 // Which operations may run while others are unfinished, and how a run changes the list of those. The list is oldest first.
 import type { ClusterRecord, UnfinishedRun } from '../../cluster/record.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import { type AnyRequest, anyRequest, buildRunName, operationOf, runTitles } from '../requests.ts';
+import { type AnyRequest, anyRequest, buildRunName, consents, operationOf, runTitles } from '../requests.ts';
 import type { Change, Leaves } from './declaration.ts';
 
 /** An unfinished run with its parsed request, which is undefined if a later release has stored it. */
@@ -68,6 +68,8 @@ export function listBlockingRuns(
 /** Says what is unfinished, with the way on and the way back. */
 export function describeUnfinished(run: UnfinishedRun): Problem {
   const { request, change } = parse(run);
+  const pause = request && run.isPaused && leavesOf(request)?.describePause?.(request);
+  if (pause) return pause;
   const [en = run.operation, zh = run.operation] = (['en', 'zh'] as const).map(
     (language) => request && runTitles(buildRunName(request), language).name,
   );
@@ -90,11 +92,11 @@ export const listOpenRuns = (record: ClusterRecord): UnfinishedRun[] =>
 
 /**
  * A request without what is valid only on the machine that made it, or must not come from a host: paths, commands, host keys, and
- * the operator's consent to a bundle, to deleting the cluster's data or to going without a backup.
+ * the operator's consent to a bundle, to losing data, pods or edits, or to going without a backup.
  */
 export function portableRequest(request: AnyRequest): AnyRequest {
   const portable = Object.entries(request).flatMap(([key, value]): [string, unknown][] => {
-    if (value === undefined || ['command', 'successor', 'skipBackup', 'by', 'spec', 'skipped'].includes(key)) return [];
+    if (value === undefined || ['command', 'successor', 'by', 'spec', 'skipped', ...consents].includes(key)) return [];
     return [[key, key === 'bundle' || key === 'cluster' ? '' : key === 'accepted' ? [] : value]];
   });
   const hosts = 'hosts' in request && { hosts: request.hosts.map((host) => ({ ...host, hostKeys: [] })) };

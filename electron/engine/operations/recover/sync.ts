@@ -81,6 +81,8 @@ export async function syncWorkspace(
   const extraHosts = mustRebuildNodes && applied === undefined ? currentSpec.nodes.map(({ name }) => name) : [];
   const spec = withLocalSshSettings(applied ?? base.spec, currentSpec, extraHosts);
   return withHosts(spec, async (fleet, observation) => {
+    // before `kubeadm init` the record has no identity that could stand in for a host's facts
+    if (base.stage === 'preparing') throwAll(fleet.unreachable);
     const run = await workspace.newRun();
     const merged = mustRebuildNodes ? withLiveNodes(uid, base, spec, observation) : { ...base, spec };
     const unknown = unknownGenerations(merged, replicas);
