@@ -1,7 +1,11 @@
+import { pkiNames } from '../model/pki-names.ts';
 import { kind } from './define.ts';
 
 /** Why a stored CA cannot be used. */
 export type AuthorityFault = 'incomplete' | 'unreadable' | 'mismatch';
+
+const lacksEtcdKey = ({ authority, fault }: { authority: string; fault: AuthorityFault }): boolean =>
+  authority === pkiNames.etcdAuthority.certificate && fault === 'incomplete';
 
 const faults: Record<AuthorityFault, { en: string; zh: string }> = {
   incomplete: {
@@ -47,6 +51,15 @@ export const pkiProblems = {
       found: faults[p.fault].en,
       expected: 'the original certificate and key',
       remedies: [
+        ...(lacksEtcdKey(p)
+          ? [
+              'The masters do not store the key of an external etcd’s CA. Use the copy of the workspace that created this CA',
+              {
+                cli: 'If that copy is lost, replace the CAs, beginning with `barque certs rotate-ca trust`',
+                ui: 'If that copy is lost, rotate the CAs on the “Certificates” page',
+              },
+            ]
+          : []),
         'Restore the workspace, with its vault, from a backup',
         'If the cluster was never deployed, start with an empty workspace. Do not do this for an existing cluster: a new CA would lock out every node',
       ],
@@ -56,6 +69,15 @@ export const pkiProblems = {
       found: faults[p.fault].zh,
       expected: '创建集群时生成的证书和私钥',
       remedies: [
+        ...(lacksEtcdKey(p)
+          ? [
+              'master 上不保存外部 etcd 的 CA 私钥。请使用创建该 CA 的那份工作区',
+              {
+                cli: '如果那份工作区已丢失，请轮换 CA，首先执行 `barque certs rotate-ca trust`',
+                ui: '如果那份工作区已丢失，请在“证书”页面轮换 CA',
+              },
+            ]
+          : []),
         '从备份中恢复工作区及其凭据库',
         '如果集群从未部署过，请使用空的工作区重新开始；在已有集群中更换 CA 会使所有节点无法接入',
       ],

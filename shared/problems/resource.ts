@@ -226,13 +226,33 @@ export const resourceProblems = {
       what: `A command succeeded earlier, but its result cannot be found in the cluster: ${p.command}`,
       found: `no result for ${p.seconds} seconds: the cluster is not responding, or the result was deleted`,
       expected: 'a responding cluster that shows the command’s result, because Barque does not rerun the command',
-      remedies: ['Find out why the API server is not responding (kubelet, etcd, API endpoint), then resume the run'],
+      remedies: [
+        'Find out why the API server is not responding (kubelet, etcd, API endpoint), then resume the run',
+        ...(p.command.endsWith('kubeadm join')
+          ? [
+              {
+                cli: 'If the cluster was restored or moved since this join, run `barque reset --node NODE`, and apply again',
+                ui: 'If the cluster was restored or moved since this join, clean the host, and add it again',
+              },
+            ]
+          : []),
+      ],
     }),
     zh: (p) => ({
       what: `命令此前已成功，但看不到其结果：${p.command}`,
       found: `${p.seconds} 秒内没有任何结果：集群无应答，或结果已被删除`,
       expected: '集群有应答；该命令不会执行第二次',
-      remedies: ['查明 API 无应答的原因（kubelet、etcd、访问地址），然后继续运行'],
+      remedies: [
+        '查明 API 无应答的原因（kubelet、etcd、访问地址），然后继续运行',
+        ...(p.command.endsWith('kubeadm join')
+          ? [
+              {
+                cli: '如果此次加入之后集群恢复过备份或更换过 IP，请执行 `barque reset --node 节点`，然后再次 apply',
+                ui: '如果此次加入之后集群恢复过备份或更换过 IP，请清理该主机，然后重新添加',
+              },
+            ]
+          : []),
+      ],
     }),
   }),
   'command.lost': kind<{ command: string }>({

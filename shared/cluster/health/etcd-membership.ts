@@ -26,11 +26,12 @@ const findByAddress = (members: readonly EtcdMember[], address: string): EtcdMem
 
 /**
  * Finds the member by its peer address, since a member has no name until its first start. For a removal, a member with a
- * different name at that address is ignored.
+ * different name at that address is ignored, and one with the same name is found at any: its master's move may be unfinished.
  */
 function findMember(members: readonly EtcdMember[], { member, wanted }: DesiredMember): EtcdMember | undefined {
   const found = findByAddress(members, member.address);
-  return wanted === 'absent' && found !== undefined && found.name !== '' && found.name !== member.name ? undefined : found;
+  if (wanted !== 'absent') return found;
+  return found?.name === '' ? found : members.find(({ name }) => name === member.name);
 }
 
 const stageOf = (member: EtcdMember | undefined): MemberStage => {

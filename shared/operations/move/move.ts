@@ -132,6 +132,7 @@ export const move: Planner<MoveRequest> = {
       warnings: [
         ...network.warnings,
         ...skipped.map(({ name: host, master }) => problem(master ? 'move.master-skipped' : 'move.skipped', {}, { host })),
+        ...record.nodes.flatMap(({ name: host, joined }) => (joined ? [] : [problem('move.not-joined', {}, { host })])),
         ...(resolveNetwork(spec.network.plugin).daemonSet === undefined ? [problem('move.custom-network', {})] : []),
       ],
       notes: () => describeMove(request, etcd?.isRebuilt ? site.masters : returning),

@@ -353,6 +353,32 @@ export const moveProblems = {
       remedies: [{ cli: `主机恢复后，${moveAgain.zh.cli}`, ui: `主机恢复后，${moveAgain.zh.ui}` }],
     }),
   }),
+  'move.not-joined': kind<Record<string, never>>({
+    retry: false,
+    isNotice: true,
+    en: () => ({
+      what: 'This worker has not finished joining, so its address is not updated',
+      found: 'Its files may name the old addresses.',
+      expected: 'It joins anew after the move.',
+      remedies: [
+        {
+          cli: 'After the move, put its new address into the spec, run `barque reset --node NODE`, and apply again',
+          ui: 'After the move, enter its new address, clean the host, and add it again',
+        },
+      ],
+    }),
+    zh: () => ({
+      what: '此 worker 尚未完成加入，不会更换其 IP',
+      found: '其文件中可能仍是旧 IP。',
+      expected: '更换 IP 之后重新加入。',
+      remedies: [
+        {
+          cli: '更换完成后，在配置中填写它的新 IP，执行 `barque reset --node 节点`，然后再次 apply',
+          ui: '更换完成后，填写它的新 IP，清理该主机，然后重新添加',
+        },
+      ],
+    }),
+  }),
   'move.file-unreadable': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
@@ -596,6 +622,7 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.quorum-lost': [{ unreachable: ['m2', 'm3'] }],
   'move.worker-missing': [{ nodes: ['w2'] }],
   'move.skipped': [{}],
+  'move.not-joined': [{}],
   'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
   'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
   'move.begun-elsewhere': [{ by: 'ops@laptop' }],

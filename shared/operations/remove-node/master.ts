@@ -24,9 +24,9 @@ export function checkQuorumAfterRemoval({ record, observed }: ObservedCluster, {
   const members = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
   // a restore leaves lost masters out of etcd, and a master that has not joined yet does not vote
   const masters = record.nodes.filter(
-    ({ master, joined, name, nodeAddress }) =>
+    ({ master, joined, name, hostname, nodeAddress }) =>
       master &&
-      (members?.some(({ peerAddresses, learner }) => !learner && peerAddresses.includes(nodeAddress)) ??
+      (members?.some((one) => !one.learner && (one.name === hostname || one.peerAddresses.includes(nodeAddress))) ??
         (joined || findEtcdView(name) !== undefined)),
   );
   const remaining = masters.filter(({ name }) => !nodes.includes(name));

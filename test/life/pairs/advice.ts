@@ -20,6 +20,7 @@ export const findCommands = (text: string): string[][] =>
 const readings: Readonly<Partial<Record<ProblemCode, readonly string[][]>>> = {
   'restore.member-missing': [['resume'], ['restore']],
   'move.unknown-host': [['power-off']],
+  'check.node-address': [['correct-address']],
   'ca.no-rotation': [],
 };
 

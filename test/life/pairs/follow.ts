@@ -108,9 +108,12 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
         if (!lostHosts.includes(one) && (await site.readFile(one, layout.clusterMarker)) === undefined) gone.push(one);
       return [...again('node', 'remove'), ...gone.map((one) => ({ args: ['node', 'remove', one, '--gone'] }))];
     }
-    case 'restore':
     case 'reset':
+      return flags.includes('--node') && host !== undefined ? [{ args: ['reset', '--node', host] }] : again(command);
+    case 'restore':
       return again(command);
+    case 'correct-address':
+      return host === site.spare ? [{ args: await trial.addNode(host) }] : [];
     default:
       return [];
   }

@@ -31,6 +31,12 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:replace-master:lose@endpoint:replace-master:same',
     'stacked:rotate-ca-trust:finished:rotate-ca-switch:copy',
     'external:roll-back:lose@packages:uncordon:same',
+    'stacked:renew:kill@certificates:remove-master:copy',
+    'external:roll-back:lose@prepare:extend-ca:copy',
+    'external:add-worker:lose@packages:restore:copy',
+    'external:add-worker:kill@verify:relocate:same',
+    'external:move-master:kill@etcd:replace-master:copy',
+    'external:rotate-ca-switch:finished:remove-master:copy',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });

@@ -117,7 +117,7 @@ export class Trial {
 
   async addNode(host: string): Promise<Args> {
     const row = await this.site.describeHost(host);
-    return this.apply((spec) => (spec.nodes.some(({ name }) => name === host) ? spec : { ...spec, nodes: [...spec.nodes, row] }));
+    return this.apply((spec) => ({ ...spec, nodes: [...spec.nodes.filter(({ name }) => name !== host), row] }));
   }
 
   /** Puts a new host in the place of one. @returns the command that replaces its node */
