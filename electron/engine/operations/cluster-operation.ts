@@ -60,7 +60,8 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, connectOptions, stage } = context;
   const { allowedIn = [], titles } = operation;
-  const extraHosts = planner.targetNodes?.(request) ?? [];
+  const targets = planner.targetNodes?.(request) ?? [];
+  const extraHosts = [...targets, ...(planner.includesJoiningNodes?.(request) ? await listJoiningHosts(workspace) : [])];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not
   const recordedSpecs =
@@ -71,7 +72,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   // a workspace from an older release has no record yet; every node in its spec counts as a member
   const mayBeUnreachable = (host: string) =>
     planner.allowsUnreachableTargets && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
-  throwAll(connected.unreachable.filter(({ host = '' }) => extraHosts.includes(host) && !mayBeUnreachable(host)));
+  throwAll(connected.unreachable.filter(({ host = '' }) => targets.includes(host) && !mayBeUnreachable(host)));
   const deletedRecord = planner.worksOnDeleted ? await readResetRecord(workspace) : undefined;
   const optionalWorkers = new Set(
     planner.failsOnFaultyWorker ? [] : [...listWorkerNames(spec)].filter((name) => !extraHosts.includes(name)),
@@ -207,6 +208,11 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     notes,
     summary: (language) => [...notes.map((note) => note[language]), ...changeList(listChangingSteps(deployment), language)],
   };
+}
+
+async function listJoiningHosts(workspace: PrepareContext['workspace']): Promise<string[]> {
+  const { nodes = [] } = (await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)) ?? {};
+  return nodes.filter(({ joined }) => !joined).map(({ name }) => name);
 }
 
 /** @throws {ProblemError} if the bundle has no trusted signature and that blocker was not accepted */

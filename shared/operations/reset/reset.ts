@@ -17,6 +17,7 @@ import { removalPhase } from '../../plan/phases.ts';
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
   targetNodes: ({ nodes = [] }) => nodes,
+  includesJoiningNodes: ({ nodes }) => nodes === undefined,
   // hosts that were unreachable when their cluster was deleted can be reset when they are back
   worksOnDeleted: true,
   failsOnFaultyWorker: true,

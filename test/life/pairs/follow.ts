@@ -45,6 +45,8 @@ export const adviceOf = ({ status, problems, notes }: BarqueResult): Advice[] =>
 /** A command that the operator may try. `prepare` changes hosts for it. */
 interface Option {
   readonly args: Args;
+  /** Tells it from the same command with another spec. */
+  readonly purpose?: string;
   readonly prepare?: () => Promise<unknown>;
 }
 
@@ -113,7 +115,7 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
     case 'restore':
       return again(command);
     case 'correct-address':
-      return host === site.spare ? [{ args: await trial.addNode(host) }] : [];
+      return host === site.spare ? [{ args: await trial.addNode(host), purpose: ' with the new address' }] : [];
     default:
       return [];
   }
@@ -130,6 +132,7 @@ async function listOwnOptions(trial: Trial): Promise<Option[]> {
   };
   const addAgain = async (host: string): Promise<Option> => ({
     args: await trial.addNode(host),
+    purpose: ` with ${host}`,
     prepare: async () => {
       if (host in memory.off || (await site.readFile(host, layout.clusterMarker)) !== undefined) await trial.reinstall(host);
     },
@@ -160,9 +163,9 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
   await bringHostsBack(trial);
   const tried = new Map<string, string>();
   const [succeeded, prepared] = [new Array<string>(), new Array<string>()];
-  const keyOf = (args: Args) =>
-    `${formatArgs(args).replace(/ --confirm \S+|(?<= -f) \S+/, '')}${memory.copy === 'copy' ? ' (copy)' : ''}`;
-  const findUntried = (options: readonly Option[]) => options.find(({ args }) => !tried.has(keyOf(args)));
+  const keyOf = ({ args, purpose = '' }: Option) =>
+    `${formatArgs(args).replace(/ --confirm \S+|(?<= -f) \S+/, purpose)}${memory.copy === 'copy' ? ' (copy)' : ''}`;
+  const findUntried = (options: readonly Option[]) => options.find((one) => !tried.has(keyOf(one)));
   const complete = async (all: readonly Advice[]) => (await Promise.all(all.map((one) => listOptions(trial, one)))).flat();
   let advice = firstAdvice;
   let withoutBackup: Option[] = [];
@@ -195,7 +198,7 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
         ].join('; '),
       };
     }
-    const key = keyOf(option.args);
+    const key = keyOf(option);
     await option.prepare?.();
     if (option.prepare && !prepared.includes(key)) tried.clear();
     if (option.prepare) prepared.push(key);

@@ -32,6 +32,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:rotate-ca-trust:finished:rotate-ca-switch:copy',
     'external:roll-back:lose@packages:uncordon:same',
     'stacked:renew:kill@certificates:remove-master:copy',
+    'stacked:add-worker:lose@packages:reset:copy',
     'external:roll-back:lose@prepare:extend-ca:copy',
     'external:add-worker:lose@packages:restore:copy',
     'external:add-worker:kill@verify:relocate:same',
