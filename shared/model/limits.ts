@@ -1,4 +1,4 @@
-/** The size limits of a spec and of a node list. They are documented in the handbook and in docs/spec.md. */
+/** The size limits of a spec and of a node list. They are documented in docs/reference/requirements.md and docs/spec.md. */
 export const limits = {
   /** Nodes per cluster: https://kubernetes.io/docs/setup/best-practices/cluster-large/ */
   nodes: 5000,

@@ -282,8 +282,8 @@ export const network = z.strictObject({
   }),
   dualStack: setting(z.boolean().optional(), {
     about: {
-      en: 'whether pods and Services also get IPv6 addresses: [Dual stack](handbook/installing.md#dual-stack)',
-      zh: 'Pod 和 Service 是否同时获得 IPv6 地址，见 [双栈](handbook/installing.zh-CN.md#双栈)',
+      en: 'whether pods and Services also get IPv6 addresses: [Dual stack](reference/networking.md#dual-stack)',
+      zh: 'Pod 和 Service 是否同时获得 IPv6 地址，见 [双栈](reference/networking.zh-CN.md#双栈)',
     },
     mutability: 'never',
     form: {
@@ -579,8 +579,8 @@ export const clusterSpec = z.strictObject({
   }),
   directors: setting(z.array(endpointHost, withFormat('list')).min(1, withFormat('filledList')).optional(), {
     about: {
-      en: 'with `lvs`: the LVS director hosts, usually two and at most 8. They are not nodes: [LVS](handbook/operations.md#lvs)',
-      zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](handbook/operations.zh-CN.md#lvs)',
+      en: 'with `lvs`: the LVS director hosts, usually two and at most 8. They are not nodes: [LVS](reference/networking.md#lvs)',
+      zh: '用于 `lvs`：运行 LVS 的主机，通常 2 台，最多 8 台。它们不是集群节点，见 [LVS](reference/networking.zh-CN.md#lvs)',
     },
     mutability: 'deploy',
   }),
@@ -658,8 +658,8 @@ export const clusterSpec = z.strictObject({
   /** An application that is removed from this list stays in the cluster. */
   applications: setting(z.array(application, withFormat('list')).default([]), {
     about: {
-      en: 'applications to install from the bundle, in order: [Applications](handbook/operations.md#applications)',
-      zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](handbook/operations.zh-CN.md#应用)',
+      en: 'applications to install from the bundle, in order: [Applications](reference/applications.md)',
+      zh: '从离线包部署到集群的应用，按所列顺序进行，见 [应用](reference/applications.zh-CN.md)',
     },
     mutability: 'deploy',
   }),
@@ -688,15 +688,15 @@ export const clusterSpec = z.strictObject({
   }),
   selinux: setting(z.enum(['keep', 'permissive']).default('keep'), {
     about: {
-      en: '`keep`: leave the SELinux mode unchanged and label files according to its policy; `permissive`: set it to permissive. Neither has been tested on a host with SELinux',
-      zh: '`keep`：SELinux 保持现状，文件按其策略打标签；`permissive`：设为宽容模式。两者均未在启用 SELinux 的主机上验证',
+      en: '`keep`: leave the SELinux mode unchanged and label files according to its policy; `permissive`: set it to permissive. Only `keep` was tested, on a worker with Debian’s policy',
+      zh: '`keep`：SELinux 保持现状，文件按其策略打标签；`permissive`：设为宽容模式。仅 `keep` 在使用 Debian 策略的 worker 上验证过',
     },
     mutability: 'deploy',
     form: {
       label: { en: 'Set SELinux to permissive', zh: '将 SELinux 设为宽容模式' },
       hint: {
-        en: 'If this is off, the SELinux mode is unchanged, and files are labelled according to the policy. Neither option has been tested on a host with SELinux.',
-        zh: '如果不选，SELinux 保持现状，文件按其策略打标签。两者均未在启用 SELinux 的主机上验证。',
+        en: 'If this is off, the SELinux mode is unchanged, and files are labelled according to the policy. Only that was tested, on a worker with Debian’s policy.',
+        zh: '如果不选，SELinux 保持现状，文件按其策略打标签。仅这种方式在使用 Debian 策略的 worker 上验证过。',
       },
       checked: 'permissive',
     },

@@ -5,7 +5,7 @@ import type { Result, Results } from './result.ts';
 import { readResults } from './results.ts';
 import { scenarios } from './scenarios/all.ts';
 
-const page = readFileSync('docs/handbook/operations.md', 'utf8');
+const page = readFileSync('docs/reference/downtime.md', 'utf8');
 
 const run = (date: string, measured: string[], passed = true): Result => ({
   commit: '0123abcd',
@@ -59,6 +59,18 @@ test('a handbook row shows the range of durations and the longest downtime of it
 test('a failed lab run contributes no measurement to the handbook', () => {
   const restore = run('2026-01-02', written('barque backup', 7, 200), false);
   expect(findRow({ restore }, 'backup:')).toContain('| not measured | not measured |');
+});
+
+test('a row names only the scenarios that measured it', () => {
+  const results = { 'extend-ca': run('2026-01-02', ['extended after expiry in 126 s']) };
+  expect(findRow(results, 'extend the CAs:')).toMatch(/\| `extend-ca` \|$/);
+  expect(findRow({}, 'extend the CAs:')).toMatch(/\| – \|$/);
+});
+
+test('a run on an overloaded machine gives no time, and the next run does', () => {
+  const joined = run('2026-01-02', written('two workers join', 40, 300));
+  expect(findRow({ 'add-workers': { ...joined, commit: '43f70eda' } }, 'add workers:')).toContain('| not measured | 0.3 s |');
+  expect(findRow({ 'add-workers': joined }, 'add workers:')).toContain('| two: 40 s | 0.3 s |');
 });
 
 test('a resumed operation contributes its downtime to the handbook, but not its duration', () => {

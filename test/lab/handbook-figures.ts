@@ -1,4 +1,4 @@
-// The figures in the tables of docs/handbook/operations.md and its translation. They come from the lines that scenarios record.
+// The figures in the tables of docs/reference/downtime.md and its translation. They come from the lines that scenarios record.
 import type { Language, LocalizedText } from '../../shared/model/language.ts';
 import type { Results } from './result.ts';
 import { finishedAt, wholeName } from './round.ts';
@@ -12,6 +12,8 @@ interface Case {
   readonly line?: RegExp;
   /** The line of a run that did only part of the operation: its downtime counts, and its time does not. */
   readonly partialLine?: RegExp;
+  /** A run at this commit shared the machine with other heavy work: its downtime counts, and its time does not. */
+  readonly overloadedAt?: string;
 }
 
 /** A row of the table of operations. */
@@ -28,7 +30,14 @@ const members = ['members', 'members-stacked'];
 export const operationRows: readonly OperationRow[] = [
   {
     name: { en: 'add workers:', zh: '增加 worker：' },
-    cases: [{ label: { en: 'two', zh: '两台' }, scenarios: ['add-workers'], line: /^two workers join: (\d+) s/ }],
+    cases: [
+      {
+        label: { en: 'two', zh: '两台' },
+        scenarios: ['add-workers'],
+        line: /^two workers join: (\d+) s/,
+        overloadedAt: '43f70eda',
+      },
+    ],
   },
   {
     name: { en: 'add masters:', zh: '增加 master：' },
@@ -244,8 +253,9 @@ function findMeasurements(results: Results, scenarios: readonly string[], patter
 
 const formatTenths = (ms: number): string => (Math.round(ms / 100) / 10).toFixed(1);
 
-function formatTime({ scenarios, line }: Case, results: Results, language: Language): string | undefined {
-  const seconds = findMeasurements(results, scenarios, line).flatMap(({ figures }) => figures.map(Math.round));
+function formatTime({ scenarios, line, overloadedAt }: Case, results: Results, language: Language): string | undefined {
+  const timed = scenarios.filter((scenario) => overloadedAt === undefined || results[scenario]?.commit !== overloadedAt);
+  const seconds = findMeasurements(results, timed, line).flatMap(({ figures }) => figures.map(Math.round));
   if (seconds.length === 0) return undefined;
   const [shortest, longest] = [Math.min(...seconds), Math.max(...seconds)];
   const { to, unit } = texts[language];
@@ -258,7 +268,7 @@ function formatDowntime({ scenarios, line, partialLine }: Case, results: Results
   return downtimes.length === 0 ? undefined : `${formatTenths(Math.max(...downtimes))} ${texts[language].unit}`;
 }
 
-/** The cells "usual time", "max. API downtime" and "measured by". */
+/** The cells "time", "max. API downtime" and "measured by". */
 function operationCells({ cases, downtime }: OperationRow, results: Results, language: Language): string[] {
   const { none, colon, comma, semicolon } = texts[language];
   const cell = (format: typeof formatTime, hasLabels: boolean): string => {
@@ -269,8 +279,11 @@ function operationCells({ cases, downtime }: OperationRow, results: Results, lan
     });
     return figures.length === 0 ? none : figures.join(semicolon);
   };
-  const names = new Set(cases.flatMap(({ scenarios }) => scenarios.map((name) => `\`${name}\``)));
-  return [cell(formatTime, true), downtime?.[language] ?? cell(formatDowntime, cases.length > 1), [...names].join(comma)];
+  const measuring = cases.flatMap(({ scenarios, line, partialLine }) =>
+    scenarios.filter((name) => [line, partialLine].some((pattern) => findMeasurements(results, [name], pattern).length > 0)),
+  );
+  const names = [...new Set(measuring)].map((name) => `\`${name}\``).join(comma);
+  return [cell(formatTime, true), downtime?.[language] ?? cell(formatDowntime, cases.length > 1), names || '–'];
 }
 
 function failoverCells(
@@ -307,6 +320,6 @@ export function fillFigures(page: string, results: Results, language: Language):
 
 /** The pages, from the top of the repository. */
 export const handbookPages: readonly (readonly [Language, string])[] = [
-  ['en', 'docs/handbook/operations.md'],
-  ['zh', 'docs/handbook/operations.zh-CN.md'],
+  ['en', 'docs/reference/downtime.md'],
+  ['zh', 'docs/reference/downtime.zh-CN.md'],
 ];

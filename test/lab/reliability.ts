@@ -91,11 +91,11 @@ ${rows.join('\n')}
 
 The API downtime is the longest time without a successful write, for a client that writes ten times a second; it is the worst of all cases of the
 last run. Where [parts](lab-results.md) of a scenario have run since, the row shows those, a failed one first.
-[Operations](handbook/operations.md) has it by operation. In \`restore\` the client writes during the backup: during a restore the API is down.
+[Time and downtime](reference/downtime.md) has it by operation. In \`restore\` the client writes during the backup: during a restore the API is down.
 
 | also | command |
 |---|---|
-| [the API downtime when a master fails](handbook/operations.md#when-a-master-fails) | \`npm run test:lab -- drill endpoints\` |
+| [the API downtime when a master fails](reference/downtime.md#when-a-master-fails) | \`npm run test:lab -- drill endpoints\` |
 | hosts, workspaces and bundles that answer with random or hostile content | \`npm run bench -- hostile\` |
 | whether the tests find faults that are put into the code | \`npm run mutants\` |
 `;

@@ -49,3 +49,15 @@ test('every source path that a document cites exists', () => {
   );
   expect(missing).toEqual([]);
 });
+
+test.each(['README.md', 'README.zh-CN.md'])('the times that %s compares are those of docs/performance.md', (readme) => {
+  const times = findMatches(readme, /\| ([\d.]+) (?:s|秒) (?=\|)/g);
+  const measured = readProse('docs/performance.md');
+  expect(times).not.toEqual([]);
+  expect(times.filter((time) => !measured.includes(`| ${time} s (`))).toEqual([]);
+});
+
+test('the index of the docs lists every chapter and reference page', () => {
+  const listed = findMatches('docs/README.md', /\]\(([^()#]+)/g).map((link) => join('docs', link));
+  expect(documents.filter((document) => /^docs.(handbook|reference)/.test(document) && !listed.includes(document))).toEqual([]);
+});

@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { join, normalize } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { headingAnchor, parseChapter } from '../../renderer/features/handbook/sections.ts';
 import { type Block, parseMarkdown } from '../../shared/model/text/markdown.ts';
 
-const folder = 'docs/handbook';
-const files = (await readdir(folder)).sort();
-const texts = new Map(await Promise.all(files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')] as const)));
+const listFolder = async (folder: string) => (await readdir(folder)).sort().map((name) => `${folder}/${name}`);
+const chapters = await listFolder('docs/handbook');
+const files = [...chapters, ...(await listFolder('docs/reference'))];
+const texts = new Map(await Promise.all(files.map(async (file) => [file, await readFile(file, 'utf8')] as const)));
 const textOf = (file: string) => texts.get(file) ?? '';
 const english = files.filter((file) => !file.endsWith('.zh-CN.md'));
 const chineseFile = (file: string) => file.replace(/\.md$/, '.zh-CN.md');
@@ -15,7 +16,7 @@ const chineseFile = (file: string) => file.replace(/\.md$/, '.zh-CN.md');
 const levels = (file: string) => parseChapter(file, textOf(file)).sections.map(({ level }) => level);
 const countCodeBlocks = (file: string) => parseMarkdown(textOf(file)).filter(({ kind }) => kind === 'code').length;
 
-describe('the handbook', () => {
+describe('the handbook with its reference pages', () => {
   test.each(english)('has %s in both languages, with the same headings, tables and code', (file) => {
     expect(files).toContain(chineseFile(file));
     // the UI addresses a section by its position
@@ -28,7 +29,7 @@ describe('the handbook', () => {
 
   test('is bundled into the UI with all chapters and images', async () => {
     const imported = await readFile('renderer/features/handbook/chapters.ts', 'utf8');
-    expect(files.filter((file) => !imported.includes(`/${folder}/${file}?raw'`))).toEqual([]);
+    expect(files.filter((file) => !imported.includes(`/${file}?raw'`))).toEqual([]);
     const pictures = files.flatMap((file) => parseChapter(file, textOf(file)).sections.flatMap((section) => section.pictures));
     const bundled = await readFile('renderer/features/handbook/pictures.ts', 'utf8');
     expect([...bundled.matchAll(/'([\w-]+\.png)':/g)].map(([, file]) => file).sort()).toEqual(
@@ -40,7 +41,7 @@ describe('the handbook', () => {
     const broken: string[] = [];
     for (const to of listLinks(parseMarkdown(textOf(file)))) {
       const [path = '', anchor] = to.split('#');
-      const target = path === '' ? join(folder, file) : normalize(join(folder, path));
+      const target = path === '' ? file : join(dirname(file), path);
       const exists =
         existsSync(target) &&
         (anchor === undefined ||
@@ -62,12 +63,29 @@ describe('the handbook', () => {
   });
 });
 
+/** Counts as `wc -w` does, so code and the bars of tables too. Chinese has no spaces: two of its characters count as one word. */
+function countWords(text: string): number {
+  const characters = text.match(/\p{Script=Han}/gu) ?? [];
+  const others = text.match(/[^\s\p{Script=Han}，。、；：？（）“”]+/gu) ?? [];
+  return others.length + Math.ceil(characters.length / 2);
+}
+
+test('words are counted in both languages', () => {
+  expect(countWords('Run `barque repair`.\n')).toBe(3);
+  expect(countWords('执行 `barque repair`，修复集群。')).toBe(5);
+});
+
+test.each(['English', 'Chinese'])('the %s handbook has at most 12,000 words; details belong in docs/reference', (language) => {
+  const own = chapters.filter((file) => english.includes(file) === (language === 'English'));
+  expect(countWords(own.map(textOf).join('\n'))).toBeLessThanOrEqual(12_000);
+});
+
 test('the chapter on installing names pages, fields and buttons as the UI does', async () => {
   const names = (await readdir('renderer', { recursive: true })).filter((path) =>
     /^locales.+\.ts$|\b(words|page|console-pages)\.ts$/.test(path),
   );
   const uiMessages = (await Promise.all(names.map((name) => readFile(join('renderer', name), 'utf8')))).join('\n');
-  for (const file of ['installing.md', chineseFile('installing.md')]) {
+  for (const file of ['docs/handbook/installing.md', 'docs/handbook/installing.zh-CN.md']) {
     // a list's items may begin with a bold word of their own
     const boldLabels = [...textOf(file).matchAll(/(^- )?\*\*([^*]+)\*\*/gm)].flatMap(([, item, name = '']) =>
       item === undefined ? [name] : [],
@@ -93,5 +111,5 @@ const listSpans = (block: Block) => {
 const listLinks = (blocks: readonly Block[]) => blocks.flatMap(listSpans).flatMap(({ to }) => (to === undefined ? [] : [to]));
 
 test('the handbook says that backups are lost with the passphrase', () => {
-  expect(textOf('security.md')).toContain('Without it no backup of the workspace opens');
+  expect(textOf('docs/handbook/security.md')).toContain('Without it no backup of the workspace opens');
 });

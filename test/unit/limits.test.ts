@@ -116,7 +116,10 @@ describe.each([
   });
 });
 
-test.each(['docs/handbook/installing.md', 'docs/handbook/installing.zh-CN.md'])('%s documents every size limit', async (page) => {
-  const text = await readFile(page, 'utf8');
-  for (const limit of Object.values(limits)) expect(text).toContain(limit.toLocaleString('en-US'));
-});
+test.each(['docs/reference/requirements.md', 'docs/reference/requirements.zh-CN.md'])(
+  '%s documents every size limit',
+  async (page) => {
+    const text = await readFile(page, 'utf8');
+    for (const limit of Object.values(limits)) expect(text).toContain(limit.toLocaleString('en-US'));
+  },
+);

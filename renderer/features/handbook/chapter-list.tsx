@@ -1,9 +1,10 @@
 import { useMessages } from '../../locales/language.tsx';
 import { handbookMessages } from '../../locales/handbook.ts';
+import { isReference } from './chapters.ts';
 import { sectionHref } from './links.ts';
 import type { Chapter } from './sections.ts';
 
-/** The chapters, and the sections of the one that is open. */
+/** The chapters and the reference pages, and the sections of the one that is open. */
 export function ChapterList({
   chapters,
   openChapter,
@@ -20,23 +21,27 @@ export function ChapterList({
       {title}
     </a>
   );
+  const list = (listed: readonly Chapter[]) => (
+    <ul>
+      {listed.map((chapter) => (
+        <li key={chapter.name}>
+          {link(chapter.title, sectionHref(chapter.name), chapter === openChapter)}
+          {chapter === openChapter && (
+            <ul>
+              {chapter.sections.map(
+                ({ title, level }, index) => level === 2 && <li key={index}>{link(title, sectionHref(chapter.name, index))}</li>,
+              )}
+            </ul>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
   return (
     <nav aria-label={messages.chapters}>
-      <ul>
-        {chapters.map((chapter) => (
-          <li key={chapter.name}>
-            {link(chapter.title, sectionHref(chapter.name), chapter === openChapter)}
-            {chapter === openChapter && (
-              <ul>
-                {chapter.sections.map(
-                  ({ title, level }, index) =>
-                    level === 2 && <li key={index}>{link(title, sectionHref(chapter.name, index))}</li>,
-                )}
-              </ul>
-            )}
-          </li>
-        ))}
-      </ul>
+      {list(chapters.filter((chapter) => !isReference(chapter)))}
+      <p className="quiet">{messages.reference}</p>
+      {list(chapters.filter(isReference))}
     </nav>
   );
 }

@@ -7,6 +7,7 @@ describe('the search in the handbook', () => {
   test.each([
     ['en', 'POWER cut', 'operations', 'A planned power cut'],
     ['en', 'jumpserver login', 'bastions', 'It takes the host from the login name'],
+    ['en', 'LVS', 'networking', 'LVS'],
     ['zh', '停电', 'operations', '计划停电'],
     ['zh', '口令 找回', 'security', '口令'],
   ] as const)('finds a section in all chapters (%s: %s)', (language, query, chapter, title) => {
@@ -67,5 +68,8 @@ test('a link resolves to a chapter, a section or the troubleshooting page, and t
   expect(resolve('packages.md#制作步骤')).toBe('#/handbook/packages/1');
   expect(resolve('#计划停电')).toMatch(/^#\/handbook\/operations\/\d+$/);
   expect(resolve('../troubleshooting.zh-CN.md')).toBe('#/troubleshooting');
+  expect(resolve('../reference/networking.zh-CN.md#双栈')).toBe('#/handbook/networking/1');
+  expect(resolve('../handbook/packages.zh-CN.md')).toBe('#/handbook/packages');
+  expect(resolve('../packages.md')).toBeUndefined();
   expect(resolve('../bundle.md')).toBeUndefined();
 });

@@ -48,7 +48,7 @@ export interface Settings {
 }
 
 /**
- * keepalived.conf. docs/handbook/operations.md has the failover times. No request fails when a master returns.
+ * keepalived.conf. docs/reference/downtime.md has the failover times. No request fails when a master returns.
  * - All masters start as BACKUP with the same priority, and a healthy API server adds 50. So the master with the VIP keeps it
  *   while it is healthy.
  * - No `nopreempt`: it would leave the VIP on a master without an API server.
