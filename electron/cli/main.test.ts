@@ -33,8 +33,15 @@ async function barque(...argv: string[]) {
 let dir = '';
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-cli-'));
+  // a command without -w must not find a cluster of the developer's
+  vi.stubEnv('BARQUE_CONFIG', join(dir, 'config'));
+  vi.spyOn(process, 'cwd').mockReturnValue(dir);
 });
-afterEach(() => rm(dir, { recursive: true }));
+afterEach(async () => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+  await rm(dir, { recursive: true });
+});
 
 describe('barque', () => {
   test.each([[[]], [['--help']], [['apply', '-h']]])('%j prints help to stdout', async (argv) => {

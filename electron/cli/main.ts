@@ -29,9 +29,8 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
     return await parsed.definition.run(parsed.args, console, cancel.signal);
   } catch (error) {
     if (error instanceof UsageError) {
-      process.stderr.write(
-        `${error.localizedMessage[language]}\n${error instanceof InvalidInvocation ? error.usage : formatUsage(commandWords, language)}`,
-      );
+      const usage = error instanceof InvalidInvocation ? error.usage : formatUsage(commandWords, language);
+      console.note(`${error.localizedMessage[language]}\n${usage.trimEnd()}`);
       return exit.usage;
     }
     if (error instanceof ProblemError) {

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { parseArguments } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
-import type { CommandDefinition } from './definition.ts';
+import { exit } from '../exit.ts';
+import { type CommandDefinition, inferenceOf } from './definition.ts';
 import { type OptionDefinition, options } from './options.ts';
 
 /** Options for opening a workspace. The passphrase encrypts the vault of a new workspace. */
@@ -31,8 +32,15 @@ export const define = (definition: Omit<CommandDefinition, 'run'>, load: () => P
     const args = parseArguments(operands[0], values);
     // with a spec file, -w may name a workspace that is to be created
     const name = args.file === undefined && definition.oneOf?.includes('workspace') === true ? args.workspace : undefined;
-    const isMissing = name !== undefined && !existsSync(name);
-    const dir = isMissing ? await (await import('../commands/list.ts')).resolveWorkspaceName(name, console) : args.workspace;
+    const inference = inferenceOf(definition);
+    let dir = args.workspace;
+    if (name !== undefined && !existsSync(name))
+      dir = await (await import('../find-workspace.ts')).resolveWorkspaceName(name, console);
+    else if (dir === undefined && args.file === undefined && inference !== 'never') {
+      const { inferWorkspace } = await import('../find-workspace.ts');
+      dir = await inferWorkspace(definition.commandName, inference, { arguments: args, console, signal });
+      if (dir === undefined) return exit.refused;
+    }
     const invocation = { arguments: { ...args, workspace: dir }, console, signal };
     // an adopted cluster was deployed by another tool, so most commands have a separate implementation for it, or refuse
     const adopted = dir && (await (await import('../../engine/use-cases/workspaces.ts')).findAdoptedWorkspace(dir));

@@ -12,6 +12,15 @@ export interface RawArguments {
   readonly ignored: readonly string[];
 }
 
+/**
+ * What a command does with the only workspace that it finds, if it has neither `-f` nor `-w`.
+ * - `read-only`: uses it.
+ * - `confirms`: uses it on a terminal without `--yes`, because the command's own question names the cluster.
+ * - `ask`: the same, but only after a question that names the cluster.
+ * - `never`: does not look for one.
+ */
+export type Inference = 'read-only' | 'confirms' | 'ask' | 'never';
+
 /** A command: its name, its options and its help. */
 export interface CommandDefinition {
   /** The command's name, such as `certs renew`. */
@@ -20,8 +29,10 @@ export interface CommandDefinition {
   readonly operand?: { readonly name: LocalizedText | string; readonly completes?: OptionDefinition['completes'] };
   /** Whether the operand may be left out, because it has a default or an option can replace it. */
   readonly operandOptional?: true;
-  /** At least one of these options is required. */
+  /** At least one of these options is required, unless the workspace is inferred. */
   readonly oneOf?: readonly OptionName[];
+  /** By default `confirms` for a command that starts a run, and `ask` for any other. */
+  readonly inference?: Inference;
   /** Whether the command prompts on a terminal if no option of `oneOf` is passed. */
   readonly promptsIfMissing?: true;
   /** All of these options are required. */
@@ -37,6 +48,11 @@ export interface CommandDefinition {
   /** An additional explanation below the options. */
   readonly helpFooter?: LocalizedText;
   readonly run: (args: RawArguments, console: Console, signal: AbortSignal) => Promise<Exit>;
+}
+
+export function inferenceOf({ oneOf, inference, json }: Pick<CommandDefinition, 'oneOf' | 'inference' | 'json'>): Inference {
+  if (!oneOf?.includes('workspace')) return 'never';
+  return inference ?? (json?.includes('run') ? 'confirms' : 'ask');
 }
 
 export type NamedOption = OptionDefinition & { readonly name: string };

@@ -86,6 +86,8 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       },
       operand: { name: { en: 'NODE[,NODE]', zh: '节点[,节点]' } },
       oneOf: ['file', 'workspace'],
+      // the new address is in the spec that the user has edited, which may not be the workspace's
+      inference: 'never',
       required: ['bundle'],
       options: [...connectionOptions, 'bundle', 'allow-unsigned', 'skip-backup'],
       json: ['run'],

@@ -13,6 +13,8 @@ export const programMessages = {
     options: '[options]',
     command: 'COMMAND',
     examples: 'Examples:',
+    inferred: 'Without -f and -w, it uses the only workspace in this directory, or else in the UI’s list.',
+    inferredChange: 'With --yes or without a terminal, -f or -w is required.',
     helpOption: 'show this help',
     helpCommand: 'show help for a command',
     titles: {} as Readonly<Record<string, string>>,
@@ -35,6 +37,8 @@ export const programMessages = {
     options: '[选项]',
     command: '命令',
     examples: '示例：',
+    inferred: '未指定 -f 和 -w 时，使用当前目录中唯一的工作区，其次是应用列表中唯一的工作区。',
+    inferredChange: '使用 --yes 或没有终端时，必须指定 -f 或 -w。',
     helpOption: '显示此帮助',
     helpCommand: '显示某个命令的帮助',
     titles: { 'Usage:': '用法：', 'Options:': '选项：', 'Commands:': '命令：', 'Arguments:': '参数：' } as Readonly<

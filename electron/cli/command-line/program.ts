@@ -3,7 +3,7 @@ import { Argument, Command, CommanderError, Help, Option } from 'commander';
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
 import { displayWidth } from '../columns.ts';
 import { UsageError } from '../arguments.ts';
-import { type CommandDefinition, type RawArguments, groups, type NamedOption, listCommandOptions } from './definition.ts';
+import { type CommandDefinition, type RawArguments, groups, inferenceOf, type NamedOption, listCommandOptions } from './definition.ts';
 import { definitions } from './definitions.ts';
 import { legacyOptions, dropLegacyOptions } from './legacy-options.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
@@ -93,11 +93,14 @@ function validateArguments(parsed: ParsedCommandLine, language: Language): void 
   const reasons = [
     ...listCommandOptions(definition).flatMap((option) => validateValue(option, args.values[option.name], language)),
     ...(extra === undefined ? [] : [msg.unexpectedArgument(extra, suggestFlag(extra, definition))]),
-    ...(definition.oneOf?.every(isMissing) && !definition.promptsIfMissing ? [msg.missing(flags(definition.oneOf))] : []),
+    ...(definition.oneOf?.every(isMissing) && !isOneOfOptional(definition) ? [msg.missing(flags(definition.oneOf))] : []),
     ...(definition.required ?? []).filter(isMissing).map((name) => msg.missing(flags([name]))),
   ];
   if (reasons[0] !== undefined) throw new InvalidInvocation(reasons[0], formatUsage(definition.commandName.split(' '), language));
 }
+
+const isOneOfOptional = (definition: CommandDefinition): boolean =>
+  definition.promptsIfMissing === true || inferenceOf(definition) !== 'never';
 
 /** The option that a file name was probably meant for: `-f` for a spec, `-b` or `-w` for a name that ends in .barque. */
 function suggestFlag(word: string, definition: CommandDefinition): string | undefined {
@@ -148,11 +151,12 @@ const localize = (text: LocalizedText | string, language: Language): string => (
 
 /** The synopsis after a command's name: `(-f SPEC | -w DIR) -b BUNDLE [options]`. */
 function synopsis(definition: CommandDefinition, language: Language): string {
-  const { operand, operandOptional, oneOf = [], promptsIfMissing, required = [], options: accepted } = definition;
+  const { operand, operandOptional, oneOf = [], required = [], options: accepted } = definition;
   const value = (name: OptionName) => formatCommandFlag(definition, name, language);
+  const choices = oneOf.map(value).join(' | ');
   return [
     ...(operand ? [operandOptional ? `[${localize(operand.name, language)}]` : localize(operand.name, language)] : []),
-    ...(oneOf.length > 0 ? [promptsIfMissing ? `[${oneOf.map(value).join(' | ')}]` : `(${oneOf.map(value).join(' | ')})`] : []),
+    ...(oneOf.length > 0 ? [isOneOfOptional(definition) ? `[${choices}]` : `(${choices})`] : []),
     ...required.map(value),
     ...(accepted.length > 0 ? [programMessages[language].options] : []),
   ].join(' ');
@@ -235,7 +239,13 @@ function addCommand(
   for (const option of listCommandOptions(definition)) command.addOption(buildOption(option, language));
   for (const name of legacyOptions(definition)) command.addOption(buildOption({ ...options[name], name }, language).hideHelp());
   const lines = examples.map((example) => `  barque ${example}`);
-  command.addHelpText('after', `\n${[...(helpFooter ? [helpFooter[language], ''] : []), msg.examples, ...lines].join('\n')}`);
+  const inference = inferenceOf(definition);
+  const paragraphs = [
+    ...(helpFooter ? [helpFooter[language]] : []),
+    ...(inference === 'never' ? [] : [inference === 'read-only' ? msg.inferred : `${msg.inferred}\n${msg.inferredChange}`]),
+    [msg.examples, ...lines].join('\n'),
+  ];
+  command.addHelpText('after', `\n${paragraphs.join('\n\n')}`);
   command.action(() => {
     // commander stores --lang in the program, wherever it is written
     const all: Readonly<Record<string, unknown>> = command.optsWithGlobals();

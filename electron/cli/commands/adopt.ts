@@ -31,7 +31,7 @@ const messages = {
     adopted: (dir: string) => `No host was changed. The cluster’s workspace is ${dir}`,
     written: (path: string) => `The assessment is in ${path}`,
     typeName: (name: string) => `Type the cluster’s name (${name}) to confirm the restore: `,
-    start: 'Proceed?',
+    start: (cluster: string) => `Proceed on the cluster ${cluster}?`,
     nothing: 'There is nothing to do.',
     declined: 'Nothing was started.',
     done: 'Done.',
@@ -44,7 +44,7 @@ const messages = {
     adopted: (dir: string) => `没有更改任何主机。集群的工作区为 ${dir}`,
     written: (path: string) => `评估报告位于 ${path}`,
     typeName: (name: string) => `请输入集群名称（${name}）以确认恢复：`,
-    start: '开始吗？',
+    start: (cluster: string) => `在集群 ${cluster} 上开始吗？`,
     nothing: '没有需要执行的操作。',
     declined: '没有开始任何操作。',
     done: '已完成。',
@@ -177,7 +177,7 @@ async function runCare(invocation: Invocation, workspace: Workspace, request: Ca
         }
         for (const notice of preview.notices) console.note(noticeTexts[notice][language]);
         if (args['dry-run'] || preview.steps.length === 0) return false;
-        return args.yes || (console.interactive && (await console.confirm(msg.start, signal)));
+        return args.yes || (console.interactive && (await console.confirm(msg.start(workspace.cluster.name), signal)));
       },
       step: (step) =>
         args.json ? console.print(jsonLine({ type: 'care-step', ...step })) : console.note(`${formatStep(step, language)} …`),

@@ -17,7 +17,8 @@ const messages = {
     passed: 'passed',
     untested: 'not run',
     fromPreviousCluster: (name: string) => `${name} (previous cluster)`,
-    confirm: (name: string) => `Delete the backup ${name}? You will no longer be able to restore the cluster from it.`,
+    confirm: (name: string, cluster: string) =>
+      `Delete the backup ${name} of the cluster ${cluster}? You will no longer be able to restore the cluster from it.`,
     deleted: (name: string) => `The backup ${name} was deleted.`,
   },
   zh: {
@@ -26,7 +27,7 @@ const messages = {
     passed: '已通过',
     untested: '未执行',
     fromPreviousCluster: (name: string) => `${name}（原集群）`,
-    confirm: (name: string) => `删除备份 ${name}？之后无法再将集群恢复到该备份。`,
+    confirm: (name: string, cluster: string) => `删除集群 ${cluster} 的备份 ${name}？之后无法再将集群恢复到该备份。`,
     deleted: (name: string) => `已删除备份 ${name}。`,
   },
 };
@@ -56,7 +57,7 @@ export const backupDelete: Command = async ({ arguments: args, console, signal }
   const workspace = await loadWorkspaceFromArgs(args);
   await requireDeletableBackup(workspace, name);
   if (!args.yes && !console.interactive) throw missingArgumentError('--yes');
-  if (!args.yes && !(await console.confirm(msg.confirm(name), signal))) return exit.cancelled;
+  if (!args.yes && !(await console.confirm(msg.confirm(name, workspace.cluster.name), signal))) return exit.cancelled;
   await deleteBackup(workspace, name);
   console.print(args.json ? jsonLine({ type: 'backup-deleted', name }) : `${msg.deleted(name)}\n`);
   return exit.success;

@@ -2,17 +2,10 @@ import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
 import { healthLabels } from '../../../shared/health/problems/labels.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { resolveFolders } from '../../engine/use-cases/folders.ts';
-import {
-  type AdoptedSummary,
-  findWorkspacesByName,
-  listKnownClusters,
-  type SearchPlaces,
-} from '../../engine/use-cases/known-clusters.ts';
-import { UsageError } from '../arguments.ts';
+import { type AdoptedSummary, listKnownClusters } from '../../engine/use-cases/known-clusters.ts';
 import { formatTable } from '../columns.ts';
-import type { Console } from '../console.ts';
 import { exit } from '../exit.ts';
+import { searchPlaces } from '../find-workspace.ts';
 import { jsonLine } from '../json-lines.ts';
 import { formatAge } from '../local-time.ts';
 import type { Command } from './command.ts';
@@ -28,7 +21,6 @@ const messages = {
     ago: (age: string) => `${age} ago`,
     beforeRun: ', before the latest run',
     daysLeft: (days: number) => (days < 0 ? 'EXPIRED' : `${days}d left`),
-    using: (name: string, dir: string) => `${name}: using the workspace ${dir}`,
   },
   zh: {
     columns: ['名称', '最近的健康状况', '检查时间', '版本', '支持截止', '就绪', '备份', '证书', '工作区'],
@@ -40,11 +32,8 @@ const messages = {
     ago: (age: string) => `${age} 前`,
     beforeRun: '，早于最近一次运行',
     daysLeft: (days: number) => (days < 0 ? '已过期' : `剩余 ${days} 天`),
-    using: (name: string, dir: string) => `${name}：使用工作区 ${dir}`,
   },
 };
-
-const searchPlaces = (): SearchPlaces => ({ config: resolveFolders(process.env).config, directory: process.cwd() });
 
 /** Formats the clusters as a table. A dash is a value that is not known. */
 export function formatClusters(
@@ -104,17 +93,3 @@ export const list: Command = async ({ arguments: args, console }) => {
   console.problems(unusable.flatMap(({ problems }) => problems));
   return exit.success;
 };
-
-/** Resolves the value of `-w`, which may be the name of a known cluster. @throws {UsageError} if several have that name */
-export async function resolveWorkspaceName(name: string, console: Console, places = searchPlaces()): Promise<string> {
-  const [dir, ...others] = await findWorkspacesByName(name, places);
-  if (dir === undefined) return name;
-  const all = [dir, ...others].map((one) => `\n  ${one}`).join('');
-  if (others.length > 0)
-    throw new UsageError({
-      en: `several clusters are named ${name}; specify one of these workspaces with -w:${all}`,
-      zh: `有多个集群名为 ${name}，请用 -w 指定以下工作区之一：${all}`,
-    });
-  console.note(messages[console.language].using(name, dir));
-  return dir;
-}

@@ -18,7 +18,7 @@ const messages = {
     connecting: (hosts: number) => `Connecting to ${hosts} hosts, checking them and comparing them with the plan …`,
     waitingForHosts: (hosts: readonly string[], minutes: number) =>
       `Waiting up to ${minutes} minutes for ${hosts.join(', ')}. Power on these hosts …`,
-    start: 'Proceed?',
+    start: (cluster: string) => `Proceed on the cluster ${cluster}?`,
     declined: 'Nothing was started.',
     done: 'Done.',
     report: (path: string) => `The report is in ${path}`,
@@ -32,7 +32,7 @@ const messages = {
     connecting: (hosts: number) => `正在连接 ${hosts} 台主机，检查并与计划比对……`,
     waitingForHosts: (hosts: readonly string[], minutes: number) =>
       `正在等待 ${hosts.join('、')}，最多 ${minutes} 分钟：请为未开机的主机开机……`,
-    start: '开始吗？',
+    start: (cluster: string) => `在集群 ${cluster} 上开始吗？`,
     declined: '没有开始任何操作。',
     done: '已完成。',
     report: (path: string) => `报告位于 ${path}`,
@@ -91,7 +91,8 @@ export async function runInTerminal(
       // next to the question: a long list of paths or steps scrolls out of the terminal
       if (impact) for (const line of impactLines(overallImpact ?? impact, language)) progress.note(line);
     },
-    confirm: async () => args.yes || (console.interactive && (await console.confirm(msg.start, signal))),
+    confirm: async () =>
+      args.yes || (console.interactive && (await console.confirm(msg.start(session.workspace.cluster.name), signal))),
     event: (event) => {
       if (event.type === 'run-finished') availability = event.availability ?? [];
       progress.event(event);

@@ -1,9 +1,10 @@
-import { access, readdir } from 'node:fs/promises';
-import { basename, join, resolve } from 'node:path';
+import { access, readdir, stat } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { Assessment } from '../../../shared/adopt/assessment.ts';
 import type { ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { readAssessment } from '../adopt/store.ts';
+import { errnoCode } from '../util/durable-file.ts';
 import { isAdopted, openAnyWorkspace } from '../workspace/workspace.ts';
 import { ApplicationFile } from './application-file.ts';
 import { clusterSummary } from './run-history.ts';
@@ -58,4 +59,53 @@ export async function findWorkspacesByName(name: string, places: SearchPlaces): 
   if (basename(name) !== name || (await exists(join(places.directory, name)))) return [];
   const { clusters, adopted } = await listKnownClusters(places);
   return [...clusters, ...adopted].filter((cluster) => cluster.name === name).map(({ dir }) => dir);
+}
+
+/** A workspace that a command may mean. It has no name if it cannot be opened. */
+export interface NamedWorkspace {
+  readonly dir: string;
+  readonly name?: string;
+  readonly practice?: boolean;
+}
+
+async function nameWorkspace(dir: string): Promise<NamedWorkspace> {
+  try {
+    const { name, practice = false } = (await openAnyWorkspace(dir)).cluster;
+    return { dir, name, practice };
+  } catch (error) {
+    if (error instanceof ProblemError) return { dir };
+    throw error;
+  }
+}
+
+/** The workspaces among some paths. Other programs write a cluster.json too, so it takes a second sign. */
+async function selectWorkspaces(paths: readonly string[]): Promise<NamedWorkspace[]> {
+  const found: NamedWorkspace[] = [];
+  for (const dir of paths) {
+    const hasSuffix = dir.endsWith('.barque');
+    const hasIdentity = await stat(join(dir, 'cluster.json')).then(
+      () => true,
+      // the workspace of another user, such as root
+      (error: unknown) => hasSuffix && errnoCode(error) === 'EACCES',
+    );
+    if (!hasIdentity) continue;
+    const workspace = await nameWorkspace(dir);
+    if (workspace.name !== undefined || hasSuffix || (await exists(join(dir, 'vault.json')))) found.push(workspace);
+  }
+  return found;
+}
+
+const withAncestors = (path: string): string[] => (dirname(path) === path ? [path] : [path, ...withAncestors(dirname(path))]);
+
+/**
+ * The workspaces of the first place that has any: the one that the directory is or lies in, the directory's folders, or the
+ * application's list. One that cannot be opened counts too, or its neighbour would silently take its place.
+ */
+export async function findNearestWorkspaces({ config, directory }: SearchPlaces): Promise<NamedWorkspace[]> {
+  const [enclosing] = await selectWorkspaces(withAncestors(resolve(directory)));
+  if (enclosing) return [enclosing];
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
+  const folders = entries.filter((entry) => !entry.isFile()).map(({ name }) => resolve(directory, name));
+  const nearby = await selectWorkspaces(folders.sort());
+  return nearby.length > 0 ? nearby : Promise.all((await new ApplicationFile(config).recent()).map(nameWorkspace));
 }
