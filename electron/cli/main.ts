@@ -4,11 +4,11 @@ import { parseCommandLine, formatUsage, InvalidInvocation } from './command-line
 import { programMessages } from './command-line/program-messages.ts';
 import { openConsole } from './console.ts';
 import { exit, type Exit } from './exit.ts';
-import { detectLanguage } from './language.ts';
+import { detectLanguage, findLanguageOption, isLanguageName } from './language.ts';
 
 /** Runs the command line and returns its exit code. */
 export async function main(argv: readonly string[], environment: NodeJS.ProcessEnv): Promise<Exit> {
-  const lang = /--lang[= ](\w+)/.exec(argv.join(' '))?.[1];
+  const lang = findLanguageOption(argv);
   const language = detectLanguage(lang, environment);
   const cancel = new AbortController();
   const interrupt = () => {
@@ -16,6 +16,8 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
   };
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
   const console = openConsole(language, argv.includes('--json'), interrupt);
+  // not a usage error: the first release accepted any value
+  if (lang !== undefined && !isLanguageName(lang)) console.note(programMessages[language].wrongLanguage(lang));
   let commandWords: readonly string[] = argv;
   try {
     const parsed = parseCommandLine(argv, language);
@@ -24,8 +26,8 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
       return exit.success;
     }
     commandWords = parsed.definition.commandName.split(' ');
-    const ignored = [...parsed.args.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
-    for (const name of ignored) console.note(programMessages[language].ignored(`--${name}`, parsed.definition.commandName));
+    for (const name of parsed.args.ignored)
+      console.note(programMessages[language].ignored(`--${name}`, parsed.definition.commandName));
     return await parsed.definition.run(parsed.args, console, cancel.signal);
   } catch (error) {
     if (error instanceof UsageError) {

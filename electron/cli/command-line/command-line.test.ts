@@ -51,6 +51,13 @@ describe('help', () => {
     expect(help).not.toContain('--user');
   });
 
+  test.each(languages)('begins with five commands that exist, in %s', (language) => {
+    const [beginning = ''] = outputFor(language, '--help').split('--version');
+    const named = [...beginning.matchAll(/^ {2}barque (.+?) {2}/gm)].map(([, name]) => name);
+    expect(named).toEqual(['practice', 'bundle build', 'spec new', 'apply', 'status']);
+    expect(definitions.map(({ commandName }) => commandName)).toEqual(expect.arrayContaining(named));
+  });
+
   test('explains every exit code', () => {
     for (const code of Object.values(exit)) expect(outputFor('en', '--help')).toMatch(new RegExp(`\\b${code} `));
   });

@@ -72,16 +72,19 @@ export interface CommandGroup {
 export const groups: readonly CommandGroup[] = [
   { word: 'spec', about: { en: 'create, print or validate a cluster spec', zh: '集群配置：新建、示例、检查' } },
   { word: 'node', about: { en: 'remove, replace, cordon, drain or uncordon nodes', zh: '移除、替换、停止调度、排空或恢复节点' } },
-  { word: 'etcd', about: { en: 'etcd maintenance', zh: 'etcd 维护' } },
+  { word: 'etcd', about: { en: 'defragment etcd', zh: '整理 etcd 碎片' } },
   { word: 'certs', about: { en: 'list and renew certificates; extend or rotate the CAs', zh: '列出、续期证书；延期或轮换 CA' } },
-  { word: 'tokens', about: { en: 'bootstrap tokens for joining nodes', zh: '节点加入集群所用的令牌' } },
-  { word: 'workspace', about: { en: 'recover or sync a cluster’s workspace folder', zh: '集群的工作区' } },
+  {
+    word: 'tokens',
+    about: { en: 'list or delete the bootstrap tokens for joining nodes', zh: '列出或删除节点加入集群所用的令牌' },
+  },
+  { word: 'workspace', about: { en: 'recover or sync a cluster’s workspace folder', zh: '重建或同步集群的工作区' } },
   {
     word: 'vault',
     about: { en: 'encrypt, hand over or erase the stored passwords and private keys', zh: '密码与私钥：加密、移交、擦除' },
   },
   { word: 'known-hosts', about: { en: 'manage the trusted SSH host keys', zh: '管理已信任的 SSH 主机密钥' } },
-  { word: 'images', about: { en: 'push images to your own registry', zh: '自有镜像仓库中的镜像' } },
+  { word: 'images', about: { en: 'push images to your own registry', zh: '将镜像推送到自有镜像仓库' } },
   {
     word: 'bundle',
     about: {

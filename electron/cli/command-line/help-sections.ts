@@ -1,6 +1,18 @@
 import type { LocalizedText } from '../../../shared/model/language.ts';
 import { operationDefinitions } from './operation-definitions.ts';
 
+/** The commands with which `barque --help` begins, in the order in which a newcomer needs them. */
+export const firstCommands: readonly (readonly [commandName: string, purpose: LocalizedText])[] = [
+  ['practice', { en: 'try a deployment on simulated hosts', zh: '在模拟主机上试一次部署' }],
+  [
+    'bundle build',
+    { en: 'with internet access: download everything into one file', zh: '在有互联网处，将所需内容下载为一个离线包' },
+  ],
+  ['spec new', { en: 'on site: describe your hosts', zh: '在现场填写主机信息，生成集群配置' }],
+  ['apply', { en: 'deploy the cluster', zh: '部署集群' }],
+  ['status', { en: 'see whether it is healthy, and what to do if not', zh: '查看集群是否健康，以及如何处理问题' }],
+];
+
 /** The sections of `barque --help` with their top-level commands, in workflow order. */
 export const helpSections: readonly { readonly heading: LocalizedText; readonly commands: readonly string[] }[] = [
   {

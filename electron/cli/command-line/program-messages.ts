@@ -7,7 +7,9 @@ export const programMessages = {
   en: {
     version,
     about:
-      'barque installs a highly available Kubernetes cluster on Linux servers without internet access, over SSH, from one bundle file.',
+      'barque installs a highly available Kubernetes cluster on Linux servers without internet access,\nover SSH, from one bundle file.',
+    startHere: 'Start here:',
+    afterStart: 'barque COMMAND --help has options and examples. barque web opens the UI.',
     exitCodes: 'Exit codes: 0 success, 1 failed or unhealthy, 2 refused before any change, 64 usage error, 130 cancelled.',
     usage: 'Usage',
     options: '[options]',
@@ -28,10 +30,13 @@ export const programMessages = {
     valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} needs a value: ${flag}`,
     wrongValue: (value: string, expected: string) => `${value}: expected ${expected}`,
     ignored: (flag: string, words: string) => `warning: ${flag} has no effect on barque ${words}`,
+    wrongLanguage: (value: string) => `warning: --lang ${value} is not a valid value; use --lang en or --lang zh (Chinese)`,
   },
   zh: {
     version,
     about: 'barque 通过 SSH，用一个离线包，在没有互联网的 Linux 服务器上部署高可用 Kubernetes 集群。',
+    startHere: '从这里开始：',
+    afterStart: '选项和示例见 barque 命令 --help。barque web 可打开图形界面。',
     exitCodes: '退出码：0 成功，1 失败或状态异常，2 更改之前即被拒绝，64 用法错误，130 已取消。',
     usage: '用法',
     options: '[选项]',
@@ -54,6 +59,7 @@ export const programMessages = {
     valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} 需要一个值：${flag}`,
     wrongValue: (value: string, expected: string) => `${value}：应为 ${expected}`,
     ignored: (flag: string, words: string) => `警告: ${flag} 对 barque ${words} 不起作用`,
+    wrongLanguage: (value: string) => `警告: --lang ${value} 的值无效；请使用 --lang en 或 --lang zh（中文）`,
   },
 } as const;
 

@@ -1,14 +1,21 @@
 import { localCommandLine } from '../../../shared/model/text/shell-quoting.ts';
 import { Argument, Command, CommanderError, Help, Option } from 'commander';
 import type { Language, LocalizedText } from '../../../shared/model/language.ts';
-import { displayWidth } from '../columns.ts';
+import { displayWidth, formatTable } from '../columns.ts';
 import { UsageError } from '../arguments.ts';
-import { type CommandDefinition, type RawArguments, groups, inferenceOf, type NamedOption, listCommandOptions } from './definition.ts';
+import {
+  type CommandDefinition,
+  type RawArguments,
+  groups,
+  inferenceOf,
+  type NamedOption,
+  listCommandOptions,
+} from './definition.ts';
 import { definitions } from './definitions.ts';
 import { legacyOptions, dropLegacyOptions } from './legacy-options.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
 import { programMessages, translateCommanderError } from './program-messages.ts';
-import { unknownCommandHints, helpSections } from './help-sections.ts';
+import { firstCommands, unknownCommandHints, helpSections } from './help-sections.ts';
 
 /** The result of parsing a command line: a text to print, or a command with its arguments. */
 export type ParsedCommandLine =
@@ -193,7 +200,9 @@ const startsWith = (words: string, prefix: readonly string[]): boolean => `${wor
 export function buildProgram(language: Language, onParsed: (parsed: ParsedCommandLine) => void): Command {
   const msg = programMessages[language];
   const root = configureHelp(new Command('barque'), language);
-  root.usage(`${msg.command} ...`).description(msg.about).version(msg.version, '--version', options.version.about[language]);
+  const start = formatTable(firstCommands.map(([name, purpose]) => [`  barque ${name}`, purpose[language]]));
+  root.description(`${msg.about}\n\n${msg.startHere}\n${start}\n${msg.afterStart}`);
+  root.usage(`${msg.command} ...`).version(msg.version, '--version', options.version.about[language]);
   root.addOption(buildOption({ ...options.lang, name: 'lang' }, language)).addHelpText('after', `\n${msg.exitCodes}`);
   const group = new Map<string, Command>();
   const inOrder = helpSections.flatMap(({ heading, commands }) =>
