@@ -88,6 +88,21 @@ describe('a formatted problem', () => {
     expect(lines.filter((line) => line.endsWith('noise'))).toHaveLength(20);
   });
 
+  test('quotes only the message and the error of an etcd log line', () => {
+    const evidence = ['{"level":"fatal","caller":"etcd.go:204","msg":"failed to open WAL","error":"wal: file not found"}'];
+    const lines = formatProblem(problem('command.failed', { command: 'etcd', status: 1 }, { evidence }), 'en');
+    expect(lines.filter((line) => line.includes('wal:'))).toEqual([
+      '    etcd log: failed to open WAL: wal: file not found',
+      '    output: failed to open WAL: wal: file not found',
+    ]);
+  });
+
+  test.each(['en', 'zh'] as const)('takes one line for an unencrypted vault, with the remedy, in %s', (language) => {
+    expect(formatProblem(problem('vault.plain', { workspace: '/srv/prod' }), language)).toEqual([
+      expect.stringContaining('barque vault protect -w /srv/prod  [vault.plain]'),
+    ]);
+  });
+
   test('omits the host if the problem has none', () => {
     expect(formatProblem({ ...full, host: undefined }, 'en')[0]).toBe('Not enough CPUs for a master  [check.cpus]');
   });

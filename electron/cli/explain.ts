@@ -2,6 +2,7 @@ import { findProblemCauses } from '../../shared/problems/find-causes.ts';
 import { explain, isNotice, type Problem } from '../../shared/problems/problem.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { selectMessages } from '../../shared/model/front-end-message.ts';
+import { shortenEtcdLog } from './etcd-log.ts';
 
 const messages = {
   en: {
@@ -12,6 +13,7 @@ const messages = {
     expected: 'expected',
     remedy: 'fix',
     evidence: 'output',
+    fullStop: '. ',
     line: (line: number) => `line ${line}: `,
   },
   zh: {
@@ -22,6 +24,7 @@ const messages = {
     expected: '期望',
     remedy: '处理',
     evidence: '输出',
+    fullStop: '。',
     line: (line: number) => `第 ${line} 行：`,
   },
 } as const;
@@ -33,6 +36,8 @@ const maxEvidenceLines = 20;
 export function formatProblem(problem: Problem, language: Language): string[] {
   const text = explain(problem, language);
   const msg = messages[language];
+  // nearly every command repeats this warning
+  if (problem.code === 'vault.plain') return [`${text.what}${msg.fullStop}${text.remedies[0] ?? ''}  [${problem.code}]`];
   const { path, line } = problem.params;
   const linePrefix = problem.code.startsWith('spec.') && path !== undefined && typeof line === 'number' ? msg.line(line) : '';
   return [
@@ -41,11 +46,11 @@ export function formatProblem(problem: Problem, language: Language): string[] {
     ...(isNotice(problem)
       ? [text.found, text.expected]
       : [`${msg.found}: ${text.found}`, `${msg.expected}: ${text.expected}`]
-    ).map((detail) => `    ${detail}`),
+    ).map((detail) => `    ${shortenEtcdLog(detail)}`),
     ...text.remedies.map((remedy) => `    ${msg.remedy}: ${remedy}`),
     ...(problem.code === 'drift.file-edited'
       ? (problem.evidence ?? []).map((line) => `        ${line}`)
-      : (problem.evidence ?? []).slice(-maxEvidenceLines).map((line) => `    ${msg.evidence}: ${line}`)),
+      : (problem.evidence ?? []).slice(-maxEvidenceLines).map((line) => `    ${msg.evidence}: ${shortenEtcdLog(line)}`)),
   ];
 }
 
@@ -57,7 +62,7 @@ function formatCause(problem: Problem, language: Language): string[] {
   const msg = messages[language];
   return [
     `    ${msg.cause}: ${what}`,
-    `    ${cause.source} ${msg.logged}: ${line}`,
+    `    ${cause.source} ${msg.logged}: ${shortenEtcdLog(line)}`,
     ...selectMessages('cli', remedies).map((one) => `    ${msg.remedy}: ${one}`),
     ...(cause.commands?.(...captures) ?? []).map((command) => `    ${msg.run}: ${command}`),
   ];

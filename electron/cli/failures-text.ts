@@ -3,6 +3,7 @@ import type { Failures } from '../../shared/cluster/diagnostics/failures.ts';
 import { selectMessages } from '../../shared/model/front-end-message.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { formatTable } from './columns.ts';
+import { shortenEtcdLog } from './etcd-log.ts';
 import { formatAge } from './local-time.ts';
 
 const messages = {
@@ -64,7 +65,8 @@ export function formatFailures({ at, counts, workloads, pods, claims, warnings }
   }));
   const podRows = pods.map(({ namespace, name, status, restarts, node = '-', evidence }) => ({
     cells: [`${namespace}/${name}`, status, `${restarts}`, node],
-    notes: explain(evidence),
+    // an application's log may look like etcd's, and have its point in another field
+    notes: namespace === 'kube-system' && name.startsWith('etcd-') ? explain(evidence).map(shortenEtcdLog) : explain(evidence),
   }));
   const claimRows = claims.map(({ namespace, name, status, storageClass = '-', size, evidence }) => ({
     cells: [`${namespace}/${name}`, status, storageClass, size],

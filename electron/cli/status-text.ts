@@ -16,6 +16,7 @@ import { stepTitleFromId } from '../../shared/operations/run/skipping.ts';
 import { skipConsequence } from '../../shared/operations/step-kinds.ts';
 import { formatBinarySize, formatSize } from '../../shared/model/text/size.ts';
 import { formatTable, padTo } from './columns.ts';
+import { shortenEtcdLog } from './etcd-log.ts';
 import { formatTime } from './local-time.ts';
 import { endpointHostTypeOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
@@ -198,7 +199,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
   return [
     msg.state,
     row(clusterStateLabels[language][stateKey] ?? stateKey, msg.checkedAt(formatTime(at))),
-    ...hostOutput.map((line) => `    ${line}`),
+    ...hostOutput.map((line) => `    ${shortenEtcdLog(line)}`),
     ...(health ? formatHealthAnswers(health, language) : []),
     msg.hosts,
     ...table(

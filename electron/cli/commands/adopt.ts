@@ -18,6 +18,7 @@ import * as adoption from '../../engine/use-cases/adopt.ts';
 import type { Workspace } from '../../engine/use-cases/workspaces.ts';
 import { type Arguments, invalidValueError, missingArgumentError, UsageError } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
+import { shortenEtcdLog } from '../etcd-log.ts';
 import { exit, type Exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import { formatTime } from '../local-time.ts';
@@ -145,7 +146,7 @@ function print(
     if (name !== 'findings') return formatTable([head, ...rows]);
     const lines = rows.flatMap(([severity, what, hosts, ...more]) => [
       `${severity ?? ''}: ${what ?? ''}${hosts ? ` [${hosts}]` : ''}`,
-      ...more.filter(Boolean).map((line) => `  ${line}`),
+      ...more.filter(Boolean).map((line) => `  ${shortenEtcdLog(line)}`),
     ]);
     return lines.map((line) => `${line}\n`).join('');
   };

@@ -4,6 +4,7 @@ import { elapsed, stepOf } from '../../../shared/operations/run/selectors.ts';
 import { initialRunState } from '../../../shared/operations/run/state.ts';
 import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { describeWaiting } from '../../../shared/operations/run/waiting.ts';
+import { shortenEtcdLog } from '../etcd-log.ts';
 import { type Progress, formatElapsed } from './progress.ts';
 
 const messages = {
@@ -33,7 +34,7 @@ export function lineProgress(write: (text: string) => void, language: Language):
       if (!step) return;
       const title = stepLabel(step.title, language);
       if (event.type === 'step-waiting')
-        printLine(event.at, step.host, `${title}, ${msg.waiting}${describeWaiting(event.what, language)}`);
+        printLine(event.at, step.host, `${title}, ${msg.waiting}${shortenEtcdLog(describeWaiting(event.what, language))}`);
       else if (event.outcome !== 'satisfied')
         printLine(event.at, step.host, `${title}: ${msg[event.outcome]} (${formatElapsed(elapsed(step, event.at))})`);
     },

@@ -6,6 +6,7 @@ import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { describeWaiting } from '../../../shared/operations/run/waiting.ts';
 import { printable } from '../../runtime/printable.ts';
 import { truncateToWidth } from '../columns.ts';
+import { shortenEtcdLog } from '../etcd-log.ts';
 import { lineProgress } from './lines.ts';
 import { type Progress, formatElapsed } from './progress.ts';
 
@@ -33,7 +34,7 @@ export function liveLines(state: RunState, now: number, language: Language, widt
       .slice(0, maxSteps)
       .map(
         (step) =>
-          `  ${step.host.padEnd(12)} ${stepLabel(step.title, language)}  ${formatElapsed(elapsed(step, now))}  ${describeActivity(step, language)}`,
+          `  ${step.host.padEnd(12)} ${stepLabel(step.title, language)}  ${formatElapsed(elapsed(step, now))}  ${shortenEtcdLog(describeActivity(step, language))}`,
       ),
     ...(steps.length > maxSteps ? [`  … ${steps.length - maxSteps}`] : []),
   ];
