@@ -76,6 +76,7 @@ const optionsSchema = z.object({
   'power-off': flag,
   all: flag,
   'allow-unsigned': flag,
+  details: flag,
   markdown: flag,
   shell: flag,
   yes: flag,

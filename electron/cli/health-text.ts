@@ -5,8 +5,8 @@ import { padTo } from './columns.ts';
 import { formatProblem } from './explain.ts';
 
 const messages = {
-  en: { health: 'health', findings: 'findings', more: (count: number) => `${count} more; use --json to see all`, none: 'none' },
-  zh: { health: '健康状况', findings: '发现的问题', more: (count: number) => `另有 ${count} 项；--json 包含全部`, none: '无' },
+  en: { findings: 'findings', more: (count: number) => `${count} more; use --json to see all`, none: 'none' },
+  zh: { findings: '发现的问题', more: (count: number) => `另有 ${count} 项；--json 包含全部`, none: '无' },
 };
 
 const maxFindings = 50;
@@ -26,7 +26,6 @@ export function formatHealthAnswers({ works, masters, reboots }: HealthReport, l
     return `  ${padTo(question, 43)} ${overall === 'yes' ? msg.answers.yes : msg.answers[overall].toUpperCase()}${hostList && `: ${hostList}`}`;
   };
   return [
-    messages[language].health,
     line(msg.works, [['', works]]),
     line(
       msg.redundancy,

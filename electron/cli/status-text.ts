@@ -11,6 +11,7 @@ import {
 } from '../../shared/cluster/status.ts';
 import { formatHealthAnswers, formatFindings } from './health-text.ts';
 import { clusterStateLabels, formatFailureTolerance } from '../../shared/cluster/problems/labels.ts';
+import { healthLabels } from '../../shared/health/problems/labels.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { stepTitleFromId } from '../../shared/operations/run/skipping.ts';
 import { skipConsequence } from '../../shared/operations/step-kinds.ts';
@@ -20,14 +21,18 @@ import { shortenEtcdLog } from './etcd-log.ts';
 import { formatTime } from './local-time.ts';
 import { endpointHostTypeOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
+export const detailsHint = {
+  en: 'For the tables of hosts and components, add --details.',
+  zh: '加上 --details 可查看主机和各组件的表格。',
+};
+
 const messages = {
   en: {
-    state: 'cluster',
-    checkedAt: (time: string) => `checked at ${time}`,
+    verdict: (name: string, verdict: string, time: string) => `${name}: ${verdict} (checked at ${time})`,
     hosts: 'hosts',
     columns: {
       hosts: ['NAME', 'ADDRESS', 'SSH', 'MEMBERSHIP', 'DISK'],
-      nodes: ['NAME', 'STATUS', 'VERSION', 'SCHEDULING'],
+      nodes: ['NAME', 'STATUS', 'VERSION', 'NOTES'],
       etcd: ['HOST', 'STATUS', 'VERSION', 'ROLE'],
       databases: ['HOST', 'SIZE', 'LIVE DATA'],
       apiServers: ['HOST', 'STATUS'],
@@ -44,6 +49,10 @@ const messages = {
     ready: 'Ready',
     notReady: 'NOT READY',
     cordoned: 'cordoned',
+    notRegistered: 'NOT REGISTERED',
+    registeredAs: (name: string) => `named ${name} in Kubernetes`,
+    notInSpec: 'not in the spec',
+    separator: '; ',
     diskFree: (percent: number) => `disk ${percent} % free`,
     etcd: 'etcd',
     etcdMemberStates: {
@@ -85,12 +94,11 @@ const messages = {
     expires: 'next certificate to expire',
   },
   zh: {
-    state: '集群',
-    checkedAt: (time: string) => `查看时间 ${time}`,
+    verdict: (name: string, verdict: string, time: string) => `${name}：${verdict}（检查时间 ${time}）`,
     hosts: '主机',
     columns: {
       hosts: ['名称', '地址', 'SSH', '归属', '磁盘'],
-      nodes: ['名称', '状态', '版本', '调度'],
+      nodes: ['名称', '状态', '版本', '备注'],
       etcd: ['主机', '状态', '版本', '角色'],
       databases: ['主机', '大小', '有效数据'],
       apiServers: ['主机', '状态'],
@@ -106,6 +114,10 @@ const messages = {
     ready: 'Ready',
     notReady: '未就绪',
     cordoned: '已停止调度',
+    notRegistered: '未注册',
+    registeredAs: (name: string) => `在 Kubernetes 中名为 ${name}`,
+    notInSpec: '不在配置中',
+    separator: '；',
     diskFree: (percent: number) => `磁盘可用 ${percent}%`,
     etcd: 'etcd',
     etcdMemberStates: {
@@ -143,32 +155,65 @@ const messages = {
   },
 };
 
-/** Formats the status of a cluster; faults are in capitals. */
-export function formatStatus(status: ClusterStatus, language: Language): string {
-  const {
-    at,
-    state,
-    health,
-    hosts,
-    nodes,
-    etcd,
-    apiServers,
-    vip,
-    skipped: skippedSteps,
-    scheduled: scheduledBackups,
-    etcdDisks,
-    expires: nextExpiry,
-  } = status;
-  const lastBackupAt = latestBackupTime(status);
+const row = (...cells: string[]): string =>
+  `  ${cells
+    .map((cell) => padTo(cell, 26))
+    .join(' ')
+    .trimEnd()}`;
+
+/** Formats the verdict on a cluster and its findings, and with `details` its tables. Faults are in capitals. */
+export function formatStatus(name: string, status: ClusterStatus, language: Language, { details = false } = {}): string {
+  const { at, state, health, skipped } = status;
   const msg = messages[language];
   const stateKey = deriveDisplayState(status);
-  const toleratedFailureCount = toleratedFailures(status);
+  // `unhealthy` stands for any fault of a running cluster; the verdict says how bad it is
+  const verdict =
+    health && stateKey === 'unhealthy' ? healthLabels[language].verdicts[health.verdict] : clusterStateLabels[language][stateKey];
+  // `said`: the output of the hosts that explains an abnormal state
+  const hostOutput = 'said' in state ? state.said : [];
   const support = findUpstreamSupport(status);
-  const row = (...cells: string[]) =>
-    `  ${cells
-      .map((cell) => padTo(cell, 26))
-      .join(' ')
-      .trimEnd()}`;
+  const skips = skipped.map((step) => `  ${step}  ${skipConsequence(stepTitleFromId(step), language) ?? ''}`);
+  const paragraphs = [
+    [
+      msg.verdict(name, verdict ?? stateKey, formatTime(at)),
+      ...(health ? formatHealthAnswers(health, language) : []),
+      ...hostOutput.map((line) => `    ${shortenEtcdLog(line)}`),
+    ],
+    health ? formatFindings(health, language) : [],
+    // no finding reports these two
+    skips.length === 0 ? [] : [msg.skipped, ...skips],
+    support && (details || support.hasEnded)
+      ? [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]
+      : [],
+    details ? formatDetails(status, language) : [detailsHint[language]],
+  ];
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [`${lines.join('\n')}\n`])).join('\n');
+}
+
+/** A row for each node of the spec, under its name there: its Node object has the host's name. Then the other Node objects. */
+function listNodeRows(hosts: readonly HostStatus[], nodes: NonNullable<ClusterStatus['nodes']>, language: Language): string[][] {
+  const msg = messages[language];
+  const describe = ({ ready, version, cordoned }: (typeof nodes)[number], ...notes: string[]) => [
+    ready ? msg.ready : msg.notReady,
+    version,
+    [...(cordoned ? [msg.cordoned] : []), ...notes].join(msg.separator),
+  ];
+  const objects = new Map(nodes.map((node) => [node.name, node]));
+  const hostnames = new Set(hosts.map(({ name, hostname = name }) => hostname));
+  return [
+    ...hosts.map(({ name, hostname = name }) => {
+      const node = objects.get(hostname);
+      return [name, ...(node ? describe(node, ...(hostname === name ? [] : [msg.registeredAs(hostname)])) : [msg.notRegistered])];
+    }),
+    ...nodes.filter(({ name }) => !hostnames.has(name)).map((node) => [node.name, ...describe(node, msg.notInSpec)]),
+  ];
+}
+
+function formatDetails(status: ClusterStatus, language: Language): string[] {
+  const { at, hosts, nodes, etcd, apiServers, vip, scheduled: scheduledBackups, etcdDisks, expires: nextExpiry } = status;
+  const lastBackupAt = latestBackupTime(status);
+  const msg = messages[language];
+  const toleratedFailureCount = toleratedFailures(status);
   const table = (columns: keyof typeof msg.columns, rows: readonly (readonly string[])[]) =>
     formatTable([msg.columns[columns], ...rows])
       .trimEnd()
@@ -192,15 +237,9 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
     return [[host, usage, dbSizeInUse === undefined ? '' : msg.inUse(formatBinarySize(dbSizeInUse))]];
   });
   const disks = etcdDisks.map(({ host, free, size }) => [host, msg.free(formatSize(free), formatSize(size))]);
-  // `said`: the output of the hosts that explains an abnormal state
-  const hostOutput = 'said' in state ? state.said : [];
   const formatDisk = ({ usage }: HostStatus): string =>
     usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
   return [
-    msg.state,
-    row(clusterStateLabels[language][stateKey] ?? stateKey, msg.checkedAt(formatTime(at))),
-    ...hostOutput.map((line) => `    ${shortenEtcdLog(line)}`),
-    ...(health ? formatHealthAnswers(health, language) : []),
     msg.hosts,
     ...table(
       'hosts',
@@ -213,12 +252,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
       ]),
     ),
     msg.nodes,
-    ...(nodes
-      ? table(
-          'nodes',
-          nodes.map((n) => [n.name, n.ready ? msg.ready : msg.notReady, n.version, n.cordoned ? msg.cordoned : '']),
-        )
-      : [row(msg.noApiServer)]),
+    ...(nodes ? table('nodes', listNodeRows(hosts, nodes, language)) : [row(msg.noApiServer)]),
     msg.etcd,
     ...table(
       'etcd',
@@ -246,16 +280,7 @@ export function formatStatus(status: ClusterStatus, language: Language): string 
           msg.expires,
           ...table('expires', [[formatTime(Date.parse(nextExpiry.until)), nextExpiry.certificate, nextExpiry.host ?? '']]),
         ]),
-    ...(support === undefined
-      ? []
-      : [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]),
-    ...(skippedSteps.length === 0
-      ? []
-      : [msg.skipped, ...skippedSteps.map((step) => `  ${step}  ${skipConsequence(stepTitleFromId(step), language) ?? ''}`)]),
-    // last, so that they stay on the screen
-    ...(health ? formatFindings(health, language) : []),
-    '',
-  ].join('\n');
+  ];
 }
 
 /** The version of an etcd member that answered, and a label if it is the leader (`leads`). */

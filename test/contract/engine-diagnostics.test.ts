@@ -82,7 +82,7 @@ describe('on a simulated cluster', { timeout: 120_000 }, () => {
   test('`list` shows unknown health until a check, and -w takes the name of a listed cluster', async () => {
     await rm(join(dir, 'health.json'), { force: true });
     expect((await barque('list')).out).toMatch(/^practice \(practice\) +unknown +- +- +- +- +- +- +\//m);
-    const status = await barque('status', '-w', 'practice');
+    const status = await barque('status', '--details', '-w', 'practice');
     expect(status.err).toContain(`using the workspace ${dir}`);
     expect(status.out).toMatch(/^ {2}NAME +STATUS +VERSION/m);
     expect((await barque('list')).out).toMatch(/\d+[sm] ago +1\.\d+\.\d+ +\d{4}-\d\d-\d\d +2\/2 .* \d+d left/);

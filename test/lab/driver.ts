@@ -82,7 +82,7 @@ async function collectEvidence(lab: Lab): Promise<string> {
   const journal = 'systemctl --failed --no-legend; journalctl --no-pager -n 60 -u kubelet -u "barque-*"';
   const sections = await Promise.all([
     ...latest.map((one) => section(`barque ${one.args.join(' ')}`, Promise.resolve(one.output))),
-    ...(access.length === 0 ? [] : [section('barque status', inLab(lab, status, { signal }))]),
+    ...(access.length === 0 ? [] : [section('barque status', inLab(lab, [...status, '--details'], { signal }))]),
     ...nodes.map(({ name }) => section(`journal of ${name}`, onNode(lab, name, journal, { signal }))),
   ]);
   return sections.join('\n');

@@ -321,6 +321,12 @@ export const options = define({
   'discard-edits': {
     about: { en: 'overwrite manually edited files on the nodes', zh: '覆盖节点上被手工修改过的文件' },
   },
+  details: {
+    about: {
+      en: 'also print the tables: hosts, nodes, etcd, API servers, VIP, backups',
+      zh: '同时输出各表格：主机、节点、etcd、API server、虚拟 IP、备份',
+    },
+  },
   metrics: {
     value: { en: 'FILE|-', zh: '文件|-' },
     completes: 'file',

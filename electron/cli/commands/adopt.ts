@@ -23,6 +23,7 @@ import { exit, type Exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import { formatTime } from '../local-time.ts';
 import { buildSessionOptions } from '../session.ts';
+import { detailsHint } from '../status-text.ts';
 import type { Command, Invocation } from './command.ts';
 import { promptClusterName } from './run.ts';
 
@@ -240,7 +241,16 @@ const onNodes = (action: 'cordon' | 'drain' | 'uncordon'): AdoptedCommand =>
   }));
 
 const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
-  status: report(['summary', 'hosts', 'findings'], ({ assessment }) => assessment.verdict === 'healthy'),
+  status: {
+    options: ['details'],
+    run: async (invocation, workspace) => {
+      const { details, json } = invocation.arguments;
+      const names: TableName[] = details ? ['summary', 'findings', 'hosts'] : ['summary', 'findings'];
+      const exitCode = await report(names, ({ assessment }) => assessment.verdict === 'healthy').run(invocation, workspace);
+      if (!details && !json) invocation.console.print(`\n${detailsHint[invocation.console.language]}\n`);
+      return exitCode;
+    },
+  },
   scan: report(['scan']),
   'certs list': report(['certificates'], ({ assessment }) => !assessment.findings.some(({ code }) => /-expir/.test(code))),
   'certs renew': operation(['dry-run'], () => ({ action: 'renew' })),

@@ -43,7 +43,9 @@ export const practice: Command = async (invocation) => {
       { operation: 'deploy', bundle, accepted: [] },
       { speed: size.speed },
     );
-    if (runExitCode === exit.success) console.print(formatStatus(await clusterStatus(session, signal), console.language));
+    // with the tables, because the simulated hosts stop before anybody could ask for them
+    if (runExitCode === exit.success)
+      console.print(formatStatus(session.spec.name, await clusterStatus(session, signal), console.language, { details: true }));
     return runExitCode;
   });
   console.note(dir === undefined ? msg.removed : msg.kept(dir));

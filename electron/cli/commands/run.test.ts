@@ -135,5 +135,6 @@ test('`barque move` reads a list from Windows, shows its plan, and is resumed af
     code: exit.success,
     printed: expect.stringContaining('The cluster is running at its new addresses') as string,
   });
-  expect((await barque('status')).printed).not.toContain('10.90.');
+  const { printed } = await barque('status', '--details');
+  expect([printed.includes('10.90.'), printed.includes('10.91.0.10')]).toEqual([false, true]);
 });

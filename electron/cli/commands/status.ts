@@ -11,14 +11,15 @@ import { jsonLine } from '../json-lines.ts';
 
 /** `barque status`: checks the health of the cluster, even if some hosts are unreachable. Exits with 1 for any finding above advice. */
 export const status: Command = async ({ arguments: args, console, signal }) => {
-  const { json, metrics } = args;
+  const { json, details, metrics } = args;
   if (metrics === '') throw invalidValueError('--metrics', { en: 'a file path, or - for stdout', zh: '文件或 -' });
   if (json && metrics === '-')
     throw new UsageError({ en: '--json cannot be combined with `--metrics -`', zh: '--json 与 --metrics - 不能同时使用' });
   const session = await openSession(args, console, false, signal);
   const result = await clusterStatus(session, signal);
   if (metrics === '-') console.print(formatStatusMetrics(session.spec.name, result));
-  else console.print(json ? jsonLine(buildStatusLine(result, console.language)) : formatStatus(result, console.language));
+  else if (json) console.print(jsonLine(buildStatusLine(result, console.language)));
+  else console.print(formatStatus(session.spec.name, result, console.language, { details }));
   console.problems(result.problems);
   if (metrics !== undefined && metrics !== '-') await writeMetrics(metrics, formatStatusMetrics(session.spec.name, result));
   return isHealthy(result) ? exit.success : exit.failed;
