@@ -94,7 +94,7 @@ export const etcdClusterIdMismatch: KnownCause = {
       what: 'etcd cluster ID mismatch: members of two different clusters are connecting to each other',
       remedies: [
         {
-          cli: 'One master has another cluster’s etcd data: compare the masters in `barque status`',
+          cli: 'One master has another cluster’s etcd data: compare the masters in `barque status --details`',
           ui: 'One master has another cluster’s etcd data: see the “Overview” page',
         },
         'Do not wipe any data until you know which cluster is in use',
@@ -104,7 +104,7 @@ export const etcdClusterIdMismatch: KnownCause = {
       what: '两个不同 etcd 集群的成员正在互相通信',
       remedies: [
         {
-          cli: '某台 master 上有其他集群的数据：用 `barque status` 逐台比较',
+          cli: '某台 master 上有其他集群的数据：用 `barque status --details` 逐台比较',
           ui: '某台 master 上有其他集群的数据：请在“概览”页面查看',
         },
         '在确定哪个集群正在使用之前，不要清空任何数据',
@@ -123,7 +123,7 @@ export const etcdMembersDiffer: KnownCause = {
       what: 'The member list configured on this etcd member differs from the cluster’s',
       remedies: [
         {
-          cli: 'Check the member list (`barque status`), and remove members that no longer exist',
+          cli: 'Check the member list (`barque status --details`), and remove members that no longer exist',
           ui: 'Check the member list on the “Overview” page, and remove members that no longer exist',
         },
         'Then resume the run: it rewrites the member’s configuration',
@@ -133,7 +133,7 @@ export const etcdMembersDiffer: KnownCause = {
       what: '此 etcd 成员所知的成员列表与集群不符',
       remedies: [
         {
-          cli: '查看集群列出的成员（`barque status`），移除已不存在的成员',
+          cli: '查看集群列出的成员（`barque status --details`），移除已不存在的成员',
           ui: '在“概览”页面查看成员，移除已不存在的成员',
         },
         '然后继续运行：会重写该成员的配置',
