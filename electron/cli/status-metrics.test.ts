@@ -23,6 +23,7 @@ const lostFileFinding = (path: string) =>
 const health: HealthReport = {
   verdict: 'at-risk',
   works: 'yes',
+  availability: { state: 'working', without: [] },
   tolerates: 0,
   reboots: [],
   findings: [lostFileFinding('/a'), lostFileFinding('/b')],

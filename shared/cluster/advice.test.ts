@@ -31,7 +31,15 @@ const finding = (host: string, found: Problem, more: Partial<HealthFinding> = {}
   ...more,
 });
 const withFindings = (...findings: HealthFinding[]): Pick<ClusterStatus, 'health'> => ({
-  health: { verdict: 'failing', works: 'no', masters: [], tolerates: 0, reboots: [], findings },
+  health: {
+    verdict: 'failing',
+    works: 'no',
+    availability: { state: 'degraded', without: [] },
+    masters: [],
+    tolerates: 0,
+    reboots: [],
+    findings,
+  },
 });
 const unreachable = { ...emptyHost, reached: false };
 

@@ -8,6 +8,31 @@ import { problem } from '../problems/problem-schema.ts';
 export const answer = z.enum(['yes', 'no', 'unknown']);
 export type Answer = z.infer<typeof answer>;
 
+export const controlPlaneParts = ['quorum', 'api-server', 'endpoint', 'scheduler', 'controller-manager', 'dns'] as const;
+export type ControlPlanePart = (typeof controlPlaneParts)[number];
+
+/** What a cluster can be without. `node` is a whole node, `logs` includes exec, and `extension-api` is an APIService. */
+export const capabilities = [
+  ...(['node', ...controlPlaneParts, 'writes', 'new-pods', 'pod-network', 'services', 'logs', 'extension-api'] as const),
+  ...(['etcd-member', 'dns-replica', 'stable-endpoint', 'registry', 'certificates', 'disk', 'clock'] as const),
+] as const;
+export type Capability = (typeof capabilities)[number];
+
+const hostNames = z.array(hostText()).max(limits.nodes);
+
+export const availability = z.strictObject({
+  state: z
+    .enum(['working', 'degraded', 'down', 'unknown'])
+    .describe('`degraded`: it serves and runs new pods, without something. `down`: something essential is lacking everywhere'),
+  without: z
+    .array(z.strictObject({ what: z.enum(capabilities), hosts: hostNames.describe('where; empty for the whole cluster') }))
+    .describe('what is lacking now; with `down`, only what makes it so'),
+});
+export type Availability = z.infer<typeof availability>;
+
+const networkPath = z.strictObject({ from: hostNames, to: hostNames, traffic: hostText().describe('such as `TCP 6443`') });
+export type NetworkPath = z.infer<typeof networkPath>;
+
 export const healthFinding = z.strictObject({
   question: z
     .enum(['works', 'redundancy', 'reboot', 'upkeep'])
@@ -19,12 +44,12 @@ export const healthFinding = z.strictObject({
     .enum(['automatic', 'discard-edits'])
     .optional()
     .describe('whether a repair resolves it, or does so with `--discard-edits`; absent if it needs a manual fix'),
+  affects: z.enum(capabilities).optional().describe('what is lacking while it lasts; absent if nothing fails yet'),
+  hosts: hostNames.optional().describe('all hosts that it concerns; absent if it concerns the whole cluster'),
+  path: networkPath.optional().describe('the network path that is broken'),
   problem,
 });
 export type HealthFinding = z.infer<typeof healthFinding>;
-
-export const controlPlaneParts = ['quorum', 'api-server', 'endpoint', 'scheduler', 'controller-manager', 'dns'] as const;
-export type ControlPlanePart = (typeof controlPlaneParts)[number];
 
 /** The effect of losing one master. `lacks`: the components that would be unavailable. */
 export const masterLoss = z.strictObject({
@@ -38,7 +63,8 @@ export const healthReport = z.strictObject({
   verdict: z
     .enum(['healthy', 'at-risk', 'failing', 'unknown'])
     .describe('`healthy`: only advisory findings. Otherwise by the worst finding: `failing`, `at-risk`, then `unknown`'),
-  works: answer.describe('API, DNS, pod network, nodes, disks and clocks'),
+  works: answer.describe('whether all of API, DNS, pod network, nodes, disks and clocks work; `no` also if one node is lost'),
+  availability: availability.describe('whether the cluster works now, and without what'),
   masters: z.array(masterLoss).max(limits.nodes),
   tolerates: z.int().min(0).describe('how many arbitrary masters the cluster can safely lose'),
   reboots: z.array(z.strictObject({ host: hostText(), comesBack: answer })).max(limits.nodes),

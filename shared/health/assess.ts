@@ -12,6 +12,7 @@ import { type Problem, problem } from '../problems/problem.ts';
 import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
+import { assessAvailability, findAffected } from './availability.ts';
 import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
 import { type DeliberateWork, explainByWork, listNodesInMaintenance, listNodesInRemoval } from './deliberate.ts';
 import { advice, critical, type Diagnosis, toHealthFinding, uncover, unknown, warning, when } from './diagnosis.ts';
@@ -124,6 +125,8 @@ export function assessHealth(evidence: Evidence): Assessment {
     ({ question: category, severity }) => category === availability && severity !== 'advice',
   );
   const masters = record.nodes.filter(({ master }) => master);
+  const parts = controlPlane && componentsWithout(controlPlane, []);
+  const joined = record.nodes.filter((node) => node.joined).map(({ name }) => name);
   return {
     diagnoses: sorted,
     ...work,
@@ -132,14 +135,15 @@ export function assessHealth(evidence: Evidence): Assessment {
       verdict: verdicts[sorted[0]?.severity ?? 'advice'],
       works: allOf([
         ...availabilityFindings.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')),
-        ...(controlPlane ? Object.values(componentsWithout(controlPlane, [])) : []),
+        ...Object.values(parts ?? {}),
       ]),
+      availability: assessAvailability(sorted, parts, joined),
       masters: controlPlane
         ? assessMasterLosses(controlPlane)
         : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
       tolerates: controlPlane ? countTolerableLosses(controlPlane) : 0,
       reboots: status.hosts.map(({ name }) => ({ host: name, comesBack: survivesReboot(name) })),
-      findings: sorted.map(toHealthFinding),
+      findings: sorted.map((one) => toHealthFinding(one, findAffected(one))),
     },
   };
 }
@@ -345,7 +349,9 @@ function membershipFindings(
   return [
     ...status.hosts.flatMap((host) => findingsForHost(host).map((found) => onHost(host.name, found))),
     ...[...(objects?.values() ?? [])].flatMap((object) =>
-      recorded.has(object.name) ? [] : nodeObjectFindings(object, undefined, workloads),
+      recorded.has(object.name)
+        ? []
+        : nodeObjectFindings(object, undefined, workloads).map((one) => ({ ...one, hosts: [object.name] })),
     ),
   ];
 }

@@ -20,6 +20,8 @@ export type Fix =
 
 /** A finding, with internal details for repairs and preflight checks. */
 export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
+  /** The hosts that lack what it `affects`, if that is not the problem's host. */
+  readonly hosts?: string[] | undefined;
   readonly fix?: Fix | undefined;
   /** The fix reverts a manual change, so it is applied only on request. */
   readonly revertsManualEdit?: true;
@@ -55,9 +57,18 @@ export const advice = diagnosis('advice');
 
 export const when = <T>(condition: boolean, value: () => T): T[] => (condition ? [value()] : []);
 
-export const toHealthFinding = ({ question, severity, problem, fix, revertsManualEdit: isEdit }: Diagnosis): HealthFinding => ({
-  question,
-  severity,
-  ...(fix && { repair: isEdit ? 'discard-edits' : 'automatic' }),
-  problem,
-});
+/** @param affects what is lacking while the finding lasts */
+export function toHealthFinding(diagnosed: Diagnosis, affects: HealthFinding['affects']): HealthFinding {
+  const { question, severity, problem, path, fix, revertsManualEdit: isEdit } = diagnosed;
+  const listed = [problem.host, diagnosed.hosts, problem.params['hosts'], problem.params['holders'], path?.from, path?.to].flat();
+  const hosts = [...new Set(listed.filter((one) => typeof one === 'string'))];
+  return {
+    question,
+    severity,
+    ...(fix && { repair: isEdit ? 'discard-edits' : 'automatic' }),
+    ...(affects && { affects }),
+    ...(hosts.length > 0 && { hosts }),
+    ...(path && { path }),
+    problem,
+  };
+}

@@ -2,7 +2,7 @@
 import { allOf, listFaults, type HealthReport } from '../cluster/health-report.ts';
 import type { Language } from '../model/language.ts';
 import type { FrontEnd } from '../model/front-end-message.ts';
-import { findingText, healthLabels } from '../health/problems/labels.ts';
+import { findingText, formatAvailability, formatVerdict, healthLabels } from '../health/problems/labels.ts';
 import { explain, explainForUi, type Problem } from '../problems/problem.ts';
 import { type DocumentTime, formatLocalTime } from './local-time.ts';
 import { recordMessages } from './record-messages.ts';
@@ -30,7 +30,7 @@ function formatCheckErrors(errors: readonly Problem[], language: Language): stri
 export function formatHealthResult(health: CurrentHealth, generatedAt: DocumentTime, language: Language): string {
   const msg = recordMessages[language].health;
   const at = formatLocalTime(health.at, generatedAt);
-  return 'report' in health ? msg.checked(at, healthLabels[language].verdicts[health.report.verdict]) : msg.unchecked(at);
+  return 'report' in health ? msg.checked(at, formatVerdict(health.report, language)) : msg.unchecked(at);
 }
 
 /** The lines below the result: whether the cluster works, survives the loss of a master and comes back after a reboot. */
@@ -41,7 +41,7 @@ export function healthDetails(health: CurrentHealth, language: Language): string
   const { answers, ...questions } = healthLabels[language];
   const { length: faults } = listFaults(report);
   return [
-    msg.questionAndAnswer(questions.works, answers[report.works]),
+    msg.questionAndAnswer(questions.works, formatAvailability(report.availability, language)),
     msg.questionAndAnswer(questions.redundancy, answers[allOf(report.masters.map(({ survives }) => survives))]),
     msg.questionAndAnswer(questions.reboot, answers[allOf(report.reboots.map(({ comesBack }) => comesBack))]),
     ...(nodes ? [msg.nodes(nodes.ready, nodes.all)] : []),

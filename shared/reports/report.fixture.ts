@@ -30,6 +30,7 @@ export const healthy = {
   report: {
     verdict: 'healthy',
     works: 'yes',
+    availability: { state: 'working', without: [] },
     masters: [{ host: 'm1', survives: 'no', lacks: ['quorum'] }],
     tolerates: 0,
     reboots: [{ host: 'm1', comesBack: 'yes' }],

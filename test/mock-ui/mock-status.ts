@@ -18,6 +18,7 @@ export function mockClusterStatus(nodes: readonly NodeDraft[]): ClusterStatus {
     health: {
       verdict: 'failing',
       works: 'no',
+      availability: { state: 'degraded', without: [{ what: 'node', hosts: [unreachable] }] },
       masters: masters.map((host) =>
         host === unreachable ? { host, survives: 'yes', lacks: [] } : { host, survives: 'no', lacks: ['quorum'] },
       ),

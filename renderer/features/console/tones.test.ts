@@ -9,7 +9,15 @@ import { statusPageMessages } from '../../locales/status.ts';
 import { buildNodeRows } from './node-rows.ts';
 import { statusHeadline, isExpectedToRun } from './tones.ts';
 
-const health: HealthReport = { verdict: 'healthy', works: 'yes', masters: [], tolerates: 0, reboots: [], findings: [] };
+const health: HealthReport = {
+  verdict: 'healthy',
+  works: 'yes',
+  availability: { state: 'working', without: [] },
+  masters: [],
+  tolerates: 0,
+  reboots: [],
+  findings: [],
+};
 const healthyStatus: ClusterStatus = {
   health,
   at: 0,

@@ -227,6 +227,7 @@ const failing: Report = {
       ...healthy.report,
       verdict: 'failing',
       works: 'no',
+      availability: { state: 'down', without: [{ what: 'node', hosts: [] }] },
       findings: [{ question: 'works', severity: 'critical', problem: notReady }],
     },
   },
