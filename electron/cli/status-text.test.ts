@@ -27,9 +27,19 @@ const renderStatus = (...args: Parameters<typeof buildStatus>) => render(buildSt
 test('leads with the verdict and the findings, and has tables only on request', () => {
   const status = buildStatus({ m2: { ...emptyHost, reached: false } });
   const [short, long] = [render(status, false), render(status)];
-  expect(short).toMatch(/^prod: degraded [^]*\nfindings\n[^]*m2: The host is unreachable[^]*helm\/m2[^]*--details\.\n$/);
+  expect(short).toMatch(/^prod: unknown [^]*\nfindings\n[^]*m2: The host is unreachable[^]*helm\/m2[^]*--details\.\n$/);
   expect(short).not.toContain('ADDRESS');
-  expect(long).toMatch(/^prod: degraded [^]*\nfindings\n[^]*\nhosts\n/);
+  expect(long).toMatch(/^prod: unknown [^]*\nfindings\n[^]*\nhosts\n/);
+});
+
+test.each([
+  ['healthy', 'yes', buildStatus({})],
+  ['degraded', 'YES, BUT DEGRADED (without the etcd member on m2)', buildStatus({ m2: { etcd: undefined } })],
+  ['unknown', 'UNKNOWN', buildStatus({ m2: { ...emptyHost, reached: false } })],
+  ['unhealthy', 'NO (without the API endpoint)', buildStatus({}, [])],
+])('says of a cluster that is %s whether it works: %s', (verdict, answer, status) => {
+  const [first, second] = render(status, false).split('\n');
+  expect([first?.split(' (')[0], second]).toEqual([`prod: ${verdict}`, `  Is the cluster working?  ${answer}`]);
 });
 
 test('calls a running cluster at risk, as `list` does, if that is its verdict', () => {

@@ -11,7 +11,7 @@ import {
 } from '../../shared/cluster/status.ts';
 import { formatHealthAnswers, formatFindings } from './health-text.ts';
 import { clusterStateLabels, formatFailureTolerance } from '../../shared/cluster/problems/labels.ts';
-import { healthLabels } from '../../shared/health/problems/labels.ts';
+import { formatVerdict } from '../../shared/health/problems/labels.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { stepTitleFromId } from '../../shared/operations/run/skipping.ts';
 import { skipConsequence } from '../../shared/operations/step-kinds.ts';
@@ -166,9 +166,9 @@ export function formatStatus(name: string, status: ClusterStatus, language: Lang
   const { at, state, health, skipped } = status;
   const msg = messages[language];
   const stateKey = deriveDisplayState(status);
-  // `unhealthy` stands for any fault of a running cluster; the verdict says how bad it is
-  const verdict =
-    health && stateKey === 'unhealthy' ? healthLabels[language].verdicts[health.verdict] : clusterStateLabels[language][stateKey];
+  // any other state says more than the verdict, such as that the cluster was shut down
+  const isRunning = ['standing', 'unhealthy', 'degraded'].includes(stateKey);
+  const verdict = health && isRunning ? formatVerdict(health, language) : clusterStateLabels[language][stateKey];
   // `said`: the output of the hosts that explains an abnormal state
   const hostOutput = 'said' in state ? state.said : [];
   const support = findUpstreamSupport(status);
@@ -176,8 +176,8 @@ export function formatStatus(name: string, status: ClusterStatus, language: Lang
   const paragraphs = [
     [
       msg.verdict(name, verdict ?? stateKey, formatTime(at)),
-      ...(health ? formatHealthAnswers(health, language) : []),
       ...hostOutput.map((line) => `    ${shortenEtcdLog(line)}`),
+      ...(health ? formatHealthAnswers(health, language) : []),
     ],
     health ? formatFindings(health, language) : [],
     // no finding reports these two
