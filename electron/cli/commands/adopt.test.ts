@@ -1,8 +1,9 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ProblemError } from '../../../shared/problems/problem.ts';
+import { startPracticeHosts } from '../../engine/simulator/practice-hosts.ts';
 import { findWorkspacesByName, listKnownClusters } from '../../engine/use-cases/known-clusters.ts';
 import { createWorkspace, openWorkspace } from '../../engine/workspace/workspace.ts';
 import { UsageError } from '../arguments.ts';
@@ -28,11 +29,11 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 /** The code of the problem that refuses a command line, or the message of its usage error. */
-async function refusalOf(argv: readonly string[]): Promise<string> {
+async function refusalOf(argv: readonly string[], console = silent): Promise<string> {
   const parsed = parseCommandLine(argv, 'en');
   if ('output' in parsed) return parsed.output;
   try {
-    return `exit status ${await parsed.definition.run(parsed.args, silent, new AbortController().signal)}`;
+    return `exit status ${await parsed.definition.run(parsed.args, console, new AbortController().signal)}`;
   } catch (error) {
     if (error instanceof UsageError) return error.message;
     if (error instanceof ProblemError) return error.problems[0].code;
@@ -82,4 +83,26 @@ test('adopt checks its arguments before it creates a workspace', async () => {
 test('the workspace does not open as that of a deployed cluster, and has a format that earlier releases refuse as too new', async () => {
   await expect(openWorkspace(dir)).rejects.toThrow('adopt.unsupported');
   expect(JSON.parse(await readFile(join(dir, 'cluster.json'), 'utf8'))).toMatchObject({ schema: 'barque-workspace/v2' });
+});
+
+test('`status` of an adopted cluster has its hosts only on request, after the findings', { timeout: 120_000 }, async () => {
+  const { signal } = new AbortController();
+  const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters: 1, workers: 0, speed: 1000 }, signal);
+  onTestFinished(() => hosts.close());
+  await hosts.installForeignCluster(360);
+  const { user, password } = hosts.credentials;
+  const secrets = join(folder, 'secrets.json');
+  await writeFile(secrets, JSON.stringify({ 'ssh.password': password }), { mode: 0o600 });
+  const output = async (...argv: string[]) => {
+    let printed = '';
+    const access = ['-w', join(folder, 'old'), '--secrets', secrets, '--yes'];
+    const result = await refusalOf([...argv, ...access], { ...silent, print: (text) => void (printed += text) });
+    return `${printed}${result}`;
+  };
+  const address = hosts.all.map((host) => `${host.address}:${host.port}`).join();
+  expect(await output('adopt', address, '--user', user)).toMatch(/exit status 0$/);
+  const [short, long] = [await output('status'), await output('status', '--details')];
+  expect(short).toMatch(/need renewal[^]*--details\.\nexit status 1$/);
+  expect(short).not.toMatch(/^master-1 /m);
+  expect(long).toMatch(/need renewal[^]*^master-1 .*\nexit status 1$/m);
 });
