@@ -16,6 +16,7 @@ import { readTrustedKeys } from '../ssh/trusted-keys.ts';
 import type { RunRequest } from '../workspace/journal/request-schema.ts';
 import { latestDeployRequest, latestRun, readRunRequest } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';
+import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { ClusterAccess } from './session.ts';
 
@@ -61,11 +62,13 @@ export async function findRequestToResume(
   if (unfinished === undefined || request === undefined) return latest?.request;
   // an apply's settings are in the record; other runs may have changed the spec since it was requested
   const attempted = request.operation === 'deploy' ? record.attempted?.at(-1) : undefined;
+  // a node that is being replaced is only in the workspace's spec
+  const nodeNames = parseSpecOrThrow(await workspace.readSpec()).nodes.map(({ name }) => name);
   return {
     ...request,
     ...(needsBundle(request) && request.bundle === '' && (await findBundleOf(workspace, request, bundle, signal))),
     ...('cluster' in request && { cluster: '' }),
-    spec: attempted ? yaml(withCurrentAccess(withoutLogins(attempted, spec), spec, [])) : access.yaml,
+    spec: attempted ? yaml(withCurrentAccess(withoutLogins(attempted, spec), spec, nodeNames)) : access.yaml,
     ...{ by: unfinished.by, skipped: [] },
   };
 }

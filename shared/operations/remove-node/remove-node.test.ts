@@ -3,7 +3,7 @@ import { buildEtcdMember } from '../../../test/fixtures/cluster.ts';
 import { buildFoundCluster } from '../../../test/fixtures/found-cluster.ts';
 import { buildTestSpec } from '../../../test/fixtures/site.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
-import { removeNodes } from './remove-node.ts';
+import { recordWithoutNodes, removeNodes } from './remove-node.ts';
 import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
 
@@ -18,6 +18,13 @@ const plan = (results: Record<string, HostQueryResult> = {}, spec = buildTestSpe
 
 test('a removal is allowed if the queries show that no pods or volumes would be lost', () => {
   expect(plan().refused).toEqual([]);
+});
+
+test('a removed node is no longer in the spec of an unfinished apply', () => {
+  const { record } = buildFoundCluster(buildTestSpec());
+  const { spec, attempted } = recordWithoutNodes({ ...record, attempted: [record.spec] }, ['w1']);
+  expect(spec.nodes).toHaveLength(record.spec.nodes.length - 1);
+  expect(attempted).toEqual([spec]);
 });
 
 test.each([

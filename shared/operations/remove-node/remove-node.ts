@@ -193,6 +193,8 @@ export function recordWithoutNodes(record: ClusterRecord, names: readonly string
     founder: bootstrapMaster?.name ?? bootstrapMasterName,
     nodes,
     spec: { ...record.spec, nodes: record.spec.nodes.filter(remains) },
+    // resuming an unfinished apply must not bring them back
+    ...(record.attempted && { attempted: record.attempted.map((spec) => ({ ...spec, nodes: spec.nodes.filter(remains) })) }),
     left: pendingSteps.filter((step) => !names.some((name) => step.endsWith(`/${name}`))),
   };
 }
