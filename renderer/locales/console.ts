@@ -177,7 +177,7 @@ export const consoleMessages = dictionary({
   zh: {
     sidebarLabel: '集群导航',
     settings: '配置',
-    settingsPages: { network: '集群配置', nodes: '主机与登录', package: '离线包', checks: '预检', confirm: '审核变更' },
+    settingsPages: { network: '集群配置', nodes: '主机与登录', package: '离线包', checks: '预检', confirm: '预览变更' },
     latestRun: '最近一次运行',
     toWizard: '前往部署',
     advice: {
@@ -212,7 +212,7 @@ export const consoleMessages = dictionary({
     pending: {
       count: (n) => `${n} 项变更尚未应用`,
       invalid: '修改的配置有误，尚未应用',
-      review: '审核',
+      review: '预览',
       apply: '应用',
       discard: '放弃…',
       discardTitle: '放弃尚未应用的变更？',
@@ -239,7 +239,7 @@ export const consoleMessages = dictionary({
       range: '也可填范围：10.0.0.21-23',
       nodeCountHint: (n) => `将添加 ${n} 个节点。`,
       table: '导入清单，或使用其他登录方式',
-      review: '审核',
+      review: '预览',
     },
     newHost: {
       spare: '备用主机',

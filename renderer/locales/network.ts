@@ -74,7 +74,7 @@ export const networkMessages = dictionary({
   },
   zh: {
     lead: '留空即使用所示默认值。标有“不可变更”的字段在部署后无法修改。',
-    deployedLead: '更改经审核并应用后才会生效。不可变更的设置位于页面下方。',
+    deployedLead: '更改经预览并应用后才会生效。不可变更的设置位于页面下方。',
     endpointKind: '客户端访问 API server 的方式',
     topology: '拓扑',
     endpoint: 'API 地址：Kubernetes API 的访问地址',

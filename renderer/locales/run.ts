@@ -212,7 +212,7 @@ export const runPageMessages = dictionary({
     changedLead: '本次运行开始后，设置已更改。请核对新设置下的操作，然后重新部署。',
     problems: '出现的问题',
     openFaultsDialog: '注入故障…',
-    faultsTitle: '故障演练',
+    faultsTitle: '模拟故障',
     faultsLead: '在这里注入的故障都可以在这里排除，相当于在主机上处理。',
     fault: '故障类型',
     faults: {

@@ -158,7 +158,7 @@ export const welcomeMessages = dictionary({
     operationCancelled: (name) => `${name} 的最近一次运行已取消`,
     interruptedLead: '已完成的部分仍然有效。继续时会先与主机比对，再往下执行。',
     running: (name) => `${name} 正在部署`,
-    operationRunning: (name) => `${name} 上有运行正在进行`,
+    operationRunning: (name) => `${name} 上有操作正在执行`,
     runningLead: '关闭此页面后仍会继续执行。',
     paused: (name) => `${name} 的部署已暂停`,
     operationPaused: (name) => `${name} 上的运行已暂停`,

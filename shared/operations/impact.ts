@@ -121,7 +121,7 @@ const messages = {
     labels: { lost: '丢失', kept: '保留', duration: '用时' },
     nothingLost: '无。',
     nothingInterrupted: '不会中断任何服务。',
-    duration: (minutes: number) => (minutes <= 1 ? '约 1 分钟以内。' : `约 ${minutes} 分钟。`),
+    duration: (minutes: number) => (minutes <= 1 ? '不到 1 分钟。' : `约 ${minutes} 分钟。`),
     risks: { 'data-loss': '此操作会删除数据。', outage: '此操作会影响业务。', irreversible: '此操作不可撤销。' },
     typeCluster: (name: string) => `请输入集群名称以确认：${name}`,
     typeNode: (name: string) => `请输入节点名称以确认：${name}`,

@@ -94,7 +94,7 @@ export const runProblems = {
       found: `需要更改的步骤：${p.steps.join('、')}`,
       expected: '已建成的集群，无需更改',
       remedies: [
-        { cli: '查看差异：barque plan', ui: '在“审核变更”页面查看差异' },
+        { cli: '查看差异：barque plan', ui: '在“预览变更”页面查看差异' },
         { cli: '使其一致：barque apply 或 barque resume', ui: '在该页面进行部署' },
       ],
     }),

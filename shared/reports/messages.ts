@@ -180,7 +180,7 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     skipped: '跳过的步骤',
     skippedNote: {
       cli: '建成集群的那次执行跳过了以下步骤。如需补做：`barque apply`。',
-      ui: '建成集群的那次执行跳过了以下步骤。如需补做，请在“审核变更”页面再次部署。',
+      ui: '建成集群的那次执行跳过了以下步骤。如需补做，请在“预览变更”页面再次部署。',
     },
     skipConsequence: '影响',
     noOpenIssues: '无。',

@@ -129,7 +129,7 @@ test('the report mentions no CLI command in the UI, and contains no English in t
 
 test('messages use standard terms such as VIP and NIC, and never call the bundle a package', () => {
   const avoided =
-    /virtual address|network card|somebody who helps|not proven|cluster[’']s page|cluster address|\b(?:make|choose|open) (?:a|the) package|虚拟地址|集群页面|集群地址|拆除|网络与存储/i;
+    /virtual address|network card|somebody who helps|not proven|cluster[’']s page|cluster address|\b(?:make|choose|open) (?:a|the) package|虚拟地址|集群页面|集群地址|拆除|网络与存储|审核|有运行正在|目前就未|分钟以内/i;
   const samples = problemCodes.flatMap((code) => problemSamples[code].map((params): Problem => ({ code, params })));
   const texts = (['en', 'zh'] as const).flatMap((language) => [
     ...dictionaries.flatMap((dictionary) => listMessages(dictionary[language])),

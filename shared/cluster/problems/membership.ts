@@ -103,7 +103,7 @@ export const membershipProblems = {
       remedies: [
         {
           cli: '先清理主机再重新应用：barque reset --node 节点名 -f 配置',
-          ui: '请先在“审核变更”页面点击按钮清理该主机，再重新部署',
+          ui: '请先在“预览变更”页面点击按钮清理该主机，再重新部署',
         },
       ],
     }),

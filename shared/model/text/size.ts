@@ -1,4 +1,5 @@
-const units = ['bytes', 'kB', 'MB', 'GB', 'TB'] as const;
+/** Symbols, because texts in both languages use them. */
+const units = ['B', 'kB', 'MB', 'GB', 'TB'] as const;
 
 /** A size in the largest decimal unit that gives at least 1: 12 MB, 2.1 GB. */
 export function formatSize(bytes: number): string {

@@ -70,7 +70,7 @@ export const maintenanceProblems = {
       remedies: ['Fix these pods first if their workloads must stay available'],
     }),
     zh: (p) => ({
-      what: '有 Pod 目前就未就绪，本次运行不会等待它们',
+      what: '有 Pod 当前未就绪，本次运行不会等待它们',
       found: `${list(p.pods, '、')}${p.count > p.pods.length ? ` … (${p.count})` : ''}`,
       expected: 'Pod 均已就绪',
       remedies: ['如果相应的工作负载必须保持可用，请先修复'],
