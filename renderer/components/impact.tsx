@@ -5,7 +5,7 @@ import { useLanguage, useMessages } from '../locales/language.tsx';
 import { operationDialogMessages } from '../locales/operations.ts';
 
 /**
- * The impact of an operation, shown first in every confirmation: what is lost, what is kept, and the duration and outage.
+ * The impact of an operation, shown first in every confirmation: the downtime, what is lost, what is kept, and the duration.
  * @param isStale true while the plan is being recomputed
  */
 export function ImpactSummary({ impact, isStale = false }: { readonly impact: Impact; readonly isStale?: boolean }) {

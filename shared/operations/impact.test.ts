@@ -73,12 +73,13 @@ test('a change of the hardening level names the restarts of the API servers, and
     ...on(settings.switchEncryption, ...masters),
   ]);
   expect(impactLines(impact, 'en')).toEqual([
+    'Downtime: The API servers restart one at a time, so the API stays available. The kubelet restarts on 4 nodes, one node at a time. Your pods keep running.',
     'Lost: Nothing.',
     'Kept: All Kubernetes objects and the data in persistent volumes.',
-    'Duration: About 5 minutes. The API servers restart one at a time, so the API stays available. The kubelet restarts on 4 nodes, one node at a time. Your pods keep running.',
+    'Duration: About 5 minutes.',
   ]);
-  expect(impactLines(impact, 'zh')[2]).toBe(
-    '用时：约 5 分钟。API server 逐个重启，API 保持可用。4 个节点上的 kubelet 逐个重启。业务 Pod 继续运行。',
+  expect(impactLines(impact, 'zh')[0]).toBe(
+    '中断：API server 逐个重启，API 保持可用。4 个节点上的 kubelet 逐个重启。业务 Pod 继续运行。',
   );
 });
 

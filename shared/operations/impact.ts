@@ -1,4 +1,4 @@
-// The impact summary in an operation's confirmation prompt: what is lost, what is kept, the duration, and what is interrupted.
+// The impact summary in an operation's confirmation prompt: what is interrupted, what is lost, what is kept, and the duration.
 import { z } from 'zod';
 import type { Language, LocalizedText } from '../model/language.ts';
 import type { Step } from '../plan/plan.ts';
@@ -105,10 +105,10 @@ export const controlPlaneRestarts = (plan: Pick<PlanFacts, 'masters' | 'isAllAtO
 
 const messages = {
   en: {
-    labels: { lost: 'Lost', kept: 'Kept', duration: 'Duration' },
+    labels: { downtime: 'Downtime', lost: 'Lost', kept: 'Kept', duration: 'Duration' },
     nothingLost: 'Nothing.',
     nothingInterrupted: 'Nothing is interrupted.',
-    duration: (minutes: number) => (minutes <= 1 ? 'About a minute or less. ' : `About ${minutes} minutes. `),
+    duration: (minutes: number) => (minutes <= 1 ? 'About a minute or less.' : `About ${minutes} minutes.`),
     risks: {
       'data-loss': 'This deletes data.',
       outage: 'This disrupts workloads.',
@@ -118,7 +118,7 @@ const messages = {
     typeNode: (name: string) => ` To confirm, type the node's name: ${name}`,
   },
   zh: {
-    labels: { lost: '丢失', kept: '保留', duration: '用时' },
+    labels: { downtime: '中断', lost: '丢失', kept: '保留', duration: '用时' },
     nothingLost: '无。',
     nothingInterrupted: '不会中断任何服务。',
     duration: (minutes: number) => (minutes <= 1 ? '不到 1 分钟。' : `约 ${minutes} 分钟。`),
@@ -128,13 +128,14 @@ const messages = {
   },
 };
 
-/** The rows of the impact summary (lost, kept and duration), each with its label. */
+/** The rows of the impact summary (downtime, lost, kept and duration), each with its label. */
 export function impactRows({ lost, kept, interrupted, seconds }: Impact, language: Language): [label: string, text: string][] {
   const { labels, nothingLost, nothingInterrupted, duration } = messages[language];
   return [
+    [labels.downtime, interrupted?.[language] ?? nothingInterrupted],
     [labels.lost, lost?.[language] ?? nothingLost],
     [labels.kept, kept[language]],
-    [labels.duration, `${duration(Math.ceil(seconds / 60))}${interrupted?.[language] ?? nothingInterrupted}`],
+    [labels.duration, duration(Math.ceil(seconds / 60))],
   ];
 }
 

@@ -87,7 +87,7 @@ test('each phase of a CA rotation states its impact once, and `--yes` is enough 
   ] as const) {
     const { code, printed } = await barque('certs', 'rotate-ca', phase);
     expect(code).toBe(exit.success);
-    expect(printed.match(/^(Lost|Kept|Duration|Interrupted):/gm)).toEqual(['Lost:', 'Kept:', 'Duration:']);
+    expect(printed.match(/^(Downtime|Lost|Kept|Duration):/gm)).toEqual(['Downtime:', 'Lost:', 'Kept:', 'Duration:']);
     expect(printed).toContain(lost);
   }
 });

@@ -21,7 +21,7 @@ const memberBlocked = {
   zh: '整理 etcd 成员的碎片期间，API 请求可能停顿。',
 };
 
-/** Adds the three lines that every confirmation begins with, and leaves out the notices that they include. */
+/** Adds the lines that every confirmation begins with, and leaves out the notices that they include. */
 export function withImpact(request: CareRequest, { steps, notices }: CarePreview): CarePreview & { readonly impact: Impact } {
   const count = (name: StepName) => steps.filter(({ step }) => step === name).length;
   const textsOf = (kinds: readonly Notice[]) => notices.filter((one) => kinds.includes(one)).map((one) => noticeTexts[one]);
