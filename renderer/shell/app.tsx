@@ -4,6 +4,7 @@ import { useRoute } from '../router/use-route.tsx';
 import { Frame } from './frame.tsx';
 import { lazyScreen, NotLoaded } from '../components/lazy-screen.tsx';
 import { pages } from './pages.tsx';
+import { useFocusReturn } from '../components/use-focus-return.ts';
 import { useProblemTexts } from '../components/use-problem-texts.ts';
 
 const OpenCluster = lazyScreen(
@@ -20,6 +21,7 @@ export function App() {
   const route = useRoute();
   // preload the error texts: they are needed most once the server is unreachable, when they could no longer be loaded
   useProblemTexts();
+  useFocusReturn();
   if (route.page === 'cluster')
     return (
       <Suspense
