@@ -24,6 +24,8 @@ export const move = {
       endpointKind: z.enum(endpointChoices.map(({ id }) => id)).optional(),
       keepOldEndpoint: z.boolean().optional(),
       losePods: z.boolean().optional(),
+      skipDrain: z.boolean().optional(),
+      skipBackup: z.boolean().optional(),
       skipUnreachable: z.boolean(),
       discardEdits: z.boolean(),
     }),

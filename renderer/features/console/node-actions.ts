@@ -10,6 +10,12 @@ export interface NodeAction {
   readonly buildRequest: (now: string) => OperationDialogRequest;
 }
 
+/** Begins the list of new addresses with this node. It needs no API server, so it is offered in every state. */
+export const useChangeAddressAction = ({ name }: NodeRow): NodeAction => ({
+  label: useMessages(consoleMessages).nodes.changeAddress,
+  buildRequest: () => ({ operation: 'move', list: `${name} ` }),
+});
+
 /** The operations that apply to all of these nodes. */
 export function useNodeActions(rows: readonly NodeRow[]): NodeAction[] {
   const messages = useMessages(consoleMessages).nodes;

@@ -20,7 +20,7 @@ import { OperationButton } from './operation-button.tsx';
 import { StatusLabel } from './status-label.tsx';
 import { CpuLoad, NodeStateLabel, ResourceUsage } from './node-cells.tsx';
 import { type NodeRow, buildNodeRows } from './node-rows.ts';
-import { useNodeActions } from './node-actions.ts';
+import { useChangeAddressAction, useNodeActions } from './node-actions.ts';
 import { pageMessages } from './words.ts';
 import { Events } from '../diagnostics/events.tsx';
 import { FailingPods, PodLink } from '../diagnostics/failing-pods.tsx';
@@ -45,7 +45,7 @@ export function NodePage({ name }: { readonly name: string }) {
 }
 
 function NodeActions({ row, isApiUp }: { readonly row: NodeRow; readonly isApiUp: boolean }) {
-  const actions = useNodeActions(isApiUp ? [row] : []);
+  const actions = [useChangeAddressAction(row), ...useNodeActions(isApiUp ? [row] : [])];
   const { logs } = useMessages(pageMessages);
   const dir = useCluster(({ summary }) => summary.dir);
   return (

@@ -12,7 +12,7 @@ import { useRoute } from '../../router/use-route.tsx';
 import { useCluster, useOpenDialog } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { OperationButton } from './operation-button.tsx';
-import { useNodeActions } from './node-actions.ts';
+import { useChangeAddressAction, useNodeActions } from './node-actions.ts';
 import { pageMessages } from './words.ts';
 import { CpuLoad, NodeStateLabel, ResourceUsage } from './node-cells.tsx';
 import { type NodeRow, buildNodeRows, nodeTones } from './node-rows.ts';
@@ -152,12 +152,13 @@ function RowMenu({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isApiUp'
 function RowMenuItems({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isApiUp'>) {
   const { logs } = useMessages(pageMessages);
   const openDialog = useOpenDialog();
+  const actions = [useChangeAddressAction(row), ...useNodeActions(isApiUp ? [row] : [])];
   return (
     <>
       <Menu.Item component="a" href={routeToHash({ page: 'cluster', dir, step: 'logs', node: row.name })}>
         {logs}
       </Menu.Item>
-      {useNodeActions(isApiUp ? [row] : []).map(({ label, buildRequest }) => (
+      {actions.map(({ label, buildRequest }) => (
         <Menu.Item key={label} disabled={!openDialog} onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}>
           {label}
         </Menu.Item>

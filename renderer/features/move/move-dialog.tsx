@@ -1,7 +1,8 @@
 import { Button, Checkbox, Group, Modal, NativeSelect, Textarea, TextInput } from '@mantine/core';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { endpointChoices, type EndpointId, resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
+import { skipDrainField } from '../../../shared/operations/drain-fields.ts';
 import { nameGuard } from '../../../shared/operations/impact.ts';
 import { unusedLines } from '../../../shared/operations/move/address-list.ts';
 import type { AnyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
@@ -27,10 +28,14 @@ const overrides = [
   ['skipUnreachable', 'move.worker-missing', 'move.master-missing'],
   ['discardEdits', 'drift.edit-overwritten'],
   ['losePods', 'leave.bare-pods'],
+  ['skipBackup', 'backup.required'],
 ] as const;
-const noOverrides = { skipUnreachable: false, discardEdits: false, losePods: false };
+const noOverrides = { skipUnreachable: false, discardEdits: false, losePods: false, skipBackup: false };
 /** The kinds of endpoint that a cluster can change to, or from. */
 const endpointKinds = endpointChoices.filter(({ extraHosts }) => !extraHosts);
+
+/** A prefilled line is there to be continued. */
+const moveCaretToEnd = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(field.value.length, field.value.length);
 
 interface EndpointInput {
   readonly vip: string;
@@ -46,13 +51,13 @@ const unchangedEndpoint: EndpointInput = { vip: '', keepOldEndpoint: false };
  */
 export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
   const messages = useMessages(moveDialogMessages);
-  const { activities } = useMessages(operationDialogMessages);
+  const { activities, skipBackup } = useMessages(operationDialogMessages);
   const common = useMessages(commonMessages);
   const language = useLanguage();
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const spec = useCluster(({ record }) => record?.spec);
-  const [input, setInput] = useState({ list: dialogRequest.list ?? '', ...unchangedEndpoint, ...noOverrides });
+  const [input, setInput] = useState({ list: dialogRequest.list ?? '', skipDrain: false, ...unchangedEndpoint, ...noOverrides });
   const [typedName, setTypedName] = useState('');
   const [attempt, setAttempt] = useState(0);
   // an edit cancels the check, so that a plan is never confirmed for other addresses than the visible ones
@@ -93,21 +98,34 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
   const nameConfirmation = plan?.impact && nameGuard(plan.impact, spec?.name ?? '', language);
   const refusals = preview.state === 'failed' ? preview.problems : [];
   const isChecking = check !== undefined && plan === undefined && refusals.length === 0;
+  const content = useRef<HTMLDivElement>(null);
+  // the impact appears above the fields, which the user may have scrolled to
+  useEffect(() => {
+    if (plan) content.current?.closest('[role=dialog]')?.scrollTo({ top: 0 });
+  }, [plan]);
   return (
-    <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
-      <div className="stack">
-        <p>{messages.lead}</p>
+    <Modal opened onClose={close} title={messages.title} size={900} closeButtonProps={{ 'aria-label': common.close }}>
+      <div className="stack" ref={content}>
+        {plan?.impact ? <ImpactSummary impact={plan.impact} /> : <p>{messages.lead}</p>}
         <Textarea
           label={messages.list}
           description={messages.listHint}
           placeholder={`${spec?.nodes[0]?.name ?? 'master-1'} 10.78.0.11\n10.77.0.0/24 10.78.0.0/24`}
           classNames={{ input: 'mono' }}
-          rows={6}
+          rows={Math.min(6, Math.max(2, input.list.split('\n').length))}
           spellCheck={false}
           data-autofocus
           value={input.list}
+          ref={moveCaretToEnd}
           onChange={({ currentTarget }) => edit({ list: currentTarget.value })}
         />
+        {input.list.trim() !== '' && (
+          <Checkbox
+            label={skipDrainField.label[language]}
+            checked={input.skipDrain}
+            onChange={({ currentTarget }) => edit({ skipDrain: currentTarget.checked })}
+          />
+        )}
         {spec !== undefined && <EndpointFields current={spec.endpoint} input={input} edit={edit} />}
         {unused && <p className="banner warn">{unusedLines[language](unused)}</p>}
         <ProblemList problems={refusals} />
@@ -115,12 +133,11 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
           ([option, ...codes]) =>
             refusals.some((refusal) => codes.some((code) => refusal.code === code)) && (
               <Button key={option} variant="default" onClick={() => startCheck({ [option]: true })}>
-                {messages[option]}
+                {option === 'skipBackup' ? skipBackup : messages[option]}
               </Button>
             ),
         )}
         {isChecking && <Loading label={`${activities[check.activity]}…`} />}
-        {plan?.impact && <ImpactSummary impact={plan.impact} />}
         {plan !== undefined && <PlanDetails plan={plan} />}
         <ProblemList problems={start.problems} />
         <div className="dialog-actions">

@@ -17,6 +17,7 @@ import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { Topology } from '../../components/topology.tsx';
+import { consoleMessages } from '../../locales/console.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { networkMessages } from '../../locales/network.ts';
 import { commonMessages } from '../../locales/shared.ts';
@@ -26,6 +27,7 @@ import { goTo } from '../../router/use-route.tsx';
 import type { Hosts } from '../../store/hosts.ts';
 import { useCluster, useClusterStore, useDraft, useEdit, useIsDeployed } from '../../store/use-cluster.tsx';
 import { runPreflightChecks } from '../../store/use-spec.ts';
+import { OperationButton } from '../console/operation-button.tsx';
 import { useDraftSpec } from '../nodes/field-problems.ts';
 import { Advanced } from './advanced.tsx';
 import { Applications } from './applications.tsx';
@@ -55,6 +57,7 @@ export function Network() {
   const messages = useMessages(networkMessages);
   const common = useMessages(commonMessages);
   const { steps } = useMessages(shellMessages);
+  const moveLabel = useMessages(consoleMessages).move;
   const { dir } = useClusterStore().getState().summary;
   const draft = useDraft((draft) => draft);
   useFocusLinkedField((field) => (isDualStackField(field) && draft.networkDualStack !== true ? 'networkDualStack' : field));
@@ -76,7 +79,10 @@ export function Network() {
   const isDeployed = useIsDeployed();
   const immutablePanels = (
     <Fragment key="immutable">
-      <Panel title={messages.endpoint}>
+      <Panel
+        title={messages.endpoint}
+        headerExtra={isDeployed && <OperationButton buildRequest={() => ({ operation: 'move' })}>{moveLabel}</OperationButton>}
+      >
         <EndpointKind draft={draft} edit={edit} />
         <div className="fields pairs">
           <DraftText
