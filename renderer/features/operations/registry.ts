@@ -1,5 +1,6 @@
 // Registers the React components that operations define in their own folders. Pages and dialogs are loaded when first shown.
 import type { ComponentType } from 'react';
+import type { CertificateSummary } from '../../../shared/contract/handover.ts';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
 import { lazyScreen } from '../../components/lazy-screen.tsx';
 import { backUpRun } from '../backup/run.tsx';
@@ -25,7 +26,7 @@ export const operationDialogs = {
 export const overviewPanels: readonly ComponentType[] = [VerifyPanel];
 
 /** On the “Certificates” page, while the workspace has the CAs' keys. */
-export const certificatePanels: readonly ComponentType[] = [
+export const certificatePanels: readonly ComponentType<{ readonly certificates: readonly CertificateSummary[] }>[] = [
   lazyScreen(async () => (await import('../ca-change/ca-panel.tsx')).CaPanel),
 ];
 

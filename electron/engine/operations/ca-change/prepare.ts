@@ -9,6 +9,7 @@ import {
 import type { Site } from '../../../../shared/cluster/site.ts';
 import { isUserCertificate, pkiNames } from '../../../../shared/model/pki-names.ts';
 import { caChangePlanner, type PlannedCaChange } from '../../../../shared/operations/ca-change/ca-change.ts';
+import { describeExtension } from '../../../../shared/operations/ca-change/extension-notes.ts';
 import { signingCertificate } from '../../../../shared/operations/ca-change/node-resources.ts';
 import { type CaChangeRequest, phaseOf } from '../../../../shared/operations/ca-change/request.ts';
 import { clusterOperationOf } from '../../../../shared/operations/requests.ts';
@@ -25,7 +26,7 @@ import {
 import { loadClusterPki, saveClusterPki } from '../../cluster/material/cluster-material.ts';
 import { hasValidCertificates } from '../../cluster/material/reissue.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
-import { isRotationBundle, isSignedBy, splitPem } from '../../secrets/pki/inspect.ts';
+import { describeCertificate, isRotationBundle, isSignedBy, splitPem } from '../../secrets/pki/inspect.ts';
 import { type CaChangeRecord, deleteCaChange, readCaChange, saveCaChange } from '../../workspace/ca-change.ts';
 import { deleteRenewal } from '../../workspace/renewal-record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
@@ -38,7 +39,7 @@ import { readNodePkis } from '../recover/read-pki.ts';
 import { refuseRenamedHosts, refuseWrongClock } from '../renew/renew.ts';
 import { continueGenerations, createGenerations, issueForPhase } from './issue.ts';
 
-const { kubernetesAuthority, etcdAuthority } = pkiNames;
+const { kubernetesAuthority, etcdAuthority, frontProxyAuthority } = pkiNames;
 
 /** The certificates of a phase, and the CAs that they come from. */
 interface IssuedPki {
@@ -105,8 +106,11 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   // a changed `renewedAt` tells other copies of the workspace to import the masters' certificates
   const renewedAt = now.getTime();
   let current = change;
+  const notes = phase === 'extend' && issued ? describeExtension(findCaExpiry(stored), findCaExpiry(issued.pki), now.getTime()) : [];
   return {
     ...prepared,
+    notes: [...notes, ...(prepared.notes ?? [])],
+    summary: (language) => [...notes.map((note) => note[language]), ...prepared.summary(language)],
     deployment: {
       ...deployment,
       isAllAtOnce: prepared.intent.isAllAtOnce,
@@ -145,6 +149,14 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
     },
   };
 };
+
+/** When the first of the CAs expires, in ms since the epoch. */
+const findCaExpiry = ({ certificates }: ClusterPki): number =>
+  Math.min(
+    ...[kubernetesAuthority, etcdAuthority, frontProxyAuthority].flatMap(({ certificate }) =>
+      splitPem(certificates[certificate] ?? '').slice(0, 1).map((pem) => describeCertificate(pem).notAfter.getTime()),
+    ),
+  );
 
 /** @throws {ProblemError} `ca.change-unfinished`, `ca.no-rotation` */
 function refuseOutOfOrder(change: CaChangeRecord | undefined, phase: CaPhase, isExpired: boolean): void {
