@@ -33,6 +33,9 @@ export const networkMessages = dictionary({
     validity: 'Certificate validity',
     validityPeriods: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
     otherValidity: 'other',
+    renewsItself:
+      'The masters renew their certificates automatically before the year ends. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
+    noRenewalWhenStrict: 'This level rules out automatic certificate renewal: renew on the “Certificates” page before the certificates expire.',
     validityHints: {
       'year-1':
         'The certificates must be renewed every year, on the “Certificates” page. The cluster stays available during renewal. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
@@ -99,6 +102,8 @@ export const networkMessages = dictionary({
     validity: '证书有效期',
     validityPeriods: { 'year-1': '1 年', 'years-10': '10 年', 'years-100': '100 年' },
     otherValidity: '其他',
+    renewsItself: 'master 会在一年期满之前自动续期证书。私钥一旦泄露，最多一年后失效。CA 有效期为 10 年。',
+    noRenewalWhenStrict: '此级别下不能自动续期证书：请在证书到期之前，在“证书”页面续期。',
     validityHints: {
       'year-1': '每年需要有人续期一次，可在“证书”页面完成，期间集群持续可用。私钥一旦泄露，最多一年后失效。CA 有效期为 10 年。',
       'years-10':

@@ -83,6 +83,10 @@ test('a change of the hardening level names the restarts of the API servers, and
   );
 });
 
+test('an apply that turns off automatic renewal lists it as lost', () => {
+  expect(impactOf(apply, [], { stopsAutoRenewal: true }).lost?.en).toMatch(/^Automatic certificate renewal/);
+});
+
 test('an upgrade of a single master warns that the API is unavailable, and counts each node once', () => {
   const steps = [...on(upgradeControlPlane, 'm1@1.35.1', 'm1@1.36.1'), ...on(drain, 'm1@nodes', 'w1@nodes')];
   expect(impactOf(upgrade, steps, { masters: ['m1'] }).interrupted?.en).toMatch(/^The API is unavailable.* from m1, w1 in turn/);

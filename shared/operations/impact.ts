@@ -38,6 +38,8 @@ export interface PlanFacts {
   readonly isNewCluster: boolean;
   /** Whether all masters restart at the same time, as they must with expired certificates. */
   readonly isAllAtOnce: boolean;
+  /** Whether the run turns off the masters' automatic certificate renewal. */
+  readonly stopsAutoRenewal?: boolean;
   /** The duration of the plan's critical path, by the typical durations of its steps. */
   readonly typicalSeconds: number;
 }

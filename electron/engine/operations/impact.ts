@@ -1,3 +1,4 @@
+import { removeRenewalTimer } from '../../../shared/operations/planner/auto-renewal.ts';
 import type { Impact } from '../../../shared/operations/impact.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { estimateDuration, typicalMs } from '../../../shared/operations/time-left.ts';
@@ -17,6 +18,7 @@ export function describeImpact(request: AnyRequest, deployment: Deployment): Imp
     takesBackup: plan.steps.some(({ title }) => title === saveBackup.title),
     isNewCluster: site.scope.kind === 'create',
     isAllAtOnce,
+    stopsAutoRenewal: removeRenewalTimer(site).length > 0,
     // with many hosts, the concurrency limits make the run longer than its critical path
     typicalSeconds: Math.max(longestChainMs, estimateDuration([...pending])) / 1000,
   });

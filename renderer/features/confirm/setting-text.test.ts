@@ -14,3 +14,8 @@ test.each([
 ])('%s is named as its field', (path, label) => {
   expect(settingLabel(path, 'en')).toBe(label);
 });
+
+test('a switch that is no longer set is shown as off, and another setting as absent', () => {
+  expect(formatValue('certificates.autoRenew', undefined, 'en')).toBe('off');
+  expect(formatValue('network.dnsDomain', undefined, 'en')).toBe('–');
+});

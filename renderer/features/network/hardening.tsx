@@ -25,6 +25,7 @@ export function Hardening({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>)
         onChange={(value) => edit((previous) => withoutImpossibleRenewal(withHardening(previous, hardeningSchema.parse(value))))}
       />
       <p className="quiet hint">{resolveHardening(level)?.about[language]}</p>
+      {level === 'strict' && <p className="hint">{messages.noRenewalWhenStrict}</p>}
     </Panel>
   );
 }

@@ -15,6 +15,11 @@ import {
 /** The steps that restart a master's API server, or the etcd member that it depends on. */
 const apiRestarts = [settings.changeControlPlane, settings.switchEncryption, changeQuota];
 
+const autoRenewalLost = {
+  en: 'Automatic certificate renewal: from now on, you must renew the certificates before they expire.',
+  zh: '证书自动续期：此后需要您在证书到期之前手动续期。',
+};
+
 /** What an apply loses, keeps and interrupts, for its confirmation prompt. */
 export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | undefined }> = ({ discardEdits }, plan) => {
   const { steps, masters, isNewCluster, typicalSeconds } = plan;
@@ -63,7 +68,7 @@ export const applyImpact: DescribeImpact<{ readonly discardEdits?: boolean | und
     },
   );
   return {
-    lost: sentences(discardEdits === true && manualEditsLost),
+    lost: sentences(discardEdits === true && manualEditsLost, plan.stopsAutoRenewal && autoRenewalLost),
     kept: everythingKept,
     interrupted: restarts && sentences(restarts, podsKeepRunning),
     // measured in the lab test `hardening`: each restart takes about this long, with its health checks
