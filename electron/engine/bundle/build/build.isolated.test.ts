@@ -1,4 +1,5 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -306,4 +307,16 @@ describe('finding a digest in a checksum file', () => {
   ])('the file content %j gives for %s the digest %s', (text, name, hex) => {
     expect(findChecksum(text, name)).toBe(hex && `sha256:${hex}`);
   });
+});
+
+it('reports a proxy that refuses every download once, and advises neither another attempt nor a proxy', async () => {
+  for (const name of ['NO_PROXY', 'no_proxy']) vi.stubEnv(name, '');
+  const proxy = createServer((socket) => socket.once('data', () => socket.end('HTTP/1.1 407 Login\r\n\r\n')).on('error', () => undefined));
+  await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => void proxy.close());
+  const address = proxy.address();
+  const host = `127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
+  const problems = await problemsOf(build({ mirrors: [], proxy: `http://${host}`, parallel: 16 }));
+  expect(problems).toMatchObject([{ code: 'build.unreachable', params: { proxy: host } }]);
+  expect(JSON.stringify(problems.map((one) => explain(one, 'en')))).not.toMatch(/https:|Try again|if you use a proxy/);
 });

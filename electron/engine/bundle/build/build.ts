@@ -98,10 +98,14 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   try {
     return await runBuild(options, listener, signal);
   } catch (error) {
-    if (error instanceof ProblemError) throwAll(error.problems.map((one) => withMirrorDetails(one, options.mirrors)));
+    if (error instanceof ProblemError) throwAll(error.problems.filter(isNotRepeated).map((one) => withMirrorDetails(one, options.mirrors)));
     throw error;
   }
 }
+
+/** A proxy that does not work fails every download, and is reported once. */
+const isNotRepeated = ({ params: { proxy } }: Problem, index: number, all: readonly Problem[]): boolean =>
+  proxy === undefined || all.findIndex(({ params }) => params['proxy'] === proxy) === index;
 
 async function runBuild(options: BuildOptions, listener: BuildListener, signal: AbortSignal): Promise<BuildResult> {
   const kubernetes = resolveVersion(options.kubernetes);

@@ -6,7 +6,7 @@ import { errnoCode } from '../../util/durable-file.ts';
 import type { Login } from './credentials.ts';
 import { isOnMirror, type Mirror } from './mirrors.ts';
 import { type HttpResponse, get } from './request.ts';
-import { ProxyError } from './tunnel.ts';
+import { ProxyError, ProxyTargetError } from './tunnel.ts';
 
 /** The HTTP client for the downloads of a bundle build. It answers Basic and Bearer authentication challenges. */
 export interface Client {
@@ -212,7 +212,8 @@ export const unreachable = (url: URL, error: unknown): ProblemError => {
   if (error instanceof ProblemError) return error;
   const reason =
     error instanceof ProxyError ? error.message : (errnoCode(error) ?? (error instanceof Error ? error.message : String(error)));
-  return new ProblemError(problem('build.unreachable', { url: redactUrl(url), reason }));
+  const faultyProxy = error instanceof ProxyError && !(error instanceof ProxyTargetError) && { proxy: error.host };
+  return new ProblemError(problem('build.unreachable', { url: redactUrl(url), reason, ...faultyProxy }));
 };
 
 const statusError = (url: URL, status: number) => new ProblemError(problem('build.refused', { url: redactUrl(url), status }));

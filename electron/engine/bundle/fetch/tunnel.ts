@@ -13,14 +13,20 @@ export const highLatencyOptions = { autoSelectFamilyAttemptTimeout: 3000 } as co
 
 /** A failure of the proxy. The message names the proxy, and never the requested address or a login. */
 export class ProxyError extends Error {
+  readonly host: string;
+
   constructor(
     proxy: URL,
     reason: string,
     readonly code?: string,
   ) {
     super(`the proxy ${proxy.host} ${reason}`);
+    this.host = proxy.host;
   }
 }
+
+/** The proxy works, but does not connect to this target. */
+export class ProxyTargetError extends ProxyError {}
 
 const ports: Readonly<Record<string, number>> = { 'http:': 80, 'https:': 443 };
 const portOf = ({ port, protocol }: URL): number => (port === '' ? (ports[protocol] ?? 1080) : Number(port));
@@ -74,9 +80,10 @@ function httpConnect(socket: Socket, proxy: URL, url: URL): Promise<void> {
       path: to,
       headers: { host: to, ...proxyAuthorizationHeader(proxy) },
     })
-      .once('connect', ({ statusCode = 0 }) =>
-        statusCode >= 200 && statusCode < 300 ? resolve() : reject(new ProxyError(proxy, `returned ${statusCode}`)),
-      )
+      .once('connect', ({ statusCode = 0 }) => {
+        if (statusCode >= 200 && statusCode < 300) resolve();
+        else reject(new (statusCode === 407 ? ProxyError : ProxyTargetError)(proxy, `returned ${statusCode}`));
+      })
       .on('error', () => reject(new ProxyError(proxy, 'closed the connection')))
       .end();
   });
@@ -101,7 +108,7 @@ async function socks5(socket: Socket, proxy: URL, url: URL): Promise<void> {
   const [, reply = 0] = await exchange(socket, [5, 1, 0, ...address, port >> 8, port & 255], ([, failure, , type, length = 0]) =>
     failure ? 2 : 6 + (type === 1 ? 4 : type === 4 ? 16 : 1 + length),
   );
-  if (reply !== 0) throw new ProxyError(proxy, `cannot reach the target (SOCKS5 reply ${reply})`);
+  if (reply !== 0) throw new ProxyTargetError(proxy, `cannot reach the target (SOCKS5 reply ${reply})`);
 }
 
 /**
