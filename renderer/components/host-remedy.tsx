@@ -6,7 +6,7 @@ import { useMessages } from '../locales/language.tsx';
 import { commonMessages } from '../locales/shared.ts';
 import { routeToHash } from '../router/route.ts';
 import type { ChangedKey } from '../store/cluster.ts';
-import { useClusterStore } from '../store/use-cluster.tsx';
+import { useCluster, useClusterStore, useOpenDialog } from '../store/use-cluster.tsx';
 import { ProblemList } from './problem-card.tsx';
 import { Prose } from './prose.tsx';
 import { PracticeRepair } from './practice-hosts.tsx';
@@ -24,6 +24,7 @@ const loginProblemCodes: ReadonlySet<string> = new Set([
 export const HostRemedy = (props: Props) => (
   <>
     <Remedy {...props} />
+    <OtherHost problem={props.problem} />
     <PracticeRepair node={props.problem.host} onRepaired={props.onResolved} />
   </>
 );
@@ -47,6 +48,20 @@ function Remedy({ problem, onResolved }: Props) {
       href={routeToHash({ page: 'cluster', dir, step: 'nodes', field: 'access.auth', node: problem.host })}
     >
       {messages.changeLogin}
+    </Button>
+  );
+}
+
+/** Reopens the dialog of a replacement that has stopped because the new host does not answer. */
+function OtherHost({ problem: { code, host } }: Pick<Props, 'problem'>) {
+  const messages = useMessages(commonMessages);
+  const openDialog = useOpenDialog();
+  const run = useCluster(({ summary }) => summary.run);
+  const isReplacing = host !== undefined && run?.variant === 'replace' && run.outcome === 'failed' && run.nodes?.includes(host);
+  if (code !== 'ssh.unreachable' || !isReplacing) return null;
+  return (
+    <Button size="xs" variant="default" onClick={() => openDialog?.({ operation: 'replace', node: host })}>
+      {messages.otherHost}
     </Button>
   );
 }

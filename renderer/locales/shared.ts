@@ -11,6 +11,7 @@ export const commonMessages = dictionary({
     retry: 'Try again',
     disk: (used: number, free: string) => `${used}% used, ${free} free`,
     changeLogin: 'Change the login…',
+    otherHost: 'Choose another host…',
     compareKeys: 'Compare the keys…',
     keyChanged: (host: string) => `The host key of ${host} has changed`,
     keyChangedLead:
@@ -63,6 +64,7 @@ export const commonMessages = dictionary({
     retry: '重试',
     disk: (used, free) => `已用 ${used}%，可用 ${free}`,
     changeLogin: '修改登录方式…',
+    otherHost: '换一台主机…',
     compareKeys: '比对密钥…',
     keyChanged: (host: string) => `${host} 的主机密钥与以前不同`,
     keyChangedLead:

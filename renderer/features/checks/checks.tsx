@@ -69,7 +69,8 @@ export function Checks() {
     groupIdenticalFindings(findings, accepted).filter(([one]) => effectiveSeverity(one, accepted) === severity);
   const [warnings, acceptedGroups] = [groupsWithSeverity('warning'), groupsWithSeverity('accepted')];
   const [now] = useState(() => new Date());
-  const endOfLife = spec && checkEndOfLife(spec.kubernetes.version, now);
+  // practice has no other version to choose
+  const endOfLife = spec && !summary.practice ? checkEndOfLife(spec.kubernetes.version, now) : undefined;
   const warningCount = warnings.length + (endOfLife ? 1 : 0);
 
   // without names, all hosts are probed
