@@ -4,6 +4,7 @@ import { application } from './application.ts';
 import { bundles } from './bundles.ts';
 import { certificates } from './certificates.ts';
 import { clusters } from './clusters.ts';
+import { credentials } from './credentials.ts';
 import type { Call, Stream } from './define.ts';
 import { diagnostics } from './diagnostics.ts';
 import { documents } from './documents.ts';
@@ -39,6 +40,7 @@ export const contract = {
   ...status,
   ...diagnostics,
   ...certificates,
+  ...credentials,
   ...operations,
   ...repair,
   ...move,

@@ -49,6 +49,25 @@ export const hosts = {
   'hosts.seen': call(z.strictObject({ dir: path }), z.array(probedHostSchema)),
   /** Answers a question; `null` declines. */
   'questions.answer': call(z.strictObject({ id: z.string(), answers: z.array(z.string()).nullable() }), nothing),
+  /** The trusted host keys, and the same as the lines of an OpenSSH known_hosts file. */
+  'hosts.keys': call(
+    z.strictObject({ dir: path }),
+    z.strictObject({
+      keys: z.array(
+        z.strictObject({
+          host: z.string().optional().describe('`[ADDRESS]:PORT`; absent if it is hashed and not in the spec'),
+          type: z.string(),
+          fingerprint: z.string(),
+        }),
+      ),
+      lines: z.array(z.string()),
+    }),
+  ),
+  /** Trusts the keys in an OpenSSH known_hosts file. `conflicts` are the hosts whose other key was kept. @throws `workspace.unusable` */
+  'hosts.importKeys': call(
+    z.strictObject({ dir: path, path }),
+    z.strictObject({ added: z.int(), known: z.int(), skipped: z.int(), conflicts: z.array(z.string()) }),
+  ),
   /** Removes the stored host key of an address, after the operator has found out why the key changed. */
   'hosts.forgetKey': call(z.strictObject({ dir: path, address: z.string(), port: z.number() }), nothing),
 };

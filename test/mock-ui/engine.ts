@@ -138,6 +138,9 @@ export function createMockEngine(options: MockEngineOptions): Engine {
   };
   if (options.begin) startRun('/srv/barque/demo');
   const emptyResponse = () => Promise.resolve({});
+  const emptyStream = async function* (): AsyncGenerator<never> {
+    yield* await Promise.resolve([]);
+  };
 
   return {
     ...nothingMade,
@@ -305,7 +308,15 @@ export function createMockEngine(options: MockEngineOptions): Engine {
       pendingAnswers.get(id)?.(answers);
       return emptyResponse();
     },
+    'hosts.keys': () => Promise.resolve({ keys: [], lines: [] }),
+    'hosts.importKeys': () => Promise.resolve({ added: 0, known: 0, skipped: 0, conflicts: [] }),
     'hosts.forgetKey': emptyResponse,
+    'kubeconfigs.create': () => Promise.resolve({ warnings: [] }),
+    'tokens.list': async function* () {
+      yield await Promise.resolve({ type: 'tokens' as const, tokens: [] });
+    },
+    'tokens.create': emptyStream,
+    'tokens.delete': emptyStream,
     'plans.preview': async function* ({ spec: text }, signal) {
       for (const what of ['reach', 'survey', 'check', 'plan', 'compare'] as const) {
         yield { type: 'doing', what };

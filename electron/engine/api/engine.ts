@@ -5,6 +5,7 @@ import { applicationCalls } from './application.ts';
 import { bundleCalls } from './bundles.ts';
 import { certificateCalls } from './certificates.ts';
 import { clusterCalls } from './clusters.ts';
+import { credentialCalls } from './credentials.ts';
 import { diagnosticsCalls } from './diagnostics.ts';
 import { documentCalls } from './documents.ts';
 import { handOverCalls } from './hand-over.ts';
@@ -66,6 +67,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...statusCalls(engine),
       ...diagnosticsCalls(engine),
       ...certificateCalls(engine),
+      ...credentialCalls(engine),
       ...operationCalls(engine),
       ...repairCalls(engine),
       ...moveCalls(engine),

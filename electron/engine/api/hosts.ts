@@ -1,14 +1,14 @@
 import type { EngineApi } from '../../../shared/contract/engine-api.ts';
 import type { hosts, SurveyEvent } from '../../../shared/contract/hosts.ts';
 import type { SurveyProgressEvent } from '../cluster/survey/survey.ts';
-import { removeHostKey } from '../use-cases/host-keys.ts';
+import { hostKeyLines, importHostKeys, listHostKeys, removeHostKey } from '../use-cases/host-keys.ts';
 import { surveyHosts } from '../use-cases/probe.ts';
 import { readSurveyedHosts } from '../workspace/seen-hosts.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { prepareConnections } from './operator.ts';
 
-/** The engine's API handlers for hosts: gathering facts (a "survey"), answering login prompts, and removing SSH host keys. */
+/** The engine's API handlers for hosts: gathering facts (a "survey"), answering login prompts, and the trusted SSH host keys. */
 export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof hosts> => ({
   // connects to the hosts and gathers their facts
   'hosts.survey': ({ dir, spec, hosts: hostNames }, signal) =>
@@ -22,6 +22,14 @@ export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
   'questions.answer': ({ id, answers }) => {
     engine.questions.answer(id, answers);
     return Promise.resolve({});
+  },
+  'hosts.keys': async ({ dir }) => {
+    const workspace = await engine.clusters.get(dir);
+    return { keys: [...(await listHostKeys(workspace))], lines: [...(await hostKeyLines(workspace))] };
+  },
+  'hosts.importKeys': async ({ dir, path }) => {
+    const result = await importHostKeys(await engine.clusters.get(dir), path);
+    return { ...result, conflicts: [...result.conflicts] };
   },
   'hosts.forgetKey': async ({ dir, address, port }) => {
     await removeHostKey(await engine.clusters.get(dir), { address, port });

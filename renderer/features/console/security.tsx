@@ -9,10 +9,13 @@ import { networkMessages } from '../../locales/network.ts';
 import { consolePages } from '../../router/console-pages.ts';
 import { routeToHash } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
+import { HostKeysPanel } from '../access/host-keys-panel.tsx';
+import { KubeconfigPanel } from '../access/kubeconfig-panel.tsx';
+import { TokensPanel } from '../access/tokens-panel.tsx';
 import { VaultPanel } from '../cluster/vault-panel.tsx';
 import { ScanPanel } from './scan-panel.tsx';
 
-/** The security page: the vault and, for a deployed cluster, its hardening level and the CIS scan. */
+/** The security page: the vault, the host keys and, for a deployed cluster, who has access, its hardening level and the CIS scan. */
 export function Security() {
   const title = useMessages(consolePages.security.title);
   const messages = useMessages(consoleMessages);
@@ -26,6 +29,8 @@ export function Security() {
       <VaultPanel dir={dir} status={vault} refetch={refetch} />
       {isDeployed && (
         <>
+          <KubeconfigPanel />
+          <TokensPanel />
           <Panel
             title={networkLabels.hardening}
             headerExtra={
@@ -47,6 +52,7 @@ export function Security() {
           <ScanPanel />
         </>
       )}
+      <HostKeysPanel />
     </Screen>
   );
 }

@@ -3,9 +3,10 @@ import { parseInitDocuments, parseJoinDocument } from './config.ts';
 import { init } from './init.ts';
 import { joinNode } from './join.ts';
 import { controlPlanePhase, etcdPhase, kubeletConfigPhase } from './phases.ts';
+import { token } from './token.ts';
 import type { Program } from '../program/program.ts';
 
-/** Simulates kubeadm init, join and the phases that Barque uses to change settings, with realistic output and duration. */
+/** Simulates kubeadm init, join, token and the phases that Barque uses to change settings, with realistic output and duration. */
 export const kubeadm: Program = async (call) => {
   const [, verb = '', ...rest] = call.argv;
   const option = (name: string): string[] =>
@@ -29,6 +30,7 @@ export const kubeadm: Program = async (call) => {
       await kubeletConfigPhase(call, option('--kubeconfig')[0]);
     else if (verb === 'init') await init(call, requireDocument(parseInitDocuments(text)), ignored);
     else if (verb === 'join') await joinNode(call, requireDocument(parseJoinDocument(text)), ignored, skipped);
+    else if (verb === 'token') token(call, option);
     else throw new KubeadmError(`the simulator does not support kubeadm ${verb}`);
     return 0;
   } catch (error) {
