@@ -13,6 +13,7 @@ export function FormDialog({
   submitLabel = title,
   dangerous = false,
   canSubmit,
+  result,
   close,
   children,
 }: {
@@ -24,12 +25,24 @@ export function FormDialog({
   readonly submitLabel?: string;
   readonly dangerous?: boolean;
   readonly canSubmit: boolean;
+  /** Replaces the form once the action has succeeded. */
+  readonly result?: ReactNode;
   readonly close: () => void;
   readonly children: ReactNode;
 }) {
   const common = useMessages(commonMessages);
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+      {result ? (
+        <div className="stack">
+          {result}
+          <div className="dialog-actions">
+            <Button autoFocus onClick={close}>
+              {common.close}
+            </Button>
+          </div>
+        </div>
+      ) : (
       <form
         className="stack"
         onSubmit={(event) => {
@@ -48,7 +61,7 @@ export function FormDialog({
             {submitLabel}
           </Button>
         </div>
-      </form>
+      </form>)}
     </Modal>
   );
 }

@@ -5,7 +5,10 @@ import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { path, publicKey } from './scalars.ts';
 
-/** Calls that open and verify bundles (offline installation packages) on the local machine. */
+const progress = { done: z.number(), total: z.number() };
+const progressItem = z.strictObject({ type: z.literal('progress'), ...progress });
+
+/** Calls that open, verify and repack bundles (offline installation packages) on the local machine. */
 export const bundles = {
   /**
    * Reads and checks the manifest; accepted preflight blockers refer to the bundle by its digest. Everything else is computed
@@ -20,5 +23,29 @@ export const bundles = {
    * Verifies the hash of every blob, and decompresses the binaries if no trusted key signed the bundle. Ends when everything is
    * correct. @throws `bundle.*`
    */
-  'bundles.verify': stream(z.strictObject({ path }), z.strictObject({ done: z.number(), total: z.number() })),
+  'bundles.verify': stream(z.strictObject({ path }), z.strictObject(progress)),
+  /**
+   * Writes a bundle again, as one file or in parts of `split` bytes. With `base`, the earlier bundle, it writes the delta to that
+   * bundle, or joins the delta at `path` with it. Existing files are replaced. @throws `bundle.*`
+   */
+  'bundles.write': stream(
+    z.strictObject({
+      path,
+      base: z.strictObject({ path, to: z.enum(['delta', 'join']) }).optional(),
+      out: path,
+      split: z.int().min(1 << 20).optional(),
+    }),
+    z.discriminatedUnion('type', [progressItem, z.strictObject({ type: z.literal('written'), files: z.array(path) })]),
+  ),
+  /**
+   * Pushes images of a bundle to the external registry of a spec: those that are named, or all. What the registry has already is
+   * not sent again. @throws `bundle.*`, `secrets.missing`, `check.registry`
+   */
+  'bundles.push': stream(
+    z.strictObject({ dir: path, spec: z.string(), path, images: z.array(z.string()).optional(), allowUnsigned: z.boolean() }),
+    z.discriminatedUnion('type', [
+      progressItem,
+      z.strictObject({ type: z.literal('pushed'), images: z.int(), sent: z.number(), present: z.number() }),
+    ]),
+  ),
 };

@@ -266,6 +266,8 @@ export function createMockEngine(options: MockEngineOptions): Engine {
         : Promise.resolve({ ...manifest, manifest, digest: `sha256:${'0'.repeat(64)}` }),
     'bundles.signers': () => Promise.resolve([{ key: `ed25519:${'A'.repeat(43)}`, trusted: true }]),
     'bundles.signatureProblems': () => Promise.resolve([]),
+    'bundles.write': emptyStream,
+    'bundles.push': emptyStream,
     'bundles.verify': async function* (_, signal) {
       for (let done = 0; done <= 20; done++) {
         yield { done: done * 1e8, total: 20e8 };

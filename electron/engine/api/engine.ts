@@ -58,7 +58,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...applicationCalls(engine),
       ...clusterCalls(engine),
       ...vaultCalls(engine),
-      ...bundleCalls(),
+      ...bundleCalls(engine),
       ...bundleBuildCalls(engine),
       ...hostCalls(engine),
       ...planCalls(engine),

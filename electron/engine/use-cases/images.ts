@@ -24,7 +24,7 @@ const connectTimeoutMs = 15_000;
  * @throws {ProblemError} `bundle.*`, `secrets.missing`, `check.registry`
  */
 export async function pushBundleImages(
-  { spec, connectOptions, addToMask }: ClusterAccess,
+  { spec, connectOptions, addToMask }: Pick<ClusterAccess, 'spec' | 'connectOptions' | 'addToMask'>,
   { bundle: path, allowUnsigned, select, onProgress }: PushRequest,
   signal: AbortSignal,
 ): Promise<{ readonly registry: ExternalRegistry; readonly pushed: PushResult } | undefined> {

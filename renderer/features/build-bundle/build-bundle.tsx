@@ -12,6 +12,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { buildBundleMessages } from '../../locales/build-bundle.ts';
 import { commonMessages } from '../../locales/shared.ts';
 import { routeToHash, welcomeRoute } from '../../router/route.ts';
+import { BundleTools } from '../bundle/bundle-tools.tsx';
 import { DownloadSettings } from './download-settings.tsx';
 import { AdditionalContent } from './additional-content.tsx';
 import { emptyForm, requestToForm, type RequestForm, formToRequest } from './request-form.ts';
@@ -50,6 +51,7 @@ export function BuildBundlePage() {
     return (
       <Screen
         title={messages.title}
+        headerExtra={<BundleTools bundle={build.built.files[0] ?? ''} />}
         actions={
           <>
             <Back />
@@ -122,10 +124,11 @@ function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readon
     <Screen
       title={messages.title}
       lead={messages.lead}
+      headerExtra={<BundleTools />}
       actionHint={
         'missing' in parsed
           ? messages.missingInput[parsed.missing]
-          : messages.estimate(formatByteSize(size, language), minutes, estimate.mbits)
+          : form.alone ? undefined : messages.estimate(formatByteSize(size, language), minutes, estimate.mbits)
       }
       actions={
         <>

@@ -10,7 +10,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { buildBundleMessages } from '../../locales/build-bundle.ts';
 import { FromInventory } from './from-inventory.tsx';
-import { findInvalidFields, splitSizes, listVersions, type RequestForm } from './request-form.ts';
+import { findInvalidFields, splitChoices, listVersions, type RequestForm } from './request-form.ts';
 import { PathInput } from './path-input.tsx';
 
 /** The props of a form section: the form, and a function that updates some of its fields. */
@@ -110,7 +110,7 @@ export function DestinationSection({ form, change }: FormSectionProps) {
           label={messages.split}
           value={form.split}
           onChange={(value) => change({ split: value ?? 'whole' })}
-          data={(Object.keys(splitSizes) as RequestForm['split'][]).map((value) => ({ value, label: messages.splits[value] }))}
+          data={splitChoices.map((value) => ({ value, label: messages.splits[value] }))}
         />
         <PathInput
           label={messages.key}

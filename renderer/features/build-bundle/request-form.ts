@@ -34,7 +34,7 @@ export interface RequestForm {
   readonly archs: readonly Arch[];
   /** The path of the output file. */
   readonly out: string;
-  readonly split: keyof typeof splitSizes;
+  readonly split: SplitChoice;
   /** The path of the signing key; empty for an unsigned bundle. */
   readonly key: string;
   readonly mirrors: string;
@@ -47,6 +47,9 @@ export interface RequestForm {
   readonly packages: string;
   readonly systems: readonly SystemForm[];
 }
+
+export const splitChoices = ['whole', 'fat32', 'cd'] as const;
+export type SplitChoice = (typeof splitChoices)[number];
 
 /** Sizes of parts in bytes; FAT32 does not support files of 4 GiB. */
 export const splitSizes = { whole: undefined, fat32: 4000 * 1024 ** 2, cd: 600 * 1024 ** 2 } as const;

@@ -20,6 +20,7 @@ import { goTo } from '../../router/use-route.tsx';
 import type { BundleVerification } from '../../store/cluster.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import './bundle.css';
+import { BundleTools } from './bundle-tools.tsx';
 import { Signature } from './signature.tsx';
 import { WizardActions } from '../../components/wizard-actions.tsx';
 import { bundleStep } from '../../router/route.ts';
@@ -29,7 +30,7 @@ export function BundleScreen() {
   const messages = useMessages(wizardMessages);
   const common = useMessages(commonMessages);
   const titles = useMessages(shellMessages).steps;
-  const { dir } = useCluster((state) => state.summary);
+  const { dir, stands: isDeployed } = useCluster((state) => state.summary);
   const bundle = useCluster((state) => state.bundle);
   const bundlePath = useCluster((state) => state.draft.bundle);
   const selectBundle = useCluster((state) => state.selectBundle);
@@ -46,6 +47,7 @@ export function BundleScreen() {
     <Screen
       title={titles[bundleStep]}
       lead={messages.bundleLead}
+      headerExtra={<BundleTools bundle={bundlePath} onReady={(path) => (!isDeployed || path === bundlePath) && handleSelect(path)} />}
       actionHint={bundle.state === 'none' ? messages.bundleNone : undefined}
       actions={
         <WizardActions>

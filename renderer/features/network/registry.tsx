@@ -10,6 +10,7 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { registryMessages } from '../../locales/registry.ts';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
+import { PushImagesButton } from '../bundle/push-images.tsx';
 import { SecretInput } from '../nodes/secret-input.tsx';
 import { CertificateText } from './certificate-text.tsx';
 import { ComponentFields } from './component-fields.tsx';
@@ -127,6 +128,7 @@ function ExternalRegistry({ registry, update, ...editing }: RegistryEditing) {
         </div>
       )}
       <RegistryLogin {...editing} registry={registry} update={update} />
+      <PushImagesButton />
     </>
   );
 }

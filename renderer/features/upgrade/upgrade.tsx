@@ -9,6 +9,7 @@ import { operationButtonLabel } from '../../locales/operations.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { consoleMessages } from '../../locales/console.ts';
+import { BundleTools } from '../bundle/bundle-tools.tsx';
 import { OperationButton } from '../console/operation-button.tsx';
 import { ResumeUpgrade } from '../console/resume-upgrade.tsx';
 import { WithStatus } from '../console/with-status.tsx';
@@ -67,7 +68,7 @@ function TargetBundlePanel({ variant }: { readonly variant: 'filled' | 'default'
   const currentBundle = useDraft((draft) => draft.bundle);
   const [bundle, setBundle] = useState(practice ? practiceUpgradeBundlePath(currentBundle) : '');
   return (
-    <Panel title={messages.target}>
+    <Panel title={messages.target} headerExtra={<BundleTools bundle={bundle} onReady={setBundle} />}>
       <div className="stack">
         <TextInput
           label={messages.bundle}
