@@ -39,6 +39,8 @@ export const bundleRequest = z.strictObject({
   /** Whether to include the registry binary, for a spec with a registry on the masters. */
   registry: z.boolean(),
   addOns: z.array(z.enum(addOnIds)).max(addOnIds.length).optional(),
+  /** Leaves out Kubernetes: the bundle has only the add-ons and the additional content. */
+  alone: z.boolean().optional(),
   archs: z.array(arch).min(1).max(arch.options.length),
   /** Additional images by name, charts and files by path. */
   images: z.array(line).max(500),

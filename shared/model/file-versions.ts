@@ -17,7 +17,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-intent': 1, // a deployment request of earlier releases
   'barque-inventory': 1,
   'barque-keys': 1, // records of key handovers and erasures
-  'barque-making': 2, // a bundle build
+  'barque-making': 3, // a bundle build
   'barque-node-identity': 1,
   'barque-owner': 1, // the person who renews the certificates
   'barque-practice': 2, // a simulated cluster

@@ -63,9 +63,9 @@ const collectStates = (builder: BundleBuilder): Promise<BuildProgress[]> =>
     });
   });
 
-it('reads a finished build that an earlier release stored with schema v1', async () => {
+it.each(['v1', 'v2'])('reads a finished build that an earlier release stored with schema %s', async (version) => {
   const built = { files: [request.out], parts: 31, fetched: 1, present: 2 };
-  const stored = { schema: 'barque-making/v1', order: request, end: { state: 'finished', built, problems: [] } };
+  const stored = { schema: `barque-making/${version}`, order: request, end: { state: 'finished', built, problems: [] } };
   await writeFile(join(dir, 'package-order.json'), JSON.stringify(stored), { mode: 0o600 });
   expect(await new BundleBuilder(dir).latest()).toMatchObject({ state: 'finished', order: request, built });
 });

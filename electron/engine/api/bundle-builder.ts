@@ -12,8 +12,8 @@ import { Rate } from './rate.ts';
 
 /** The latest bundle build, as stored in `package-order.json`. */
 const storedBuild = z.strictObject({
-  /** v2 adds the checksums of binaries to the request, and the build's summary. */
-  schema: z.enum(['barque-making/v1', 'barque-making/v2']),
+  /** v2 adds the checksums of binaries to the request, and the build's summary; v3 adds `alone`. */
+  schema: z.enum(['barque-making/v1', 'barque-making/v2', 'barque-making/v3']),
   /** The build request; `BuildProgress` uses the same key. */
   order: bundleRequest,
   /** The build's result; absent if the build was interrupted. */
@@ -126,7 +126,7 @@ export class BundleBuilder {
   async #save(request: BundleRequest, end: BuildProgress | undefined): Promise<void> {
     await makeDirectory(this.#dir);
     const { state, built, problems } = end ?? noBuild;
-    const content = { schema: 'barque-making/v2', order: request, ...(end && { end: { state, built, problems } }) };
+    const content = { schema: 'barque-making/v3', order: request, ...(end && { end: { state, built, problems } }) };
     await writeDurably(this.#file, `${JSON.stringify(content)}\n`, 0o600);
   }
 }

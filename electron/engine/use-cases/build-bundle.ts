@@ -14,8 +14,8 @@ import { readPrivateKey } from '../bundle/signature/keys.ts';
 
 export { buildBundle } from '../bundle/build/build.ts';
 
-/** The UI's build request, plus the options that only the CLI has. `alone` leaves Kubernetes itself out of the bundle. */
-export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildOptions, 'addOns' | 'alone'> {
+/** The UI's build request, plus the options that only the CLI has. */
+export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildOptions, 'addOns'> {
   /** Credentials by download server, or the file that has them. */
   readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;
   /** The target hosts from an inventory file, which are checked against the components' requirements. */

@@ -1,4 +1,4 @@
-import { Button, CloseButton, Select, Textarea } from '@mantine/core';
+import { Button, Checkbox, CloseButton, Select, Textarea } from '@mantine/core';
 import { systems } from '../../../shared/catalog/systems/all.ts';
 import { parseRepositorySource } from '../../../shared/catalog/systems/repository.ts';
 import { Panel } from '../../components/panel.tsx';
@@ -35,6 +35,12 @@ export function AdditionalContent({ form, change }: FormSectionProps) {
   return (
     <Panel title={messages.more}>
       <div className="stack">
+        <Checkbox
+          label={messages.alone}
+          description={messages.aloneHint}
+          checked={form.alone}
+          onChange={(event) => change({ alone: event.currentTarget.checked })}
+        />
         {listInput('images', messages.imagesHint)}
         {listInput('charts', messages.pathsHint)}
         {listInput('files', messages.pathsHint)}

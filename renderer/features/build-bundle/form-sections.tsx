@@ -1,7 +1,7 @@
 import { Autocomplete, Button, Checkbox, NativeSelect, Select } from '@mantine/core';
 import { useId, useState } from 'react';
 import { releases } from '../../../shared/catalog/releases.ts';
-import { addOnChoices, addOnIds } from '../../../shared/components/chosen.ts';
+import { addOnChoices, addOnIds, findChoice, networkChoices } from '../../../shared/components/chosen.ts';
 import { arch } from '../../../shared/model/scalars.ts';
 import { useAction } from '../../api/use-action.ts';
 import { EndOfLife } from '../../components/end-of-life.tsx';
@@ -38,7 +38,15 @@ export function TargetSection({ form, change }: FormSectionProps) {
             onChange={(kubernetes) => change({ kubernetes })}
             filter={({ options }) => options}
           />
-          <EndOfLife version={form.kubernetes} />
+          {!form.alone && <EndOfLife version={form.kubernetes} />}
+          <NativeSelect
+            label={messages.network}
+            description={messages.networkHint}
+            data={networkChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
+            value={form.network}
+            disabled={form.alone}
+            onChange={(event) => change({ network: findChoice(networkChoices, event.currentTarget.value).id })}
+          />
           <NativeSelect
             label={messages.from}
             description={messages.fromHint}

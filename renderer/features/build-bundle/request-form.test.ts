@@ -88,3 +88,10 @@ test('an invalid version, proxy or mirror rule is reported on its field', () => 
   const invalid = { kubernetes: 'latest', proxy: 'no proxy', mirrors: 'docker.io=hub.example.com\nquay.io' };
   expect(findInvalidFields(invalid)).toEqual({ kubernetes: true, proxy: true, mirror: 'quay.io' });
 });
+
+test('a bundle without Kubernetes needs content of its own, but no CNI manifest, and a resumed build stays without it', () => {
+  const form = { ...emptyForm, out: '/apps.barque', network: 'manifest', alone: true } as const;
+  expect(formToRequest(form)).toEqual({ missing: 'content' });
+  const parsed = formToRequest({ ...form, images: 'nginx:1.29' });
+  expect('request' in parsed && requestToForm(parsed.request)).toEqual({ ...form, images: 'nginx:1.29' });
+});

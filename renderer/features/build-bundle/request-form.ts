@@ -30,6 +30,8 @@ export interface RequestForm {
   /** The CNI plugin; 'manifest' is a custom one, whose manifest is among `files`. */
   readonly network: BundleRequest['network'];
   readonly registry: boolean;
+  /** Whether Kubernetes itself is left out. */
+  readonly alone: boolean;
   readonly addOns: NonNullable<BundleRequest['addOns']>;
   readonly archs: readonly Arch[];
   /** The path of the output file. */
@@ -62,6 +64,7 @@ export const emptyForm: RequestForm = {
   from: '',
   network: networkChoices[0].id,
   registry: false,
+  alone: false,
   addOns: [],
   archs: ['amd64'],
   out: '',
@@ -78,7 +81,7 @@ export const emptyForm: RequestForm = {
 };
 
 /** Why the form is not complete yet. */
-export type MissingInput = 'out' | 'archs' | 'manifest' | 'systems' | 'invalid';
+export type MissingInput = 'out' | 'archs' | 'manifest' | 'content' | 'systems' | 'invalid';
 
 /** The entries of a list, one on each line. */
 export const splitLines = (text: string): string[] =>
@@ -106,7 +109,8 @@ export function formToRequest(form: RequestForm): { readonly request: BundleRequ
     form;
   if (archs.length === 0) return { missing: 'archs' };
   if (out.trim() === '') return { missing: 'out' };
-  if (network === 'manifest' && splitLines(files).length === 0) return { missing: 'manifest' };
+  if (!form.alone && network === 'manifest' && splitLines(files).length === 0) return { missing: 'manifest' };
+  if (form.alone && [images, charts, files, packages, ...form.addOns].join('').trim() === '') return { missing: 'content' };
   const packageNames = splitLines(packages.replaceAll(',', '\n'));
   if (packageNames.length > 0 && (systems.length === 0 || systems.some(isMissingKeys))) return { missing: 'systems' };
   if (findInvalidFields(form).mirror !== undefined) return { missing: 'invalid' };
@@ -116,6 +120,7 @@ export function formToRequest(form: RequestForm): { readonly request: BundleRequ
     ...(form.from !== '' && { from: form.from }),
     network,
     registry,
+    ...(form.alone && { alone: true }),
     ...(form.addOns.length > 0 && { addOns: form.addOns }),
     archs,
     images: splitLines(images),
@@ -156,6 +161,7 @@ export function requestToForm({ split, key, systems, proxy = '', ...request }: B
   return {
     ...rest,
     from: request.from ?? '',
+    alone: request.alone ?? false,
     addOns: request.addOns ?? [],
     images: joinLines(images),
     charts: joinLines(charts),
