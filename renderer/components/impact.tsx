@@ -33,8 +33,8 @@ export function NameConfirmationInput({ guard: { prompt, isNode }, value, onChan
   const messages = useMessages(operationDialogMessages);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    // `autoFocus` would scroll the impact out of view
-    if (takesFocus) input.current?.focus({ preventScroll: true });
+    // `autoFocus` would scroll the impact out of view, and interrupt the user in another field
+    if (takesFocus && !(document.activeElement instanceof HTMLInputElement)) input.current?.focus({ preventScroll: true });
   }, [takesFocus]);
   return (
     <TextInput

@@ -9,7 +9,7 @@ import { FormDialog } from './form-dialog.tsx';
 import type { SyncProps } from './remedy-contexts.ts';
 
 /** A button and dialog that sync a stale workspace and list what changed. */
-export function SyncButton({ onSynced }: SyncProps) {
+export function SyncButton({ onSynced, variant = 'filled' }: SyncProps & { readonly variant?: 'filled' | 'default' }) {
   const messages = useMessages(recoveryMessages).sync;
   const language = useLanguage();
   const store = useClusterStore();
@@ -38,7 +38,7 @@ export function SyncButton({ onSynced }: SyncProps) {
   });
   return (
     <>
-      <Button size="xs" onClick={() => setOpened(true)}>
+      <Button size="xs" variant={variant} onClick={() => setOpened(true)}>
         {messages.open}
       </Button>
       {opened && (

@@ -1,5 +1,6 @@
 import { Textarea, TextInput } from '@mantine/core';
 import { useState } from 'react';
+import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
 import { ProblemCard } from '../../components/problem-card.tsx';
 import { useMessages } from '../../locales/language.tsx';
@@ -7,14 +8,30 @@ import { wizardMessages } from '../../locales/wizard.ts';
 import { useCluster, useEdit } from '../../store/use-cluster.tsx';
 import { type IdenticalFindings, mergeFindingProblems } from './group-findings.ts';
 
+interface Props {
+  readonly group: IdenticalFindings;
+  readonly close: () => void;
+}
+
 /**
  * Prompts for the name and reason of whoever accepts a preflight finding. The acceptance covers all hosts of the finding, and
  * only the current bundle (`manifest` is the bundle's digest).
  */
-export function AcceptDialog({ group, close }: { readonly group: IdenticalFindings; readonly close: () => void }) {
-  const messages = useMessages(wizardMessages);
+export function AcceptDialog(props: Props) {
   const edit = useEdit();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.digest : undefined));
+  const store = (acceptances: readonly Acceptance[]) => edit((draft) => ({ ...draft, accepted: [...draft.accepted, ...acceptances] }));
+  return <AcceptanceForm {...props} manifest={manifest} onAccept={store} />;
+}
+
+/** The same dialog for any bundle; the caller keeps the acceptances. */
+export function AcceptanceForm({
+  group,
+  manifest,
+  onAccept,
+  close,
+}: Props & { readonly manifest: string | undefined; readonly onAccept: (acceptances: Acceptance[]) => void }) {
+  const messages = useMessages(wizardMessages);
   // the name of the person who accepts the finding
   const [by, setBy] = useState('');
   const [reason, setReason] = useState('');
@@ -34,7 +51,7 @@ export function AcceptDialog({ group, close }: { readonly group: IdenticalFindin
       ...(host === undefined ? {} : { host }),
       ...(manifest === undefined ? {} : { manifest }),
     }));
-    edit((draft) => ({ ...draft, accepted: [...draft.accepted, ...acceptances] }));
+    onAccept(acceptances);
     close();
   };
   return (

@@ -3,6 +3,7 @@ import { runTitles } from '../../../shared/operations/requests.ts';
 import { useCall } from '../../api/use-call.ts';
 import { Screen } from '../../components/screen.tsx';
 import { QueryResult, EmptyState } from '../../components/states.tsx';
+import { SyncButton } from '../../components/sync-button.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
 import { runPageMessages } from '../../locales/run.ts';
@@ -17,12 +18,12 @@ import { NotifyPanel } from '../cluster/notify-panel.tsx';
 export function History() {
   const title = useMessages(consolePages.history.title);
   const messages = useMessages(handoverMessages);
-  const { dir, run } = useCluster(({ summary }) => summary);
+  const { dir, run, stands: isDeployed } = useCluster(({ summary }) => summary);
   const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
     engine['runs.list']({ dir }, signal),
   );
   return (
-    <Screen title={title}>
+    <Screen title={title} headerExtra={isDeployed && <SyncButton variant="default" onSynced={refetch} />}>
       <QueryResult query={runs} onRetry={refetch}>
         {(list) => (list.length === 0 ? <EmptyState title={messages.noRuns} /> : <Runs dir={dir} runs={list} />)}
       </QueryResult>

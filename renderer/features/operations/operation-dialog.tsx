@@ -23,6 +23,7 @@ import { operationDialogText, operationDialogMessages } from '../../locales/oper
 import { commonMessages } from '../../locales/shared.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
+import { AcceptSignature } from './accept-signature.tsx';
 import { PlanDetails } from './plan-details.tsx';
 import { RequestField } from './request-field.tsx';
 
@@ -148,6 +149,9 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
               {label[language]}
             </Button>
           ))}
+        {isRefused && 'accepted' in request && (
+          <AcceptSignature bundle={request.bundle} refusals={preview.problems} onAccept={(accepted) => setRequest({ ...request, accepted })} />
+        )}
         {refusals.includes('backup.required') && (
           <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>
             {messages.skipBackup}

@@ -1,4 +1,4 @@
-import { Checkbox, NumberInput } from '@mantine/core';
+import { Checkbox, NumberInput, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { limits } from '../../../shared/model/limits.ts';
 import type { DialogField } from '../../../shared/operations/dialog.ts';
@@ -18,6 +18,7 @@ export function RequestField({ field, value, onChange }: Props) {
   if (field.kind === 'services')
     return <ServicesInput {...texts} value={Array.isArray(value) ? value.map(String) : []} onChange={onChange} />;
   if (field.kind === 'count') return <CountInput {...texts} value={value} onChange={onChange} />;
+  if (field.kind === 'command') return <CommandInput {...texts} value={value} onChange={onChange} />;
   return (
     <Checkbox
       className="whole-line"
@@ -28,12 +29,14 @@ export function RequestField({ field, value, onChange }: Props) {
   );
 }
 
+type InputProps = Omit<Props, 'field'> & { readonly label: string; readonly description: string | undefined };
+
 /** Reports its value when it loses the focus, because each new value connects to all hosts. */
 function CountInput({
   value,
   onChange,
   ...texts
-}: Omit<Props, 'field'> & { readonly label: string; readonly description: string | undefined }) {
+}: InputProps) {
   const [typed, setTyped] = useState(typeof value === 'number' ? value : '');
   return (
     <NumberInput
@@ -47,6 +50,22 @@ function CountInput({
       value={typed}
       onChange={setTyped}
       onBlur={() => onChange(Number(typed) >= 1 ? Number(typed) : undefined)}
+    />
+  );
+}
+
+/** Like `CountInput`, it reports its value when it loses the focus. */
+function CommandInput({ value, onChange, ...texts }: InputProps) {
+  const [typed, setTyped] = useState(typeof value === 'string' ? value : '');
+  return (
+    <TextInput
+      {...texts}
+      className="whole-line"
+      classNames={{ input: 'mono' }}
+      maxLength={4096}
+      value={typed}
+      onChange={({ currentTarget }) => setTyped(currentTarget.value)}
+      onBlur={() => onChange(typed.trim() || undefined)}
     />
   );
 }

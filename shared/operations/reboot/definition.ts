@@ -21,7 +21,18 @@ export const rebootOperation = clusterOperation(rebootRequest, {
     zh: { name: '重启', running: '正在重启节点', success: '节点已重启', failed: '滚动重启已停止' },
   },
   dialog: {
-    fields: [servicesField, skipDrainField, losePodsField],
+    fields: [
+      servicesField,
+      {
+        name: 'command',
+        kind: 'command',
+        label: { en: 'Command to run before each reboot', zh: '每台主机重启之前执行的命令' },
+        hint: {
+          en: 'Optional, such as an OS update. It runs as root after the drain. It is logged, so do not put secrets in it.',
+          zh: '可选，例如更新操作系统。排空节点后以 root 身份执行。命令会写入日志，请勿包含密码。',
+        },
+      },
+      skipDrainField, losePodsField],
     offersChangeRequest: true,
     en: {
       buttonLabel: 'Reboot…',

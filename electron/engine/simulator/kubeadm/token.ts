@@ -16,7 +16,7 @@ export function token({ argv, machine, cluster, print }: Call, option: (name: st
   const { store } = connection.etcd;
   if (verb === 'create') {
     const [id, secret] = [3, 8].map((bytes) => randomBytes(bytes).toString('hex'));
-    const expiration = new Date(machine.date().getTime() + Number.parseInt(option('--ttl')[0] ?? '', 10) * 60_000).toISOString();
+    const expiration = new Date(machine.date() + Number.parseInt(option('--ttl')[0] ?? '', 10) * 60_000).toISOString();
     const data = { 'token-id': base64(id), expiration: base64(expiration), description: base64(option('--description')[0]) };
     const metadata = { namespace, name: `bootstrap-token-${id}` };
     const object = { apiVersion: 'v1', kind: 'Secret', type: 'bootstrap.kubernetes.io/token', metadata, data };
