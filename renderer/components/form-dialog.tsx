@@ -43,25 +43,26 @@ export function FormDialog({
           </div>
         </div>
       ) : (
-      <form
-        className="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (canSubmit) action.run();
-        }}
-      >
-        {lead !== undefined && <p className="quiet">{lead}</p>}
-        {children}
-        <ProblemList problems={action.problems} />
-        <div className="dialog-actions">
-          <Button variant="default" onClick={close}>
-            {common.cancel}
-          </Button>
-          <Button type="submit" {...(dangerous ? { color: 'red' } : {})} disabled={!canSubmit} loading={action.busy}>
-            {submitLabel}
-          </Button>
-        </div>
-      </form>)}
+        <form
+          className="stack"
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (canSubmit) action.run();
+          }}
+        >
+          {lead !== undefined && <p className="quiet">{lead}</p>}
+          {children}
+          <ProblemList problems={action.problems} />
+          <div className="dialog-actions">
+            <Button variant="default" onClick={close}>
+              {common.cancel}
+            </Button>
+            <Button type="submit" {...(dangerous ? { color: 'red' } : {})} disabled={!canSubmit} loading={action.busy}>
+              {submitLabel}
+            </Button>
+          </div>
+        </form>
+      )}
     </Modal>
   );
 }

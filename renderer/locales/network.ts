@@ -35,7 +35,8 @@ export const networkMessages = dictionary({
     otherValidity: 'other',
     renewsItself:
       'The masters renew their certificates automatically before the year ends. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
-    noRenewalWhenStrict: 'This level rules out automatic certificate renewal: renew on the “Certificates” page before the certificates expire.',
+    noRenewalWhenStrict:
+      'This level rules out automatic certificate renewal: renew on the “Certificates” page before the certificates expire.',
     validityHints: {
       'year-1':
         'The certificates must be renewed every year, on the “Certificates” page. The cluster stays available during renewal. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',

@@ -33,7 +33,10 @@ export const bundles = {
       path,
       base: z.strictObject({ path, to: z.enum(['delta', 'join']) }).optional(),
       out: path,
-      split: z.int().min(1 << 20).optional(),
+      split: z
+        .int()
+        .min(1 << 20)
+        .optional(),
     }),
     z.discriminatedUnion('type', [progressItem, z.strictObject({ type: z.literal('written'), files: z.array(path) })]),
   ),

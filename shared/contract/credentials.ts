@@ -29,13 +29,21 @@ export const credentials = {
       asked,
       z.strictObject({
         type: z.literal('tokens'),
-        tokens: z.array(z.strictObject({ id: tokenId, expires: z.string().optional().describe('ISO 8601'), description: z.string() })),
+        tokens: z.array(
+          z.strictObject({ id: tokenId, expires: z.string().optional().describe('ISO 8601'), description: z.string() }),
+        ),
       }),
     ]),
   ),
   /** Creates a bootstrap token, and sends the command with which a worker joins by hand. It is stored nowhere. @throws `token.failed` */
   'tokens.create': stream(
-    z.strictObject({ dir: path, minutes: z.int().min(1).max(30 * 24 * 60) }),
+    z.strictObject({
+      dir: path,
+      minutes: z
+        .int()
+        .min(1)
+        .max(30 * 24 * 60),
+    }),
     z.discriminatedUnion('type', [asked, z.strictObject({ type: z.literal('command'), command: z.string() })]),
   ),
   /** Ends when the token is deleted. @throws `token.unknown`, `token.failed` */

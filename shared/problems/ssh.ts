@@ -82,7 +82,10 @@ export const sshProblems = {
               '请稍后重试：惩罚通常在十分钟内结束，期间即使密码正确也会被拒绝',
               '或在主机的 sshd_config 中，将本机或堡垒机的地址加入 PerSourcePenaltyExemptList',
             ]
-          : [{ cli: '检查配置中的地址和端口', ui: '检查该主机的 SSH 地址和端口' }, '检查主机已开机、sshd 在运行，且中间没有防火墙阻断'],
+          : [
+              { cli: '检查配置中的地址和端口', ui: '检查该主机的 SSH 地址和端口' },
+              '检查主机已开机、sshd 在运行，且中间没有防火墙阻断',
+            ],
     }),
   }),
   'ssh.connection-lost': kind<{

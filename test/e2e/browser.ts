@@ -154,6 +154,19 @@ const settleScript = `(async () => {
     if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish();
 })()`;
 
+export async function settle(page: Page): Promise<void> {
+  await page.evaluate(settleScript);
+}
+
+/** Switches with an event, because an open dialog blocks the pointer. */
+export async function switchTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
+  const themed = page.locator(`html[data-mantine-color-scheme=${theme}]`);
+  if ((await themed.count()) > 0) return;
+  await page.locator('.header .end button').dispatchEvent('click');
+  await themed.waitFor();
+  await settle(page);
+}
+
 /**
  * Checks the current screen's layout in both languages and themes, and once in 4K, and takes a screenshot in each language.
  * @param readySelector matches once the screen is complete
@@ -171,13 +184,13 @@ export async function captureScreen(page: Page, name: string, readySelector: str
   const capture = async (picture: string, shouldSave: boolean) => {
     await page.locator(readySelector).first().waitFor();
     if (shouldSave) await page.screenshot({ path: join(screenshotDir, folder, `${picture}.png`), animations: 'disabled' });
-    else await page.evaluate(settleScript);
+    else await settle(page);
     layoutProblems.push(...(await findLayoutProblems(page)).map((fault) => `${picture}: ${fault}`));
   };
   for (const [language, theme] of variants) {
     // as events, because an open dialog blocks the pointer
     await switchTo(`html[lang^=${language}]`, page.locator('.header label', { hasText: languageNames[language] }));
-    await switchTo(`html[data-mantine-color-scheme=${theme}]`, page.locator('.header .end button'));
+    await switchTheme(page, theme);
     const variant = `${language}-${theme}`;
     await capture(`${name}-${variant}`, allPictures || theme === 'light');
     for (const size of allPictures ? [mediumViewport, largeViewport] : variant === 'en-light' ? [largeViewport] : []) {

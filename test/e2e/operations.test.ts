@@ -59,7 +59,9 @@ async function cancelAtStep(api: UiSession['api'], dir: string, step: string): P
 async function confirmOperation(page: Page, button: string, confirmation?: string): Promise<void> {
   const dialog = page.getByRole('dialog');
   await page.locator(plannedSteps).waitFor();
-  await expect.poll(() => dialog.locator('.stack > :first-child dt').allInnerTexts()).toEqual(['Downtime', 'Lost', 'Kept', 'Duration']);
+  await expect
+    .poll(() => dialog.locator('.stack > :first-child dt').allInnerTexts())
+    .toEqual(['Downtime', 'Lost', 'Kept', 'Duration']);
   await expect.poll(() => dialog.innerText()).not.toMatch(/\/etc\/|\w@\d/);
   // so that typing it takes no click
   const name = dialog.getByPlaceholder(/^(Cluster|Node) name$/);

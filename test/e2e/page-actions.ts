@@ -109,6 +109,8 @@ export async function openChecks(page: Page, onScreen: ScreenVisitor = skipScree
   await page.getByRole('link', { name: 'Checks' }).click();
   await page.getByText('No problems found').waitFor();
   await page.getByRole('row', { name: /signature.* not applicable/i }).waitFor();
+  // practice has no other version to choose
+  expect(await page.getByText('spec.end-of-life').count()).toBe(0);
   await onScreen('checks', '.counts');
 }
 

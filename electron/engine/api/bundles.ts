@@ -3,7 +3,15 @@ import type { bundles } from '../../../shared/contract/bundles.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import type { ImagePart } from '../../../shared/model/bundle.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { copyBundle, inspectBundle, joinDelta, signatureProblems, listSigners, verifyBundle, writeDelta } from '../use-cases/bundles.ts';
+import {
+  copyBundle,
+  inspectBundle,
+  joinDelta,
+  signatureProblems,
+  listSigners,
+  verifyBundle,
+  writeDelta,
+} from '../use-cases/bundles.ts';
 import { pushBundleImages } from '../use-cases/images.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { EngineState } from './engine-state.ts';
@@ -30,7 +38,9 @@ export const bundleCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
   'bundles.write': ({ path, base, out, split }, signal) => {
     const write = async (emit: (item: Output<'bundles.write'>) => void, abort: AbortSignal) => {
       const options = { split, signal: abort, onProgress: (progress: VerifyProgress) => emit({ type: 'progress', ...progress }) };
-      const written = base ? { delta: writeDelta, join: joinDelta }[base.to](path, base.path, out, options) : copyBundle(path, out, options);
+      const written = base
+        ? { delta: writeDelta, join: joinDelta }[base.to](path, base.path, out, options)
+        : copyBundle(path, out, options);
       emit({ type: 'written', files: await written });
     };
     return throttle(progressStream(write, signal, Feed.ofLatest<Output<'bundles.write'>>()));

@@ -49,7 +49,12 @@ export function HostKeysPanel() {
             <BrowseButton size="xs" title={messages.importTitle} target="file" onSelect={importKeys.run}>
               {messages.import}
             </BrowseButton>
-            <Button size="xs" variant="default" disabled={lines.length === 0} onClick={() => saveText('known_hosts', 'application/octet-stream', `${lines.join('\n')}\n`)}>
+            <Button
+              size="xs"
+              variant="default"
+              disabled={lines.length === 0}
+              onClick={() => saveText('known_hosts', 'application/octet-stream', `${lines.join('\n')}\n`)}
+            >
               {messages.export}
             </Button>
           </>
@@ -58,7 +63,9 @@ export function HostKeysPanel() {
           imported ? (
             <p className="note" role="status">
               {messages.imported(imported.added, imported.known, imported.skipped)}{' '}
-              {imported.conflicts.length > 0 && <strong>{messages.conflicts(formatNameList(imported.conflicts, language, 10))}</strong>}
+              {imported.conflicts.length > 0 && (
+                <strong>{messages.conflicts(formatNameList(imported.conflicts, language, 10))}</strong>
+              )}
             </p>
           ) : (
             query.state === 'answered' && keys.length === 0 && <p className="note quiet">{messages.none}</p>
@@ -78,7 +85,12 @@ export function HostKeysPanel() {
               </td>
               <td className="right">
                 {address && (
-                  <Button size="compact-xs" variant="subtle" aria-label={`${messages.remove} ${name}`} onClick={() => setRemoving(address)}>
+                  <Button
+                    size="compact-xs"
+                    variant="subtle"
+                    aria-label={`${messages.remove} ${name}`}
+                    onClick={() => setRemoving(address)}
+                  >
                     {messages.remove}
                   </Button>
                 )}
@@ -93,7 +105,15 @@ export function HostKeysPanel() {
   );
 }
 
-function RemoveDialog({ host, onRemoved, close }: { readonly host: SshAddress; readonly onRemoved: () => void; readonly close: () => void }) {
+function RemoveDialog({
+  host,
+  onRemoved,
+  close,
+}: {
+  readonly host: SshAddress;
+  readonly onRemoved: () => void;
+  readonly close: () => void;
+}) {
   const messages = useMessages(accessMessages).hostKeys;
   const dir = useCluster(({ summary }) => summary.dir);
   const remove = useAction(async (engine, signal) => {
@@ -102,7 +122,14 @@ function RemoveDialog({ host, onRemoved, close }: { readonly host: SshAddress; r
     close();
   });
   return (
-    <FormDialog title={messages.removeTitle(formatAddress(host))} action={remove} submitLabel={messages.confirmRemove} dangerous canSubmit close={close}>
+    <FormDialog
+      title={messages.removeTitle(formatAddress(host))}
+      action={remove}
+      submitLabel={messages.confirmRemove}
+      dangerous
+      canSubmit
+      close={close}
+    >
       <p>{messages.removeLead}</p>
     </FormDialog>
   );

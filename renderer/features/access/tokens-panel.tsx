@@ -120,10 +120,20 @@ function CreateDialog({ onCreated, close }: { readonly onCreated: (command: stri
       else onCreated(item.command);
   });
   return (
-    <FormDialog title={messages.createTitle} lead={messages.createLead} action={create} submitLabel={messages.submit} canSubmit close={close}>
+    <FormDialog
+      title={messages.createTitle}
+      lead={messages.createLead}
+      action={create}
+      submitLabel={messages.submit}
+      canSubmit
+      close={close}
+    >
       <NativeSelect
         label={messages.validity}
-        data={offeredHours.map((count) => ({ value: String(count), label: count > 24 ? messages.days(count / 24) : messages.hours(count) }))}
+        data={offeredHours.map((count) => ({
+          value: String(count),
+          label: count > 24 ? messages.days(count / 24) : messages.hours(count),
+        }))}
         value={hours}
         data-autofocus
         onChange={({ currentTarget }) => setHours(Number(currentTarget.value))}
@@ -132,7 +142,15 @@ function CreateDialog({ onCreated, close }: { readonly onCreated: (command: stri
   );
 }
 
-function DeleteDialog({ id, onDeleted, close }: { readonly id: string; readonly onDeleted: (id: string) => void; readonly close: () => void }) {
+function DeleteDialog({
+  id,
+  onDeleted,
+  close,
+}: {
+  readonly id: string;
+  readonly onDeleted: (id: string) => void;
+  readonly close: () => void;
+}) {
   const messages = useMessages(accessMessages).tokens;
   const store = useClusterStore();
   const remove = useAction(async (engine, signal) => {
@@ -141,7 +159,14 @@ function DeleteDialog({ id, onDeleted, close }: { readonly id: string; readonly 
     onDeleted(id);
   });
   return (
-    <FormDialog title={messages.deleteTitle(id)} action={remove} submitLabel={messages.confirmDelete} dangerous canSubmit close={close}>
+    <FormDialog
+      title={messages.deleteTitle(id)}
+      action={remove}
+      submitLabel={messages.confirmDelete}
+      dangerous
+      canSubmit
+      close={close}
+    >
       <p>{messages.deleteLead}</p>
     </FormDialog>
   );

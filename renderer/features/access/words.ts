@@ -48,7 +48,8 @@ export const accessMessages = dictionary({
       importTitle: 'A known_hosts file of OpenSSH',
       imported: (added: number, known: number, skipped: number) =>
         `Added: ${added}. Already trusted: ${known}. Other lines, ignored: ${skipped}.`,
-      conflicts: (hosts: string) => `Not imported, because another key is trusted: ${hosts}. If the new key is correct, remove the old one first.`,
+      conflicts: (hosts: string) =>
+        `Not imported, because another key is trusted: ${hosts}. If the new key is correct, remove the old one first.`,
       export: 'Save as known_hosts',
       remove: 'Remove…',
       removeTitle: (host: string) => `Remove the host key of ${host}`,

@@ -128,7 +128,9 @@ function BuildForm({ build, onStarted }: { readonly build: BuildProgress; readon
       actionHint={
         'missing' in parsed
           ? messages.missingInput[parsed.missing]
-          : form.alone ? undefined : messages.estimate(formatByteSize(size, language), minutes, estimate.mbits)
+          : form.alone
+            ? undefined
+            : messages.estimate(formatByteSize(size, language), minutes, estimate.mbits)
       }
       actions={
         <>

@@ -40,7 +40,9 @@ export function BundleTools({ bundle = '', onReady }: Props) {
           ))}
         </Menu.Dropdown>
       </Menu>
-      {tool && <ToolDialog tool={tool} bundle={tool === 'join' ? '' : bundle} onReady={onReady} close={() => setTool(undefined)} />}
+      {tool && (
+        <ToolDialog tool={tool} bundle={tool === 'join' ? '' : bundle} onReady={onReady} close={() => setTool(undefined)} />
+      )}
     </>
   );
 }

@@ -47,7 +47,9 @@ export function BundleScreen() {
     <Screen
       title={titles[bundleStep]}
       lead={messages.bundleLead}
-      headerExtra={<BundleTools bundle={bundlePath} onReady={(path) => (!isDeployed || path === bundlePath) && handleSelect(path)} />}
+      headerExtra={
+        <BundleTools bundle={bundlePath} onReady={(path) => (!isDeployed || path === bundlePath) && handleSelect(path)} />
+      }
       actionHint={bundle.state === 'none' ? messages.bundleNone : undefined}
       actions={
         <WizardActions>

@@ -61,10 +61,19 @@ function PushDialog({ spec, registry, close }: { readonly spec: string; readonly
       action={push}
       submitLabel={messages.submit}
       canSubmit={path !== '' && (isTrusted || form.allowUnsigned)}
-      result={latest?.type === 'pushed' && <p role="status">{messages.pushed(latest.images, size(latest.sent), size(latest.present))}</p>}
+      result={
+        latest?.type === 'pushed' && (
+          <p role="status">{messages.pushed(latest.images, size(latest.sent), size(latest.present))}</p>
+        )
+      }
       close={close}
     >
-      <PathInput label={bundleLabel} target="bundle" value={form.path} change={(to) => setForm({ path: to, image: '', allowUnsigned: false })} />
+      <PathInput
+        label={bundleLabel}
+        target="bundle"
+        value={form.path}
+        change={(to) => setForm({ path: to, image: '', allowUnsigned: false })}
+      />
       <NativeSelect
         label={messages.images}
         data={[{ value: '', label: messages.allImages(images.length) }, ...images]}

@@ -35,7 +35,8 @@ export const bundleToolMessages = dictionary({
       allowUnsigned: 'I trust the source of this bundle: push without a trusted signature',
       submit: 'Push',
       pushing: 'Pushing',
-      pushed: (images: number, sent: string, present: string) => `Images in the registry: ${images}. Sent: ${sent}. Already there: ${present}.`,
+      pushed: (images: number, sent: string, present: string) =>
+        `Images in the registry: ${images}. Sent: ${sent}. Already there: ${present}.`,
       notInPractice: 'Nothing can be pushed to a simulated registry.',
     },
   },

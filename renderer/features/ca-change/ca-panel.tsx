@@ -49,7 +49,8 @@ export function CaPanel({ certificates }: { readonly certificates: readonly Cert
             <div className="stack">
               {change === undefined ? (
                 <p>
-                  {expiry !== undefined && messages.validUntil(formatDay(expiry, language))} <span className="quiet">{messages.lead}</span>
+                  {expiry !== undefined && messages.validUntil(formatDay(expiry, language))}{' '}
+                  <span className="quiet">{messages.lead}</span>
                 </p>
               ) : (
                 <div className="banner warn" role="status">

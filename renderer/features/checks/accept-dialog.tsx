@@ -20,7 +20,8 @@ interface Props {
 export function AcceptDialog(props: Props) {
   const edit = useEdit();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.digest : undefined));
-  const store = (acceptances: readonly Acceptance[]) => edit((draft) => ({ ...draft, accepted: [...draft.accepted, ...acceptances] }));
+  const store = (acceptances: readonly Acceptance[]) =>
+    edit((draft) => ({ ...draft, accepted: [...draft.accepted, ...acceptances] }));
   return <AcceptanceForm {...props} manifest={manifest} onAccept={store} />;
 }
 

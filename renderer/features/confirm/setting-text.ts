@@ -32,7 +32,10 @@ export function formatValue(path: string, json: string | undefined, language: La
   if (path === 'backup.interval')
     return typeof value === 'string' ? messages.everyHours(Number.parseInt(value, 10)) : messages.never;
   // a switch that is off is left out of the spec
-  if (json === undefined && formFields.some((field) => field.path === path && field.type === 'boolean' && field.defaultValue !== 'true'))
+  if (
+    json === undefined &&
+    formFields.some((field) => field.path === path && field.type === 'boolean' && field.defaultValue !== 'true')
+  )
     return consoleMessages[language].pending.off;
   if (json === undefined || json === '[]') return '–';
   if (typeof value === 'boolean') return consoleMessages[language].pending[value ? 'on' : 'off'];

@@ -2,7 +2,6 @@ import { Button, Checkbox, Group, Modal, NativeSelect, Textarea, TextInput } fro
 import { useEffect, useRef, useState } from 'react';
 import { endpointChoices, type EndpointId, resolveEndpoint } from '../../../shared/components/chosen.ts';
 import type { OperationPreview } from '../../../shared/contract/operations.ts';
-import { skipDrainField } from '../../../shared/operations/drain-fields.ts';
 import { nameGuard } from '../../../shared/operations/impact.ts';
 import { unusedLines } from '../../../shared/operations/move/address-list.ts';
 import type { AnyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
@@ -35,7 +34,8 @@ const noOverrides = { skipUnreachable: false, discardEdits: false, losePods: fal
 const endpointKinds = endpointChoices.filter(({ extraHosts }) => !extraHosts);
 
 /** A prefilled line is there to be continued. */
-const moveCaretToEnd = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(field.value.length, field.value.length);
+const moveCaretToEnd = (field: HTMLTextAreaElement | null): void =>
+  field?.setSelectionRange(field.value.length, field.value.length);
 
 interface EndpointInput {
   readonly vip: string;
@@ -121,7 +121,7 @@ export function MoveDialog({ dialogRequest, close }: DialogProps<'move'>) {
         />
         {input.list.trim() !== '' && (
           <Checkbox
-            label={skipDrainField.label[language]}
+            label={messages.skipDrain}
             checked={input.skipDrain}
             onChange={({ currentTarget }) => edit({ skipDrain: currentTarget.checked })}
           />

@@ -1,3 +1,4 @@
+import { skipDrainField } from '../../../shared/operations/drain-fields.ts';
 import { dictionary } from '../../locales/dictionary.ts';
 
 export const moveDialogMessages = dictionary({
@@ -11,6 +12,7 @@ export const moveDialogMessages = dictionary({
     endpoint: 'New VIP',
     address: 'Address of the new endpoint',
     keepOldEndpoint: 'Keep the old endpoint running until I finish the change',
+    skipDrain: skipDrainField.label.en,
     losePods: 'Accept the loss of these pods',
     endpointHint: (address: string) =>
       `Currently ${address}. Leave empty if the endpoint does not change or is already in the list above.`,
@@ -28,6 +30,7 @@ export const moveDialogMessages = dictionary({
     endpoint: '新 VIP',
     address: '新的 API 地址',
     keepOldEndpoint: '完成更换之前，保留原有的 API 地址',
+    skipDrain: skipDrainField.label.zh,
     losePods: '允许丢失这些 Pod',
     endpointHint: (address) => `当前为 ${address}。保持不变或已包含在列表中时请留空。`,
     check: '检查 IP',

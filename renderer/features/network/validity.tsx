@@ -49,7 +49,9 @@ export function Validity({ draft, edit, errors }: Pick<DraftEditing, 'draft' | '
           if (chosen) choose(chosen);
         }}
       />
-      <p className="quiet hint">{preset === 'year-1' && isChecked(draft, autoRenew) ? messages.renewsItself : messages.validityHints[preset ?? 'other']}</p>
+      <p className="quiet hint">
+        {preset === 'year-1' && isChecked(draft, autoRenew) ? messages.renewsItself : messages.validityHints[preset ?? 'other']}
+      </p>
       {draft.parent !== undefined && <p className="quiet hint">{messages.validityLimitedByParentCa}</p>}
       {fields.map((field) => (
         <Box key={field.path} mt="md">

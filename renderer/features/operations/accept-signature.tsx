@@ -32,7 +32,12 @@ export function AcceptSignature({
       </Button>
       <ProblemList problems={open.problems} />
       {digest !== undefined && (
-        <AcceptanceForm group={[signatureFinding(refusal)]} manifest={digest} onAccept={onAccept} close={() => setDigest(undefined)} />
+        <AcceptanceForm
+          group={[signatureFinding(refusal)]}
+          manifest={digest}
+          onAccept={onAccept}
+          close={() => setDigest(undefined)}
+        />
       )}
     </>
   );

@@ -150,7 +150,11 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
             </Button>
           ))}
         {isRefused && 'accepted' in request && (
-          <AcceptSignature bundle={request.bundle} refusals={preview.problems} onAccept={(accepted) => setRequest({ ...request, accepted })} />
+          <AcceptSignature
+            bundle={request.bundle}
+            refusals={preview.problems}
+            onAccept={(accepted) => setRequest({ ...request, accepted })}
+          />
         )}
         {refusals.includes('backup.required') && (
           <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>

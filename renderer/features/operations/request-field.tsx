@@ -32,11 +32,7 @@ export function RequestField({ field, value, onChange }: Props) {
 type InputProps = Omit<Props, 'field'> & { readonly label: string; readonly description: string | undefined };
 
 /** Reports its value when it loses the focus, because each new value connects to all hosts. */
-function CountInput({
-  value,
-  onChange,
-  ...texts
-}: InputProps) {
+function CountInput({ value, onChange, ...texts }: InputProps) {
   const [typed, setTyped] = useState(typeof value === 'number' ? value : '');
   return (
     <NumberInput

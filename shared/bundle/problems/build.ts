@@ -190,61 +190,82 @@ export const bundleBuildProblems = {
   // with `proxy`, the proxy itself has failed, whatever the URL
   'build.unreachable': kind<{ url: string; reason: string; mirror?: string; preset?: string; proxy?: string }>({
     retry: true,
-    en: (p) => p.proxy !== undefined ? {
-      what: 'Nothing can be downloaded through the proxy',
-      found: describeReason(p.reason, 'en'),
-      expected: 'a proxy that accepts connections from this machine',
-      remedies: [
-        { cli: 'Correct the proxy’s address and login in HTTPS_PROXY, HTTP_PROXY or ALL_PROXY, or unset them', ui: 'Correct “Proxy” under “Downloads”. If that field is empty, the proxy is from this computer’s settings' },
-        'Check that the proxy is running, and that this machine may use it',
-      ],
-    } : ({
-      what: 'A download failed',
-      found: `${p.url}: ${describeReason(p.reason, 'en')}`,
-      expected: 'a stable connection',
-      remedies: [
-        'Try again: the download resumes where it stopped',
-        ...(p.mirror !== undefined && p.reason === 'ETIMEDOUT'
-          ? [`The mirror ${p.mirror} may still be fetching the file from upstream: wait a few minutes before you try again`]
-          : []),
-        isFromProxy(p.reason) ? 'Ask the proxy’s administrator to allow this address' : { cli: 'Set HTTPS_PROXY if you use a proxy', ui: 'If you use a proxy, enter it under “Downloads”' },
-        ...((p.mirror ?? p.preset) === undefined
-          ? [{ cli: 'In mainland China, pass --mirror china', ui: 'In mainland China, choose “Add mirrors for mainland China”' }]
-          : []),
-        p.mirror === undefined
-          ? mirrorRemedy.en
-          : {
-              cli: 'Or use another mirror for this source: --mirror HOST=MIRROR/PATH',
-              ui: 'Or enter another mirror for this source under “Mirrors”',
-            },
-      ],
-    }),
-    zh: (p) => p.proxy !== undefined ? {
-      what: '无法通过代理下载',
-      found: describeReason(p.reason, 'zh'),
-      expected: '代理接受本机的连接',
-      remedies: [
-        { cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY 中的代理地址和登录信息，或取消这些变量', ui: '更正“获取方式”中的“代理”；该项为空时，使用的是本机设置的代理' },
-        '检查代理是否在运行，以及是否允许本机使用',
-      ],
-    } : ({
-      what: '下载未完成',
-      found: `${p.url}：${describeReason(p.reason, 'zh')}`,
-      expected: '稳定的网络连接',
-      remedies: [
-        '再次执行即可：已下载的部分会保留，从中断处继续',
-        ...(p.mirror !== undefined && p.reason === 'ETIMEDOUT'
-          ? [`镜像站 ${p.mirror} 可能仍在回源下载该文件：请过几分钟再试`]
-          : []),
-        isFromProxy(p.reason) ? '请代理的管理员放行该地址' : { cli: '如有代理，请设置 HTTPS_PROXY', ui: '如有代理，请在“获取方式”中填写' },
-        ...((p.mirror ?? p.preset) === undefined
-          ? [{ cli: '在中国大陆可使用：--mirror china', ui: '在中国大陆可点击“添加国内镜像站”' }]
-          : []),
-        p.mirror === undefined
-          ? mirrorRemedy.zh
-          : { cli: '或为该来源换用其他镜像站：--mirror 主机=镜像站/路径', ui: '或在“镜像站规则”中为该来源换用其他镜像站' },
-      ],
-    }),
+    en: (p) =>
+      p.proxy !== undefined
+        ? {
+            what: 'Nothing can be downloaded through the proxy',
+            found: describeReason(p.reason, 'en'),
+            expected: 'a proxy that accepts connections from this machine',
+            remedies: [
+              {
+                cli: 'Correct the proxy’s address and login in HTTPS_PROXY, HTTP_PROXY or ALL_PROXY, or unset them',
+                ui: 'Correct “Proxy” under “Downloads”. If that field is empty, the proxy is from this computer’s settings',
+              },
+              'Check that the proxy is running, and that this machine may use it',
+            ],
+          }
+        : {
+            what: 'A download failed',
+            found: `${p.url}: ${describeReason(p.reason, 'en')}`,
+            expected: 'a stable connection',
+            remedies: [
+              'Try again: the download resumes where it stopped',
+              ...(p.mirror !== undefined && p.reason === 'ETIMEDOUT'
+                ? [`The mirror ${p.mirror} may still be fetching the file from upstream: wait a few minutes before you try again`]
+                : []),
+              isFromProxy(p.reason)
+                ? 'Ask the proxy’s administrator to allow this address'
+                : { cli: 'Set HTTPS_PROXY if you use a proxy', ui: 'If you use a proxy, enter it under “Downloads”' },
+              ...((p.mirror ?? p.preset) === undefined
+                ? [
+                    {
+                      cli: 'In mainland China, pass --mirror china',
+                      ui: 'In mainland China, choose “Add mirrors for mainland China”',
+                    },
+                  ]
+                : []),
+              p.mirror === undefined
+                ? mirrorRemedy.en
+                : {
+                    cli: 'Or use another mirror for this source: --mirror HOST=MIRROR/PATH',
+                    ui: 'Or enter another mirror for this source under “Mirrors”',
+                  },
+            ],
+          },
+    zh: (p) =>
+      p.proxy !== undefined
+        ? {
+            what: '无法通过代理下载',
+            found: describeReason(p.reason, 'zh'),
+            expected: '代理接受本机的连接',
+            remedies: [
+              {
+                cli: '更正 HTTPS_PROXY、HTTP_PROXY 或 ALL_PROXY 中的代理地址和登录信息，或取消这些变量',
+                ui: '更正“获取方式”中的“代理”；该项为空时，使用的是本机设置的代理',
+              },
+              '检查代理是否在运行，以及是否允许本机使用',
+            ],
+          }
+        : {
+            what: '下载未完成',
+            found: `${p.url}：${describeReason(p.reason, 'zh')}`,
+            expected: '稳定的网络连接',
+            remedies: [
+              '再次执行即可：已下载的部分会保留，从中断处继续',
+              ...(p.mirror !== undefined && p.reason === 'ETIMEDOUT'
+                ? [`镜像站 ${p.mirror} 可能仍在回源下载该文件：请过几分钟再试`]
+                : []),
+              isFromProxy(p.reason)
+                ? '请代理的管理员放行该地址'
+                : { cli: '如有代理，请设置 HTTPS_PROXY', ui: '如有代理，请在“获取方式”中填写' },
+              ...((p.mirror ?? p.preset) === undefined
+                ? [{ cli: '在中国大陆可使用：--mirror china', ui: '在中国大陆可点击“添加国内镜像站”' }]
+                : []),
+              p.mirror === undefined
+                ? mirrorRemedy.zh
+                : { cli: '或为该来源换用其他镜像站：--mirror 主机=镜像站/路径', ui: '或在“镜像站规则”中为该来源换用其他镜像站' },
+            ],
+          },
   }),
   'build.refused': kind<{ url: string; status: number }>({
     retry: false,

@@ -41,7 +41,10 @@ export const bundleSignatureProblems = {
       found: `${p.path} 没有签名`,
       expected: '由您信任的人签名的离线包',
       remedies: [
-        { cli: `在制作处为它签名：barque bundle sign ${quotedForLocalShell(p.path)} --key 文件.key`, ui: '在制作处为它签名：“制作离线包”页面的“离线包工具…”' },
+        {
+          cli: `在制作处为它签名：barque bundle sign ${quotedForLocalShell(p.path)} --key 文件.key`,
+          ui: '在制作处为它签名：“制作离线包”页面的“离线包工具…”',
+        },
         { cli: '如果清楚其来源，可加 --allow-unsigned 使用', ui: '如果清楚其来源，可填写姓名并接受此项' },
       ],
     }),

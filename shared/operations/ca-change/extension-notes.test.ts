@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { describeExtension } from './extension-notes.ts';
 
 const now = Date.parse('2027-01-01');
-const notes = (before: string, after: string) => describeExtension(Date.parse(before), Date.parse(after), now).map(({ en }) => en);
+const notes = (before: string, after: string) =>
+  describeExtension(Date.parse(before), Date.parse(after), now).map(({ en }) => en);
 
 test.each([
   ['2027-02-01', '2036-12-29'],

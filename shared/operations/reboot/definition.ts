@@ -32,7 +32,9 @@ export const rebootOperation = clusterOperation(rebootRequest, {
           zh: '可选，例如更新操作系统。排空节点后以 root 身份执行。命令会写入日志，请勿包含密码。',
         },
       },
-      skipDrainField, losePodsField],
+      skipDrainField,
+      losePodsField,
+    ],
     offersChangeRequest: true,
     en: {
       buttonLabel: 'Reboot…',

@@ -311,7 +311,9 @@ describe('finding a digest in a checksum file', () => {
 
 it('reports a proxy that refuses every download once, and advises neither another attempt nor a proxy', async () => {
   for (const name of ['NO_PROXY', 'no_proxy']) vi.stubEnv(name, '');
-  const proxy = createServer((socket) => socket.once('data', () => socket.end('HTTP/1.1 407 Login\r\n\r\n')).on('error', () => undefined));
+  const proxy = createServer((socket) =>
+    socket.once('data', () => socket.end('HTTP/1.1 407 Login\r\n\r\n')).on('error', () => undefined),
+  );
   await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void proxy.close());
   const address = proxy.address();

@@ -98,7 +98,8 @@ export async function buildBundle(options: BuildOptions, listener: BuildListener
   try {
     return await runBuild(options, listener, signal);
   } catch (error) {
-    if (error instanceof ProblemError) throwAll(error.problems.filter(isNotRepeated).map((one) => withMirrorDetails(one, options.mirrors)));
+    if (error instanceof ProblemError)
+      throwAll(error.problems.filter(isNotRepeated).map((one) => withMirrorDetails(one, options.mirrors)));
     throw error;
   }
 }

@@ -106,7 +106,8 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
   // a changed `renewedAt` tells other copies of the workspace to import the masters' certificates
   const renewedAt = now.getTime();
   let current = change;
-  const notes = phase === 'extend' && issued ? describeExtension(findCaExpiry(stored), findCaExpiry(issued.pki), now.getTime()) : [];
+  const notes =
+    phase === 'extend' && issued ? describeExtension(findCaExpiry(stored), findCaExpiry(issued.pki), now.getTime()) : [];
   return {
     ...prepared,
     notes: [...notes, ...(prepared.notes ?? [])],
@@ -154,7 +155,9 @@ export const prepareCaChange: Prepare<CaChangeRequest> = async (request, context
 const findCaExpiry = ({ certificates }: ClusterPki): number =>
   Math.min(
     ...[kubernetesAuthority, etcdAuthority, frontProxyAuthority].flatMap(({ certificate }) =>
-      splitPem(certificates[certificate] ?? '').slice(0, 1).map((pem) => describeCertificate(pem).notAfter.getTime()),
+      splitPem(certificates[certificate] ?? '')
+        .slice(0, 1)
+        .map((pem) => describeCertificate(pem).notAfter.getTime()),
     ),
   );
 
