@@ -52,15 +52,14 @@ function Remedy({ problem, onResolved }: Props) {
   );
 }
 
-/** Reopens the dialog of a replacement that has stopped because the new host does not answer. */
-function OtherHost({ problem: { code, host } }: Pick<Props, 'problem'>) {
+/** Reopens the dialog of a replacement that has stopped because the new host could not join. */
+function OtherHost({ problem: { code } }: Pick<Props, 'problem'>) {
   const messages = useMessages(commonMessages);
   const openDialog = useOpenDialog();
-  const run = useCluster(({ summary }) => summary.run);
-  const isReplacing = host !== undefined && run?.variant === 'replace' && run.outcome === 'failed' && run.nodes?.includes(host);
-  if (code !== 'ssh.unreachable' || !isReplacing) return null;
+  const node = useCluster(({ summary }) => summary.run?.nodes?.[0]);
+  if (code !== 'leave.successor-unfit' || node === undefined) return null;
   return (
-    <Button size="xs" variant="default" onClick={() => openDialog?.({ operation: 'replace', node: host })}>
+    <Button size="xs" variant="default" onClick={() => openDialog?.({ operation: 'replace', node })}>
       {messages.otherHost}
     </Button>
   );

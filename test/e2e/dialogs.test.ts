@@ -14,7 +14,7 @@ import { resolveHardening } from '../../shared/components/chosen.ts';
 import { runCommand } from '../../shared/operations/reboot/steps.ts';
 import { captureScreen, openUi, type UiSession } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
-import { plannedSteps, trustHost } from './page-actions.ts';
+import { plannedSteps, selectOption, trustHost } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
@@ -98,7 +98,7 @@ describe.skipIf(browser === undefined)('what a confirmation offers and says (nee
     await page.getByRole('button', { name: commonMessages.en.otherHost }).waitFor();
     await captureScreen(page, 'replacement-host-off', '.problem');
     await click(commonMessages.en.otherHost);
-    await expect.poll(() => page.getByRole('combobox', { name: newHost.spare }).inputValue()).toBe('spare-2');
+    await selectOption(page, newHost.spare, 'spare-2');
     await replace();
     await trustHost(page);
     await page.getByRole('heading', { level: 1, name: 'Node replaced: worker-1' }).waitFor();
