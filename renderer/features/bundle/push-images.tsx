@@ -1,5 +1,6 @@
 import { Button, Checkbox, NativeSelect } from '@mantine/core';
 import { useState } from 'react';
+import { registryHost } from '../../../shared/components/registry/external/definition.ts';
 import type { Output } from '../../../shared/contract/engine-api.ts';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
@@ -26,7 +27,7 @@ export function PushImagesButton() {
       </Button>
       {isSimulated && <small className="quiet">{messages.notInPractice}</small>}
       {isOpen && 'text' in draftSpec && registry?.kind === 'external' && (
-        <PushDialog spec={draftSpec.text} registry={`${registry.address}/${registry.project}`} close={() => setOpen(false)} />
+        <PushDialog spec={draftSpec.text} registry={`${registryHost(registry)}/${registry.project}`} close={() => setOpen(false)} />
       )}
     </div>
   );
