@@ -51,13 +51,13 @@ describe.skipIf(browser === undefined)('the Security page (needs chromium)', { t
     await click(tokens.create);
     await confirm(tokens.submit);
     const [, id = '', secret = ''] = /--token (\w{6})\.(\w{16}) /.exec(await panel.locator('pre').innerText()) ?? [];
-    expect(await panel.getByRole('row', { name: id }).innerText()).not.toContain(secret);
+    await expect.poll(() => panel.getByRole('row', { name: id }).innerText()).not.toContain(secret);
     await captureScreen(ui.page, 'security-tokens', '.commands');
     expect(await findSeriousA11yViolations(ui.page)).toEqual([]);
     await click(`${tokens.delete} ${id}`);
     await confirm(tokens.confirmDelete);
     await panel.getByText(tokens.none).waitFor();
-    expect(await panel.innerText()).not.toContain(secret);
+    await expect.poll(() => panel.innerText()).not.toContain(secret);
   });
 
   test('exports the host keys, and trusts a removed key again after their import', async () => {
@@ -80,7 +80,7 @@ describe.skipIf(browser === undefined)('the Security page (needs chromium)', { t
       .getByRole('button', { name: /\bkeys\b/ })
       .click();
     await panel.getByText(hostKeys.imported(1, 0, 0)).waitFor();
-    expect(await row.innerText()).toBe(trusted);
+    await expect.poll(() => row.innerText()).toBe(trusted);
     expect(ui.pageErrors).toEqual([]);
   });
 });

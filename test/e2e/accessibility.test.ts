@@ -104,9 +104,9 @@ describe.skipIf(browser === undefined)('with a healthy cluster (needs chromium)'
   );
 
   const hasFocus = (control: Locator) => control.and(ui.page.locator(':focus')).count();
-  test.each(dialogs)(
-    'on %s, the dialog of “%s” has no serious accessibility problem, and returns the focus',
-    async (step, name, item) => {
+  test.each(dialogs.map(([step, name, item]) => ({ step, name, item })))(
+    'on $step, the dialog of $name has no serious accessibility problem, and returns the focus',
+    async ({ step, name, item }) => {
       const { page } = ui;
       await open({ page: 'cluster', dir, step });
       const button = page.getByRole('main').getByRole('button', { name, exact: true });

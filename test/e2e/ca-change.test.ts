@@ -48,7 +48,7 @@ describe.skipIf(browser === undefined)('changing the CAs of a simulated cluster 
         await expectButtons('Extend the CAs…', 'Rotate the CAs…');
         await panel.getByText(/valid until \d+ \w+ \d{4}\./).waitFor();
         await preview('Extend the CAs…');
-        expect(await dialog.innerText()).toMatch(/\d{4}-\d\d-\d\d → \d{4}-\d\d-\d\d\n.*less than a day/);
+        await expect.poll(() => dialog.innerText()).toMatch(/\d{4}-\d\d-\d\d → \d{4}-\d\d-\d\d\n.*less than a day/);
         await confirm('Extend the CAs', 'CAs extended');
         expect(pageErrors).toEqual([]);
       } finally {

@@ -75,7 +75,7 @@ describe.skipIf(browser === undefined)('what a confirmation offers and says (nee
     await click(wizardMessages.en.accept);
     // the bundle is now refused only for its content
     await page.getByRole('dialog').getByRole('article').filter({ hasNotText: 'bundle.unsigned' }).first().waitFor();
-    expect(await page.getByRole('dialog').innerText()).not.toContain('bundle.unsigned');
+    await expect.poll(() => page.getByRole('dialog').innerText()).not.toContain('bundle.unsigned');
     await click(commonMessages.en.cancel);
   });
 

@@ -110,7 +110,7 @@ export async function openChecks(page: Page, onScreen: ScreenVisitor = skipScree
   await page.getByText('No problems found').waitFor();
   await page.getByRole('row', { name: /signature.* not applicable/i }).waitFor();
   // practice has no other version to choose
-  expect(await page.getByText('spec.end-of-life').count()).toBe(0);
+  await expect.poll(() => page.getByText('spec.end-of-life').count()).toBe(0);
   await onScreen('checks', '.counts');
 }
 

@@ -27,7 +27,11 @@ export function PushImagesButton() {
       </Button>
       {isSimulated && <small className="quiet">{messages.notInPractice}</small>}
       {isOpen && 'text' in draftSpec && registry?.kind === 'external' && (
-        <PushDialog spec={draftSpec.text} registry={`${registryHost(registry)}/${registry.project}`} close={() => setOpen(false)} />
+        <PushDialog
+          spec={draftSpec.text}
+          registry={`${registryHost(registry)}/${registry.project}`}
+          close={() => setOpen(false)}
+        />
       )}
     </div>
   );

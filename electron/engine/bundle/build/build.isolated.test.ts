@@ -318,7 +318,8 @@ it('reports a proxy that refuses every download once, and advises neither anothe
   onTestFinished(() => void proxy.close());
   const address = proxy.address();
   const host = `127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
-  const problems = await problemsOf(build({ mirrors: [], proxy: `http://${host}`, parallel: 16 }));
+  const failure = await build({ mirrors: [], proxy: `http://${host}`, parallel: 16 }).catch((error: unknown) => error);
+  const problems = failure instanceof ProblemError ? failure.problems : [];
   expect(problems).toMatchObject([{ code: 'build.unreachable', params: { proxy: host } }]);
   expect(JSON.stringify(problems.map((one) => explain(one, 'en')))).not.toMatch(/https:|Try again|if you use a proxy/);
 });
