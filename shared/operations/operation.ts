@@ -7,7 +7,7 @@ import type { Observed } from '../model/observed.ts';
 import type { StepDraft } from './planner/step.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import type { Site } from '../cluster/site.ts';
+import type { Site, SiteNode } from '../cluster/site.ts';
 import type { StepId } from '../plan/plan.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import type { Backup } from '../cluster/backups/backup.ts';
@@ -57,7 +57,7 @@ export interface ObservedCluster extends Omit<Site, 'bundle' | 'scope'> {
  * A step that undoes something after a run has failed or was cancelled. It does not run if Barque is killed, so a change
  * that must always be undone also needs a timer on the host.
  */
-export interface CleanupStep extends Omit<StepDraft, 'needs'> {
+export interface CleanupStep<Node extends { readonly name: string } = SiteNode> extends Omit<StepDraft<Node>, 'needs'> {
   /** The clean-up runs only if this step was started. */
   readonly ifStarted: StepId;
   /** The clean-up is skipped if this step, which undoes the same change, has succeeded. */

@@ -3,9 +3,13 @@ import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { unmet, truncateReasons } from '../../problems/unmet.ts';
 import { tryParseJson } from '../../model/text/json.ts';
 import { parseEtcdAlarms } from './etcd-space.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
+
+/** The command that runs etcdctl on a host. */
+export const etcdctlProgram = (layout: HostLayout, { program }: EtcdClientPki): readonly string[] => program ?? [layout.etcdctl];
 
 /** The arguments for etcdctl to reach the member on this host, without a time limit. */
-export const etcdctlAccess = (pki: EtcdClientPki, endpoint = 'https://127.0.0.1:2379'): readonly string[] => [
+export const etcdctlAccess = (pki: EtcdClientPki, endpoint = pki.endpoint ?? 'https://127.0.0.1:2379'): readonly string[] => [
   `--endpoints=${endpoint}`,
   `--cacert=${pki.ca}`,
   `--cert=${pki.certificate}`,
@@ -40,7 +44,7 @@ export const parseEtcdHealth = (output: string): z.infer<typeof health> | undefi
  * Returns the reasons why etcd does not have this many members, all healthy; empty if it does. `unmet` encodes a reason by its
  * stored id. etcdctl reports an alarm only for a member that has answered a quorum read.
  */
-export function checkEtcdHealthOutput(output: string, members: number, ignoreNospace = false): string[] {
+export function checkEtcdHealthOutput(output: string, members: number, ignoreNospace = false, tolerates = 0): string[] {
   const found = parseEtcdHealth(output);
   if (!found) return [unmet('etcd-silent')]; // etcd did not answer
   const reasons = found
@@ -50,7 +54,7 @@ export function checkEtcdHealthOutput(output: string, members: number, ignoreNos
       if (alarms.length === 0) return [endpoint];
       return alarms.filter((alarm) => !ignoreNospace || alarm !== 'NOSPACE').map((alarm) => unmet('etcd-alarm', alarm));
     });
-  const unhealthy = [...new Set(reasons)];
+  const unhealthy = reasons.length > tolerates ? [...new Set(reasons)] : [];
   // `etcd-members`: the member count differs from the expected one
   return truncateReasons(
     found.length === members ? unhealthy : [...unhealthy, unmet('etcd-members', `${found.length}/${members}`)],

@@ -6,22 +6,18 @@ import * as steps from '../../plan/steps/backup.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
-import {
-  scheduledBackupPath,
-  scheduledBackupsQuery,
-  type ScheduledSnapshots,
-  findNewestSnapshot,
-} from '../../cluster/backups/scheduled.ts';
+import { scheduledBackupsQuery, type ScheduledSnapshots, findNewestSnapshot } from '../../cluster/backups/scheduled.ts';
 import type { QueryResultLookup, HostQueryResult } from '../queries.ts';
 import { backupIntervalHours, isBackupOverdue } from '../../spec/backup-interval.ts';
 import {
   backupNamesInStep,
   snapshotCleanup,
-  inEmptyDirectory,
   maxEtcdBytes,
   planBackup,
-  verifyAndSaveSteps,
   chooseSnapshotSource,
+  linkCommand,
+  snapshotSteps,
+  testOn,
 } from '../planner/snapshot/steps.ts';
 
 /**
@@ -82,26 +78,8 @@ function planFetch(cluster: ObservedCluster, getResult: QueryResultLookup): Step
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
   if (backups.some(({ name }) => name === newest.name)) return [];
-  const path = `${barqueFiles.snapshots}/${newest.name}.db`;
-  return [
-    {
-      phase: 'etcd',
-      kind: steps.takeSnapshot,
-      node,
-      resources: [
-        {
-          kind: 'command',
-          unit: `snapshot-${newest.name}`,
-          // a hard link, because the master's retention may delete the original during the download
-          argv: inEmptyDirectory(path, ['ln', scheduledBackupPath(newest), path]),
-          done: ['test', '-f', path],
-          timeoutSeconds: 60,
-          undo: 'none-needed',
-        },
-      ],
-    },
-    ...verifyAndSaveSteps(cluster, node, newest.name, path, chooseSnapshotSource(cluster)?.size ?? maxEtcdBytes),
-  ];
+  const test = testOn(cluster, node, newest.name, chooseSnapshotSource(cluster)?.size ?? maxEtcdBytes);
+  return snapshotSteps(node, newest.name, linkCommand(newest), test);
 }
 
 /** Finds the newest scheduled snapshot on the masters. */

@@ -15,20 +15,28 @@ import type { SiteNode } from '../../cluster/site.ts';
 import * as stepKinds from '../../plan/steps/etcd.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { DefragRequest } from './request.ts';
+import { type ClusterHost, type ClusterHosts, type ControlPlane, hostsOf, type PlannedSteps } from '../planner/cluster-hosts.ts';
+import type { HostQuery, QueryResultLookup } from '../queries.ts';
+import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 
-/** A reachable master with its etcd member. */
-interface Member {
-  readonly node: SiteNode;
-  readonly etcd: EtcdView | undefined;
-  /** In bytes. */
+/** A reachable host with its etcd member. Sizes are in bytes. */
+export interface Member<H extends ClusterHost> {
+  readonly node: H;
+  readonly pki: EtcdClientPki;
+  /** Undefined unless it votes and has a leader. */
+  readonly etcd: (Pick<EtcdView, 'dbSize' | 'dbSizeInUse'> & { readonly alarms?: readonly string[] | undefined }) | undefined;
   readonly quota: number | undefined;
-  /** Whether an earlier attempt of this request has defragmented the member. */
-  readonly isDone: boolean;
+  /** Its data directory, and the free space there. */
+  readonly path: string;
+  readonly free: number | undefined;
 }
 
-/** Once a master's member is defragmented, a marker file named after the request's time is created here. */
+/** Once a member is defragmented, a marker file named after the request's time is created here. */
 const progressDirectory = `${barqueFiles.state}/defrag`;
-const isDoneQuery = (requestedAt: string): string[] => ['test', '-f', `${progressDirectory}/${requestedAt}`];
+export const isDoneQuery = ({ name }: ClusterHost, { ordered }: DefragRequest): HostQuery => ({
+  host: name,
+  argv: ['test', '-f', `${progressDirectory}/${ordered}`],
+});
 
 /** The free space required in addition to the copy of the data, in bytes. */
 const headroomBytes = 256 * 2 ** 20;
@@ -37,94 +45,101 @@ const headroomBytes = 256 * 2 ** 20;
  * Reclaims the space of deleted and overwritten data. A member serves no requests while it is defragmented, so members are
  * processed one at a time. The leader is last, so that the leadership moves only once.
  */
+export function planDefrag<H extends ClusterHost>(
+  cluster: ControlPlane<H> & Pick<ClusterHosts, 'etcdLeader'>,
+  members: readonly Member<H>[],
+  unreachable: readonly string[],
+  request: DefragRequest,
+  resultOf: QueryResultLookup,
+): PlannedSteps<H> {
+  const pending = members.filter(({ node }) => resultOf(isDoneQuery(node, request)).status !== 0);
+  const unavailable = [...unreachable, ...members.flatMap(({ node, etcd }) => (etcd ? [] : [node.name]))];
+  const refused = members.some(({ etcd }) => etcd?.alarms?.includes('CORRUPT'))
+    ? [problem('etcd.corrupt', {})]
+    : [...unavailable.map((host) => problem('etcd.member-away', {}, { host })), ...pending.flatMap(checkDiskSpace)];
+  return {
+    refused,
+    warnings: members.length < 3 ? [problem('etcd.defrag-blocks', { members: members.length })] : [],
+    steps: refused.length > 0 ? [] : buildSteps(cluster, members, pending, request),
+  };
+}
+
 export const defrag: Planner<DefragRequest> = {
   // under a NOSPACE alarm, the health of API servers and nodes flaps
   toleratesClusterState: () => true,
-  queries: ({ masters }, { ordered: requestedAt }) =>
-    masters.flatMap(({ name: host, layout }) =>
-      [isDoneQuery(requestedAt), etcdQuotaQuery(layout)].map((argv) => ({ host, argv })),
-    ),
-  plan: (cluster, { ordered: requestedAt }, resultOf) => {
-    const members = cluster.masters.map((node): Member => {
-      const etcd = cluster.observed.hosts.find(({ host }) => host === node.name)?.etcd;
-      const quota = etcd?.quota ?? parseEtcdQuota(resultOf({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
-      return { node, etcd, quota, isDone: resultOf({ host: node.name, argv: isDoneQuery(requestedAt) }).status === 0 };
+  queries: ({ masters }, request) =>
+    masters.flatMap((node) => [isDoneQuery(node, request), { host: node.name, argv: etcdQuotaQuery(node.layout) }]),
+  plan: (cluster, request, resultOf) => {
+    const members = cluster.masters.map((node): Member<SiteNode> => {
+      const { name, layout, storage, facts } = node;
+      const etcd = cluster.observed.hosts.find(({ host }) => host === name)?.etcd;
+      return {
+        ...{ node, pki: etcdClientPki(cluster.spec, layout), etcd: isServing(etcd) ? etcd : undefined },
+        quota: etcd?.quota ?? parseEtcdQuota(resultOf({ host: name, argv: etcdQuotaQuery(layout) }).output),
+        ...{ path: storage.etcd, free: findMount(storage.etcd, facts.mounts)?.freeBytes },
+      };
     });
-    const blockers = findBlockers(cluster, members);
-    return {
-      refused: blockers,
-      warnings: members.length < 3 ? [problem('etcd.defrag-blocks', { members: members.length })] : [],
-      steps: blockers.length > 0 ? [] : buildSteps(cluster, members, requestedAt),
-      recordOnSuccess: (record) => record,
-    };
+    const unreachable = cluster.unreachable.flatMap(({ name, master }) => (master ? [name] : []));
+    const { steps, ...planned } = planDefrag(hostsOf(cluster), members, unreachable, request, resultOf);
+    const checks = steps.length > 0 ? healthChecksAfter(excludeUnhealthyWorkers(cluster), steps.slice(-1)) : [];
+    return { ...planned, steps: [...steps, ...checks], recordOnSuccess: (record) => record };
   },
 };
 
-function findBlockers({ unreachable }: ObservedCluster, members: readonly Member[]): Problem[] {
-  if (members.some(({ etcd }) => etcd?.alarms?.includes('CORRUPT'))) return [problem('etcd.corrupt', {})];
-  const unavailable = [
-    ...unreachable.filter(({ master }) => master),
-    ...members.filter(({ etcd }) => !isServing(etcd)).map(({ node }) => node),
-  ];
-  return [...unavailable.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(checkDiskSpace)];
-}
-
 /** etcd copies the data in use into a new file beside the old one. */
-function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: Member): Problem[] {
-  const free = findMount(storage.etcd, facts.mounts)?.freeBytes;
-  if (etcd === undefined || free === undefined || isDone) return [];
+function checkDiskSpace({ node: { name: host }, etcd, path, free }: Member<ClusterHost>): Problem[] {
+  if (etcd === undefined || free === undefined) return [];
   const needed = (etcd.dbSizeInUse ?? etcd.dbSize) + headroomBytes;
-  return free < needed ? [problem('etcd.no-room', { path: storage.etcd, free, needed }, { host })] : [];
+  return free < needed ? [problem('etcd.no-room', { path, free, needed }, { host })] : [];
 }
-
-/** Members that are done come first, and the etcd leader last. */
-const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
 /** Plans the compaction, the rolling defragmentation and the disarming of NOSPACE. */
-function buildSteps(cluster: ObservedCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
-  const { first: responsiveMaster } = cluster;
-  const pki = etcdClientPki(cluster.spec, responsiveMaster.layout);
+function buildSteps<H extends ClusterHost>(
+  cluster: ControlPlane<H> & Pick<ClusterHosts, 'etcdLeader'>,
+  members: readonly Member<H>[],
+  pending: readonly Member<H>[],
+  request: DefragRequest,
+): StepDraft<H>[] {
+  const asked = members.find(({ node }) => node === cluster.first) ?? members[0];
+  if (asked === undefined) return [];
   const timeoutSeconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
-  const nodesInOrder = members.toSorted((a, b) => sortRank(a) - sortRank(b)).map(({ node }) => node);
-  const defragResources = ({ layout }: SiteNode): Resource[] => [
+  const rank = (member: Member<H>): number => (!pending.includes(member) ? 0 : member.node.name === cluster.etcdLeader ? 2 : 1);
+  const nodesInOrder = members.toSorted((a, b) => rank(a) - rank(b)).map(({ node }) => node);
+  const defragResources = ({ node, pki }: Member<H>): Resource[] => [
     { kind: 'directory', path: progressDirectory, mode: 0o700 },
     {
       kind: 'command',
       unit: 'etcd-defrag',
       argv: [
-        'sh',
-        '-c',
-        '"$@" && touch "$0"',
-        `${progressDirectory}/${requestedAt}`,
-        ...etcdctlWithLongTimeout(layout, etcdClientPki(cluster.spec, layout)),
-        'defrag',
+        ...['sh', '-c', '"$@" && touch "$0"', `${progressDirectory}/${request.ordered}`],
+        ...[...etcdctlWithLongTimeout(node.layout, pki), 'defrag'],
       ],
-      done: isDoneQuery(requestedAt),
+      done: isDoneQuery(node, request).argv,
       timeoutSeconds,
       undo: 'none-needed',
     },
   ];
-  const compaction: StepDraft = {
+  const compaction: StepDraft<H> = {
     phase: 'etcd',
     kind: stepKinds.compact,
-    node: responsiveMaster,
-    resources: [healthCheck({ name: 'etcd-compacted', pki }, timeoutSeconds)],
+    node: asked.node,
+    resources: [healthCheck({ name: 'etcd-compacted', pki: asked.pki }, timeoutSeconds)],
   };
   const update = { kind: stepKinds.defragment, returnStep: stepKinds.returnEtcdToService, needs: stepIds([compaction]) };
   const memberSteps = etcdRollingUpdate(cluster, nodesInOrder, update, (node) =>
-    members.some((member) => member.node === node && member.isDone) ? [] : defragResources(node),
+    pending.filter((member) => member.node === node).flatMap(defragResources),
   );
   // delete the markers before the quota check: if it fails, the user deletes objects, and a resumed run must defragment again
-  const markerCleanup = nodesInOrder.map((node): StepDraft => ({
+  const markerCleanup = nodesInOrder.map((node): StepDraft<H> => ({
     phase: 'etcd',
     kind: stepKinds.clearProgress,
     node,
     needs: stepIds(memberSteps),
     resources: [{ kind: 'absent', path: progressDirectory }],
   }));
-  const disarm = disarmStep(cluster, quotas.length === 0 ? undefined : Math.min(...quotas), stepIds(markerCleanup));
-  return [compaction, ...memberSteps, ...markerCleanup, disarm, ...healthChecksAfter(excludeUnhealthyWorkers(cluster), [disarm])];
+  const disarm = disarmStep(cluster, asked, quotas.length === 0 ? undefined : Math.min(...quotas), stepIds(markerCleanup));
+  return [compaction, ...memberSteps, ...markerCleanup, disarm];
 }
 
 /** A worker that was already not Ready must not fail the defragmentation. */

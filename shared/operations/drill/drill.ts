@@ -14,7 +14,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { drillBudget } from '../../spec/cluster-spec.ts';
-import type { CleanupStep, ObservedCluster, PlannedOperation, Planner } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation, Planner } from '../operation.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
@@ -32,6 +32,7 @@ import { desiredEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { simulatedNote } from './example.ts';
+import { type ClusterHost, hostsOf, type PlannedSteps } from '../planner/cluster-hosts.ts';
 
 const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
@@ -79,25 +80,15 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
       .output.split('\n')
       .find((name) => name.startsWith(`${repositories.busybox}:`) && /^[\w./:-]+$/.test(name));
 
-    const step = (kind: StepKind, resources: readonly Resource[]): StepDraft => ({
-      phase: 'drill',
-      kind,
-      node: firstMaster,
-      resources,
-    });
-    const startTestPods = step(kinds.startTestPods, [
+    const start: Resource[] = [
       { kind: 'manifest', path: probesManifest, content: drillManifest(setup.namespace, probeNodes, image) },
       ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
-    ]);
+    ];
     const healthChecks = buildHealthChecks(cluster);
-    const deleteTestPods = step(kinds.deleteTestPods, deleteProbeResources(firstMaster.layout));
-    // named after the cluster, because the master that runs these steps need not be the fault's target
-    const injections = faults.map((one) => ({
-      ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
-      target: spec,
-    }));
+    const injections = faults.map((one): FaultResource => ({ kind: 'fault', ...one, healthChecks }));
+    const { steps, cleanup } = planFaults(spec, firstMaster, [...nodes, ...endpointHosts], start, injections);
     const invalidRequest = [
-      ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
+      ...unknownNodes(hostsOf(cluster).names, [request.reboot ?? [], request.unplug ?? []].flat()),
       ...checkFaultsSupported(request, supported, faults),
       ...unknownServices,
     ];
@@ -106,18 +97,12 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
       return {
         refused: [...invalidRequest, ...checkQuorum(cluster)],
         warnings: [],
-        steps: inOrder(injections),
+        steps: inOrder(steps.slice(1, -1)),
         setup,
         notes: () => [simulatedNote],
         backup: 'none',
         recordOnSuccess: (record) => record,
       };
-    const cleanup = {
-      ifStarted: stepId(kinds.startTestPods, firstMaster),
-      unlessSucceeded: stepId(kinds.deleteTestPods, firstMaster),
-      timeoutSeconds: 60,
-    };
-    const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
     const stopsHost = request.reboot !== undefined || request.unplug !== undefined;
     return {
       // the blockers that prevent the drill
@@ -126,13 +111,8 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
         ...findDrillBlockers(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), queryResult),
       ],
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: firstMaster.name })] : [],
-      steps: inOrder([startTestPods, ...injections, deleteTestPods]),
-      cleanup: [
-        ...[...nodes, ...endpointHosts]
-          .filter(({ name }) => affectedHosts(faults).has(name))
-          .map((node): CleanupStep => ({ ...step(kinds.healFault, [revertFaultCommand]), node, ...cleanup })),
-        { ...deleteTestPods, target: { name: `${firstMaster.name}@cleanup` }, ...cleanup },
-      ],
+      steps,
+      cleanup,
       setup,
       notes: () => buildNotes(setup, faults, worker),
       backup: stopsHost ? 'if-possible' : 'none',
@@ -141,8 +121,46 @@ export const drill: Planner<DrillRequest, PlannedOperation & { readonly setup: D
   },
 };
 
+const affectedHosts = (faults: readonly Fault[]): Set<string> => new Set(faults.flatMap(({ hosts }) => hosts));
+
+/**
+ * The steps of a drill, and those that revert its fault after a failure.
+ * @param start creates the drill's namespace, and what else is measured
+ */
+export function planFaults<H extends ClusterHost>(
+  cluster: { readonly name: string },
+  master: H,
+  hosts: readonly H[],
+  start: readonly Resource[],
+  faults: readonly FaultResource[],
+): Required<Pick<PlannedSteps<H>, 'steps' | 'cleanup'>> {
+  const step = (kind: StepKind, resources: readonly Resource[]): StepDraft<H> => ({
+    phase: 'drill',
+    kind,
+    node: master,
+    resources,
+  });
+  const deleteTestPods = step(kinds.deleteTestPods, deleteProbeResources(master.layout));
+  // named after the cluster, because the master that runs these steps need not be the fault's target
+  const injections = faults.map((one) => ({ ...step(kinds.faultStep(one.fault), [one]), target: cluster }));
+  const when = {
+    ifStarted: stepId(kinds.startTestPods, master),
+    unlessSucceeded: stepId(kinds.deleteTestPods, master),
+    timeoutSeconds: 60,
+  };
+  return {
+    steps: inOrder([step(kinds.startTestPods, start), ...injections, deleteTestPods]),
+    cleanup: [
+      ...hosts
+        .filter(({ name }) => affectedHosts(faults).has(name))
+        .map((node) => ({ ...step(kinds.healFault, [revertFaultCommand]), node, ...when })),
+      { ...deleteTestPods, target: { name: `${master.name}@cleanup` }, ...when },
+    ],
+  };
+}
+
 /** Makes each step wait for the one before it. */
-const inOrder = (steps: readonly StepDraft[]): StepDraft[] =>
+const inOrder = <H extends ClusterHost>(steps: readonly StepDraft<H>[]): StepDraft<H>[] =>
   steps.map((one, index) => ({
     ...one,
     needs: steps.slice(Math.max(0, index - 1), index).map(({ kind, node, target = node }) => stepId(kind, target)),

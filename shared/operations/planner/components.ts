@@ -153,5 +153,5 @@ function applications(site: Site): StepDraft[] {
 }
 
 /** The ids of these steps, for steps that wait for them. */
-export const stepIds = (drafts: readonly Omit<StepDraft, 'resources'>[]): StepId[] =>
+export const stepIds = (drafts: readonly Omit<StepDraft<{ readonly name: string }>, 'resources'>[]): StepId[] =>
   drafts.map(({ kind, node, target = node }) => stepId(kind, target));

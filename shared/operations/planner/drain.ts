@@ -36,11 +36,8 @@ export const drainSeconds = 600;
 export type Drain = Pick<DrainedResource, 'losesPods' | 'timeoutSeconds'>;
 
 /** How a rolling update drains its nodes; undefined if it does not. The pods of a cluster's only node have nowhere to go. */
-export const drainPolicy = (
-  { record }: Pick<ObservedCluster, 'record'>,
-  { skipDrain = false, losePods = false }: DrainFields,
-): Drain | undefined =>
-  skipDrain || record.nodes.length === 1 ? undefined : { losesPods: losePods, timeoutSeconds: drainSeconds };
+export const drainPolicy = (nodeCount: number, { skipDrain = false, losePods = false }: DrainFields): Drain | undefined =>
+  skipDrain || nodeCount === 1 ? undefined : { losesPods: losePods, timeoutSeconds: drainSeconds };
 
 /** The queries that `checkDrain` needs, run on a master. */
 export const drainQueries = ({ name: host, layout }: Master, nodes: readonly DrainedNode[]): HostQuery[] =>
@@ -118,10 +115,8 @@ export const listKubeNodes = ({ observed }: Pick<ObservedCluster, 'observed'>): 
   observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
 
 /** Reports NotReady nodes: an evicted pod is deleted only when its kubelet confirms the termination. */
-export const notReadyNodeProblems = (cluster: Pick<ObservedCluster, 'observed'>, nodes: readonly DrainedNode[]): Problem[] => {
-  const notReady = new Set(listKubeNodes(cluster).flatMap(({ name, ready }) => (ready ? [] : [name])));
-  return nodes.filter(({ hostname }) => notReady.has(hostname)).map(({ name: host }) => problem('leave.not-ready', {}, { host }));
-};
+export const notReadyNodeProblems = (notReady: readonly string[], nodes: readonly DrainedNode[]): Problem[] =>
+  nodes.filter(({ hostname }) => notReady.includes(hostname)).map(({ name: host }) => problem('leave.not-ready', {}, { host }));
 
 /** Lists each node with its `unschedulable` flag and its rolling update cordon label. */
 export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
@@ -171,16 +166,16 @@ export const clearEvictedAnnotation = (layout: HostLayout, { name, hostname }: D
  * for the workloads that it would take another replica from.
  * @returns the steps of each node; the node is empty after the last of them
  */
-export function sequentialDrains(
-  placement: Pick<StepDraft, 'phase' | 'node'>,
+export function sequentialDrains<M extends Master>(
+  placement: Pick<StepDraft<M>, 'phase' | 'node'>,
   nodes: readonly DrainedNode[],
   drain: Drain,
   needs: readonly StepId[],
-): StepDraft[][] {
+): StepDraft<M>[][] {
   const hostnames = nodes.map(({ hostname }) => hostname);
   return nodes.map((target, index) => {
     const [previous, hasNext] = [nodes[index - 1], index < nodes.length - 1];
-    const drainStep: StepDraft = {
+    const drainStep: StepDraft<M> = {
       ...{
         ...placement,
         target,
@@ -190,7 +185,7 @@ export function sequentialDrains(
       // the host is up (`isOff: false`); its workloads' availability is recorded for the wait (`notesWorkloads`)
       resources: [{ kind: 'drained', node: target.hostname, isOff: false, notesWorkloads: hasNext, ...drain }],
     };
-    const waitStep: StepDraft = {
+    const waitStep: StepDraft<M> = {
       ...{ ...placement, target, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, target)] },
       resources: [workloadsAvailable(target, hostnames), clearEvictedAnnotation(placement.node.layout, target)],
     };

@@ -1,21 +1,20 @@
-import { etcdctl, etcdctlAccess } from '../../cluster/health/etcd.ts';
+import { etcdctl, etcdctlAccess, etcdctlProgram } from '../../cluster/health/etcd.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
-import type { SiteNode } from '../../cluster/site.ts';
 import { disarm } from '../../plan/steps/etcd.ts';
 import type { StepId } from '../../plan/plan.ts';
-import { etcdClientPki } from './etcd.ts';
-import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
-import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
+import { healthCheck } from './restart.ts';
+import { type RollingUpdate, rollOver } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
+import type { ClusterHost, ControlPlane } from './cluster-hosts.ts';
 
 /** The timeout in seconds for rewriting a database of this size in bytes. It assumes a slow disk with 5 MB/s. */
 export const rewriteTimeoutSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
 
 /** The etcdctl command line without etcdctl's default timeout of 5 s; Barque enforces the step's timeout instead. */
 export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): string[] => [
-  layout.etcdctl,
+  ...etcdctlProgram(layout, pki),
   ...etcdctlAccess(pki),
   '--command-timeout=24h',
 ];
@@ -26,30 +25,33 @@ export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): 
  * @param masters all masters, in update order
  * @param changesFor the changes to a member; empty if it only has to return to service
  */
-export function etcdRollingUpdate(
-  site: RestartSite,
-  masters: readonly SiteNode[],
+export function etcdRollingUpdate<H extends ClusterHost>(
+  site: ControlPlane<H>,
+  masters: readonly H[],
   update: Pick<RollingUpdate, 'kind' | 'returnStep' | 'needs'>,
-  changesFor: (node: SiteNode) => readonly Resource[],
-): StepDraft[] {
-  return rollingUpdate(site, masters, { ...update, phase: 'etcd', despiteNospace: true }, (node) => {
+  changesFor: (node: H) => readonly Resource[],
+): StepDraft<H>[] {
+  return rollOver(site, masters, { ...update, phase: 'etcd', despiteNospace: true }, (node) => {
     const etcdChanges = changesFor(node);
     return { releasesVip: etcdChanges.length > 0, etcdChanges };
   });
 }
 
 /** Disarms NOSPACE if the databases fit this quota in bytes, and waits for the API servers, which may be in a restart back-off. */
-export const disarmStep = (site: RestartSite, quota: number | undefined, needs: readonly StepId[]): StepDraft => ({
+export const disarmStep = <H extends ClusterHost>(
+  site: ControlPlane<H>,
+  { node, pki }: { readonly node: H; readonly pki: EtcdClientPki },
+  quota: number | undefined,
+  needs: readonly StepId[],
+): StepDraft<H> => ({
   phase: 'etcd',
   kind: disarm,
-  node: site.first,
+  node,
   needs,
   resources: [
-    healthCheck(
-      { name: 'etcd-disarmed', pki: etcdClientPki(site.spec, site.first.layout), ...(quota !== undefined && { quota }) },
-      60,
-    ),
-    healthCheck({ name: 'api-servers-ready', servers: site.masters.map((node) => apiServerUrl(site, node)) }, 360),
+    healthCheck({ name: 'etcd-disarmed', pki, ...(quota !== undefined && { quota }) }, 60),
+    // a host that runs only etcd has no kubeconfig
+    ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: site.masters.map(site.apiServerUrl) }, 360)] : []),
   ],
 });
 

@@ -1,4 +1,3 @@
-import { resolveEndpoint } from '../../components/chosen.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
@@ -10,10 +9,10 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { CleanupStep, ObservedCluster } from '../operation.ts';
 import { cordonCommand, cordonLabels, type Drain, uncordonCommand, workloadsAvailable, clearEvictedAnnotation } from './drain.ts';
-import { etcdClientPki } from './etcd.ts';
-import { apiServerUrl, healthCheck, type RestartSite } from './restart.ts';
+import { healthCheck, type RestartSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
+import { type ClusterHost, type ControlPlane, controlPlaneOf } from './cluster-hosts.ts';
 
 /** The options of a rolling update. */
 export interface RollingUpdate {
@@ -60,12 +59,12 @@ export interface NodeUpdate {
  * health, return to service, and wait for the evicted workloads. The drain is first because a disruption budget can block it
  * for longer than the VIP stays released.
  */
-export function rollingUpdate(
-  site: RestartSite,
-  nodes: readonly SiteNode[],
+export function rollOver<H extends ClusterHost>(
+  site: ControlPlane<H>,
+  nodes: readonly H[],
   update: RollingUpdate,
-  planNode: (node: SiteNode) => NodeUpdate,
-): StepDraft[] {
+  planNode: (node: H) => NodeUpdate,
+): StepDraft<H>[] {
   const batches = splitIntoBatches(nodes, update.batch ?? 1);
   return batches.flatMap((batch, i) => {
     const last = update.drain ? lifecycle.awaitWorkloads : update.returnStep;
@@ -73,12 +72,12 @@ export function rollingUpdate(
     const nodeUpdates = batch.map((node) => ({ node, nodeUpdate: planNode(node) }));
     // nodes in a batch may run replicas of the same workload, so each drain waits for the workloads that the previous one evicted
     const drained = nodeUpdates.filter(({ nodeUpdate }) => update.drain && needsEviction(nodeUpdate)).map(({ node }) => node);
-    return nodeUpdates.flatMap(({ node, nodeUpdate }): StepDraft[] => {
+    return nodeUpdates.flatMap(({ node, nodeUpdate }): StepDraft<H>[] => {
       const index = drained.indexOf(node);
       const previous = drained[index - 1];
       const laterHostnames = index < 0 ? [] : drained.slice(index + 1).map(({ hostname }) => hostname);
       const nodeNeeds = previous ? [stepId(lifecycle.awaitSharedWorkloads, previous)] : needs;
-      const waitStep: StepDraft = {
+      const waitStep: StepDraft<H> = {
         ...{ phase: update.phase, kind: lifecycle.awaitSharedWorkloads, node: site.first, target: node, risk: 'read-only' },
         ...{ needs: [stepId(lifecycle.drain, node)], resources: [workloadsAvailable(node, laterHostnames)] },
       };
@@ -90,14 +89,22 @@ export function rollingUpdate(
   });
 }
 
+/** `rollOver` for a cluster with a spec. */
+export const rollingUpdate = (
+  site: RestartSite,
+  nodes: readonly SiteNode[],
+  update: RollingUpdate,
+  planNode: (node: SiteNode) => NodeUpdate,
+): StepDraft[] => rollOver(controlPlaneOf(site), nodes, update, planNode);
+
 const needsEviction = ({ keepsPods = false, etcdChanges = [], changes = [] }: NodeUpdate): boolean =>
   !keepsPods && etcdChanges.length + changes.length > 0;
 
 /** Splits nodes into batches. Each master and the first worker get a batch of their own. */
-function splitIntoBatches(nodes: readonly SiteNode[], size: number): SiteNode[][] {
+function splitIntoBatches<H extends ClusterHost>(nodes: readonly H[], size: number): H[][] {
   const canary = nodes.find(({ master }) => !master);
-  const isAlone = (node: SiteNode): boolean => node.master || node === canary;
-  const batches: SiteNode[][] = [];
+  const isAlone = (node: H): boolean => node.master || node === canary;
+  const batches: H[][] = [];
   for (const node of nodes) {
     const last = batches.at(-1);
     if (last && last.length < size && ![...last, node].some(isAlone)) last.push(node);
@@ -107,25 +114,30 @@ function splitIntoBatches(nodes: readonly SiteNode[], size: number): SiteNode[][
 }
 
 /** Drains a node whose host is up, and records the availability of its workloads for the later wait. */
-const drainRunningNode = ({ hostname }: SiteNode, drain: Drain) =>
+const drainRunningNode = ({ hostname }: ClusterHost, drain: Drain) =>
   ({ kind: 'drained', node: hostname, isOff: false, notesWorkloads: true, ...drain }) as const;
 
-function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nodeUpdate: NodeUpdate): StepDraft[] {
+function nodeSteps<H extends ClusterHost>(
+  site: ControlPlane<H>,
+  node: H,
+  update: RollingUpdate,
+  nodeUpdate: NodeUpdate,
+): StepDraft<H>[] {
   const { phase, kind, returnStep, needs, drain, risk, needsMaintenanceWindow, despiteNospace } = update;
   const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = nodeUpdate;
-  const { vipRelease } = resolveEndpoint(site.spec.endpoint);
-  // only masters have credentials for kubectl and etcdctl
+  const { vipRelease } = site;
+  // only masters have credentials for kubectl
   const onMaster = { phase, node: node.master ? node : site.first, target: node };
   const { layout } = onMaster.node;
-  const pki = etcdClientPki(site.spec, layout);
+  const etcd = site.etcdOf(node);
   const others = site.masters.filter((master) => master !== node);
-  const skipUnderNospace = despiteNospace && { unlessNospace: pki };
-  const ready = (masters: readonly SiteNode[], seconds = 120): Resource => ({
-    ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => apiServerUrl(site, master)) }, seconds),
+  const skipUnderNospace = despiteNospace && etcd && { unlessNospace: etcd.pki };
+  const ready = (masters: readonly H[], seconds = 120): Resource => ({
+    ...healthCheck({ name: 'api-servers-ready', servers: masters.map(site.apiServerUrl) }, seconds),
     ...skipUnderNospace,
   });
-  const quorum = (seconds: number): Resource =>
-    healthCheck({ name: 'etcd-quorum', members: site.masters.length, pki, ...(despiteNospace && { despiteNospace }) }, seconds);
+  const quorum = (seconds: number): Resource[] =>
+    etcd ? [healthCheck({ name: 'etcd-quorum', ...etcd, ...(despiteNospace && { despiteNospace }) }, seconds)] : [];
 
   const hasPeers = node.master && others.length > 0;
   const releaseVip =
@@ -133,11 +145,9 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
       ? [ready(others), ...(vipRelease ? [{ ...healthCheck(vipRelease.healthCheck, 60), ...skipUnderNospace }] : [])]
       : [];
   // the check transfers the leadership if this member has it
-  const moveLeader = hasPeers ? [healthCheck({ name: 'etcd-follower', pki }, 60)] : [];
+  const moveLeader = etcd && etcd.members > 1 ? [healthCheck({ name: 'etcd-follower', pki: etcd.pki }, 60)] : [];
   const changeEtcd =
-    node.master && etcdChanges.length > 0
-      ? [quorum(despiteNospace ? 120 : 60), ...moveLeader, ...etcdChanges, quorum(120)]
-      : etcdChanges;
+    etcdChanges.length > 0 ? [...quorum(despiteNospace ? 120 : 60), ...moveLeader, ...etcdChanges, ...quorum(120)] : [];
   const returnToService = [
     ...(node.master ? [...(vipRelease?.undo ?? []), ready([node], after ? 360 : 120)] : []),
     ...(drain
@@ -152,7 +162,7 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
 
   const drainResources = drain &&
     needsEviction(nodeUpdate) && [cordonCommand(layout, node, cordonLabels.rollingUpdate), drainRunningNode(node, drain)];
-  const steps: StepDraft[] = [
+  const steps: StepDraft<H>[] = [
     ...(drainResources ? [{ ...onMaster, kind: lifecycle.drain, resources: drainResources }] : []),
     ...(before ? [{ phase, node, ...before }] : []),
     { phase, kind, node, ...(risk && { risk }), resources: [...releaseVip, ...changeEtcd, ...changes] },
@@ -178,9 +188,9 @@ function nodeSteps(site: RestartSite, node: SiteNode, update: RollingUpdate, nod
 }
 
 /** Uncordons a node whose drain fails or is cancelled. A node whose change fails stays cordoned. */
-export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupStep[] =>
+export const uncordonAfterFailedDrain = <H extends ClusterHost>(steps: readonly StepDraft<H>[]): CleanupStep<H>[] =>
   steps.flatMap(({ phase, kind, node, target = node, resources }) =>
-    resources.flatMap((resource): CleanupStep[] => {
+    resources.flatMap((resource): CleanupStep<H>[] => {
       if (resource.kind !== 'drained') return [];
       const drain = stepId(kind, target);
       const resources = [
@@ -209,7 +219,7 @@ export function leaderLast({ observed }: Pick<ObservedCluster, 'observed'>, node
 }
 
 /** Warns if etcd loses its quorum, and so the API is down, while one master is updated. */
-export const apiOutageWarnings = ({ masters: { length: masters } }: Pick<RestartSite, 'masters'>): Problem[] =>
+export const apiOutageWarnings = ({ masters: { length: masters } }: Pick<ControlPlane<ClusterHost>, 'masters'>): Problem[] =>
   masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
 
 /** A health check that waits until the system pods on one node are Ready; pods on other nodes are ignored. */

@@ -5,7 +5,7 @@ import type { StepId } from '../../plan/plan.ts';
 import type { ProblemCode } from '../../problems/problem.ts';
 
 /** A step before the plan is assembled, on a node of a `Site` (the planner's input: spec, host facts and bundle). */
-export type StepDraft = Draft<SiteNode>;
+export type StepDraft<Node extends { readonly name: string } = SiteNode> = Draft<Node>;
 
 /**
  * Plans the work on endpoint hosts: dedicated load balancers for the API, which are not nodes. The site that it receives lists

@@ -1,21 +1,19 @@
-import type { SiteNode } from '../../cluster/site.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { ObservedCluster, Planner } from '../operation.ts';
+import type { Planner } from '../operation.ts';
 import { stepIds } from '../planner/components.ts';
 import { cordonedNodeWarnings, cordonsQuery, checkDrain, drainPolicy, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { etcdQuorum, healthCheck } from '../planner/restart.ts';
+import { healthCheck } from '../planner/restart.ts';
 import {
   apiOutageWarnings,
-  leaderLast,
   nodePodsReady,
   type NodeUpdate,
-  rollingUpdate,
   uncordonAfterFailedDrain,
+  rollOver,
 } from '../planner/rolling-update.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
@@ -23,8 +21,9 @@ import { unknownNodes } from '../unknown-nodes.ts';
 import type { RebootRequest } from './request.ts';
 import * as kinds from './steps.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
-import type { HostQuery } from '../queries.ts';
+import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import { barqueFiles } from '../../model/layout.ts';
+import { type ClusterHost, type ClusterHosts, etcdQuorumOn, hostsOf, type PlannedSteps } from '../planner/cluster-hosts.ts';
 
 /** Holds a marker file for each finished action of a request, and survives the reboot. */
 const progressDirectory = `${barqueFiles.state}/reboot`;
@@ -34,75 +33,100 @@ const pendingMarker = `${barqueFiles.run}/reboot-pending`;
 const commandTimeoutSeconds = 3600;
 
 const isSelected = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes.length === 0 || nodes.includes(name);
-const selectNodes = ({ nodes }: ObservedCluster, request: RebootRequest): SiteNode[] =>
+const selectNodes = <H extends ClusterHost>({ nodes }: ClusterHosts<H>, request: RebootRequest): H[] =>
   nodes.filter(({ name }) => isSelected(request, name));
 
 /** Tests whether this request has already asked the node to reboot. `ordered` is the stored name of the request's time. */
-const requestedQuery = ({ name }: SiteNode, { ordered: requestedAt }: RebootRequest): HostQuery => ({
+const requestedQuery = ({ name }: ClusterHost, { ordered: requestedAt }: RebootRequest): HostQuery => ({
   host: name,
   argv: ['test', '-f', `${progressDirectory}/${requestedAt}`],
 });
-const pendingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['test', '-f', pendingMarker] });
+const pendingQuery = ({ name }: ClusterHost): HostQuery => ({ host: name, argv: ['test', '-f', pendingMarker] });
 
-/** Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last. */
+export const rebootQueries = <H extends ClusterHost>(cluster: ClusterHosts<H>, request: RebootRequest): HostQuery[] => [
+  cordonsQuery(cluster.first),
+  ...selectNodes(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
+  ...drainQueries(cluster.first, selectNodes(cluster, request)),
+];
+
+/**
+ * Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last.
+ * @param lastCheck what a node must pass besides being Ready, before the next one is rebooted
+ */
+export function planReboot<H extends ClusterHost>(
+  cluster: ClusterHosts<H>,
+  request: RebootRequest,
+  resultOf: QueryResultLookup,
+  lastCheck: (node: H) => Resource,
+): Required<PlannedSteps<H>> & { readonly isResumed: boolean } {
+  const cordons = resultOf(cordonsQuery(cluster.first));
+  const nodes = selectNodes(cluster, request);
+  const requested = nodes.filter((node) => resultOf(requestedQuery(node, request)).status === 0);
+  const rebooted = requested.filter((node) => resultOf(pendingQuery(node)).status === 1);
+  const drain = drainPolicy(cluster.names.length, request);
+  const drainFindings = drain
+    ? checkDrain(cluster.first, nodes, resultOf, { ...request, now: cluster.at })
+    : { refused: [], warnings: [] };
+  const rank = ({ name, master }: H): number => (name === cluster.etcdLeader ? 2 : Number(master));
+  const remaining = nodes.filter((node) => !rebooted.includes(node)).sort((a, b) => rank(a) - rank(b));
+  const nodesInOrder = [...rebooted, ...unfinishedFirst(remaining, (node) => node, cordons)];
+  const update = {
+    phase: 'maintenance',
+    kind: kinds.prepareReboot,
+    returnStep: returnToService,
+    needs: [],
+    needsMaintenanceWindow: true, // no node's reboot starts after the maintenance window has ended
+    ...(drain && { drain }),
+  } as const;
+  const nodeSteps = rollOver(cluster, nodesInOrder, update, (node) => {
+    const nodeReady = healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240);
+    const healthChecks = [nodeReady, ...etcdQuorumOn(cluster, node, 240), lastCheck(node)];
+    return { ...(rebooted.includes(node) ? { releasesVip: false } : planNodeReboot(request)), healthChecks };
+  });
+  const markerCleanup = nodes.map((node): StepDraft<H> => ({
+    ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: stepIds(nodeSteps.slice(-1)) },
+    resources: [{ kind: 'absent', path: progressDirectory }],
+  }));
+  const isResumed = requested.length > 0;
+  return {
+    refused: [
+      ...unknownNodes(cluster.names, request.nodes ?? []),
+      ...checkReachable(cluster, request),
+      // a resumed run may find no API server; its drains still stop at pods without a controller
+      ...(isResumed ? [] : drainFindings.refused),
+    ],
+    warnings: [
+      ...drainFindings.warnings,
+      ...(drain ? cordonedNodeWarnings(cordons) : []),
+      ...(nodes.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),
+    ],
+    steps: [...nodeSteps, ...markerCleanup],
+    cleanup: uncordonAfterFailedDrain(nodeSteps),
+    isResumed,
+  };
+}
+
+/** With a spec, the system pods and the endpoint are known, so they are checked and measured too. */
 export const reboot: Planner<RebootRequest> = {
   awaitsHosts: true,
   toleratesClusterState: () => true,
   queries: (cluster, request) => [
     servicesQuery(cluster),
-    cordonsQuery(cluster.first),
     unreadyPodsQuery(cluster.first),
-    ...selectNodes(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
-    ...drainQueries(cluster.first, selectNodes(cluster, request)),
+    ...rebootQueries(hostsOf(cluster), request),
   ],
-  // `resultOf` returns the result of one of the queries above; the problems in `refused` block the run
   plan: (cluster, request, resultOf) => {
-    const cordons = resultOf(cordonsQuery(cluster.first));
-    const nodes = selectNodes(cluster, request);
-    const requested = nodes.filter((node) => resultOf(requestedQuery(node, request)).status === 0);
-    const rebooted = requested.filter((node) => resultOf(pendingQuery(node)).status === 1);
-    const drain = drainPolicy(cluster, request);
-    const drainFindings = drain
-      ? checkDrain(cluster.first, nodes, resultOf, { ...request, now: cluster.observed.at })
-      : { refused: [], warnings: [] };
-    const remaining = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter(
-      (node) => !rebooted.includes(node),
+    const { refused, warnings, steps, cleanup, isResumed } = planReboot(hostsOf(cluster), request, resultOf, (node) =>
+      nodePodsReady(cluster, node),
     );
-    const nodesInOrder = [...rebooted, ...unfinishedFirst(remaining, (node) => node, cordons)];
-    const update = {
-      phase: 'maintenance',
-      kind: kinds.prepareReboot,
-      returnStep: returnToService,
-      needs: [],
-      needsMaintenanceWindow: true, // no node's reboot starts after the maintenance window has ended
-      ...(drain && { drain }),
-    } as const;
-    const nodeSteps = rollingUpdate(cluster, nodesInOrder, update, (node) =>
-      planNodeReboot(cluster, node, request, rebooted.includes(node)),
-    );
-    const markerCleanup = nodes.map((node): StepDraft => ({
-      ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: stepIds(nodeSteps.slice(-1)) },
-      resources: [{ kind: 'absent', path: progressDirectory }],
-    }));
     const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, resultOf);
-    const isResumed = requested.length > 0;
     const unready = findUnreadyPods(cluster, resultOf, isResumed);
+    const lastSteps = steps.filter(({ kind }) => kind === kinds.clearProgress);
     return {
-      refused: [
-        ...unknownNodes(cluster, request.nodes ?? []),
-        ...checkReachable(cluster, request),
-        ...unknownServices,
-        // a resumed run may find no API server; its drains still stop at pods without a controller
-        ...(isResumed ? [] : drainFindings.refused),
-      ],
-      warnings: [
-        ...drainFindings.warnings,
-        ...(drain ? cordonedNodeWarnings(cordons) : []),
-        ...unready.warnings,
-        ...(nodes.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),
-      ],
-      steps: unready.ignoreInSteps([...nodeSteps, ...markerCleanup, ...healthChecksAfter(cluster, markerCleanup)]),
-      cleanup: uncordonAfterFailedDrain(nodeSteps),
+      refused: [...refused, ...unknownServices],
+      warnings: [...warnings, ...unready.warnings],
+      steps: unready.ignoreInSteps([...steps, ...healthChecksAfter(cluster, lastSteps)]),
+      cleanup,
       monitoring: { ...monitoring, disruptiveSteps: [kinds.prepareReboot.title] },
       recordOnSuccess: (record) => record,
     };
@@ -110,25 +134,17 @@ export const reboot: Planner<RebootRequest> = {
 };
 
 /** A master is rebooted only while all other masters are reachable. */
-function checkReachable({ unreachable, masters }: ObservedCluster, request: RebootRequest): Problem[] {
+function checkReachable(
+  { unreachable, masters }: Pick<ClusterHosts, 'unreachable' | 'masters'>,
+  request: RebootRequest,
+): Problem[] {
   const rebootsMaster = masters.some(({ name }) => isSelected(request, name));
   return unreachable
     .filter(({ name, master }) => isSelected(request, name) || (master && rebootsMaster))
     .map(({ name: host }) => problem('node.unavailable', {}, { host }));
 }
 
-function planNodeReboot(
-  cluster: ObservedCluster,
-  node: SiteNode,
-  { ordered: requestedAt, command }: RebootRequest,
-  isDone: boolean,
-): NodeUpdate {
-  const healthChecks = [
-    healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
-    ...(node.master ? [etcdQuorum(cluster, node, 240)] : []),
-    nodePodsReady(cluster, node),
-  ];
-  if (isDone) return { releasesVip: false, healthChecks };
+function planNodeReboot({ ordered: requestedAt, command }: RebootRequest): NodeUpdate {
   const directory: Resource = { kind: 'directory', path: progressDirectory, mode: 0o700 };
   return {
     releasesVip: true,
@@ -141,7 +157,6 @@ function planNodeReboot(
       kind: kinds.reboot,
       resources: [{ kind: 'rebooted', requested: `${progressDirectory}/${requestedAt}`, pending: pendingMarker }],
     },
-    healthChecks,
   };
 }
 

@@ -23,6 +23,7 @@ import type { ObservedCluster, Planner } from '../operation.ts';
 import type { RemoveNodeRequest } from './request.ts';
 import { checkQuorumAfterRemoval, removeMasterSteps, loadBalancerWarnings, checkNextTimeSource } from './master.ts';
 import { removalPhase } from '../../plan/phases.ts';
+import { hostsOf } from '../planner/cluster-hosts.ts';
 
 /** The timeout for draining one node, in seconds. */
 const drainSeconds = 300;
@@ -67,7 +68,7 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
       warnings: [
         ...drainFindings.warnings,
         // a lost host is expected to be NotReady and to have unready pods
-        ...(areHostsLost(request) ? [] : [...notReadyNodeProblems(cluster, nodes), ...unready.warnings]),
+        ...(areHostsLost(request) ? [] : [...notReadyNodeProblems(hostsOf(cluster).notReady, nodes), ...unready.warnings]),
         ...(removesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
         ...masters.flatMap((node) => loadBalancerWarnings(cluster, node)),
         ...deferred.map(({ node }) => problem('leave.endpoint-not-updated', {}, { host: node.name })),

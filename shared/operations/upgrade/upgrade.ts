@@ -106,7 +106,7 @@ export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
     );
     if ('refused' in path) return blockedPlan([...path.refused, ...unmanaged]);
 
-    const drain = drainPolicy(cluster, request);
+    const drain = drainPolicy(cluster.record.nodes.length, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
     const drainFindings =
       drained.length > 0

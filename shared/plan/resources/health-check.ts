@@ -21,7 +21,14 @@ export const isHealthCheck = (resource: { readonly kind: string }): resource is 
 
 /** The condition that a health check waits for. Its name is stored in journals: see `releasedCheckName`. */
 export type HealthCheck =
-  | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki; readonly despiteNospace?: true }
+  | {
+      readonly name: 'etcd-quorum';
+      readonly members: number;
+      readonly pki: EtcdClientPki;
+      readonly despiteNospace?: true;
+      /** How many members may be unhealthy; none by default. */
+      readonly tolerates?: number;
+    }
   /** Every member is compacted to the current revision. */
   | { readonly name: 'etcd-compacted'; readonly pki: EtcdClientPki; readonly onlyIfNospace?: true }
   /** etcd has no alarm. NOSPACE is disarmed if every database fits the quota, in bytes, or if that is unknown. */
@@ -172,6 +179,9 @@ export interface EtcdClientPki {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
+  /** For a member that another tool installed: its URL, and the command that runs etcdctl. */
+  readonly endpoint?: string;
+  readonly program?: readonly string[];
 }
 
 const kubectl = `kubectl --kubeconfig ${layout.adminConf}`;

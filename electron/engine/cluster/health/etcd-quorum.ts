@@ -1,5 +1,10 @@
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
-import { checkEtcdHealthOutput, etcdHealthQuery, parseEtcdHealth } from '../../../../shared/cluster/health/etcd.ts';
+import {
+  checkEtcdHealthOutput,
+  etcdHealthQuery,
+  parseEtcdHealth,
+  etcdctlProgram,
+} from '../../../../shared/cluster/health/etcd.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { obstaclesToNewMember } from '../../../../shared/cluster/health/etcd-membership.ts';
 import type { Node } from '../../node/node.ts';
@@ -10,13 +15,13 @@ import { etcdHashQuery, checkEtcdHashes } from '../../../../shared/cluster/healt
 
 /** Checks that all etcd members are present and healthy. With `despiteNospace`, a NOSPACE alarm is tolerated. */
 export const etcdQuorum =
-  (node: Node, { members, pki, despiteNospace }: Extract<HealthCheck, { name: 'etcd-quorum' }>): HealthProbe =>
+  (node: Node, { members, pki, despiteNospace, tolerates }: Extract<HealthCheck, { name: 'etcd-quorum' }>): HealthProbe =>
   async (signal, report) => {
-    const [answer] = await node.request([run(10, [node.layout.etcdctl, ...etcdHealthQuery(pki)])], signal);
+    const [answer] = await node.request([run(10, [...etcdctlProgram(node.layout, pki), ...etcdHealthQuery(pki)])], signal);
     report?.(
       (parseEtcdHealth(answer.output) ?? []).map(({ endpoint, health }) => `${endpoint} health=${String(health)}`).join(', '),
     );
-    return checkEtcdHealthOutput(answer.output, members, despiteNospace);
+    return checkEtcdHealthOutput(answer.output, members, despiteNospace, tolerates);
   };
 
 /** Checks that etcd can accept a new member: every voting member is reachable, and no other member is joining. */

@@ -13,6 +13,7 @@ import { extractEvidence } from '../../ssh/evidence.ts';
 import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
+import { etcdctlProgram } from '../../../../shared/cluster/health/etcd.ts';
 
 // Health checks for the maintenance of a master.
 
@@ -60,10 +61,10 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
 
 /** Checks that this host's etcd member is not the leader; if it is, moves the leadership to another member. */
 export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-follower' }>): HealthProbe {
-  const etcdctl = node.layout.etcdctl;
+  const etcdctl = etcdctlProgram(node.layout, pki);
   return async (signal) => {
     const [ownStatus, clusterStatus] = await node.request(
-      [run(10, [etcdctl, ...etcdOwnStatusQuery(pki)]), run(10, [etcdctl, ...etcdStatusQuery(pki)])],
+      [run(10, [...etcdctl, ...etcdOwnStatusQuery(pki)]), run(10, [...etcdctl, ...etcdStatusQuery(pki)])],
       signal,
     );
     const own = parseEtcdStates(ownStatus.output)?.[0];
@@ -72,7 +73,7 @@ export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name:
     if (!isLeader) return [];
     const other = parseEtcdStates(clusterStatus.output)?.find((member) => member.id !== own.id && !member.learner);
     if (!other) return [unmet('no-other-member')];
-    const [transfer] = await node.request([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
+    const [transfer] = await node.request([run(10, [...etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
     return transfer.status === 0 ? [] : [extractEvidence(transfer.errors, 1)[0] ?? unmet('leader-stays')];
   };
 }

@@ -82,7 +82,7 @@ export const moveNodes: Planner<MoveNodesRequest, RollingPlan> = {
 
     const moving = nodes.map((node) => inspectNode(cluster, request, node, answerTo(markerQuery(node)).output));
     const edits = new Map(nodes.map((node) => [node, readdressFiles(site, node, answerTo)]));
-    const drain = drainPolicy(cluster, request);
+    const drain = drainPolicy(cluster.record.nodes.length, request);
     const drained = moving.flatMap(({ node, isInService }) => (isInService ? [node] : []));
     const drainFindings =
       drain && drained.length > 0

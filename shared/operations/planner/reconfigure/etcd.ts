@@ -10,11 +10,12 @@ import type { StepId } from '../../../plan/plan.ts';
 import { memberName } from '../../../templates/etcd.ts';
 import { controlPlaneDocuments, withClusterSettings } from '../../../templates/kubeadm.ts';
 import { stepIds } from '../components.ts';
-import { etcdService, etcdSettings } from '../etcd.ts';
+import { etcdService, etcdSettings, etcdClientPki } from '../etcd.ts';
 import { disarmStep, etcdRollingUpdate } from '../etcd-maintenance.ts';
 import { staticPods } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
 import { replaceTimeoutSeconds, patchDirectoryResource, regenerateManifest } from './kubeadm-manifests.ts';
+import { controlPlaneOf } from '../cluster-hosts.ts';
 
 export const etcdConfigPath = `${layout.config}/etcd.yaml`;
 
@@ -46,9 +47,10 @@ export function etcdFlags(site: Site, node: SiteNode): Resource[] {
  * @param joining the nodes that have just joined, and already have the new quota
  */
 export function changeQuota(site: Site, joining: ReadonlySet<string>, needs: readonly StepId[]): StepDraft[] {
-  const { spec, masters } = site;
+  const { spec, masters, first } = site;
+  const controlPlane = controlPlaneOf(site);
   const updateSteps = etcdRollingUpdate(
-    site,
+    controlPlane,
     masters,
     { kind: kinds.changeQuota, returnStep: kinds.returnEtcdToService, needs },
     (node) =>
@@ -56,5 +58,6 @@ export function changeQuota(site: Site, joining: ReadonlySet<string>, needs: rea
         ? []
         : [...etcdFlags(site, node), ...(spec.etcd.topology === 'external' ? [etcdService(site, node)] : [])],
   );
-  return [...updateSteps, disarmStep(site, effectiveEtcdQuota(spec), stepIds(updateSteps))];
+  const asked = { node: first, pki: etcdClientPki(spec, first.layout) };
+  return [...updateSteps, disarmStep(controlPlane, asked, effectiveEtcdQuota(spec), stepIds(updateSteps))];
 }

@@ -6,7 +6,7 @@ import { findMount } from '../../../cluster/facts/find-mount.ts';
 import { etcdClientPki } from '../etcd.ts';
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
-import { etcdctlAccess } from '../../../cluster/health/etcd.ts';
+import { etcdctlAccess, etcdctlProgram } from '../../../cluster/health/etcd.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import type { SiteNode } from '../../../cluster/site.ts';
 import * as steps from '../../../plan/steps/backup.ts';
@@ -14,16 +14,22 @@ import { stepId } from '../../../plan/step-draft.ts';
 import { testRestore } from './test-restore.ts';
 import type { CleanupStep, ObservedCluster } from '../../operation.ts';
 import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
+import { type ScheduledBackup, scheduledBackupPath } from '../../../cluster/backups/scheduled.ts';
+import type { HostLayout } from '../../../model/host-layout.ts';
+import type { CommandResource } from '../../../plan/resources/command.ts';
+import type { EtcdClientPki } from '../../../plan/resources/health-check.ts';
+
+type Host = Pick<SiteNode, 'name'>;
 
 /** The names of the backups that a step copies to the workspace. */
-export const backupNamesInStep = ({ resources }: StepDraft): string[] =>
+export const backupNamesInStep = ({ resources }: Pick<StepDraft, 'resources'>): string[] =>
   resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : []));
 
 /**
  * Removes the unencrypted snapshot of an unfinished backup from its master. If the master is unreachable, the snapshot is removed
  * by the next backup there.
  */
-export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
+export const snapshotCleanup = <H extends Host>(drafts: readonly StepDraft<H>[]): CleanupStep<H>[] =>
   drafts.flatMap((draft) =>
     backupNamesInStep(draft).map((name) => ({
       phase: 'etcd',
@@ -41,7 +47,7 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
   );
 
 /** Wraps a command that writes the file `path`, so that the file's directory is emptied first. */
-export const inEmptyDirectory = (path: string, argv: readonly string[]): string[] => [
+const inEmptyDirectory = (path: string, argv: readonly string[]): string[] => [
   'sh',
   '-c',
   'rm -rf "${0%/*}" && mkdir -m700 "${0%/*}" && "$@"',
@@ -68,69 +74,65 @@ export function planBackup(cluster: ObservedCluster, name: string): StepDraft[] 
     };
   }
   const { node, size } = source;
-  const free = findMount(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
-  if (free !== undefined && free < 2 * size + headroomBytes)
-    return {
-      refused: problem(
-        'backup.no-room',
-        { path: barqueFiles.snapshots, free, needed: 2 * size + headroomBytes },
-        { host: node.name },
-      ),
-    };
-  const path = `${barqueFiles.snapshots}/${name}.db`;
-  return [
-    {
-      phase: 'etcd',
-      kind: steps.takeSnapshot,
-      node,
-      resources: [
-        {
-          kind: 'command',
-          unit: `snapshot-${name}`,
-          argv: inEmptyDirectory(path, [
-            node.layout.etcdctl,
-            ...etcdctlAccess(etcdClientPki(cluster.spec, node.layout)),
-            'snapshot',
-            'save',
-            path,
-          ]),
-          // etcdctl gives the file this name only when the snapshot is complete
-          done: ['test', '-f', path],
-          timeoutSeconds: snapshotTimeoutSeconds(size, 1800),
-          undo: 'none-needed',
-        },
-      ],
-    },
-    ...verifyAndSaveSteps(cluster, node, name, path, size),
-  ];
+  const [refused] = checkSnapshotSpace(node, findMount(barqueFiles.snapshots, node.facts.mounts)?.freeBytes, size);
+  if (refused) return { refused };
+  const save = saveCommand(node.layout, etcdClientPki(cluster.spec, node.layout), name, size);
+  return snapshotSteps(node, name, save, testOn(cluster, node, name, size));
 }
 
-/** The steps after a snapshot is taken: a test restore, and the copy to the workspace. */
-export function verifyAndSaveSteps(
-  cluster: ObservedCluster,
-  node: SiteNode,
-  name: string,
-  path: string,
-  size: number,
-): StepDraft[] {
-  const verifyStep: StepDraft = {
-    phase: 'etcd',
-    kind: steps.verifySnapshot,
-    node,
-    needs: [stepId(steps.takeSnapshot, node)],
-    resources: testRestore(cluster.spec, node, path, kubeSystemUid(cluster), size),
-  };
-  // clusters created by an earlier Barque version have no etcdutl
-  const canVerify = node.facts.present.includes(node.layout.etcdutl);
+/** A host needs room for a snapshot and its test restore. Sizes are in bytes. */
+export function checkSnapshotSpace({ name: host }: Host, free: number | undefined, size: number): Problem[] {
+  const needed = 2 * size + headroomBytes;
+  return free !== undefined && free < needed
+    ? [problem('backup.no-room', { path: barqueFiles.snapshots, free, needed }, { host })]
+    : [];
+}
+
+/** Where a snapshot is until the workspace has it. */
+export const snapshotPath = (name: string): string => `${barqueFiles.snapshots}/${name}.db`;
+
+const snapshotCommand = (name: string, argv: readonly string[], timeoutSeconds: number): CommandResource => ({
+  kind: 'command',
+  unit: `snapshot-${name}`,
+  argv: inEmptyDirectory(snapshotPath(name), [...argv, snapshotPath(name)]),
+  // etcdctl gives the file this name only when the snapshot is complete
+  done: ['test', '-f', snapshotPath(name)],
+  timeoutSeconds,
+  undo: 'none-needed',
+});
+
+/** Takes a new snapshot of a database with this size. */
+export const saveCommand = (layout: HostLayout, pki: EtcdClientPki, name: string, size: number): CommandResource =>
+  snapshotCommand(
+    name,
+    [...etcdctlProgram(layout, pki), ...etcdctlAccess(pki), 'snapshot', 'save'],
+    snapshotTimeoutSeconds(size, 1800),
+  );
+
+/** Takes a scheduled snapshot by a hard link, because the host's retention may delete the original during the download. */
+export const linkCommand = (snapshot: ScheduledBackup): CommandResource =>
+  snapshotCommand(snapshot.name, ['ln', scheduledBackupPath(snapshot)], 60);
+
+/** The test restore of a snapshot. Clusters created by an earlier Barque version have no etcdutl. */
+export const testOn = (cluster: ObservedCluster, node: SiteNode, name: string, size: number): Resource[] =>
+  node.facts.present.includes(node.layout.etcdutl)
+    ? testRestore(cluster.spec, node, snapshotPath(name), kubeSystemUid(cluster), size)
+    : [];
+
+/** The steps of a backup: take the snapshot, test it if there is a test, and copy it to the workspace. */
+export function snapshotSteps<H extends Host>(node: H, name: string, take: Resource, test: readonly Resource[]): StepDraft<H>[] {
+  const onNode = { phase: 'etcd', node } as const;
   return [
-    ...(canVerify ? [verifyStep] : []),
+    { ...onNode, kind: steps.takeSnapshot, resources: [take] },
+    ...(test.length > 0
+      ? [{ ...onNode, kind: steps.verifySnapshot, needs: [stepId(steps.takeSnapshot, node)], resources: test }]
+      : []),
     {
-      phase: 'etcd',
+      ...onNode,
       kind: steps.saveBackup,
-      node,
-      needs: [stepId(canVerify ? steps.verifySnapshot : steps.takeSnapshot, node)],
+      needs: [stepId(test.length > 0 ? steps.verifySnapshot : steps.takeSnapshot, node)],
       resources: [
-        { kind: 'backup', name, path },
+        { kind: 'backup', name, path: snapshotPath(name) },
         // this also removes the residual files of interrupted backups
         { kind: 'absent', path: barqueFiles.snapshots },
       ],
