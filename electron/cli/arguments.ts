@@ -70,6 +70,7 @@ const optionsSchema = z.object({
   /** The hosts of the nodes to remove are permanently lost. */
   gone: flag,
   fetch: flag,
+  undo: flag,
   'lose-pods': flag,
   'skip-backup': flag,
   'hide-addresses': flag,

@@ -24,6 +24,8 @@ export interface AssessmentContext {
   readonly name: string;
   readonly now: number;
   readonly lastBackup: number | undefined;
+  /** The operations that have begun and not ended. `isBlocking` if others have to wait for it. */
+  readonly unfinished?: readonly { readonly operation: string; readonly isBlocking: boolean }[];
 }
 
 const day = 86_400_000;
@@ -259,12 +261,15 @@ function checkBackupTimer(cluster: ObservedCluster, now: number): Observation[] 
   return when(isOverdue, 'backup-overdue', undefined, newest ?? '');
 }
 
-function checkUpkeep({ hosts }: ObservedCluster, { now, lastBackup = 0 }: AssessmentContext): Observation[] {
+function checkUpkeep({ hosts }: ObservedCluster, { now, lastBackup = 0, unfinished = [] }: AssessmentContext): Observation[] {
   const masters = hosts.filter(isMaster);
   const certificates = hosts.flatMap((host) => host.certificates);
   const hasKey = (pin: string) => certificates.some((one) => one.pin === pin && one.keyPath !== undefined);
   const hasBackupJob = hosts.some(({ probe }) => probe.jobs.some(({ purpose }) => purpose === 'backup'));
   return [
+    ...unfinished.flatMap(({ operation, isBlocking }) =>
+      when(true, 'operation-unfinished', undefined, operation, isBlocking ? undefined : 'advice'),
+    ),
     ...when(!hasBackupJob && lastBackup < now - 7 * day, 'no-backup'),
     ...unique(masters.map(apiVersionOf)).flatMap((version) => {
       const end = releases.find(({ minor }) => minor === minorOf(version))?.endOfLife;

@@ -28,6 +28,7 @@ export const findingKinds = {
   'dns-single-node': ['redundancy', 'warning'],
   'unit-disabled': ['reboot', 'warning'],
   'swap-at-boot': ['reboot', 'warning'],
+  'operation-unfinished': ['upkeep', 'warning'],
   'certificates-expiring': ['upkeep', 'warning'],
   'authority-expiring': ['upkeep', 'warning'],
   'certificates-not-loaded': ['upkeep', 'warning'],

@@ -1,3 +1,4 @@
+// The released form of the operations on an adopted cluster. `electron/engine/adopt/care.ts` translates runs into it.
 import { z } from 'zod';
 import { backupName } from '../cluster/backups/backup.ts';
 import { hostText } from '../model/host-text.ts';
@@ -7,7 +8,7 @@ import { backup as backupSchedule } from '../spec/cluster-spec.ts';
 
 const nodeNames = z.array(z.string().max(253)).max(limits.nodes);
 
-/** The operations on an adopted cluster. */
+/** An operation on an adopted cluster, as `adopt.care` takes it. */
 export const careRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('renew') }),
   z.strictObject({ action: z.literal('extend-ca') }),
@@ -21,6 +22,7 @@ export const careRequest = z.discriminatedUnion('action', [
     /** The cluster's name, as the operator typed it to confirm. */
     cluster: z.string().max(300),
   }),
+  z.strictObject({ action: z.literal('undo-restore') }),
   z.strictObject({ action: z.literal('defrag') }),
   z.strictObject({
     action: z.enum(['cordon', 'drain', 'uncordon']),
@@ -43,7 +45,6 @@ export const careRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('release') }),
 ]);
 export type CareRequest = z.infer<typeof careRequest>;
-export type CareRequestFor<A extends CareRequest['action']> = CareRequest & { readonly action: A };
 
 const stepName = z.enum([
   'sign',

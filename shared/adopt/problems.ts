@@ -76,7 +76,7 @@ export const adoptProblems = {
       expected: 'a cluster that Barque deployed',
       remedies: [
         {
-          cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `adopt`',
+          cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `resume`, `adopt`',
           ui: 'Open the cluster from the list of adopted clusters on the start page',
         },
         'For everything else, use the tool that installed the cluster',
@@ -88,7 +88,7 @@ export const adoptProblems = {
       expected: '由 Barque 部署的集群',
       remedies: [
         {
-          cli: '使用 `-w` 时可用的命令：`status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`adopt`',
+          cli: '使用 `-w` 时可用的命令：`status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`resume`、`adopt`',
           ui: '请从首页的纳管集群列表中打开',
         },
         '其他操作请使用安装该集群的工具',
@@ -433,6 +433,73 @@ export const adoptProblems = {
       remedies: ['请选择成员和版本与当前一致的备份，或按 etcd 官方文档手动恢复'],
     }),
   }),
+  'adopt.unfinished': kind<{ operation: string; en: string; zh: string; change: string; by: string; begun: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `An operation is unfinished: ${p.en}`,
+      found: `${p.by} began it at ${p.begun}; it is still running, or was interrupted`,
+      expected: 'it to end before operations that depend on it',
+      remedies: [
+        { cli: 'To finish it, run `barque resume`', ui: 'To finish it, start the same operation again' },
+        ...(p.change === 'data'
+          ? [
+              {
+                cli: 'To go back to the data from before the restore, or to start the control plane without a lost master, run `barque restore --undo`',
+                ui: 'To go back to the data from before the restore, or to start the control plane without a lost master, undo the restore',
+              },
+            ]
+          : []),
+        'If it needs a master that is permanently lost, remove its Node and its etcd member with the tool that installed the cluster',
+      ],
+    }),
+    zh: (p) => ({
+      what: `有操作尚未完成：${p.zh}`,
+      found: `${p.by} 于 ${p.begun} 发起；可能仍在执行，也可能已中断`,
+      expected: '先结束该操作，再执行依赖它的操作',
+      remedies: [
+        { cli: '如需完成该操作，执行 `barque resume`', ui: '如需完成该操作，重新发起同一操作' },
+        ...(p.change === 'data'
+          ? [
+              {
+                cli: '如需回到恢复之前的数据，或在缺少一台 master 时启动控制平面，执行 `barque restore --undo`',
+                ui: '如需回到恢复之前的数据，或在缺少一台 master 时启动控制平面，请撤销恢复',
+              },
+            ]
+          : []),
+        '如果它需要的 master 已永久失效，请用安装集群的工具移除其 Node 和 etcd 成员',
+      ],
+    }),
+  }),
+  'adopt.nothing-to-undo': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'There is no restore to undo',
+      found: 'no unfinished restore',
+      expected: 'a restore that has stopped the control plane, and has not ended',
+      remedies: ['To replace the data of a finished restore, restore another backup'],
+    }),
+    zh: () => ({
+      what: '没有可以撤销的恢复',
+      found: '没有未完成的恢复',
+      expected: '已停止控制平面、但尚未结束的恢复',
+      remedies: ['如需替换已恢复的数据，请恢复另一份备份'],
+    }),
+  }),
+  'adopt.changed-meanwhile': kind<Record<string, never>>({
+    retry: true,
+    en: () => ({
+      what: 'Another operation has run since this one was planned',
+      found: 'a newer list of operations on a master',
+      expected: 'the cluster as it was at planning',
+      remedies: ['Start the operation again'],
+    }),
+    zh: () => ({
+      what: '制定计划之后，集群上执行过其他操作',
+      found: 'master 上有更新的操作列表',
+      expected: '集群与制定计划时一致',
+      remedies: ['请重新发起该操作'],
+    }),
+  }),
   'adopt.not-confirmed': kind<{ name: string }>({
     retry: false,
     en: (p) => ({
@@ -509,6 +576,11 @@ export const adoptSamples: SamplesOf<typeof adoptProblems> = {
   'adopt.no-space': [{ path: '/var/lib/etcd/barque-restore', free: 100_000_000, needed: 900_000_000 }],
   'adopt.unknown-backup': [{ name: '20260131-093005-250', known: ['20260130-020000-120'] }],
   'adopt.cannot-restore': [{ found: 'Kubernetes 1.29.4', expected: 'Kubernetes 1.28.2' }],
+  'adopt.unfinished': [
+    { operation: 'restore', en: 'Restore', zh: '恢复', change: 'data', by: 'ops@laptop', begun: '2026-01-02T03:04:05.678Z' },
+  ],
+  'adopt.nothing-to-undo': [{}],
+  'adopt.changed-meanwhile': [{}],
   'adopt.not-confirmed': [{ name: 'shop' }],
   'adopt.command-failed': [{ command: 'etcdctl snapshot save', status: 1 }],
   'adopt.not-ready': [{ component: 'kube-apiserver', seconds: 300 }],

@@ -244,14 +244,20 @@ while signal 0 "$@"; do
 done`,
 );
 
-/** DATA RESTORED PREVIOUS: puts a restored member into the data directory, and moves the current one to PREVIOUS. */
+/**
+ * DATA NEW KEPT: makes the directory NEW the member in the data directory, and moves the current one to KEPT. If an earlier attempt
+ * has filled KEPT, that stays: it has the data from before the restore.
+ */
 export const swapMemberScript = script(
   'swap',
   String.raw`set -e
-[ -d "$2/member" ]
-chown -R "$(stat -c %u:%g "$1/.")" "$2/member"
-[ ! -e "$1/member" ] || mv -T "$1/member" "$3"
-mv -T "$2/member" "$1/member"
+[ -d "$2" ]
+chown -R "$(stat -c %u:%g "$1/.")" "$2"
+sync
+kept=$3
+[ ! -e "$kept" ] || kept=$3-$(date +%s)
+if [ -e "$1/member" ]; then mv -T "$1/member" "$kept"; else mkdir -p "$3"; fi
+mv -T "$2" "$1/member"
 ! command -v restorecon >/dev/null || restorecon -R "$1/member" || :
 sync`,
 );
@@ -259,10 +265,10 @@ sync`,
 /** DATA...: removes what restores have left in these data directories of etcd. */
 export const removeRestoreDataScript = script(
   'remove',
-  'for directory; do rm -rf "$directory"/barque-restore "$directory"/barque-before-restore-*; done',
+  'for directory; do rm -rf "$directory"/barque-restore "$directory"/member/barque-restore "$directory"/barque-before-restore-*; done',
 );
 
-/** Removes Barque's backup timer. With the argument `snapshots`, also the snapshots that it has saved. */
+/** Removes Barque's backup timer. Its snapshots stay. */
 export const removeScheduleScript = script(
   'unschedule',
   String.raw`if [ -e ${unitPath(scheduledBackups.timer)} ] || [ -e ${unitPath(scheduledBackups.service)} ]; then
@@ -272,6 +278,5 @@ export const removeScheduleScript = script(
   rm -f ${unitPath(scheduledBackups.timer)} ${unitPath(scheduledBackups.service)} && systemctl daemon-reload || exit
 fi
 rm -f ${scheduledBackups.script} || exit
-[ "$1" != snapshots ] || rm -rf ${barqueFiles.backups} || exit
-rmdir ${barqueFiles.config} ${barqueFiles.state} 2>/dev/null || :`,
+rmdir ${barqueFiles.config} 2>/dev/null || :`,
 );

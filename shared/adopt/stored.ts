@@ -4,6 +4,7 @@ import { hostText } from '../model/host-text.ts';
 import { limits } from '../model/limits.ts';
 import { address, digest, port } from '../model/scalars.ts';
 import { type Access, access } from '../spec/cluster-spec.ts';
+import { recordedOperations } from '../cluster/record.ts';
 
 export const hostRole = z.enum(['master', 'etcd', 'worker']);
 
@@ -34,6 +35,14 @@ export const adoptedRecord = z.strictObject({
   kubeSystem: hostText().optional(),
 });
 export type AdoptedRecord = z.infer<typeof adoptedRecord>;
+
+/** `operations.json`, in the workspace and on the control plane's hosts: the runs that have begun and not ended. */
+export const adoptedOperations = recordedOperations.extend({
+  schema: z.literal('barque-adopted-operations/v1'),
+  /** A cluster that was installed on the same hosts later has another. */
+  authority: digest,
+});
+export type AdoptedOperations = z.infer<typeof adoptedOperations>;
 
 /** `backup.json`, beside the encrypted etcd snapshot of an adopted cluster. */
 export const adoptedBackup = z.strictObject({

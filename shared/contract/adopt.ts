@@ -19,6 +19,7 @@ export const careMeasurement = z.strictObject({
   summary: z.strictObject({ en: z.string(), zh: z.string() }),
   result: faultResult,
 });
+export type CareMeasurement = z.infer<typeof careMeasurement>;
 /** An operation's steps, and what it loses, keeps and interrupts. */
 export const careSummary = carePreview.extend({ impact });
 export type CareSummary = z.infer<typeof careSummary>;

@@ -11,6 +11,7 @@ import * as renewal from '../plan/steps/renewal.ts';
 import * as settings from '../plan/steps/settings.ts';
 import type { StepKind } from '../plan/step-kind.ts';
 import { allOperations } from './requests.ts';
+import * as adopted from '../adopt/steps.ts';
 
 /** The kinds of steps of all components and operations. */
 export const stepKinds: readonly StepKind[] = [
@@ -23,6 +24,7 @@ export const stepKinds: readonly StepKind[] = [
   ...Object.values(backup),
   ...Object.values(settings),
   ...Object.values(etcd),
+  ...Object.values(adopted),
   ...allOperations.flatMap(({ steps = [] }) => steps),
 ];
 const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));

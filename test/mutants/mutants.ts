@@ -19,7 +19,7 @@ const lease: readonly Mutant[] = [
   },
   {
     name: 'lease-taken-without-changes',
-    file: 'electron/engine/operations/execute-plan.ts',
+    file: 'electron/engine/operations/record-deployment.ts',
     text: 'const needsLease = changesCluster || entry.endsEarlierRuns(recordTransition.stored);',
     replacement: 'const needsLease = true;',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
@@ -47,7 +47,7 @@ const lease: readonly Mutant[] = [
   },
   {
     name: 'cluster-not-observed-again-under-lease',
-    file: 'electron/engine/operations/execute-plan.ts',
+    file: 'electron/engine/operations/record-deployment.ts',
     text: '      await deployment.confirm(latest);\n',
     replacement: '',
     killers: ['electron/engine/simulator/existing-cluster.test.ts'],
@@ -113,7 +113,7 @@ const init: readonly Mutant[] = [
   },
   {
     name: 'bootstrap-not-recorded-before-init',
-    file: 'electron/engine/operations/execute-plan.ts',
+    file: 'electron/engine/operations/record-deployment.ts',
     text: '      await store.save({ ...deployment.recordTransition.atBegin, stage: initStartedStage });\n',
     replacement: '      await Promise.resolve();\n',
     killers: ['electron/engine/operations/execute-plan.test.ts'],

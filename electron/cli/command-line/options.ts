@@ -206,6 +206,12 @@ export const options = define({
       zh: '取回 master 上最新的定时备份，不新建备份',
     },
   },
+  undo: {
+    about: {
+      en: 'take back an unfinished restore of an adopted cluster, and start its control plane',
+      zh: '撤销纳管集群上未完成的恢复，并启动其控制平面',
+    },
+  },
   gone: {
     about: {
       en: 'treat the hosts as permanently lost, and do not contact them',

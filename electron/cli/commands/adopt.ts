@@ -1,17 +1,13 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import type { CareRequest, CareStep } from '../../../shared/adopt/care.ts';
-import { noticeTexts, stepLabels } from '../../../shared/adopt/care-messages.ts';
+import type { CareRequest } from '../../../shared/adopt/care.ts';
 import { defaultAdoptedName, loginFor, parseHostAddresses } from '../../../shared/adopt/stored.ts';
 import { backupName, parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
-import { careMeasurement } from '../../../shared/contract/adopt.ts';
-import type { Language } from '../../../shared/model/language.ts';
 import { user as userName } from '../../../shared/model/scalars.ts';
 import { formatSize } from '../../../shared/model/text/size.ts';
 import { impactLines } from '../../../shared/operations/impact.ts';
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { warning } from '../../../shared/preflight/check.ts';
 import { assessmentMarkdown, assessmentPage, assessmentTables, type Table } from '../../../shared/reports/assessment/document.ts';
 import { type Access, backup as backupSchedule } from '../../../shared/spec/cluster-spec.ts';
 import * as adoption from '../../engine/use-cases/adopt.ts';
@@ -25,7 +21,12 @@ import { formatTime } from '../local-time.ts';
 import { buildSessionOptions } from '../session.ts';
 import { detailsHint } from '../status-text.ts';
 import type { Command, Invocation } from './command.ts';
-import { promptClusterName } from './run.ts';
+import { promptClusterName, runInTerminal } from './run.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import type { Skip } from '../../../shared/operations/run/skipping.ts';
+import { continueRequest } from '../../engine/use-cases/run-requests.ts';
+import type { RunListener } from '../../engine/use-cases/runs.ts';
 
 const messages = {
   en: {
@@ -33,26 +34,18 @@ const messages = {
     adopted: (dir: string) => `No host was changed. The cluster’s workspace is ${dir}`,
     written: (path: string) => `The assessment is in ${path}`,
     typeName: (name: string) => `Type the cluster’s name (${name}) to confirm the restore: `,
-    start: (cluster: string) => `Proceed on the cluster ${cluster}?`,
-    nothing: 'There is nothing to do.',
-    declined: 'Nothing was started.',
     done: 'Done.',
     partial: 'Incomplete: what the warnings above name was left out.',
     backupColumns: ['NAME', 'CREATED', 'KUBERNETES', 'SIZE'],
-    rerun: 'Fix the cause, then run the same command again.',
   },
   zh: {
     connecting: '正在连接主机并读取其运行状态……',
     adopted: (dir: string) => `没有更改任何主机。集群的工作区为 ${dir}`,
     written: (path: string) => `评估报告位于 ${path}`,
     typeName: (name: string) => `请输入集群名称（${name}）以确认恢复：`,
-    start: (cluster: string) => `在集群 ${cluster} 上开始吗？`,
-    nothing: '没有需要执行的操作。',
-    declined: '没有开始任何操作。',
     done: '已完成。',
     partial: '未全部完成：上方警告所列的部分未处理。',
     backupColumns: ['名称', '时间', 'KUBERNETES', '大小'],
-    rerun: '排除故障后，请再次执行同一命令。',
   },
 };
 
@@ -157,56 +150,51 @@ function print(
   console.problems(problems);
 }
 
-async function runCare(invocation: Invocation, workspace: Workspace, request: CareRequest): Promise<Exit> {
+const runCare = async (invocation: Invocation, workspace: Workspace, request: CareRequest): Promise<Exit> =>
+  runRequest(invocation, await openAccess(invocation, workspace), adoption.toRequest(request));
+
+/** Runs a request like any cluster's, and with `--json` also prints the lines `care-*`. */
+async function runRequest(
+  invocation: Invocation,
+  access: adoption.AdoptedAccess,
+  request: AnyRequest,
+  skipped: readonly Skip[] = [],
+): Promise<Exit> {
   const { arguments: args, console, signal } = invocation;
   const { language } = console;
   const msg = messages[language];
-  const access = await openAccess(invocation, workspace);
   console.note(msg.connecting);
-  const planned = { steps: 0 };
-  const result = await adoption.care(
-    access,
-    request,
-    {
-      confirm: async (preview, warnings) => {
-        planned.steps = preview.steps.length;
-        console.warnings(warnings.map((cause) => ({ check: 'adopt', ...warning(cause) })));
-        if (args.json) console.print(jsonLine({ type: 'care-plan', ...preview }));
-        if (preview.steps.length > 0) for (const line of impactLines(preview.impact, language)) console.note(line);
-        for (const [index, step] of preview.steps.entries()) {
-          console.note(`${index + 1}. ${formatStep(step, language)}`);
-          for (const detail of step.details) console.note(`     ${detail}`);
-        }
-        for (const notice of preview.notices) console.note(noticeTexts[notice][language]);
-        if (args['dry-run'] || preview.steps.length === 0) return false;
-        return args.yes || (console.interactive && (await console.confirm(msg.start(workspace.cluster.name), signal)));
-      },
-      step: (step) =>
-        args.json ? console.print(jsonLine({ type: 'care-step', ...step })) : console.note(`${formatStep(step, language)} …`),
-      measured: (measurement) =>
-        console.print(
-          args.json
-            ? jsonLine({ type: 'care-measurement', ...careMeasurement.parse(measurement) })
-            : `${measurement.summary[language]}\n`,
-        ),
-    },
-    signal,
-  );
-  if (result.outcome === 'failed') {
-    console.problems(result.problems);
-    console.note(msg.rerun);
-    return signal.aborted ? exit.cancelled : exit.failed;
-  }
-  if (planned.steps > 0 && args['dry-run']) return exit.success;
-  const isDeclined = planned.steps > 0 && result.outcome === 'declined';
-  console.note(isDeclined ? msg.declined : result.isPartial ? msg.partial : planned.steps === 0 ? msg.nothing : msg.done);
-  if (isDeclined) return exit.refused;
+  let care: adoption.Care | undefined;
+  let hasWork = false;
+  const planned: NonNullable<RunListener['planned']> = (prepared, impact) => {
+    [care, hasWork] = [adoption.toCare(prepared, impact), prepared.start === 'if-confirmed'];
+    if (args.json) console.print(jsonLine({ type: 'care-plan', ...care.summary }));
+  };
   // a script must notice a host or a certificate that was left out
-  return result.isPartial ? exit.failed : exit.success;
+  const concludeIdle = () =>
+    care?.leftOut.length ? ([msg.partial, exit.failed] as const) : ([undefined, exit.success] as const);
+  if (args['dry-run'])
+    return adoption.previewAdopted(access, request, signal, (prepared, impact) => {
+      console.warnings(prepared.deployment.warnings);
+      planned(prepared, impact);
+      for (const line of [...prepared.summary(language), ...(impact ? impactLines(impact, language) : [])]) console.note(line);
+      return hasWork ? exit.success : concludeIdle()[1];
+    });
+  const event = (runEvent: RunEvent) => {
+    const { step, measured } = (args.json ? care?.translate(runEvent) : undefined) ?? {};
+    if (step) console.print(jsonLine({ type: 'care-step', ...step }));
+    if (measured) console.print(jsonLine({ type: 'care-measurement', ...measured }));
+  };
+  return runInTerminal(invocation, access, request, {
+    skipped,
+    observer: { planned, event },
+    conclude: (end) => {
+      if (end === 'declined') return hasWork ? undefined : concludeIdle();
+      if (end.outcome !== 'success') return undefined;
+      return end.problems.length > 0 ? [msg.partial, exit.failed] : [msg.done, exit.success];
+    },
+  });
 }
-
-const formatStep = ({ step, hosts }: CareStep, language: Language): string =>
-  `${stepLabels[step][language]}${hosts.length === 0 ? '' : ` [${hosts.join(', ')}]`}`;
 
 /** A command as it works on an adopted cluster. */
 interface AdoptedCommand {
@@ -286,10 +274,28 @@ const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
       return exit.success;
     },
   },
-  restore: {
-    options: ['confirm', 'dry-run'],
+  resume: {
+    options: ['skip', 'confirm', 'lose-pods'],
     run: async (invocation, workspace) => {
-      const { operand = '', 'dry-run': isDryRun } = invocation.arguments;
+      const { arguments: args, signal } = invocation;
+      const access = await openAccess(invocation, workspace);
+      const { request, skipped } = await continueRequest(
+        workspace,
+        await adoption.findAdoptedRequestToResume(access, signal),
+        { skip: args.skip, losePods: args['lose-pods'], askName: (prompt) => promptClusterName(invocation, prompt) },
+        signal,
+      );
+      return runRequest(invocation, access, request, skipped);
+    },
+  },
+  restore: {
+    options: ['confirm', 'dry-run', 'undo'],
+    run: async (invocation, workspace) => {
+      const { operand, undo, 'dry-run': isDryRun } = invocation.arguments;
+      if (undo && operand !== undefined)
+        throw new UsageError({ en: '--undo takes no backup', zh: '--undo 不能与备份名称同时使用' });
+      if (undo) return runCare(invocation, workspace, { action: 'undo-restore' });
+      if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
       const backup = backupName.safeParse(basename(operand)).data;
       if (backup === undefined) throw invalidValueError(operand, { en: 'the name of a backup', zh: '备份的名称' });
       const { name } = workspace.cluster;

@@ -5,7 +5,7 @@ import { repairRequest } from '../../engine/use-cases/run-requests.ts';
 import { replacementRuns } from '../../engine/use-cases/remove-node.ts';
 import { rollbackImpact } from '../../../shared/operations/rollback-impact.ts';
 import { planRollback } from '../../engine/use-cases/restore.ts';
-import { type Arguments, missingArgumentError } from '../arguments.ts';
+import { type Arguments, missingArgumentError, UsageError } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession, type Session } from '../session.ts';
 import { parseUntil } from '../until.ts';
@@ -75,6 +75,7 @@ export const nodeReplace: Command = async (invocation) => {
 export const restore: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, bundle } = args;
+  if (args.undo) throw new UsageError({ en: '--undo is only for adopted clusters', zh: '--undo 仅用于纳管的集群' });
   if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
   const requestedAt = formatBackupName(new Date());
   // `cluster` is the name that the user types to confirm

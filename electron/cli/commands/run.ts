@@ -11,6 +11,7 @@ import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
 import { type Impact, impactLines } from '../../../shared/operations/impact.ts';
+import type { AdoptedAccess } from '../../engine/use-cases/adopt.ts';
 
 const messages = {
   en: {
@@ -60,14 +61,18 @@ interface TerminalOptions {
   /** The impact of all the command's runs, which is shown instead of this run's own. */
   readonly overallImpact?: Impact | undefined;
   readonly followedBy?: StartOptions['followedBy'];
+  /** Also gets the plan and the events. */
+  readonly observer?: Pick<RunListener, 'planned' | 'event'>;
+  /** The last line and the exit code of a run that has not failed, in place of the usual ones. */
+  readonly conclude?: (end: RunEnd | 'declined') => readonly [line: string | undefined, exitCode: Exit] | undefined;
 }
 
 /** Runs a request in the terminal: prints its plan summary, asks for confirmation, and shows progress and the result. */
 export async function runInTerminal(
   { arguments: args, console, signal }: Invocation,
-  session: Session,
+  session: Session | AdoptedAccess,
   baseRequest: AnyRequest,
-  { skipped, until, speed, hasMoreRuns = false, overallImpact, followedBy }: TerminalOptions = {},
+  { skipped, until, speed, hasMoreRuns = false, overallImpact, followedBy, observer, conclude }: TerminalOptions = {},
 ): Promise<Exit> {
   const { language } = console;
   const msg = messages[language];
@@ -81,11 +86,13 @@ export async function runInTerminal(
       const isConnecting = stage === 'reach';
       if (!isConnecting) return;
       if (until) progress.note(msg.until(formatLocalTime(until.getTime(), { offset: -until.getTimezoneOffset() })));
-      progress.note(msg.connecting(session.spec.nodes.length));
+      if ('spec' in session) progress.note(msg.connecting(session.spec.nodes.length));
     },
     missing: (hosts, timeoutMs) => progress.note(msg.waitingForHosts(hosts, Math.ceil(timeoutMs / 60_000))),
-    planned: ({ deployment, excludedHostProblems = [], summary }, impact) => {
+    planned: (prepared, impact) => {
+      const { deployment, excludedHostProblems = [], summary } = prepared;
       console.warnings(deployment.warnings);
+      observer?.planned?.(prepared, impact);
       console.problems(excludedHostProblems);
       for (const line of summary(language)) progress.note(line);
       // next to the question: a long list of paths or steps scrolls out of the terminal
@@ -96,6 +103,7 @@ export async function runInTerminal(
     event: (event) => {
       if (event.type === 'run-finished') availability = event.availability ?? [];
       progress.event(event);
+      observer?.event(event);
       const line = formatEvent?.(event, language);
       if (line !== undefined) progress.note(line);
     },
@@ -117,9 +125,11 @@ export async function runInTerminal(
       notified: notificationProblems,
     } = await startRun({ ...options, openConnection: () => Promise.resolve(session) }, listener, signal);
     const end = await completion;
+    const conclusion = conclude?.(end);
     if (end === 'declined') {
-      progress.note(msg.declined);
-      return exit.refused;
+      const [line, exitCode] = conclusion ?? [msg.declined, exit.refused];
+      if (line !== undefined) progress.note(line);
+      return exitCode;
     }
     progress.end();
     for (const line of availabilityLines(availability, language)) progress.note(line);
@@ -130,6 +140,10 @@ export async function runInTerminal(
         await import('../../engine/use-cases/run-report.ts')
       ).saveRunReport(session.workspace, request.operation, run);
       if (path !== undefined) progress.note(msg.report(path));
+    }
+    if (conclusion) {
+      if (conclusion[0] !== undefined) progress.note(conclusion[0]);
+      return conclusion[1];
     }
     const closingLines =
       hasMoreRuns && end.outcome !== 'success' ? [msg.rerun] : await buildClosingLines(request, end, session, language, signal);
@@ -144,7 +158,7 @@ export async function runInTerminal(
 async function buildClosingLines(
   request: AnyRequest,
   { outcome, skipped }: RunEnd,
-  { workspace, connectOptions: { local } }: Session,
+  { workspace, connectOptions: { local } }: Pick<Session, 'workspace' | 'connectOptions'>,
   language: Language,
   signal: AbortSignal,
 ): Promise<string[]> {

@@ -1,194 +1,111 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { CareStep, Notice, StepName } from '../../../shared/adopt/care.ts';
-import { isMemberUnknown } from '../../../shared/adopt/etcd.ts';
-import { controlPlanePods, type PodName } from '../../../shared/adopt/layout.ts';
-import {
-  isMaster,
-  type ObservedCluster,
-  type ObservedHost,
-  type Outcome,
-  processesIn,
-  processesOf,
-} from '../../../shared/adopt/observed.ts';
-import { stopProcessesScript, workDirectoryScript } from '../../../shared/adopt/scripts.ts';
-import type { LocalizedText } from '../../../shared/model/language.ts';
-import type { FaultResult } from '../../../shared/operations/run/fault-result.ts';
-import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { Deadline } from '../node/deadline.ts';
-import type { Node } from '../node/node.ts';
-import { run } from '../node/verbs.ts';
-import { extractEvidence } from '../ssh/evidence.ts';
-import { concurrently } from '../util/concurrently.ts';
-import type { Workspace } from '../workspace/workspace.ts';
-import type { AdoptedConnection } from './discover.ts';
-import { queryEtcd } from './etcd.ts';
-import { inspectSetup, ownServerFlag, queryReady } from './inspect-host.ts';
+// Translates between runs and what release 0.4.0 had for adopted clusters: `adopt.care`, and the JSON lines `care-*`.
+import { type CareRequest, type CareStep, careStep, type StepName } from '../../../shared/adopt/care.ts';
+import { formatBackupName, isScheduled } from '../../../shared/cluster/backups/backup.ts';
+import { type CareMeasurement, careMeasurement, type CareSummary } from '../../../shared/contract/adopt.ts';
+import { formatFaultResult } from '../../../shared/operations/drill/verdict.ts';
+import { everythingKept, type Impact } from '../../../shared/operations/impact.ts';
+import { backupNamesInStep } from '../../../shared/operations/planner/snapshot/steps.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
+import { stepTarget } from '../../../shared/operations/summary.ts';
+import type { Step } from '../../../shared/plan/plan.ts';
+import { type Problem, problem } from '../../../shared/problems/problem.ts';
+import type { AnyRun } from '../operations/deployment.ts';
+import type { PreparedRun } from '../operations/prepared-run.ts';
+import { type AdoptedRun, detailsOf } from './prepare.ts';
 
-// What the operations on an adopted cluster have in common.
-
-export interface CareContext extends Pick<AdoptedConnection, 'nodeOf' | 'observe' | 'withReconnect'> {
-  readonly workspace: Workspace;
-  readonly cluster: ObservedCluster;
-  /** The pin of the cluster's CA. */
-  readonly authority: string;
-  /** Reports what an injected fault has caused. */
-  readonly onMeasured: (measurement: Measurement) => void;
-  readonly signal: AbortSignal;
-}
-
-export interface Measurement {
-  readonly summary: LocalizedText;
-  readonly result: FaultResult;
-}
-
-export interface PlannedStep extends CareStep {
-  readonly run: () => Promise<unknown>;
-}
-
-/** The steps of an operation, in order. It is planned from the hosts' state, so starting it again finishes an interrupted one. */
-export interface CarePlan {
-  readonly steps: readonly PlannedStep[];
-  readonly notices: readonly Notice[];
-  /** What the operation will leave undone. */
-  readonly warnings: readonly Problem[];
-  /** What the operator should weigh before starting it. */
-  readonly risks?: readonly Problem[];
-  /** Runs after a failure or a cancellation. */
-  readonly undo?: (signal: AbortSignal) => Promise<unknown>;
-  /** Runs after a success, when the hosts' leases have been released. */
-  readonly finish?: () => Promise<unknown>;
-}
-
-/** A step that runs on these hosts at the same time; no step if there are none. */
-export const stepOn = <H extends ObservedHost>(
-  step: StepName,
-  hosts: readonly H[],
-  details: readonly string[],
-  work: (host: H) => Promise<unknown>,
-): PlannedStep[] =>
-  hosts.length === 0
-    ? []
-    : [
-        {
-          step,
-          hosts: hosts.map(({ entry }) => entry.name),
-          details: [...new Set(details)],
-          run: () => concurrently(hosts, 16, work),
-        },
-      ];
-
-/** Why hosts are left out. */
-export const unreachableProblems = ({ unreachable }: ObservedCluster): Problem[] =>
-  unreachable.flatMap(({ problems }) => problems);
-
-/** A master on which kubectl works. @throws {ProblemError} `adopt.api-down` */
-export function requireApi({ hosts, objects }: ObservedCluster): ObservedHost {
-  const master = hosts.find(({ apiServer, endpoint }) => apiServer?.ok && endpoint?.ready.ok);
-  if (master === undefined || objects === undefined) throw new ProblemError(problem('adopt.api-down', {}));
-  return master;
-}
-
-/** Runs a command that must succeed, and returns its output. `label` names it in the problem. @throws {ProblemError} `adopt.command-failed` */
-export async function mustRun(
-  node: Node,
-  label: string,
-  seconds: number,
-  argv: readonly string[],
-  signal: AbortSignal,
-): Promise<string> {
-  const [{ status, output, errors }] = await node.request([run(seconds, argv)], signal);
-  if (status !== 0) throw commandFailed(node, label, status, errors || output);
-  return output;
-}
-
-export const commandFailed = ({ host }: Node, command: string, status: number, output: string): ProblemError =>
-  new ProblemError(problem('adopt.command-failed', { command, status }, { host, evidence: extractEvidence(output) }));
-
-export async function systemctl(node: Node, args: readonly string[], signal: AbortSignal): Promise<void> {
-  // a kubelet with an expired certificate crashes until systemd refuses to start it
-  if (args[0] !== 'stop')
-    await node.request(
-      [run(60, ['systemctl', 'reset-failed', ...args.slice(1).filter((word) => !word.startsWith('--'))])],
-      signal,
-    );
-  await mustRun(node, ['systemctl', ...args].join(' '), 180, ['systemctl', ...args], signal);
-}
-
-/** Free space that has to remain on a host's disk. */
-const reserveBytes = 256 * 2 ** 20;
-
-/** Creates an empty directory with room for this many bytes. @throws {ProblemError} `adopt.no-space` */
-export async function makeWorkDirectory(node: Node, path: string, bytes: number, signal: AbortSignal): Promise<void> {
-  const needed = bytes + reserveBytes;
-  const [{ status, output, errors }] = await node.request([run(120, workDirectoryScript(path, String(needed)))], signal);
-  if (status === 3)
-    throw new ProblemError(problem('adopt.no-space', { path, free: Number(output) || 0, needed }, { host: node.host }));
-  if (status !== 0) throw commandFailed(node, `mkdir ${path}`, status, errors);
-}
-
-/**
- * Ends the processes of components and other containers of static pods, and returns whether there were any. A running kubelet starts them again. Unlike crictl or
- * Docker's client, a signal works with every container runtime.
- */
-export async function stopPods(node: Node, names: readonly string[], signal: AbortSignal): Promise<boolean> {
-  const setup = await inspectSetup(node, signal);
-  const ofComponents = (pods: readonly PodName[]) =>
-    pods.flatMap((pod) => (names.includes(pod) ? processesOf(setup, pod) : [])).filter(({ isPod }) => isPod);
-  const others = setup.otherPods.flatMap(({ name }) => (names.includes(name) ? processesIn(setup, name) : []));
-  // a VIP moves away first, and an API server needs etcd in order to shut down
-  const groups = [others, ofComponents(controlPlanePods), ofComponents(['etcd'])];
-  for (const processes of groups.filter((group) => group.length > 0))
-    await mustRun(
-      node,
-      'kill',
-      120,
-      stopProcessesScript('15', ...processes.flatMap(({ pid, started }) => [pid, started])),
-      signal,
-    );
-  return groups.flat().length > 0;
-}
-
-const readySeconds = 300;
-
-/** A component that is not ready, and its last answer. */
-type Unready = readonly [component: string, outcome?: Outcome<object>];
-
-/** Polls until `findUnready` finds nothing. @throws {ProblemError} `adopt.not-ready` */
-export async function pollUntilReady(
-  node: Node,
-  findUnready: () => Promise<Unready | undefined>,
-  signal: AbortSignal,
-): Promise<void> {
-  const deadline = new Deadline(readySeconds, node);
-  for (;;) {
-    const [component, outcome] = (await findUnready()) ?? [];
-    if (component === undefined) return;
-    if (deadline.passed) {
-      const evidence = outcome?.ok === false ? extractEvidence(outcome.reason) : [];
-      throw new ProblemError(problem('adopt.not-ready', { component, seconds: deadline.seconds }, { host: node.host, evidence }));
-    }
-    await sleep(node.speed.pauseMs(3000), undefined, { signal });
+export function toRequest(care: CareRequest): AnyRequest {
+  const now = formatBackupName(new Date());
+  switch (care.action) {
+    case 'renew':
+    case 'release':
+    case 'undo-restore':
+      return { operation: care.action };
+    case 'extend-ca':
+      return { operation: 'extend-ca', requestedAt: now };
+    case 'backup':
+      return { operation: 'back-up', name: now };
+    case 'fetch-backup':
+      return { operation: 'back-up', name: now, fetch: true };
+    case 'schedule-backup':
+      return { operation: 'schedule-backup', schedule: care.schedule };
+    case 'unschedule-backup':
+      return { operation: 'schedule-backup' };
+    case 'restore':
+      return { operation: 'restore', backup: care.backup, cluster: care.cluster, ordered: now };
+    case 'defrag':
+      return { operation: 'defrag', ordered: now };
+    case 'cordon':
+    case 'drain':
+    case 'uncordon':
+      return { operation: 'node-maintenance', action: care.action, nodes: care.nodes, losePods: care.losePods };
+    case 'reboot':
+      return { operation: 'reboot', ordered: now, nodes: care.nodes, skipDrain: care.skipDrain, losePods: care.losePods };
+    case 'drill':
+      return { operation: 'drill', ordered: now, ...(care.faults.length > 0 && { faults: care.faults }) };
   }
 }
 
-/**
- * Waits until a host's etcd member has a leader, and its control plane runs and is ready. A member that cannot be queried is
- * judged by the API server.
- * @throws {ProblemError} `adopt.not-ready`
- */
-export async function awaitReady({ cluster, nodeOf, signal }: CareContext, host: ObservedHost): Promise<void> {
-  const node = nodeOf(host);
-  const findUnready = async (): Promise<Unready | undefined> => {
-    const setup = await inspectSetup(node, signal);
-    const member = isMemberUnknown(cluster, host) ? undefined : setup.etcd;
-    const etcd = member && (await queryEtcd(node, setup, member, signal)).status;
-    if (etcd && !(etcd.ok ? etcd.hasLeader : etcd.isUnknown === true && 'executable' in member.runsAs && member.process))
-      return ['etcd', etcd];
-    if (!isMaster(setup)) return undefined;
-    const api = await queryReady(node, setup, [ownServerFlag(setup)], signal);
-    if (!api.ok) return ['kube-apiserver', api];
-    const stopped = (['kube-controller-manager', 'kube-scheduler'] as const).find((pod) => processesOf(setup, pod).length === 0);
-    return stopped && [stopped];
+/** The released names of steps whose titles differ. A step without a released name is left out. */
+const releasedNames: Readonly<Record<string, StepName>> = {
+  ...{ 'take-snapshot': 'snapshot', 'restart-kubelet': 'restart-kubelets', 'swap-back': 'swap-data', 'forget-hosts': 'forget' },
+  ...{ 'compact-etcd': 'compact', 'disarm-etcd': 'disarm', 'await-shared-workloads': 'await-workloads' },
+  ...{ 'start-drill-pods': 'create-namespace', 'delete-drill-pods': 'remove-objects' },
+};
+const withoutHosts: readonly StepName[] = ['sign', 'sign-ca', 'renew-others', 'inject-fault', 'forget'];
+
+function toCareStep(steps: readonly [Step, ...Step[]], plan: readonly Step[]): CareStep | undefined {
+  const [{ title, resources }] = steps;
+  const faults = resources.flatMap((one) => (one.kind === 'fault' ? [one.fault] : []));
+  const backups = title === 'take-snapshot' ? plan.flatMap(backupNamesInStep) : [];
+  const step = careStep.shape.step.safeParse(
+    faults.length > 0
+      ? 'inject-fault'
+      : backups.some(isScheduled)
+        ? 'fetch-snapshot'
+        : title === 'return-to-service' && resources.some(({ kind }) => kind === 'command')
+          ? 'uncordon'
+          : (releasedNames[title] ?? title),
+  ).data;
+  const details = [...new Set([...faults, ...backups, ...steps.flatMap(detailsOf)])];
+  return step && careStep.parse({ step, hosts: withoutHosts.includes(step) ? [] : steps.map(stepTarget), details });
+}
+
+/** A planned run in the released form. */
+export interface Care {
+  readonly summary: CareSummary;
+  readonly warnings: readonly Problem[];
+  /** Those of the warnings that name what the run leaves undone. */
+  readonly leftOut: readonly Problem[];
+  readonly translate: (event: RunEvent) => { readonly step?: CareStep; readonly measured?: CareMeasurement };
+}
+
+const isAdoptedRun = (run: AnyRun): run is AdoptedRun => 'leftOut' in run;
+
+export function toCare({ deployment, start }: PreparedRun<AnyRun>, impact: Impact | undefined): Care {
+  const { plan, warnings } = deployment;
+  const { notices, leftOut } = isAdoptedRun(deployment) ? deployment : { notices: [], leftOut: [] };
+  // steps of one kind that run at the same time were one step
+  const groups: [Step, ...Step[]][] = [];
+  for (const step of start === 'if-confirmed' ? plan.steps : []) {
+    const group = groups.at(-1);
+    if (group?.[0].title === step.title && !group.some(({ id }) => step.needs.includes(id))) group.push(step);
+    else groups.push([step]);
+  }
+  const steps = new Map(groups.map((group) => [group[0].id, toCareStep(group, plan.steps)]));
+  return {
+    summary: {
+      steps: [...steps.values()].filter((step) => step !== undefined),
+      notices: [...notices],
+      impact: impact ?? { kept: everythingKept, seconds: 0 },
+    },
+    warnings: warnings.map(({ problem }) => problem),
+    leftOut,
+    translate: (event) => {
+      const step = event.type === 'step-started' ? steps.get(event.step) : undefined;
+      if (event.type !== 'fault-measured') return step ? { step } : {};
+      const summary = { en: formatFaultResult(event.result, 'en'), zh: formatFaultResult(event.result, 'zh') };
+      return { measured: careMeasurement.parse({ summary, result: event.result }) };
+    },
   };
-  await pollUntilReady(node, findUnready, signal);
 }

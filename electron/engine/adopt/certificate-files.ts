@@ -4,7 +4,7 @@ import { replaceFileScript } from '../../../shared/adopt/scripts.ts';
 import type { Node } from '../node/node.ts';
 import { put, read } from '../node/verbs.ts';
 import { parseCertificatePem } from '../secrets/pki/inspect.ts';
-import { commandFailed, mustRun } from './care.ts';
+import { commandFailed, mustRun } from './host-commands.ts';
 import { maxFileBytes } from './inspect-host.ts';
 
 /** Reads a CA's private key into memory. Undefined if the file next to the CA does not hold its key. */
@@ -22,13 +22,19 @@ export async function readAuthorityKey(
   }
 }
 
+const bare = (block: string): string => block.replace(/\s/g, '');
+
+const hasCertificate = (text: string, pem: string): boolean =>
+  [text, ...(text.match(/(?<=-data: *)\S+/g) ?? []).map((data) => Buffer.from(data, 'base64').toString('latin1'))].some((one) =>
+    bare(one).includes(bare(pem)),
+  );
+
 /** Replaces one certificate in the text of a PEM file or a kubeconfig. All other bytes stay. */
 export function withCertificate(
   text: string,
   { pem, embedded }: Pick<HostCertificate, 'pem' | 'embedded'>,
   replacement: string,
 ): string {
-  const bare = (block: string) => block.replace(/\s/g, '');
   const replaceBlock = (blocks: string) =>
     blocks.replace(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/, (block) =>
       bare(block) === bare(pem) ? replacement.trim() : block,
@@ -51,6 +57,8 @@ export async function replaceCertificate(
   const [content = Buffer.alloc(0)] = await node.request([read(path, maxFileBytes)], signal);
   const before = content.toString('latin1');
   const after = withCertificate(before, certificate, replacement);
+  // the step is repeated after a lost connection
+  if (after === before && hasCertificate(before, replacement)) return;
   if (after === before) throw commandFailed(node, `replace ${path}`, 1, `${path} was modified concurrently`);
   const staged = `${path}.barque-new`;
   await node.request([put(staged, 0o600, Buffer.from(after, 'latin1'), 'secret')], signal);

@@ -8,9 +8,7 @@ import type { AdoptedHost, AdoptedRecord } from '../../../shared/adopt/stored.ts
 import { limits } from '../../../shared/model/limits.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { nodeSpec } from '../../../shared/spec/cluster-spec.ts';
-import { type ConnectOptions, createHostConnector } from '../hosts/fleet.ts';
-import { Reconnector } from '../hosts/reconnect.ts';
-import { bootWaitPolicy } from '../hosts/wait-for-boot.ts';
+import { type ConnectOptions, createHostConnector, type Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -26,9 +24,8 @@ export interface AdoptedConnection {
   /** The record, with what the latest observation has found. */
   readonly record: () => AdoptedRecord;
   readonly nodeOf: (host: ObservedHost) => Node;
-  /** Repeats work that has lost its connection, once the host is back. A booting host gets ten minutes. */
-  readonly withReconnect: <T>(work: () => Promise<T>, signal: AbortSignal) => Promise<T>;
-  readonly close: () => Promise<void>;
+  /** The hosts of the latest observation, by their names in it. */
+  readonly fleet: Fleet;
 }
 
 /** One sshd may forward all connections, and drops them once ten are unauthenticated. */
@@ -40,10 +37,18 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
   let record = stored;
   const connector = createHostConnector({ access: record.access, storage: {} }, options);
   const nodes = new Map<string, Node>();
+  const namedNodes = new Map<string, Node>();
+  let unreachableProblems: readonly Problem[] = [];
+  // a host's name is known only after the login, and the runner finds a lost host by the name in its problem
   const nodeOf = ({ entry, layout }: ObservedHost): Node => {
     const node = nodes.get(keyOf(entry));
     if (!node) throw new Error(`no connection to host ${entry.name}`);
-    return { ...node, layout };
+    const rename = (error: unknown): never => {
+      if (error instanceof ProblemError)
+        throwAll(error.problems.map((one) => (one.host === node.host ? { ...one, host: entry.name } : one)));
+      throw error;
+    };
+    return { ...node, host: entry.name, layout, request: (requests, signal) => node.request(requests, signal).catch(rename) };
   };
   const inspect = async (entry: AdoptedHost, signal: AbortSignal): Promise<ObservedHost> => {
     const { address, port, access } = entry;
@@ -94,7 +99,14 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
       ({ apiServer }) => apiServer?.ok && apiServer.uid !== undefined && apiServer.uid !== objects?.uid,
     );
     const kubeSystem = record.kubeSystem ?? (isDisputed ? undefined : objects?.uid);
-    const named = hosts.map((host) => ({ ...host, entry: describeHost(host, objects) }));
+    const names = new Set<string>();
+    const named = hosts.map((host) => {
+      const entry = describeHost(host, objects);
+      // steps are told apart by their hosts' names
+      const name = names.has(entry.name) ? keyOf(entry) : entry.name;
+      names.add(name);
+      return { ...host, entry: { ...entry, name } };
+    });
     // an etcd that has started empty knows no nodes, so only the same cluster's list may drop a host
     const listed = objects?.uid === kubeSystem ? objects : undefined;
     const peers = hosts.flatMap(({ etcdPeers }) => etcdPeers);
@@ -111,16 +123,24 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
     );
     const entries = new Map([...current, ...remaining].map(({ entry }) => [keyOf(entry), entry]));
     record = { ...record, authority, kubeSystem, hosts: tried.flatMap((entry) => entries.get(keyOf(entry)) ?? []) };
+    namedNodes.clear();
+    for (const host of current) namedNodes.set(host.entry.name, nodeOf(host));
+    unreachableProblems = remaining.flatMap(({ problems }) => problems);
     return { hosts: current, unreachable: remaining, objects, kubeSystem };
   };
-  const reconnector = new Reconnector(connector.reconnect, (name) => [...nodes.values()].some(({ host }) => host === name), {
-    ...bootWaitPolicy,
-    firstPause: 1000,
-  });
-  return {
-    ...{ observe, nodeOf, record: () => record, close: connector.close },
-    withReconnect: (work, signal) => reconnector.runWithRetry(work, () => undefined, signal),
+  const fleet: Fleet = {
+    nodes: namedNodes,
+    get unreachable() {
+      return unreachableProblems;
+    },
+    reconnect: async (name, signal) => {
+      const entry = record.hosts.find((host) => host.name === name);
+      const node = entry && nodes.get(keyOf(entry));
+      if (node) await connector.reconnect(node.host, signal);
+    },
+    close: connector.close,
   };
+  return { observe, nodeOf, record: () => record, fleet };
 }
 
 /** Returns the pin of the cluster's CA. @throws {ProblemError} `adopt.not-kubeadm`, `adopt.own-cluster` */

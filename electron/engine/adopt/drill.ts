@@ -1,31 +1,24 @@
 import { findPinnedKubelets } from '../../../shared/adopt/assess.ts';
-import type { CareRequestFor } from '../../../shared/adopt/care.ts';
 import { countEtcdMembers, findSplit } from '../../../shared/adopt/etcd.ts';
 import { hasEtcdLeader, isMaster, type ObservedCluster, type ObservedHost, processesOf } from '../../../shared/adopt/observed.ts';
 import { hostOfUrl } from '../../../shared/adopt/probe.ts';
-import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { isIpv6Network } from '../../../shared/model/ipv6.ts';
 import { cidr } from '../../../shared/model/scalars.ts';
 import { drillLabel } from '../../../shared/operations/drill/probes.ts';
-import {
-  faultDirectory,
-  freezeProcesses,
-  isolateHost,
-  killProcesses,
-  revertScript,
-} from '../../../shared/operations/drill/scripts.ts';
+import { faultDirectory, freezeProcesses, isolateHost, killProcesses } from '../../../shared/operations/drill/scripts.ts';
 import { type DrillNode, faultSeconds, type MeasurementSetup } from '../../../shared/operations/drill/setup.ts';
-import { formatFaultResult } from '../../../shared/operations/drill/verdict.ts';
 import type { TimedFault } from '../../../shared/plan/resources/fault.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { drillBudget } from '../../../shared/spec/cluster-spec.ts';
 import { run } from '../node/verbs.ts';
 import { Drill, type FaultTargets } from '../operations/drill/drill.ts';
-import type { ResourceEvent } from '../resources/context.ts';
-import { awaitReady, type CareContext, type CarePlan, mustRun, requireApi, stepOn } from './care.ts';
 import { queryEtcd } from './etcd.ts';
 import { inspectSetup } from './inspect-host.ts';
+import { type AdoptedContext, type AdoptedPlan, clusterHostsOf, isControlPlane, requireApi } from './planning.ts';
+import { awaitReady, mustRun } from './host-commands.ts';
+import type { RequestOf } from '../../../shared/operations/requests.ts';
+import { planFaults } from '../../../shared/operations/drill/drill.ts';
 
 const addressOf = ({ pods, entry }: ObservedHost): string =>
   pods['kube-apiserver']?.flags.get('advertise-address') ?? entry.address;
@@ -86,11 +79,11 @@ function podSubnetsOf({ pods }: ObservedHost): string[] | undefined {
  * Barque does not know how another tool's VIP comes back.
  * @throws {ProblemError} `drill.*`, `adopt.api-down`
  */
-export async function planDrill(context: CareContext, request: CareRequestFor<'drill'>): Promise<CarePlan> {
-  const { cluster, nodeOf, onMeasured, signal } = context;
+export async function planDrill(context: AdoptedContext, request: RequestOf<'drill'>): Promise<AdoptedPlan> {
+  const { workspace, cluster, nodeOf, task, signal } = context;
   throwAll(findDrillBlockers(cluster));
   const master = requireApi(cluster);
-  const controlPlane = cluster.hosts.filter((host) => isMaster(host) || host.etcd !== undefined);
+  const controlPlane = cluster.hosts.filter(isControlPlane);
   const [podSubnets, vipHolder] = [podSubnetsOf(master), findVipHolder(cluster)];
   const possible: TimedFault[] = [
     'api-server',
@@ -98,9 +91,9 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
     'etcd-leader',
     ...(podSubnets && !vipHolder ? (['master-network'] as const) : []),
   ];
-  const impossible = request.faults.filter((fault) => !possible.includes(fault));
+  const impossible = (request.faults ?? []).filter((fault) => !possible.includes(fault));
   if (impossible.length > 0) throw new ProblemError(problem('drill.no-such-fault', { faults: impossible, possible }));
-  const faults = possible.filter((fault) => request.faults.length === 0 || request.faults.includes(fault));
+  const faults = possible.filter((fault) => request.faults?.includes(fault) ?? true);
   for (const host of controlPlane) {
     const queries = [run(15, ['test', '-e', faultDirectory]), run(15, ['ip', 'xfrm', 'policy', 'list'])] as const;
     const [active, policies] = await nodeOf(host).request(queries, signal);
@@ -114,43 +107,32 @@ export async function planDrill(context: CareContext, request: CareRequestFor<'d
   const setup: MeasurementSetup = {
     ...findProbeRoute(cluster),
     ...{ budget, seconds: faultSeconds(budget), nodes: cluster.hosts.map(toDrillNode), isBalanced: vipHolder === undefined },
-    ...{ vip: undefined, endpointHosts: [], namespace: `barque-drill-${formatBackupName(new Date())}`, probes: [] },
+    ...{ vip: undefined, endpointHosts: [], namespace: `barque-drill-${request.ordered}`, probes: [] },
   };
   const nodes = new Map(cluster.hosts.map((host) => [host.entry.name, nodeOf(host)]));
   const drill = new Drill(setup, nodes, faultTargets(context, setup, podSubnets ?? [], vipHolder));
-  const emit = (event: ResourceEvent): void => {
-    if (event.type !== 'fault-measured') return;
-    const { result } = event;
-    onMeasured({ result, summary: { en: formatFaultResult(result, 'en'), zh: formatFaultResult(result, 'zh') } });
+  const checkHealth = async (abort: AbortSignal) => {
+    await Promise.all(controlPlane.map((host) => awaitReady(nodeOf(host), cluster, host, abort)));
   };
-  const checkHealth = async () => {
-    await Promise.all(controlPlane.map((host) => awaitReady(context, host)));
-  };
-  const onNamespace = (verb: string, ...args: string[]) =>
-    mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, kubectl(master.layout, verb, 'namespace', ...args), signal);
-  const deleteNamespaces = (abort: AbortSignal) =>
-    mustRun(nodeOf(master), 'kubectl delete namespace', 60, kubectl(master.layout, ...deleteTestNamespaces), abort);
+  const createNamespace = task('create-namespace', [setup.namespace], async (abort) => {
+    for (const [verb = '', ...args] of [['create'], ['label', `${drillLabel}=true`]]) {
+      const argv = kubectl(master.layout, verb, 'namespace', setup.namespace, ...args);
+      await mustRun(nodeOf(master), `kubectl ${verb} namespace`, 60, argv, abort);
+    }
+  });
+  const hosts = controlPlane.map(({ entry }) => entry.name);
+  const { first, all } = clusterHostsOf(cluster, master);
+  const injections = faults.map((fault) => ({ kind: 'fault', fault, hosts, healthChecks: [] }) as const);
   return {
-    steps: [
-      ...stepOn('create-namespace', [master], [setup.namespace], async () => {
-        await onNamespace('create', setup.namespace);
-        await onNamespace('label', setup.namespace, `${drillLabel}=true`);
-      }),
-      ...faults.map((fault) => ({
-        ...{ step: 'inject-fault' as const, hosts: [], details: [fault] },
-        run: () => drill.measure({ fault, hosts: [] }, { node: nodeOf(master), signal, emit }, checkHealth),
-      })),
-      ...stepOn('remove-objects', [master], [], async () => {
-        await deleteNamespaces(signal);
-        throwAll(drill.findings.map((finding) => blameEtcdClients(finding, master)));
-      }),
-    ],
+    ...planFaults(workspace.cluster, first, all, [createNamespace], injections),
     notices: ['faults-injected'],
-    warnings: [],
-    undo: async (abort) => {
-      drill.stop();
-      await Promise.allSettled(controlPlane.map((host) => nodeOf(host).request([run(30, ['sh', revertScript])], abort)));
-      await deleteNamespaces(abort);
+    extension: {
+      handlers: { fault: (resource, step) => drill.measure(resource, step, () => checkHealth(step.signal)) },
+      verdict: (result) => {
+        const judged = drill.verdict(result);
+        return { ...judged, problems: judged.problems.map((finding) => blameEtcdClients(finding, master)) };
+      },
+      stop: () => drill.stop(),
     },
   };
 }
@@ -167,7 +149,7 @@ export function blameEtcdClients(finding: Problem, { etcdServers }: Pick<Observe
 
 /** Faults hit etcd's leader, a follower, or the master that has the VIP or else the leader. Earlier faults may have moved the leader. */
 function faultTargets(
-  { cluster, nodeOf }: CareContext,
+  { cluster, nodeOf }: AdoptedContext,
   { seconds }: MeasurementSetup,
   podSubnets: readonly string[],
   vipHolder?: ObservedHost,
@@ -200,6 +182,3 @@ function faultTargets(
     },
   };
 }
-
-/** The arguments of kubectl that delete the namespaces of all drills, also of killed ones. */
-export const deleteTestNamespaces = ['delete', 'namespace', '-l', drillLabel, '--wait=false'];

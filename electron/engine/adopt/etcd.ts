@@ -7,19 +7,27 @@ import { parseEtcdAlarms } from '../../../shared/cluster/health/etcd-space.ts';
 import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
+import { etcdctlAccess } from '../../../shared/cluster/health/etcd.ts';
+import type { EtcdClientPki } from '../../../shared/plan/resources/health-check.ts';
 
-/** The cluster's own etcdctl, for this host's member. Undefined for a container that is not running: its image has the program. */
-export function etcdctl({ layout, pods }: HostSetup, member: EtcdMember, ...args: readonly string[]): string[] | undefined {
+/** How the cluster's own etcdctl reaches this host's member. Undefined for a container that is not running: its image has the program. */
+export function etcdClient({ layout, pods }: HostSetup, member: EtcdMember): Required<EtcdClientPki> | undefined {
   const api = pods['kube-apiserver'];
-  // a peer certificate is a client certificate too
-  const [ca, certificate, key] = api
+  // a peer certificate is a client certificate too; an empty flag means no TLS
+  const [ca = '', certificate = '', key = ''] = api
     ? ['etcd-cafile', 'etcd-certfile', 'etcd-keyfile'].map((flag) => podFile(api, flag))
     : ['trusted-ca-file', 'peer-cert-file', 'peer-key-file'].map((flag) => member.file(flag));
-  const flags = Object.entries({ endpoints: member.clientUrl, cacert: ca, cert: certificate, key }).flatMap(([name, value]) =>
-    value === undefined ? [] : [`--${name}=${value}`],
-  );
-  if ('executable' in member.runsAs) return ['env', 'ETCDCTL_API=3', layout.etcdctl, ...flags, ...args];
-  return member.process && podEtcdctlScript(member.runsAs.dataInPod, member.dataDirectory, ...flags, ...args);
+  const program =
+    'executable' in member.runsAs
+      ? ['env', 'ETCDCTL_API=3', layout.etcdctl]
+      : member.process && podEtcdctlScript(member.runsAs.dataInPod, member.dataDirectory);
+  return program && { ca, certificate, key, endpoint: member.clientUrl, program };
+}
+
+/** That etcdctl with its flags. */
+export function etcdctl(setup: HostSetup, member: EtcdMember, ...args: readonly string[]): string[] | undefined {
+  const client = etcdClient(setup, member);
+  return client && [...client.program, ...etcdctlAccess(client), ...args];
 }
 
 /** The last line of a command's error. With the status 126 or 127 the program did not start. */

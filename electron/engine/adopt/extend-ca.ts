@@ -5,10 +5,14 @@ import { type Problem, problem, ProblemError, throwAll } from '../../../shared/p
 import { extendAuthority } from '../secrets/pki/authority.ts';
 import { DAY } from '../secrets/pki/certificate.ts';
 import { splitPem } from '../secrets/pki/inspect.ts';
-import { type CareContext, type CarePlan, mustRun, type PlannedStep, stepOn } from './care.ts';
 import { readAuthorityKey, replaceCertificate, withCertificate } from './certificate-files.ts';
 import { isIssuedBy, ownServerFlag, tryDescribe } from './inspect-host.ts';
 import { type HostFilter, planRenewal } from './renew.ts';
+import { type AdoptedContext, type AdoptedPlan, type AdoptedStep, inStages, stepsOn } from './planning.ts';
+import { mustRun } from './host-commands.ts';
+import * as kinds from '../../../shared/adopt/steps.ts';
+import { publishCa } from '../../../shared/plan/steps/renewal.ts';
+import type { Node } from '../node/node.ts';
 
 const lifetime = 3650 * DAY;
 /** A CA with more time left than this is not extended, so that a second run has nothing to do. */
@@ -18,11 +22,11 @@ const sufficientLifetime = lifetime - 365 * DAY;
 interface Target extends Pick<HostCertificate, 'pin' | 'subject' | 'notAfter'> {
   /** The path of the CA that `pem` signs again; undefined if a host already has the extended certificate. */
   readonly signs: string | undefined;
-  readonly pem: () => Promise<string>;
+  readonly pem: (signal: AbortSignal) => Promise<string>;
 }
 
 /** Finds, for each CA in use, its extended certificate or the reason why it cannot have one. */
-function findTargets({ cluster, nodeOf, signal }: CareContext, now: number): (Target | Problem)[] {
+function findTargets({ cluster, nodeOf }: AdoptedContext, now: number): (Target | Problem)[] {
   const copies = cluster.hosts
     .flatMap((host) => host.certificates.filter(({ isCa }) => isCa).map((certificate) => ({ host, certificate })))
     .sort((a, b) => b.certificate.notAfter - a.certificate.notAfter);
@@ -48,7 +52,7 @@ function findTargets({ cluster, nodeOf, signal }: CareContext, now: number): (Ta
       const holder = selfSigned.find((copy) => copy.certificate.keyPath !== undefined);
       if (holder === undefined) return [refusal];
       const validity = { notBefore: new Date(holder.certificate.notBefore), notAfter: new Date(now + lifetime) };
-      const sign = async (): Promise<string> => {
+      const sign = async (signal: AbortSignal): Promise<string> => {
         const key = await readAuthorityKey(nodeOf(holder.host), holder.certificate, signal);
         if (key === undefined) throw new ProblemError(refusal);
         return extendAuthority(
@@ -56,8 +60,8 @@ function findTargets({ cluster, nodeOf, signal }: CareContext, now: number): (Ta
           validity,
         );
       };
-      let signed: Promise<string> | undefined;
-      return [{ pin, subject, notAfter: now + lifetime, signs: path, pem: () => (signed ??= sign()) }];
+      let signed: string | undefined;
+      return [{ pin, subject, notAfter: now + lifetime, signs: path, pem: async (signal) => (signed ??= await sign(signal)) }];
     },
   );
 }
@@ -84,8 +88,8 @@ function findUnrestarted(host: ObservedHost): Component[] {
  * at once. A renewal then restarts the components, and renews the certificates that expire within a year.
  * @throws {ProblemError} `adopt.cannot-extend` if no CA can be extended; those of `planRenewal`
  */
-export async function planExtension(context: CareContext, only: HostFilter = () => true): Promise<CarePlan> {
-  const { cluster, nodeOf, signal } = context;
+export async function planExtension(context: AdoptedContext, only: HostFilter = () => true): Promise<AdoptedPlan> {
+  const { cluster, isResumed } = context;
   const found = findTargets(context, Date.now());
   const [targets, refusals] = [found.filter((one) => 'pem' in one), found.filter((one) => 'code' in one)];
   const targetOf: TargetOf = ({ pin, subject, notAfter }) =>
@@ -94,7 +98,7 @@ export async function planExtension(context: CareContext, only: HostFilter = () 
   const outdatedOn = (host: ObservedHost) => [...host.embeddedAuthorities, ...host.certificates].filter(targetOf);
   const outdated = cluster.hosts.filter((host) => only(host) && outdatedOn(host).length > 0);
   const publication = await planPublication(context, targetOf, outdated.length > 0);
-  if (outdated.length + publication.length === 0) throwAll(refusals);
+  if (outdated.length + publication.length === 0 && !isResumed) throwAll(refusals);
 
   const withExtendedCas = (host: ObservedHost): ObservedHost => ({
     ...host,
@@ -111,24 +115,29 @@ export async function planExtension(context: CareContext, only: HostFilter = () 
     },
   );
   const toSign = targets.flatMap(({ signs }) => signs ?? []);
-  const signAll = async () => {
-    for (const { pem } of targets) await pem();
+  const signAll = async (_: Node, __: ObservedHost, signal: AbortSignal) => {
+    for (const { pem } of targets) await pem(signal);
   };
-  const replaceOn = async (host: ObservedHost) => {
-    for (const copy of outdatedOn(host))
-      await replaceCertificate(nodeOf(host), copy, (await targetOf(copy)?.pem()) ?? '', signal);
+  const replaceOn = async (node: Node, host: ObservedHost, signal: AbortSignal) => {
+    for (const copy of outdatedOn(host)) await replaceCertificate(node, copy, (await targetOf(copy)?.pem(signal)) ?? '', signal);
   };
-  const paths = outdated.flatMap((host) => outdatedOn(host).map(({ path }) => path));
+  const pathsOn = (host: ObservedHost) => [...new Set(outdatedOn(host).map(({ path }) => path))];
   return {
     ...renewal,
-    steps: [
-      ...(toSign.length === 0 ? [] : [{ step: 'sign-ca' as const, hosts: [], details: toSign, run: signAll }]),
-      ...stepOn('replace-ca', outdated, paths, replaceOn),
-      ...renewal.steps,
-      ...publication,
-    ],
-    notices: [...renewal.notices, ...(outdated.length > 0 ? (['ca-copies'] as const) : [])],
-    warnings: [...refusals, ...renewal.warnings],
+    steps: inStages(
+      stepsOn(
+        context,
+        ['certificates', kinds.signCa],
+        toSign.length === 0 ? [] : cluster.hosts.slice(0, 1),
+        signAll,
+        () => toSign,
+      ),
+      stepsOn(context, ['certificates', kinds.replaceCa], outdated, replaceOn, pathsOn),
+      renewal.steps,
+      publication,
+    ),
+    notices: [...(renewal.notices ?? []), ...(outdated.length > 0 ? (['ca-copies'] as const) : [])],
+    leftOut: [...refusals, ...(renewal.leftOut ?? [])],
   };
 }
 
@@ -136,30 +145,27 @@ export async function planExtension(context: CareContext, only: HostFilter = () 
 type TargetOf = (copy: Pick<HostCertificate, 'pin' | 'subject' | 'notAfter'>) => Target | undefined;
 
 /** `kubeadm join` takes the CA from the cluster-info ConfigMap. While the API is down, `isCaChanging` decides whether to update it. */
-async function planPublication(
-  { cluster, nodeOf, signal }: CareContext,
-  targetOf: TargetOf,
-  isCaChanging: boolean,
-): Promise<PlannedStep[]> {
+async function planPublication(context: AdoptedContext, targetOf: TargetOf, isCaChanging: boolean): Promise<AdoptedStep[]> {
+  const { cluster, nodeOf } = context;
   const master = cluster.hosts.find(({ apiServer }) => apiServer?.ok) ?? cluster.hosts.find(isMaster);
   if (master === undefined) return [];
-  const onClusterInfo = (verb: string, ...args: string[]) => {
+  const onClusterInfo = (signal: AbortSignal, verb: string, ...args: string[]) => {
     const argv = kubectl(master.layout, ownServerFlag(master), '-n', 'kube-public', verb, 'configmap', 'cluster-info', ...args);
     return mustRun(nodeOf(master), `kubectl ${verb} configmap cluster-info`, 30, argv, signal);
   };
-  const findOutdated = async () => {
-    const text = await onClusterInfo('get', '--ignore-not-found', '-o', 'jsonpath={.data.kubeconfig}');
+  const findOutdated = async (signal: AbortSignal) => {
+    const text = await onClusterInfo(signal, 'get', '--ignore-not-found', '-o', 'jsonpath={.data.kubeconfig}');
     const [, embedded = ''] = /certificate-authority-data: (\S+)/.exec(text) ?? [];
     const [pem = ''] = splitPem(Buffer.from(embedded, 'base64').toString('utf8'));
     const fields = tryDescribe(pem);
     const target = fields && targetOf(fields);
     return target && { text, target, copy: { pem, embedded } };
   };
-  const isNeeded = master.apiServer?.ok ? (await findOutdated()) !== undefined : isCaChanging;
-  return stepOn('publish-ca', isNeeded ? [master] : [], [], async () => {
-    const outdated = await findOutdated();
+  const isNeeded = master.apiServer?.ok ? (await findOutdated(context.signal)) !== undefined : isCaChanging;
+  return stepsOn(context, ['certificates', publishCa], isNeeded ? [master] : [], async (_, __, signal) => {
+    const outdated = await findOutdated(signal);
     if (outdated === undefined) return;
-    const kubeconfig = withCertificate(outdated.text, outdated.copy, await outdated.target.pem());
-    await onClusterInfo('patch', '--type=merge', `--patch=${JSON.stringify({ data: { kubeconfig } })}`);
+    const kubeconfig = withCertificate(outdated.text, outdated.copy, await outdated.target.pem(signal));
+    await onClusterInfo(signal, 'patch', '--type=merge', `--patch=${JSON.stringify({ data: { kubeconfig } })}`);
   });
 }

@@ -85,11 +85,13 @@ export async function inspectSetup(node: Node, signal: AbortSignal): Promise<Ins
   return { probe, clock, skew, kubelet, pods, otherPods, layout, runtime, etcd: findEtcdMember(probe, pods) };
 }
 
-/** kubectl's flag for a master's own API server. */
-export function ownServerFlag({ pods, probe }: HostSetup): string {
+/** The URL of a master's own API server. */
+export function ownServerUrl({ pods, probe }: HostSetup): string {
   const flags = pods['kube-apiserver']?.flags;
-  return `--server=https://${flags?.get('advertise-address') ?? probe.addresses[0] ?? ''}:${flags?.get('secure-port') ?? 6443}`;
+  return `https://${flags?.get('advertise-address') ?? probe.addresses[0] ?? ''}:${flags?.get('secure-port') ?? 6443}`;
 }
+
+export const ownServerFlag = (setup: HostSetup): string => `--server=${ownServerUrl(setup)}`;
 
 /** Whether an API server is ready: the one in admin.conf, or the one that `flags` name. */
 export async function queryReady(

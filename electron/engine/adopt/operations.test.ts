@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { certificate, mountingPod, now, observedCluster, observedHost } from '../../../shared/adopt/observed.fixture.ts';
 import { findPodsToRestart, type ObservedHost } from '../../../shared/adopt/observed.ts';
-import type { AdoptedBackup, AdoptedHost } from '../../../shared/adopt/stored.ts';
+import type { AdoptedHost } from '../../../shared/adopt/stored.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
 import type { NodeRequest } from '../node/request.ts';
-import type { CareContext } from './care.ts';
 import { planRenewal } from './renew.ts';
-import { findTool, refuseMismatch } from './restore.ts';
+import type { AdoptedContext } from './planning.ts';
+import { missingMasterProblems } from './restore.ts';
+import { findTool } from './restore-tool.ts';
 
 const { signal } = new AbortController();
 const adminConf = '/etc/kubernetes/admin.conf';
@@ -52,20 +53,24 @@ test('a renewal that ended before it had restarted kube-vip does so, one master 
     // the endpoint answers the third request
     return command.endsWith(adminConf) && commands.length < 3 ? undefined : '';
   });
-  const context: Pick<CareContext, 'cluster' | 'nodeOf' | 'signal'> = {
+  const tasks: { line: string; run: () => Promise<unknown> }[] = [];
+  const context: Pick<AdoptedContext, 'cluster' | 'nodeOf' | 'task'> = {
     cluster: observedCluster(...hosts),
     nodeOf: () => node,
-    signal,
+    task: (name, details, work) => {
+      tasks.push({ line: [name, ...details].join(' '), run: () => work(signal) });
+      return { kind: 'task', name, details };
+    },
   };
-  const { steps } = planRenewal(context as CareContext);
-  expect(steps.map(({ step, hosts: names, details }) => [step, ...names, ...details].join(' '))).toEqual([
-    ...['restart m1 kube-vip', 'await-ready m1', 'restart m2 kube-vip', 'await-ready m2'],
-    'await-endpoint m1 m2',
+  const { steps } = planRenewal(context as AdoptedContext);
+  expect(steps.map(({ kind, node: { name }, needs = [] }) => `${kind.title}/${name} after ${needs.join()}`)).toEqual([
+    ...['restart/m1 after ', 'await-ready/m1 after restart/m1', 'restart/m2 after await-ready/m1'],
+    ...['await-ready/m2 after restart/m2', 'await-endpoint/m1 after await-ready/m2', 'await-endpoint/m2 after await-ready/m2'],
   ]);
-  await steps[0]?.run();
+  await tasks.find(({ line }) => line === 'restart kube-vip')?.run();
   expect(commands.splice(0).filter((command) => command.includes('barque-stop'))).toEqual([expect.stringMatching(/ 50 100$/)]);
-  await steps.at(-1)?.run();
-  expect(commands).toHaveLength(4);
+  await tasks.at(-1)?.run();
+  expect(commands).toHaveLength(3);
 });
 
 function member(host: ObservedHost) {
@@ -98,10 +103,7 @@ test.each<[string, Partial<AdoptedHost>, boolean]>([
   ['a removed member in etcd’s database', {}, false],
 ])('a restore without %s', (_, change, isRefused) => {
   const cluster = observedCluster();
-  const members = cluster.hosts.slice(0, 3).map(member);
-  const backup = { kubernetes: '1.36.2', etcd: { members: members.map(({ etcd }) => etcd.peerUrls) } } as AdoptedBackup;
   const entry = { name: '10.0.0.9', address: '10.0.0.9', port: 22, addresses: ['10.0.0.9'], roles: [], ...change };
   const unreachable = [{ entry, problems: [problem('adopt.other-cluster', {})] }];
-  const check = expect(() => refuseMismatch({ ...cluster, unreachable }, members, backup));
-  (isRefused ? check : check.not).toThrow('adopt.other-cluster');
+  expect(missingMasterProblems({ ...cluster, unreachable })).toHaveLength(Number(isRefused));
 });

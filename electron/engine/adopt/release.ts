@@ -1,63 +1,73 @@
+import { noticeTexts } from '../../../shared/adopt/care-messages.ts';
+import type { ObservedHost } from '../../../shared/adopt/observed.ts';
 import { removeRestoreDataScript, removeScheduleScript } from '../../../shared/adopt/scripts.ts';
+import * as kinds from '../../../shared/adopt/steps.ts';
 import { evictedAnnotation } from '../../../shared/cluster/health/workloads.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
+import { drillLabel } from '../../../shared/operations/drill/probes.ts';
+import { everythingKept, sentences } from '../../../shared/operations/impact.ts';
 import { cordonLabels } from '../../../shared/operations/planner/drain.ts';
 import { problem } from '../../../shared/problems/problem.ts';
+import type { Node } from '../node/node.ts';
 import { concurrently } from '../util/concurrently.ts';
-import { scheduleFiles, snapshotDirectory } from './backup.ts';
-import { type CareContext, type CarePlan, mustRun, stepOn, unreachableProblems } from './care.ts';
-import { deleteTestNamespaces } from './drill.ts';
+import { mustRun } from './host-commands.ts';
 import { ownServerFlag } from './inspect-host.ts';
+import { type AdoptedContext, type AdoptedPlan, inStages, stepsOn, unreachableProblems } from './planning.ts';
+import { scheduleFiles } from './schedule.ts';
 import { forgetAdopted } from './store.ts';
 
 /** The arguments of kubectl that remove what Barque has added to the API. A cordoned node stays cordoned. */
 const objectRemovals = [
   ['label', 'nodes', '--all', ...Object.values(cordonLabels).map((label) => `${label}-`)],
   ['annotate', 'nodes', '--all', `${evictedAnnotation}-`],
-  deleteTestNamespaces,
+  ['delete', 'namespace', '-l', drillLabel, '--wait=false'],
 ];
 
+/** Barque's state on a host, and where an earlier release kept a snapshot until it had been copied. */
+const ownDirectories = [barqueFiles.state, '/var/lib/barque-snapshot'];
+
 /** Plans the removal of all that Barque has left in the cluster and on its hosts. The certificates stay as they are now. */
-export function planRelease({ workspace, cluster, nodeOf, signal }: CareContext): CarePlan {
+export function planRelease(context: AdoptedContext): AdoptedPlan {
+  const { workspace, cluster, nodeOf, signal: planning } = context;
   const { hosts } = cluster;
-  const hasSnapshots = hosts.some(({ probe }) => probe.snapshots.length > 0);
-  const keptData = hosts.flatMap((host) => host.keptData);
   const masters = hosts.filter(({ apiServer }) => apiServer?.ok).slice(0, 1);
-  const paths = [
-    ...keptData,
-    ...(hosts.some(({ probe }) => probe.backupIntervalHours !== undefined) ? scheduleFiles : []),
-    ...(hasSnapshots ? [barqueFiles.backups] : []),
+  const losses = [
+    ...(hosts.some(({ keptData }) => keptData.length > 0) ? [noticeTexts['kept-data-deleted']] : []),
+    ...(hosts.some(({ probe }) => probe.snapshots.length > 0) ? [noticeTexts['snapshots-deleted']] : []),
   ];
+  const listFiles = ({ keptData, probe }: ObservedHost) => [
+    ...keptData,
+    ...(probe.backupIntervalHours === undefined ? [] : scheduleFiles),
+    ...(probe.snapshots.length > 0 ? [barqueFiles.backups] : []),
+  ];
+  const removeObjects = async (node: Node, master: ObservedHost, signal: AbortSignal) => {
+    for (const args of objectRemovals)
+      await mustRun(node, `kubectl ${args.join(' ')}`, 300, kubectl(master.layout, ownServerFlag(master), ...args), signal);
+  };
+  const removeFiles = async (node: Node, host: ObservedHost, signal: AbortSignal) => {
+    const staged = [...host.certificates, ...host.embeddedAuthorities].map(({ path }) => `${path}.barque-new`);
+    for (const argv of [
+      removeScheduleScript(),
+      removeRestoreDataScript(...(host.etcd ? [host.etcd.dataDirectory] : [])),
+      ['rm', '-rf', ...ownDirectories, ...staged],
+    ])
+      await mustRun(node, 'rm', 300, argv, signal);
+  };
   return {
-    steps: [
-      ...stepOn('remove-objects', masters, [], async (master) => {
-        for (const args of objectRemovals)
-          await mustRun(
-            nodeOf(master),
-            `kubectl ${args.join(' ')}`,
-            300,
-            kubectl(master.layout, ownServerFlag(master), ...args),
-            signal,
-          );
-      }),
-      ...stepOn('remove-leftovers', hosts, paths, async (host) => {
-        const staged = [...host.certificates, ...host.embeddedAuthorities].map(({ path }) => `${path}.barque-new`);
-        for (const argv of [
-          ['rm', '-rf', snapshotDirectory, ...staged],
-          removeRestoreDataScript(...(host.etcd ? [host.etcd.dataDirectory] : [])),
-          removeScheduleScript('snapshots'),
-        ])
-          await mustRun(nodeOf(host), 'rm', 300, argv, signal);
-      }),
-      { step: 'forget', hosts: [], details: [], run: () => forgetAdopted(workspace) },
-    ],
-    notices: [
-      ...(keptData.length > 0 ? (['kept-data-deleted'] as const) : []),
-      ...(hasSnapshots ? (['snapshots-deleted'] as const) : []),
-    ],
-    warnings: [...unreachableProblems(cluster), ...(masters.length === 0 ? [problem('adopt.api-down', {})] : [])],
+    steps: inStages(
+      stepsOn(context, ['leave', kinds.removeObjects], masters, removeObjects),
+      stepsOn(context, ['leave', kinds.removeLeftovers], hosts, removeFiles, listFiles),
+      stepsOn(context, ['leave', kinds.forgetHosts], hosts.slice(0, 1), () => forgetAdopted(workspace)),
+    ),
+    leftOut: [...unreachableProblems(cluster), ...(masters.length === 0 ? [problem('adopt.api-down', {})] : [])],
+    describeImpact: ({ typicalSeconds: seconds }) => ({
+      ...{ lost: sentences(...losses), kept: everythingKept, seconds },
+      risk: losses.length > 0 ? 'data-loss' : undefined,
+    }),
     // the leases are in this directory
-    finish: () => concurrently(hosts, 16, (host) => mustRun(nodeOf(host), 'rm', 60, ['rm', '-rf', barqueFiles.run], signal)),
+    afterRelease: async () => {
+      await concurrently(hosts, 16, (host) => mustRun(nodeOf(host), 'rm', 60, ['rm', '-rf', barqueFiles.run], planning));
+    },
   };
 }

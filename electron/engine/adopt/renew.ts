@@ -12,23 +12,29 @@ import {
   type ObservedHost,
   processesIn,
 } from '../../../shared/adopt/observed.ts';
-import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
 import { encodedSubject } from '../secrets/pki/authority.ts';
 import { DAY, MINUTE, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
 import { parseCertificatePem } from '../secrets/pki/inspect.ts';
-import {
-  awaitReady,
-  type CareContext,
-  type CarePlan,
-  pollUntilReady,
-  stepOn,
-  stopPods,
-  systemctl,
-  unreachableProblems,
-} from './care.ts';
 import { readAuthorityKey, replaceCertificate } from './certificate-files.ts';
 import { inspectSetup, isIssuedBy, queryReady } from './inspect-host.ts';
+import {
+  type AdoptedContext,
+  type AdoptedPlan,
+  type AdoptedStep,
+  clusterHostsOf,
+  inStages,
+  isControlPlane,
+  stepsOn,
+  unreachableProblems,
+} from './planning.ts';
+import { awaitReady, pollUntilReady, stopPods, systemctl } from './host-commands.ts';
+import * as kinds from '../../../shared/adopt/steps.ts';
+import type { AdoptedHost } from '../../../shared/adopt/stored.ts';
+import { controlPlaneRestarts, everythingKept, podsKeepRunning, sentences } from '../../../shared/operations/impact.ts';
+import { rollOver } from '../../../shared/operations/planner/rolling-update.ts';
+import type { StepKind } from '../../../shared/plan/step-kind.ts';
 
 /** A CA whose private key is on a host. */
 interface Signer {
@@ -102,18 +108,18 @@ interface RenewalOptions {
   /** The files that it replaces. */
   readonly alsoReplaced?: (host: ObservedHost) => readonly string[];
   /** Plans the work on the hosts that are discovered only after the API has come back. */
-  readonly planOthers?: (context: CareContext, only: HostFilter) => CarePlan | Promise<CarePlan>;
+  readonly planOthers?: (context: AdoptedContext, only: HostFilter) => AdoptedPlan | Promise<AdoptedPlan>;
 }
 
 /** Plans the renewal of the leaf certificates that expire within a year. Their keys, names, extensions and lifetimes stay. */
-export function planRenewal(context: CareContext, options: RenewalOptions = {}): CarePlan {
+export function planRenewal(context: AdoptedContext, options: RenewalOptions = {}): AdoptedPlan {
   const {
     only = () => true,
     alsoRestart,
     alsoReplaced,
-    planOthers = (later: CareContext, filter: HostFilter) => planRenewal(later, { only: filter }),
+    planOthers = (later: AdoptedContext, filter: HostFilter) => planRenewal(later, { only: filter }),
   } = options;
-  const { cluster, nodeOf, signal } = context;
+  const { cluster, isResumed } = context;
   const now = Date.now();
   const examined = cluster.hosts.filter(only).map((host) => {
     const due = host.certificates
@@ -147,7 +153,8 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
   const work = examined
     .map((one): HostWork => one.work)
     .filter(({ renewals, restarts }) => renewals.length + restarts.length > 0);
-  if (work.length === 0) throwAll(unsigned);
+  // a refusal would keep an interrupted renewal unfinished for ever
+  if (work.length === 0 && !isResumed) throwAll(unsigned);
   throwAll(
     work.flatMap(({ skew, entry }) =>
       Math.abs(skew) > maxSkewMs
@@ -155,81 +162,98 @@ export function planRenewal(context: CareContext, options: RenewalOptions = {}):
         : [],
     ),
   );
-  const controlPlane = work.filter((host) => isMaster(host) || host.etcd !== undefined);
+  const controlPlane = work.filter(isControlPlane);
   const { batches, blockers } = planRestarts(cluster, controlPlane, ({ restarts }) => restarts.includes('etcd'));
   throwAll(blockers);
   const signed = new Map<Renewal, string>();
-  const renewOn = (hosts: readonly HostWork[]) => [
-    ...stepOn(
-      'replace-certificates',
-      hosts.filter(({ renewals }) => renewals.length > 0),
-      hosts.flatMap(({ renewals }) => renewals.map(({ certificate }) => certificate.path)),
-      async (host) => {
-        for (const renewal of host.renewals)
-          await replaceCertificate(nodeOf(host), renewal.certificate, signed.get(renewal) ?? '', signal);
-      },
-    ),
-    ...stepOn(
-      'restart',
-      hosts.filter(({ restarts }) => restarts.length > 0),
-      hosts.flatMap(({ restarts }) => restarts),
-      (host) => restart(nodeOf(host), host, signal),
-    ),
-    ...stepOn(
-      'await-ready',
-      hosts.filter((host) => controlPlane.includes(host)),
-      [],
-      async (host) => {
-        await awaitReady(context, host);
-        await awaitOtherPods(nodeOf(host), host, signal);
-      },
-    ),
-  ];
   const renewals = work.flatMap((host) => host.renewals);
   const members = listUnrecognisedMembers(cluster);
   if (members.length === 0 && !cluster.hosts.some(({ etcd }) => etcd)) members.push('--etcd-servers');
-  const warnings = [
+  const leftOut = [
     ...unsigned,
     ...(members.length > 0 ? [problem('adopt.etcd-left-out', { members })] : []),
     ...unreachableProblems(cluster),
     // without the API, and without work that brings it back, nodes may be unknown
     ...(cluster.objects === undefined && controlPlane.length === 0 ? [problem('adopt.api-down', {})] : []),
   ];
-  const leftOut: Problem[] = [];
-  const renewOthers = async () => {
-    const known = new Set(cluster.hosts.map((host) => nodeOf(host).host));
-    const plan = await planOthers(
-      { ...context, cluster: await context.observe(signal) },
-      (host) => !known.has(nodeOf(host).host),
-    );
-    for (const step of plan.steps) await step.run();
-    await plan.finish?.();
-    leftOut.push(...plan.warnings);
+  const renewOthers = async (signal: AbortSignal) => {
+    const isNew: HostFilter = ({ entry }) => !cluster.hosts.some((known) => isSameLogin(known.entry, entry));
+    await context.runLater(await planOthers({ ...context, cluster: await context.observe(signal), signal }, isNew), signal);
   };
-  const awaitEndpoint = (host: HostWork) => {
+  const awaitEndpoint = (node: Node, host: HostWork, signal: AbortSignal) => {
     const findUnready = async () => {
-      const ready = await queryReady(nodeOf(host), host, [], signal);
+      const ready = await queryReady(node, host, [], signal);
       return ready.ok ? undefined : ([host.endpoint?.url ?? 'endpoint', ready] as const);
     };
-    return pollUntilReady(nodeOf(host), findUnready, signal);
+    return pollUntilReady(node, findUnready, signal);
   };
+  const once = (kind: StepKind, isNeeded: boolean, run: (signal: AbortSignal) => Promise<void>) =>
+    stepsOn(context, ['certificates', kind], cluster.hosts.slice(0, Number(isNeeded)), (_, __, signal) => run(signal));
+  const masters = controlPlane.filter(isMaster);
   return {
-    steps: [
-      ...(renewals.length === 0
-        ? []
-        : [{ step: 'sign' as const, hosts: [], details: [], run: () => sign(context, renewals, signed) }]),
-      ...batches.flatMap(renewOn),
-      ...renewOn(work.filter((host) => !controlPlane.includes(host))),
-      ...(cluster.objects === undefined && controlPlane.length > 0
-        ? [{ step: 'renew-others' as const, hosts: [], details: [], run: renewOthers }]
-        : []),
-      ...stepOn('await-endpoint', controlPlane.filter(isMaster), [], awaitEndpoint),
-    ],
-    notices: controlPlane.length === 0 ? [] : ['api-interrupted', 'copied-kubeconfigs'],
-    warnings,
-    // what turned out only while it ran
-    finish: () => Promise.resolve(leftOut).then(throwAll),
+    steps: inStages(
+      once(kinds.sign, renewals.length > 0, (signal) => sign(context, renewals, signed, signal)),
+      ...[...batches, work.filter((host) => !isControlPlane(host))].map((batch) => renewOn(context, batch, signed)),
+      once(kinds.renewOthers, cluster.objects === undefined && controlPlane.length > 0, renewOthers),
+      stepsOn(context, ['endpoint', kinds.awaitEndpoint], masters, awaitEndpoint),
+    ),
+    notices: controlPlane.length === 0 ? [] : ['copied-kubeconfigs'],
+    leftOut,
+    isAllAtOnce: masters.length > 1 && batches.length === 1,
+    describeImpact: (plan) => ({
+      kept: everythingKept,
+      interrupted: sentences(masters.length > 0 && controlPlaneRestarts(plan), podsKeepRunning),
+      seconds: plan.typicalSeconds,
+    }),
   };
+}
+
+const isSameLogin = (one: AdoptedHost, other: AdoptedHost): boolean => one.address === other.address && one.port === other.port;
+
+/** Renews hosts at the same time. A single one that serves goes through the rolling update, which checks the others first. */
+function renewOn(context: AdoptedContext, hosts: readonly HostWork[], signed: ReadonlyMap<Renewal, string>): AdoptedStep[] {
+  const { cluster } = context;
+  const replace = async (node: Node, { renewals }: HostWork, signal: AbortSignal) => {
+    for (const renewal of renewals) await replaceCertificate(node, renewal.certificate, signed.get(renewal) ?? '', signal);
+  };
+  const awaitHost = async (node: Node, host: HostWork, signal: AbortSignal) => {
+    await awaitReady(node, cluster, host, signal);
+    await awaitOtherPods(node, host, signal);
+  };
+  const replacements = stepsOn(
+    context,
+    ['certificates', kinds.replaceCertificates],
+    hosts.filter(({ renewals }) => renewals.length > 0),
+    replace,
+    ({ renewals }) => renewals.map(({ certificate }) => certificate.path),
+  );
+  const restarting = hosts.filter(({ restarts }) => restarts.length > 0);
+  const restarts = stepsOn(context, ['control-plane', kinds.restart], restarting, restart, (host) => host.restarts);
+  const waits = stepsOn(context, ['control-plane', kinds.awaitReady], hosts.filter(isControlPlane), awaitHost);
+  const [host] = restarting;
+  const isServing = hosts.length === 1 && host !== undefined && (hasEtcdLeader(host) || host.apiServer?.ok === true);
+  if (!isServing) return inStages(replacements, restarts, waits);
+  const site = clusterHostsOf(cluster);
+  const changes = restarts.flatMap(({ resources }) => resources);
+  const update = {
+    phase: 'control-plane',
+    kind: kinds.restart,
+    returnStep: kinds.awaitReady,
+    needs: [],
+    despiteNospace: true,
+  } as const;
+  const rolling = rollOver(
+    // an API server that is down may be waiting for its own turn
+    { ...site, masters: site.masters.filter(({ observed }) => observed.apiServer?.ok) },
+    site.all.filter(({ name }) => name === host.entry.name),
+    update,
+    () => ({
+      releasesVip: host.apiServer?.ok === true,
+      ...(host.restarts.includes('etcd') ? { etcdChanges: changes } : { changes }),
+      healthChecks: waits.flatMap(({ resources }) => resources),
+    }),
+  );
+  return inStages(replacements, rolling);
 }
 
 /** Waits for the restarted pods that were running, so that a VIP does not lose one holder after the other. */
@@ -246,7 +270,12 @@ async function awaitOtherPods(node: Node, host: HostWork, signal: AbortSignal): 
 }
 
 /** Signs all certificates before any is replaced. The CAs' keys are only held in memory. */
-async function sign({ nodeOf, signal }: CareContext, renewals: readonly Renewal[], signed: Map<Renewal, string>): Promise<void> {
+async function sign(
+  { nodeOf }: AdoptedContext,
+  renewals: readonly Renewal[],
+  signed: Map<Renewal, string>,
+  signal: AbortSignal,
+): Promise<void> {
   const keys = new Map<HostCertificate, KeyObject | undefined>();
   for (const renewal of renewals) {
     const { host, authority } = renewal.signer;

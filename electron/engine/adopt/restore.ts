@@ -1,61 +1,202 @@
-import { randomUUID } from 'node:crypto';
-import { z } from 'zod';
 import { apiVersionOf } from '../../../shared/adopt/assess.ts';
 import { checkEncryptionKeys, findKeysAt } from '../../../shared/adopt/encryption.ts';
-import { type EtcdMember, kubeletUnit, staticPodNames } from '../../../shared/adopt/layout.ts';
+import { kubeletUnit, staticPodNames } from '../../../shared/adopt/layout.ts';
 import { isMaster, type ObservedCluster, type ObservedHost } from '../../../shared/adopt/observed.ts';
 import { swapMemberScript } from '../../../shared/adopt/scripts.ts';
-import type { AdoptedBackup, AdoptedHost } from '../../../shared/adopt/stored.ts';
+import type { AdoptedBackup } from '../../../shared/adopt/stored.ts';
 import { formatBackupName, parseBackupTime, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
-import { ctr } from '../../../shared/model/host-layout.ts';
-import { digest as imageId } from '../../../shared/model/scalars.ts';
-import { tryParseJson } from '../../../shared/model/text/json.ts';
-import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
-import { run, uploadBlob } from '../node/verbs.ts';
+import { run, uploadBlob, put, read, statPaths } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { readBackupKey, snapshotFile } from '../workspace/backups/backups.ts';
 import { verifyBackupFile } from '../workspace/backups/save-snapshot.ts';
 import { decryptChunks } from '../workspace/backups/sealed-file.ts';
-import {
-  awaitReady,
-  type CareContext,
-  type CarePlan,
-  commandFailed,
-  makeWorkDirectory,
-  mustRun,
-  type PlannedStep,
-  stepOn,
-  stopPods,
-  systemctl,
-  unreachableProblems,
-} from './care.ts';
 import { readEncryptionConfig } from './inspect-host.ts';
 import { listAdoptedBackups, readBackupKeys } from './store.ts';
-
-type MemberHost = ObservedHost & { readonly etcd: EtcdMember };
-/** A program that restores snapshots, and the reference of the image that has it. */
-interface Tool {
-  readonly name: 'etcdutl' | 'etcdctl';
-  readonly image: string;
-}
+import {
+  type AdoptedContext,
+  type AdoptedPlan,
+  type AdoptedStep,
+  inStages,
+  isControlPlane,
+  stepsOn,
+  unreachableProblems,
+} from './planning.ts';
+import { awaitReady, commandFailed, makeWorkDirectory, mustRun, stopPods, systemctl } from './host-commands.ts';
+import * as kinds from '../../../shared/adopt/steps.ts';
+import type { RequestOf } from '../../../shared/operations/requests.ts';
+import { noticeTexts } from '../../../shared/adopt/care-messages.ts';
+import type { CleanupStep } from '../../../shared/operations/operation.ts';
+import { changeOf, requestOf } from '../../../shared/operations/unfinished/rules.ts';
+import { stepId } from '../../../shared/plan/step-draft.ts';
+import type { StepKind } from '../../../shared/plan/step-kind.ts';
+import { clearSnapshot, restartKubelet, startControlPlane, stopControlPlane } from '../../../shared/plan/steps/backup.ts';
+import { findTool, type MemberHost, type Tool, toolCommand } from './restore-tool.ts';
+import { describeUnfinished } from './unfinished.ts';
 
 /** Inside the data directory, which may be a file system of its own: the restored member is then moved by a rename. */
 const workDirectoryOf = ({ etcd }: MemberHost): string => `${etcd.dataDirectory}/barque-restore`;
 
+/** In a restored member's directory: the time of the request that restored it. It moves with the data, so it cannot be wrong. */
+const markerIn = (directory: string): string => `${directory}/member/barque-restore`;
+const keptDirectory = ({ etcd }: MemberHost, time: number): string =>
+  `${etcd.dataDirectory}/barque-before-restore-${formatBackupName(new Date(time))}`;
+
+const listMembers = ({ hosts }: ObservedCluster): MemberHost[] =>
+  hosts.filter((host): host is MemberHost => host.etcd !== undefined);
+
 /**
  * Plans the restore of a backup on the cluster's etcd members. Every member restores the snapshot beside its data before anything
- * is stopped, so a full disk or a damaged snapshot causes no outage.
- * @throws {ProblemError} `adopt.unknown-backup`, `adopt.cannot-restore`, `adopt.encryption-key`, `backup.unreadable`, and those of unreachable masters
+ * is stopped, so a full disk or a damaged snapshot causes no outage. A resumed restore keeps the members that it has restored, and
+ * what was written to them since.
+ * @throws {ProblemError} `adopt.not-confirmed`, `adopt.unknown-backup`, `adopt.cannot-restore`, `adopt.encryption-key`, `backup.unreadable`, and those of unreachable masters
  */
-export async function planRestore(context: CareContext, name: string): Promise<CarePlan> {
+export async function planRestore(context: AdoptedContext, asked: RequestOf<'restore'>): Promise<AdoptedPlan> {
+  const { workspace, cluster, unfinished, nodeOf } = context;
+  const { name } = workspace.cluster;
+  if (asked.cluster !== name) throw new ProblemError(problem('adopt.not-confirmed', { name }));
+  const earlier = unfinished.find((run) => changeOf(run) === 'data');
+  const begun = earlier && requestOf(earlier);
+  const request = begun?.operation === 'restore' && begun.backup === asked.backup ? { ...asked, ordered: begun.ordered } : asked;
+  const isRestored = async (host: MemberHost, signal: AbortSignal) =>
+    (await nodeOf(host).request([read(markerIn(host.etcd.dataDirectory), 100)], signal))[0]?.toString() === request.ordered;
+  const members = listMembers(cluster);
+  const restored = await Promise.all(members.map((host) => isRestored(host, context.signal)));
+  const pending = members.filter((_, index) => !restored[index]);
+  const onlyStarts = members.length > 0 && pending.length === 0;
+  const missing = missingMasterProblems(cluster);
+  if (!onlyStarts && missing.length > 0) throwAll([...missing, ...(earlier ? [describeUnfinished(earlier)] : [])]);
+  const { steps: preparation = [], ...prepared } = onlyStarts ? {} : await planPreparation(context, request, pending);
+  const keptOn = (host: MemberHost) => keptDirectory(host, earlier?.startedAt ?? context.startedAt);
+  const swap = async (node: Node, host: MemberHost, signal: AbortSignal) => {
+    const directory = workDirectoryOf(host);
+    if (!(await isRestored(host, signal))) await swapMember(node, host, `${directory}/data/member`, keptOn(host), signal);
+    await mustRun(node, 'rm', 300, ['rm', '-rf', directory], signal);
+  };
+  const { steps, cleanup = [], ...common } = planSwaps(context, kinds.swapData, pending, swap, keptOn);
+  const awaitHost = (node: Node, host: ObservedHost, signal: AbortSignal) => awaitReady(node, cluster, host, signal);
+  const waits = stepsOn(context, ['control-plane', kinds.awaitReady], cluster.hosts.filter(isControlPlane), awaitHost);
+  // the copies have the cluster's Secrets, and take the disk space that may have been lacking
+  const removals = removeCopies(context, pending).map((step) => whenFailed(step, kinds.prepareRestore, kinds.swapData));
+  return {
+    ...{ ...common, ...prepared, request },
+    steps: inStages(preparation, steps, waits, restartKubelets(context)),
+    cleanup: [...cleanup, ...removals],
+    describeImpact: ({ typicalSeconds: seconds }) => ({
+      ...(!onlyStarts && { lost: noticeTexts['data-lost'], interrupted: noticeTexts['api-down'], risk: 'data-loss' }),
+      ...{ kept: keptByRestore, seconds },
+    }),
+  };
+}
+
+const keptByRestore = {
+  en: 'The data in persistent volumes, which is not restored, and etcd’s current data, next to the restored data.',
+  zh: '持久卷中的数据（不会恢复），以及 etcd 当前的数据（保留在恢复后的数据旁）。',
+};
+
+/** Plans the way back from an unfinished restore. It does not wait for the API: the previous data may be why there was a restore. */
+export function planUndo(context: AdoptedContext): AdoptedPlan {
+  const { cluster, unfinished, startedAt } = context;
+  const earlier = unfinished.find((run) => changeOf(run) === 'data');
+  if (earlier === undefined) throw new ProblemError(problem('adopt.nothing-to-undo', {}));
+  const keptOn = (host: MemberHost) => keptDirectory(host, earlier.startedAt);
+  const members = listMembers(cluster);
+  const swapped = members.filter((host) => host.keptData.includes(keptOn(host)));
+  const swapBack = async (node: Node, host: MemberHost, signal: AbortSignal) => {
+    const [[kept]] = await node.request([statPaths([keptOn(host)])], signal);
+    if (kept?.type === 'directory') await swapMember(node, host, keptOn(host), keptDirectory(host, startedAt), signal);
+  };
+  const plan = planSwaps(context, kinds.swapBack, swapped, swapBack, keptOn);
+  return {
+    ...plan,
+    steps: inStages(plan.steps, removeCopies(context, members), swapped.length > 0 ? restartKubelets(context) : []),
+  };
+}
+
+/**
+ * Stops the control plane, changes the data of these members, and starts it. After a failure every host that can be reached is
+ * started again: all with their previous data, or, once one has begun to change it, all with the new.
+ */
+function planSwaps(
+  context: AdoptedContext,
+  kind: StepKind,
+  members: readonly MemberHost[],
+  swap: (node: Node, host: MemberHost, signal: AbortSignal) => Promise<void>,
+  keptOn: (host: MemberHost) => string,
+): AdoptedPlan {
+  const { cluster } = context;
+  const controlPlane = cluster.hosts.filter(isControlPlane);
+  const missing = missingMasterProblems(cluster);
+  let isSwapping = false;
+  const swapFirst = (...args: Parameters<typeof swap>) => {
+    isSwapping = true;
+    return swap(...args);
+  };
+  const start = (node: Node, host: ObservedHost, signal: AbortSignal) =>
+    systemctl(node, ['start', '--no-block', ...unitsOf(host)], signal);
+  const revive = async (node: Node, host: ObservedHost, signal: AbortSignal) => {
+    const member = members.find(({ entry }) => entry === host.entry);
+    if (isSwapping && member) await swap(node, member, signal);
+    await start(node, host, signal);
+  };
+  const stopped = members.length > 0 ? controlPlane : [];
+  return {
+    steps: inStages(
+      stepsOn(context, ['control-plane', stopControlPlane], stopped, stop),
+      stepsOn(context, ['etcd', kind], members, swapFirst, (host) => [keptOn(host)]),
+      stepsOn(context, ['control-plane', startControlPlane], controlPlane, start),
+    ),
+    cleanup: stepsOn(context, ['control-plane', startControlPlane], stopped, revive).map((step) =>
+      whenFailed(step, stopControlPlane, startControlPlane),
+    ),
+    leftOut: unreachableProblems(cluster),
+    extension: {
+      // a missing master may have other data than the rest, so the operation stays unfinished
+      verdict: (result) =>
+        result.outcome === 'success' && missing.length > 0 ? { ...result, outcome: 'failed', problems: missing } : result,
+    },
+  };
+}
+
+/** Makes a step a clean-up for its host. */
+const whenFailed = (step: AdoptedStep, after: StepKind, unless: StepKind): CleanupStep<AdoptedStep['node']> => ({
+  ...{ ...step, target: { name: `${step.node.name}@cleanup` }, timeoutSeconds: 600 },
+  ...{ ifStarted: stepId(after, step.node), unlessSucceeded: stepId(unless, step.node) },
+});
+
+const removeCopies = (context: AdoptedContext, members: readonly MemberHost[]): AdoptedStep[] =>
+  stepsOn(context, ['etcd', clearSnapshot], members, (node, host, signal) =>
+    mustRun(node, 'rm', 300, ['rm', '-rf', workDirectoryOf(host)], signal),
+  );
+
+const restartKubelets = (context: AdoptedContext): AdoptedStep[] =>
+  stepsOn(
+    context,
+    ['workers', restartKubelet],
+    context.cluster.hosts.filter((host) => !unitsOf(host).includes(kubeletUnit) && host.probe.units.get(kubeletUnit)?.isActive),
+    (node, _, signal) => systemctl(node, ['restart', kubeletUnit], signal),
+  );
+
+async function swapMember(node: Node, host: MemberHost, source: string, kept: string, signal: AbortSignal): Promise<void> {
+  // a host that has rebooted since it was stopped runs its member again
+  await stop(node, host, signal);
+  await mustRun(node, 'mv', 300, swapMemberScript(host.etcd.dataDirectory, source, kept), signal);
+}
+
+/** Checks that the backup fits the cluster, and plans its restore beside the data of these members. */
+async function planPreparation(
+  context: AdoptedContext,
+  { backup: name, ordered }: RequestOf<'restore'>,
+  pending: readonly MemberHost[],
+): Promise<Pick<AdoptedPlan, 'steps' | 'notices' | 'warnings'>> {
   const { workspace, cluster, authority, nodeOf, signal } = context;
   const backups = (await listAdoptedBackups(workspace)).filter((one) => one.authority === authority);
   const backup = backups.find((one) => one.name === name);
   const key = backup && (await readBackupKey(workspace, name));
   if (!backup || !key)
     throw new ProblemError(problem('adopt.unknown-backup', { name, known: backups.slice(0, 10).map((one) => one.name) }));
-  const members = cluster.hosts.filter((host): host is MemberHost => host.etcd !== undefined);
+  const members = listMembers(cluster);
   refuseMismatch(cluster, members, backup);
   const file = snapshotFile(workspace, name, key, backup.snapshot);
   const usedKeys = await verifyBackupFile(file, signal);
@@ -70,87 +211,47 @@ export async function planRestore(context: CareContext, name: string): Promise<C
     ...(await findTool(nodeOf(host), host, signal)),
   }));
   const canBump = tools.every((host) => host.canBump);
-  const now = new Date();
-  // the same for all members; a new token gives them a new cluster ID, so that a member with the old data cannot join them
+  // The same for all members, also in a resumed run. A new token gives them a new cluster ID, so that a member with the old data
+  // cannot join them.
   const common = [
     `--initial-cluster=${members.flatMap(({ etcd }) => etcd.peerUrls.split(',').map((url) => `${etcd.name}=${url}`)).join(',')}`,
-    `--initial-cluster-token=barque-${formatBackupName(now)}`,
-    ...(canBump ? [`--bump-revision=${revisionBump(backup, now)}`, '--mark-compacted'] : []),
+    `--initial-cluster-token=barque-${ordered}`,
+    ...(canBump ? [`--bump-revision=${revisionBump(backup, parseBackupTime(ordered))}`, '--mark-compacted'] : []),
   ];
-  const prepare = async (host: MemberHost & { readonly tool: Tool }) => {
-    const [node, directory] = [nodeOf(host), workDirectoryOf(host)];
-    const { digest, size } = backup.snapshot;
-    await makeWorkDirectory(node, directory, 2 * size, signal);
-    await node.request([uploadBlob(digest, 'none', { size, open: () => decryptChunks(file) }, directory)], signal);
-    const args = [
-      'snapshot',
-      'restore',
-      `${directory}/${digest.replace('sha256:', '')}`,
-      `--data-dir=${directory}/data`,
-      ...common,
-    ];
-    const own = [`--name=${host.etcd.name}`, `--initial-advertise-peer-urls=${host.etcd.peerUrls}`];
-    const command = toolCommand(host, host.tool, [...args, ...own], directory);
-    await mustRun(node, `${host.tool.name} snapshot restore`, snapshotTimeoutSeconds(size, 300), command, signal);
-  };
-  // the copies have the cluster's Secrets, and take the disk space that may have been lacking
-  const removingCopiesOnFailure = (step: PlannedStep): PlannedStep => ({
-    ...step,
-    run: () =>
-      step.run().catch(async (error: unknown) => {
-        const remove = (host: MemberHost) =>
-          nodeOf(host).request([run(60, ['rm', '-rf', workDirectoryOf(host)])], AbortSignal.timeout(30_000));
-        await Promise.allSettled(members.map(remove));
-        throw error;
-      }),
-  });
-  const previousOf = ({ etcd }: MemberHost) => `${etcd.dataDirectory}/barque-before-restore-${formatBackupName(now)}`;
-  const swap = async (host: MemberHost) => {
+  const prepare = async (node: Node, host: MemberHost & { readonly tool: Tool }, abort: AbortSignal) => {
     const directory = workDirectoryOf(host);
-    await mustRun(
-      nodeOf(host),
-      'mv',
-      300,
-      swapMemberScript(host.etcd.dataDirectory, `${directory}/data`, previousOf(host)),
-      signal,
-    );
-    await mustRun(nodeOf(host), 'rm', 300, ['rm', '-rf', directory], signal);
+    const { digest, size } = backup.snapshot;
+    await makeWorkDirectory(node, directory, 2 * size, abort);
+    await node.request([uploadBlob(digest, 'none', { size, open: () => decryptChunks(file) }, directory)], abort);
+    const args = ['snapshot', 'restore', `${directory}/${digest.replace('sha256:', '')}`, `--data-dir=${directory}/data`];
+    const own = [`--name=${host.etcd.name}`, `--initial-advertise-peer-urls=${host.etcd.peerUrls}`];
+    const command = toolCommand(host, host.tool, [...args, ...common, ...own], directory);
+    await mustRun(node, `${host.tool.name} snapshot restore`, snapshotTimeoutSeconds(size, 300), command, abort);
+    await node.request([put(markerIn(`${directory}/data`), 0o600, Buffer.from(ordered), 'secret')], abort);
   };
-  const controlPlane = cluster.hosts.filter((host) => isMaster(host) || host.etcd !== undefined);
-  const workers = cluster.hosts.filter(
-    (host) => !unitsOf(host).includes(kubeletUnit) && host.probe.units.get(kubeletUnit)?.isActive,
-  );
+  const hosts = tools.filter(({ entry }) => pending.some((host) => host.entry === entry));
   return {
-    steps: [
-      ...stepOn('prepare-restore', tools, [name], prepare).map(removingCopiesOnFailure),
-      ...stepOn('stop-control-plane', controlPlane, [], (host) => stop(nodeOf(host), host, signal)),
-      ...stepOn('swap-data', members, members.map(previousOf), swap),
-      ...stepOn('start-control-plane', controlPlane, [], (host) =>
-        systemctl(nodeOf(host), ['start', '--no-block', ...unitsOf(host)], signal),
-      ),
-      ...stepOn('await-ready', controlPlane, [], (host) => awaitReady(context, host)),
-      ...stepOn('restart-kubelets', workers, [], (host) => systemctl(nodeOf(host), ['restart', kubeletUnit], signal)),
-    ],
-    notices: ['data-lost', 'api-down', ...(canBump ? [] : (['revision-not-bumped'] as const))],
-    warnings: unreachableProblems(cluster),
-    risks,
+    steps: stepsOn(context, ['distribute', kinds.prepareRestore], hosts, prepare, () => [name]),
+    notices: canBump ? [] : ['revision-not-bumped'],
+    warnings: risks,
   };
 }
 
 /** Raises the revision to ten for each millisecond since 1970: above any that clients have seen, also after earlier restores. */
-const revisionBump = ({ etcd }: AdoptedBackup, now: Date): number => Math.max(1e9, now.getTime() * 10 - Number(etcd.revision));
+const revisionBump = ({ etcd }: AdoptedBackup, now: number): number => Math.max(1e9, now * 10 - Number(etcd.revision));
 
-export function refuseMismatch(
-  { hosts, unreachable }: ObservedCluster,
-  members: readonly MemberHost[],
-  backup: AdoptedBackup,
-): void {
+/**
+ * A master that keeps running would serve the old data from its cache, and a host without roles may be one. An address that only
+ * etcd has named may be a removed member's; the members are compared with the backup's.
+ */
+export const missingMasterProblems = ({ unreachable }: ObservedCluster): Problem[] =>
+  unreachable.flatMap(({ entry: { roles, name, address, addresses }, problems }) => {
+    const mayBeMaster = roles.length === 0 ? name !== address || addresses.length === 0 : roles.some((role) => role !== 'worker');
+    return mayBeMaster ? problems : [];
+  });
+
+function refuseMismatch({ hosts }: ObservedCluster, members: readonly MemberHost[], backup: AdoptedBackup): void {
   const refuse = (found: string, expected: string) => new ProblemError(problem('adopt.cannot-restore', { found, expected }));
-  // A master that keeps running would serve the old data from its cache, and a host without roles may be one. An address that only
-  // etcd has named may be a removed member's; the members are compared below.
-  const mayBeMaster = ({ roles, name, address, addresses }: AdoptedHost) =>
-    roles.length === 0 ? name !== address || addresses.length === 0 : roles.some((role) => role !== 'worker');
-  throwAll(unreachable.flatMap(({ entry, problems }) => (mayBeMaster(entry) ? problems : [])));
   const describe = (urls: readonly string[]) =>
     `etcd: ${
       urls
@@ -170,58 +271,6 @@ export function refuseMismatch(
   if (other !== undefined) throw refuse(`Kubernetes ${other}`, `Kubernetes ${minor(backup.kubernetes)}`);
   if (members.some(({ etcd }) => etcd.flags.get('wal-dir'))) throw refuse('etcd --wal-dir', 'etcd --data-dir');
   if (members.some(({ etcd, runtime }) => !etcd.unit && runtime.name === 'crio')) throw refuse('CRI-O', 'containerd, Docker');
-}
-
-/** A program of the member's own etcd: on the host, or in a container of its image that has `directory` mounted. */
-function toolCommand(
-  { etcd: { runsAs, unit }, layout, runtime }: MemberHost,
-  { name: tool, image }: Tool,
-  args: readonly string[],
-  directory?: string,
-): string[] {
-  const variable = 'ETCDCTL_API=3';
-  if ('executable' in runsAs) return ['env', variable, layout[tool], ...args];
-  if (unit || runtime.name === 'docker') {
-    const mount = directory === undefined ? [] : [`--volume=${directory}:${directory}`];
-    const options = [
-      '--rm',
-      '--network=none',
-      '--security-opt=label=disable',
-      `--env=${variable}`,
-      ...mount,
-      `--entrypoint=${tool}`,
-    ];
-    return ['docker', 'run', ...options, '--', image, ...args];
-  }
-  const mount = directory === undefined ? [] : ['--mount', `type=bind,src=${directory},dst=${directory},options=rbind:rw`];
-  // ctr does not add the default registry
-  const reference = /^(sha256:|[^/]*[.:][^/]*\/)/.test(image) ? image : `docker.io/${image}`;
-  return ctr(layout, 'run', '--rm', '--env', variable, ...mount, reference, `barque-${randomUUID()}`, tool, ...args);
-}
-
-const imageStatus = z.object({ status: z.object({ id: imageId }) });
-
-/** The ID of a member's image. The kubelet's image service may store it under another name than the manifest's. */
-async function resolveImage(node: Node, { etcd: { runsAs, unit }, runtime }: MemberHost, signal: AbortSignal): Promise<string> {
-  if (!('image' in runsAs)) return '';
-  if (unit || runtime.imageService === '') return runsAs.image;
-  const query = ['crictl', `--image-endpoint=${runtime.imageService}`, 'inspecti', '--output=json', runsAs.image];
-  const [{ output }] = await node.request([run(30, query)], signal);
-  return imageStatus.safeParse(tryParseJson(output)).data?.status.id ?? runsAs.image;
-}
-
-/** etcdutl restores since etcd 3.5, and etcdctl until 3.5. Only later patch releases can bump the revision. */
-export async function findTool(node: Node, host: MemberHost, signal: AbortSignal): Promise<{ tool: Tool; canBump: boolean }> {
-  const image = await resolveImage(node, host, signal);
-  let errors = '';
-  for (const name of ['etcdutl', 'etcdctl'] as const) {
-    const tool = { name, image };
-    const [help] = await node.request([run(120, toolCommand(host, tool, ['snapshot', 'restore', '--help']))], signal);
-    const text = help.output + help.errors;
-    if (text.includes('--initial-cluster-token')) return { tool, canBump: text.includes('--bump-revision') };
-    errors += help.errors;
-  }
-  throw commandFailed(node, 'etcdutl snapshot restore --help', 1, errors);
 }
 
 /** The units that run a host's control plane and etcd member. */

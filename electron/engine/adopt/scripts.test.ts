@@ -61,6 +61,19 @@ describe.skipIf(process.platform !== 'linux')('the scripts for adopted hosts, in
     expect(readdirSync(dir)).toEqual(['member']);
   });
 
+  test('a repeated swap keeps the data from before the first', () => {
+    const swap = (text: string) => {
+      mkdirSync(join(dir, 'restored'));
+      write('restored/db', text);
+      expect(run(scripts.swapMemberScript(dir, join(dir, 'restored'), join(dir, 'previous'))).status).toBe(0);
+    };
+    mkdirSync(join(dir, 'member'));
+    write('member/db', 'original');
+    swap('first');
+    swap('second');
+    expect(['previous', 'member'].map((name) => readFileSync(join(dir, name, 'db'), 'utf8'))).toEqual(['original', 'second']);
+  });
+
   test('a release removes only what restores have left', () => {
     for (const name of ['member', 'member.bak', 'barque-restore', 'barque-before-restore-1']) mkdirSync(join(dir, name));
     run(scripts.removeRestoreDataScript(dir));

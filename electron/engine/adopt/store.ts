@@ -7,6 +7,8 @@ import {
   adoptedKeys,
   type AdoptedRecord,
   adoptedRecord,
+  type AdoptedOperations,
+  adoptedOperations,
 } from '../../../shared/adopt/stored.ts';
 import { backupName } from '../../../shared/cluster/backups/backup.ts';
 import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file.ts';
@@ -19,6 +21,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 type Folder = Pick<Workspace, 'dir'>;
 const recordFile = ({ dir }: Folder): string => join(dir, 'adopted.json');
 const assessmentFile = ({ dir }: Folder): string => join(dir, 'assessment.json');
+const operationsFile = ({ dir }: Folder): string => join(dir, 'operations.json');
 const backupFile = (workspace: Folder, name: string): string => join(backupFolder(workspace, name), 'backup.json');
 const save = (path: string, value: unknown): Promise<void> =>
   writeDurably(path, `${JSON.stringify(value, undefined, 2)}\n`, 0o600);
@@ -30,8 +33,15 @@ export const saveAdopted = (workspace: Folder, record: AdoptedRecord): Promise<v
   save(recordFile(workspace), adoptedRecord.parse(record));
 
 export async function forgetAdopted(workspace: Folder): Promise<void> {
-  for (const path of [recordFile(workspace), assessmentFile(workspace)]) await rm(path, { force: true });
+  for (const path of [recordFile(workspace), assessmentFile(workspace), operationsFile(workspace)])
+    await rm(path, { force: true });
 }
+
+/** @throws {ProblemError} `workspace.*` */
+export const readOperations = (workspace: Folder): Promise<AdoptedOperations | undefined> =>
+  readOwnedJson(operationsFile(workspace), adoptedOperations);
+export const saveOperations = (workspace: Folder, operations: AdoptedOperations): Promise<void> =>
+  save(operationsFile(workspace), operations);
 
 /** The latest assessment. @throws {ProblemError} `workspace.*` */
 export const readAssessment = (workspace: Folder): Promise<Assessment | undefined> =>

@@ -316,7 +316,7 @@ test('a scheduled snapshot is fetched and restored after etcd was lost; a releas
   for (const host of masters) site.hosts.onHost(host).emptyDirectory('/var/lib/barque/backups');
   expect((await site.assess()).codes).toContain('backup-overdue');
   await site.care({ action: 'release' });
-  expect(site.hosts.onHost('master-2').listDiskContents().join('\n')).not.toMatch(/barque-backup|backup-etcd|barque\/backups/);
+  expect(site.hosts.onHost('master-2').listDiskContents().join('\n')).not.toMatch(/barque-backup|backup-etcd|var\/lib\/barque/);
 });
 
 test('etcd is defragmented one member at a time, and not without a member or without disk space', async () => {
@@ -354,6 +354,15 @@ test('a rolling reboot takes the workers first and etcd’s leader last, and lea
   await expect(site.care({ action: 'reboot', nodes: ['master-2'] })).rejects.toThrow('adopt.quorum');
 });
 
+test('behind NAT, a rolling reboot goes on after the master that carries the connections', async () => {
+  const site = await startSite(10);
+  await site.adopt('master-2');
+  const steps = await site.care({ action: 'reboot', nodes: [] });
+  expect(steps.filter((step) => step.startsWith('reboot'))).toEqual(
+    ['worker-1', 'master-2', 'master-3', 'master-1'].map((host) => `reboot ${host}`),
+  );
+});
+
 test('a confirmation says what is lost, and asks for the name only if data or several nodes are at stake', async () => {
   const site = await startSite(10);
   await site.adopt();
@@ -361,7 +370,7 @@ test('a confirmation says what is lost, and asks for the name only if data or se
   expect([backup?.lost, backup?.risk, backup?.kept.en]).toEqual([
     undefined,
     undefined,
-    expect.stringContaining('All Kubernetes objects'),
+    expect.stringContaining('Kubernetes objects'),
   ]);
   const drain = await site.impactOf({ action: 'drain', nodes: ['worker-1'], losePods: true });
   expect([drain?.lost?.en, drain?.risk]).toEqual([expect.stringContaining('Pods without a controller'), undefined]);

@@ -1,16 +1,27 @@
 import { defaultAdoptedName, loginFor } from '../../../shared/adopt/stored.ts';
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
-import { careMeasurement, type adopt as contract } from '../../../shared/contract/adopt.ts';
+import type { adopt as contract } from '../../../shared/contract/adopt.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
 import { listAdoptedBackups, readAssessment, saveAdopted } from '../adopt/store.ts';
 import { openConnectionContext } from '../hosts/connection-context.ts';
-import { adopt, type AssessmentResult, assessAdopted, care, inNewWorkspace, requireAdopted } from '../use-cases/adopt.ts';
+import {
+  adopt,
+  type AssessmentResult,
+  assessAdopted,
+  inNewWorkspace,
+  requireAdopted,
+  type Care,
+  previewAdopted,
+  toCare,
+  toRequest,
+} from '../use-cases/adopt.ts';
 import { createAdoptedWorkspace } from '../use-cases/drafts.ts';
 import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { createUiConnectionInputs, prepareConnections } from './operator.ts';
+import { type RunListener, startRun } from '../use-cases/runs.ts';
 
 const describe = ({ dir, cluster }: Workspace) => ({ dir, name: cluster.name, practice: cluster.practice === true });
 const assessedItem = ({ dir }: Workspace, { assessment, problems }: AssessmentResult) =>
@@ -88,29 +99,38 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
       progressStream<Output<'adopt.care'>>(async (emit, abort) => {
         const workspace = await open(dir);
         const access = { workspace, ...(await prepareConnections(engine, workspace, emit, abort)) };
+        const announce = (care: Care) => emit({ type: 'planned', ...care.summary, warnings: [...care.warnings] });
+        if (dryRun) {
+announce(await previewAdopted(access, toRequest(request), abort, toCare));
+return;
+}
         const beforeStart = new AbortController();
         const cancel = () => beforeStart.abort();
         abort.throwIfAborted();
         abort.addEventListener('abort', cancel, { once: true });
-        const work = care(
-          access,
-          request,
-          {
-            confirm: (preview, warnings) => {
-              emit({ type: 'planned', ...preview, warnings: [...warnings] });
-              abort.removeEventListener('abort', cancel);
-              return Promise.resolve(!dryRun);
-            },
-            step: (step) => emit({ type: 'step', ...step }),
-            measured: (measurement) => emit({ type: 'measured', ...careMeasurement.parse(measurement) }),
+        const planned: { care?: Care } = {};
+        const listener: RunListener = {
+          planned: (...args) => {
+            abort.removeEventListener('abort', cancel);
+            announce((planned.care = toCare(...args)));
           },
-          beforeStart.signal,
-        );
-        running.add(work);
-        const result = await work.finally(() => running.delete(work));
-        if (result.outcome === 'failed') throwAll(result.problems);
-        else if (result.outcome === 'success' && result.isPartial) emit({ type: 'incomplete' });
-        if (result.outcome === 'success' && request.action === 'release') await file.forget(workspace.dir);
+          confirm: () => Promise.resolve(true),
+          event: (event) => {
+            const { step, measured } = planned.care?.translate(event) ?? {};
+            if (step) emit({ type: 'step', ...step });
+            if (measured) emit({ type: 'measured', ...measured });
+          },
+        };
+        const { language } = await file.settings();
+        const options = { workspace, request: toRequest(request), language, openConnection: () => Promise.resolve(access) };
+        const { ended } = await startRun(options, listener, beforeStart.signal);
+        running.add(ended);
+        const end = await ended.finally(() => running.delete(ended));
+        const leftOut = planned.care?.leftOut.length ?? 0;
+        // the client has seen only what the plan left out
+        if (end !== 'declined' && (end.outcome !== 'success' || end.problems.length > leftOut)) throwAll(end.problems);
+        if (leftOut > 0) emit({ type: 'incomplete' });
+        if (request.action === 'release') await file.forget(workspace.dir);
       }, signal),
   };
 }

@@ -17,7 +17,7 @@ const serialLimits = { perHost: 1, overall: 1, uploads: 1 };
  * @returns `run.cleanup-failed` for each step that did not finish; the cause is in the step's event
  */
 export async function runCleanup(
-  cleanup: readonly CleanupStep[],
+  cleanup: readonly CleanupStep<{ readonly name: string }>[],
   { steps: outcomes }: Pick<RunResult, 'steps'>,
   perform: PerformCleanup,
   emit: Emit,

@@ -240,12 +240,13 @@ export async function runQueries(
   queries: readonly HostQuery[],
   { nodes }: Fleet,
   signal: AbortSignal,
+  seconds = querySeconds,
 ): Promise<QueryResultLookup> {
   const hosts = [...new Set(queries.map(({ host }) => host))];
   const answers = await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
     const hostQueries = queries.filter((query) => query.host === host);
     const results = await nodes.get(host)?.request(
-      hostQueries.map(({ argv }) => run(querySeconds, argv)),
+      hostQueries.map(({ argv }) => run(seconds, argv)),
       signal,
     );
     return hostQueries.map((query, index) => [query, results?.[index]] as const);

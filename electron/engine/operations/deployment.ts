@@ -22,6 +22,8 @@ import type { Workspace } from '../workspace/workspace.ts';
 import type { RecordTransition } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import type { Monitoring } from '../../../shared/operations/run/availability.ts';
+import type { Impact, PlanFacts } from '../../../shared/operations/impact.ts';
+import type { Node } from '../node/node.ts';
 
 /** The inputs of a deployment. */
 export interface DeploymentOptions extends SecretSource {
@@ -48,19 +50,33 @@ export interface RunExtension {
 }
 
 /** A run that was planned and diffed against the hosts, but not started. */
-export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
+export interface PlannedRun extends Pick<DeploymentOptions, 'workspace' | 'fleet'> {
+  readonly plan: Plan;
+  /** Set if the plan restarts all masters at the same time to replace their certificates. */
+  readonly isAllAtOnce?: boolean;
+  /** Findings that do not prevent the run: warnings, and accepted blockers. */
+  readonly warnings: readonly Finding[];
+  /** The diffs of each step's resources, in the order of the resources. */
+  readonly diffs: ReadonlyMap<StepId, readonly ResourceDiff[]>;
+  /** The steps that run after a failure or cancellation. */
+  readonly cleanup?: readonly CleanupStep<{ readonly name: string }>[];
+  readonly extension?: RunExtension;
+  /** Saves an untested backup after a failure or cancellation, before the clean-up steps. Returns problems to report. */
+  readonly saveUntestedBackup?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
+  /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
+  readonly finish: (signal: AbortSignal) => Promise<void>;
+  /** Collects notices for the operator after a success. They are reported as the `problems` of the run's result. */
+  readonly findNotices?: (signal: AbortSignal) => Promise<readonly Problem[]>;
+  readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
+}
+
+/** A run on a cluster that has a spec and a record. */
+export interface Deployment extends PlannedRun, Omit<DeploymentOptions, 'addToMask'> {
   readonly site: Site;
   /** The observed state of the cluster. */
   readonly state: ClusterState;
   /** How the run changes the cluster record. */
   readonly recordTransition: RecordTransition;
-  readonly plan: Plan;
-  /** Set if the plan restarts all masters at the same time to replace their certificates. */
-  readonly isAllAtOnce?: boolean;
-  /** Findings that do not prevent the deployment: warnings, and accepted blockers. */
-  readonly warnings: readonly Finding[];
-  /** The diffs of each step's resources, in the order of the resources. */
-  readonly diffs: ReadonlyMap<StepId, readonly ResourceDiff[]>;
   /**
    * Revalidates the plan against a second observation, made once the leases are held. The plan is only valid for the cluster
    * state that it was built from.
@@ -72,25 +88,45 @@ export interface Deployment extends Omit<DeploymentOptions, 'addToMask'> {
    * happens when the run has a journal, so a run that is killed halfway through it can be resumed.
    */
   readonly begin?: () => Promise<ClusterRecord>;
-  /** The steps that run after a failure or cancellation. */
-  readonly cleanup?: readonly CleanupStep[];
   /** Whether to record a missing baseline (a node's file digests, for drift detection) even if the run changes nothing. */
   readonly recordsMissingBaselines?: boolean;
   readonly monitoring?: Monitoring | undefined;
-  readonly extension?: RunExtension;
-  /** Saves an untested backup after a failure or cancellation, before the clean-up steps. Returns problems to report. */
-  readonly saveUntestedBackup?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
-  /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
-  readonly finish: (signal: AbortSignal) => Promise<void>;
-  /** Collects notices for the operator after a success. They are reported as the `problems` of the run's result. */
-  readonly findNotices?: (signal: AbortSignal) => Promise<readonly Problem[]>;
-  readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
+}
+
+/** A run on hosts that no spec describes. */
+export interface RunWithoutSpec extends PlannedRun {
+  readonly masters: readonly string[];
+  readonly createRecorder: (author: { readonly run: string; readonly who: string }) => RunRecorder;
+  /** The plan's impact, where the operation's definition describes other steps. */
+  readonly describeImpact?: ((plan: PlanFacts) => Impact) | undefined;
+}
+
+export type AnyRun = Deployment | RunWithoutSpec;
+
+/** Keeps what the workspace and the masters know of a run, so that other copies of the workspace see it. */
+export interface RunRecorder {
+  /** The owner of the leases; undefined if the run changes nothing, and takes none. */
+  readonly leaseOwner: string | undefined;
+  /** Called under the leases. @throws {ProblemError} if the plan is no longer valid */
+  readonly admit: (signal: AbortSignal) => Promise<void>;
+  /** Called once the run has a journal. */
+  readonly begin?: (signal: AbortSignal) => Promise<void>;
+  /** Called when a lost host's lease was taken again. Another copy of the workspace may have held it in the meantime. */
+  readonly afterReconnect: (node: Node, signal: AbortSignal) => Promise<void>;
+  readonly beforeStep: (step: Step, signal: AbortSignal) => Promise<void>;
+  readonly afterStep?: (step: Step, signal: AbortSignal) => Promise<void>;
+  /** Records a success. @returns problems that do not undo it */
+  readonly commit: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
+  /** What to say after a failure or a cancellation, besides its cause. */
+  readonly adviseAfterFailure?: () => Problem[];
+  /** Called under the leases, however the run has ended. */
+  readonly end?: () => Promise<void>;
 }
 
 /** Returns a function that builds, for a host, the context in which resources are observed and applied. */
 export const createContextFactory =
   (
-    { fleet, bundle }: Pick<DeploymentOptions, 'fleet' | 'bundle'>,
+    { fleet, bundle }: { readonly fleet: Fleet; readonly bundle: ResourceContext['blobs'] },
     cluster: string,
     material: DeferredValueSources,
     snapshotStore?: ResourceContext['saveBackup'],

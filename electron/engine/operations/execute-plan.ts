@@ -1,25 +1,18 @@
-import { init } from '../../../shared/plan/steps/core.ts';
 import type { Step, StepId } from '../../../shared/plan/plan.ts';
 import { isHealthCheck } from '../../../shared/plan/resources/health-check.ts';
-import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
 import { type Skip, resolveSkips } from '../../../shared/operations/run/skipping.ts';
-import { type ClusterRecord, mayHaveData } from '../../../shared/cluster/record.ts';
-import { resolveEndpoint } from '../../../shared/components/chosen.ts';
-import { barqueFiles } from '../../../shared/model/layout.ts';
-import { observedUidAndRevision } from '../../../shared/cluster/state.ts';
-import { deferredForUnreachable } from '../../../shared/operations/planner/scope.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { verifyRequiredBlobs } from '../bundle/verify-contents.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type PerformCleanup, runCleanup } from './cleanup.ts';
-import { listChangingSteps, type Deployment, isSatisfied } from './deployment.ts';
+import { listChangingSteps, type Deployment, isSatisfied, type AnyRun, type PlannedRun, type RunRecorder } from './deployment.ts';
 import { listMissingBlobs } from '../hosts/distribution/missing-blobs.ts';
 import { startBlobDistribution } from '../hosts/distribution/start-distribution.ts';
 import type { BlobDistributor } from '../hosts/distribution/supply.ts';
 import { releaseHostLease, queryHostLease, takeLease } from '../node/lease.ts';
 import type { Node } from '../node/node.ts';
-import { observeCluster } from '../cluster/observe.ts';
 import { type ReconnectPolicy, Reconnector } from '../hosts/reconnect.ts';
 import { limitStepOutput } from '../resources/output-lines.ts';
 import { reconcile } from '../resources/reconcile.ts';
@@ -29,23 +22,13 @@ import { type Mask, maskEvent } from '../workspace/journal/mask.ts';
 import type { PauseGate } from '../util/scheduler/pause.ts';
 import { runSteps } from '../util/scheduler/scheduler.ts';
 import { type RunResult, summarizeSteps } from '../util/scheduler/steps.ts';
-import { savePreviousRecord, archiveRecord } from '../workspace/record.ts';
-import { RecordStore } from '../cluster/replicas.ts';
-import { changesRecord, refuseSupersededRecord, refuseStaleRecord, refuseUnsafeRecordChange } from './current-record.ts';
 import { readAdminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
-import { Baselines } from '../cluster/examine/baselines.ts';
-import type { AnyRequest } from '../../../shared/operations/requests.ts';
-import { listRefusals, RunEntry } from './unfinished.ts';
 import type { ResourceContext } from '../resources/context.ts';
+import { recordDeployment, type RecordOptions, unlessCancelled } from './record-deployment.ts';
+import { resolveEndpoint } from '../../../shared/components/chosen.ts';
 
 /** The options for executing a plan. */
-export interface ExecutionOptions {
-  readonly run: string;
-  readonly request: AnyRequest;
-  /** The run without which a new deployment is not complete. It is recorded as unfinished from the deployment's start. */
-  readonly followedBy?: AnyRequest | undefined;
-  /** Who starts the run, as shown to other operators: `user@machine`. */
-  readonly who: string;
+export interface ExecutionOptions extends RecordOptions {
   readonly maskSecrets: Mask;
   /** Whether the pod network test runs even if nothing was changed. */
   readonly forcePodNetworkTest: boolean;
@@ -69,9 +52,6 @@ export interface ExecutionOptions {
  */
 const limits = { perHost: 3, overall: 64, uploads: 4 };
 
-/** The stored value of the cluster record's `stage` once `kubeadm init` has started. */
-const initStartedStage = 'founding';
-
 /**
  * Executes a plan: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the handover
  * files into the workspace. If there is nothing to change, only the tests run. After a failure or cancellation the clean-up
@@ -79,40 +59,27 @@ const initStartedStage = 'founding';
  * @throws {ProblemError} `bundle.*`, `node.held`, `workspace.stale`, `cluster.*` before anything was changed; a failed step is part
  * of the result
  */
-export async function executePlan(deployment: Deployment, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
-  const { workspace, fleet, site, plan, bundle, recordTransition, extension } = deployment;
+export async function executePlan(deployment: AnyRun, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
+  const { workspace, fleet, plan, extension } = deployment;
   const changes = listChangingSteps(deployment);
   const blobs = neededBlobs(deployment);
-  if (blobs.length > 0) await verifyRequiredBlobs(bundle, blobs, { signal });
+  const hasSpec = 'spec' in deployment;
+  if (hasSpec && blobs.length > 0) await verifyRequiredBlobs(deployment.bundle, blobs, { signal });
 
   const nodes = [...fleet.nodes.values()];
-  const store = new RecordStore(workspace, fleet, { run: options.run, by: options.who }, recordTransition.stored);
-  const entry = new RunEntry(store, options.request, options);
-  const changesCluster = changes.length > 0 || changesRecord(recordTransition, deferredForUnreachable(site));
-  const needsLease = changesCluster || entry.endsEarlierRuns(recordTransition.stored);
-  const acquireLease = (node: Node, abort: AbortSignal) => takeLease(node, site.cluster, options.run, options.who, abort);
+  const recorder = hasSpec ? recordDeployment(deployment, options) : deployment.createRecorder(options);
+  const { leaseOwner = '' } = recorder;
+  const needsLease = leaseOwner !== '';
+  const acquireLease = (node: Node, abort: AbortSignal) => takeLease(node, leaseOwner, options.run, options.who, abort);
   const releaseLeases = () =>
     Promise.allSettled(
-      nodes.map((node) => node.request([releaseHostLease(site.cluster, options.run)], AbortSignal.timeout(10_000))),
+      nodes.map((node) => node.request([releaseHostLease(leaseOwner, options.run)], AbortSignal.timeout(10_000))),
     );
   let journal: Journal;
   try {
     if (needsLease) {
       await concurrently(nodes, nodes.length, (node) => acquireLease(node, signal));
-      const latest = await observeCluster(site.spec, fleet, signal);
-      const { stored } = recordTransition;
-      const current = stored && (await refuseStaleRecord(workspace, stored, fleet, latest.observed, signal));
-      // another copy of the workspace may have begun an operation while this one was confirmed
-      if (current && current.operations?.revision !== stored.operations?.revision) {
-        throwAll((await listRefusals(workspace, options.request, current))(deployment.isAllAtOnce === true));
-        store.adoptOperations(current);
-      }
-      await deployment.confirm(latest);
-      refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), latest.observed);
-      await savePreviousRecord(workspace, options.run);
-      if (changesCluster) entry.atStart(recordTransition.atBegin);
-      await store.save(recordTransition.atBegin);
-      throwAll(await store.replicate(signal));
+      await recorder.admit(signal);
     }
     journal = await openJournal(workspace.journalOf(options.run), options.maskSecrets);
   } catch (error) {
@@ -130,11 +97,9 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     const node = fleet.nodes.get(host);
     if (node === undefined) return;
     await (needsLease ? acquireLease(node, abort) : node.request([queryHostLease()], abort));
-    // another copy of the workspace may have held the lease in the meantime
-    if (needsLease) await refuseSupersededRecord(workspace, store.current, node, abort);
+    if (needsLease) await recorder.afterReconnect(node, abort);
   };
   const reconnector = new Reconnector(reconnect, (host) => fleet.nodes.has(host), options.reconnectPolicy);
-  const baselines = new Baselines(site, fleet);
   let distributor: BlobDistributor | undefined;
   let monitor: Monitor | undefined;
   try {
@@ -148,18 +113,10 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       ...(speed !== undefined && { speed }),
     });
     const runSignal = AbortSignal.any([signal, journal.broken]);
-    if (deployment.begin) {
-      await store.save(await deployment.begin());
-      throwAll(await store.replicate(signal));
-    }
-    // baselines are the file digests for drift detection
-    if (needsLease || deployment.recordsMissingBaselines)
-      await baselines
-        .begin(recordTransition.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
-        .catch(unlessCancelled(runSignal));
-    if (changes.some(releasesVip)) await endVipReleases(deployment, runSignal).catch(unlessCancelled(runSignal));
-    distributor = needsLease ? await startBlobTransfer(deployment, runSignal) : undefined;
-    monitor = needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
+    await recorder.begin?.(runSignal);
+    if (hasSpec && changes.some(releasesVip)) await endVipReleases(deployment, runSignal).catch(unlessCancelled(runSignal));
+    distributor = hasSpec && needsLease ? await startBlobTransfer(deployment, runSignal) : undefined;
+    monitor = hasSpec && needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
     const concurrency = distributor ? { ...limits, uploads: limits.overall } : limits;
     const perform = createStepRunner(
       deployment,
@@ -167,8 +124,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       emit,
       reconnector,
       { blobDeliveries: distributor, handlers: extension?.handlers },
-      store,
-      entry,
+      recorder,
     );
     const stepsPastWindow: StepId[] = [];
     const performInWindow: typeof perform = (step, abort) => {
@@ -189,14 +145,7 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
           async () => {
             await deployment.finish(runSignal);
             const notices = (await deployment.findNotices?.(runSignal)) ?? [];
-            const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-            const uidAndRevision = needsLease ? await readUidAndRevision(deployment, runSignal) : recordTransition.atBegin.seen;
-            const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
-            const remaining = needsLease && record ? entry.onSuccess(record) : [];
-            await (record === undefined ? archiveRecord(workspace, options.run) : store.save(record));
-            // the work is done, so replication cannot be cancelled; the next run updates masters that miss the record
-            const missed = needsLease && record ? await store.replicate(new AbortController().signal) : [];
-            return { problems: [...missed, ...notices, ...remaining] };
+            return { problems: [...(await recorder.commit(result, runSignal)), ...notices] };
           },
           () => undefined,
           runSignal,
@@ -223,9 +172,9 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
         // without a lease the run has changed nothing
         if (needsLease) problems.push(...(await runCleanup(deployment.cleanup ?? [], result, cleanUp, emit)));
       }
-      result = { ...result, problems: [...problems, ...entry.missed] };
+      result = { ...result, problems: [...problems, ...(recorder.adviseAfterFailure?.() ?? [])] };
     }
-    if (needsLease) await baselines.end(store.current);
+    if (needsLease) await recorder.end?.();
     const { outcome, problems, skipped } = result;
     const availability = monitor?.results();
     emit({
@@ -262,19 +211,6 @@ async function endVipReleases({ site, fleet, contextOf }: Deployment, signal: Ab
   );
 }
 
-/** Ignores errors after cancellation, which the steps report themselves. */
-const unlessCancelled =
-  (signal: AbortSignal) =>
-  (error: unknown): void => {
-    if (!signal.aborted) throw error;
-  };
-
-/** Reads the cluster's uid and etcd revision; later observations must not be older. */
-async function readUidAndRevision({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
-  const masters = site.spec.nodes.filter(({ roles }) => roles.includes('master'));
-  return observedUidAndRevision((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
-}
-
 /** The result of a run that failed or was cancelled after its last step. */
 function resultFromError(error: unknown, signal: AbortSignal): Pick<RunResult, 'outcome' | 'problems'> {
   if (error instanceof ProblemError) return { outcome: 'failed', problems: error.problems };
@@ -287,13 +223,12 @@ function resultFromError(error: unknown, signal: AbortSignal): Pick<RunResult, '
  * changed. Otherwise it observes the step's resources again and reconciles them.
  */
 function createStepRunner(
-  deployment: Deployment,
+  deployment: PlannedRun,
   options: ExecutionOptions,
   emit: (body: RunEventBody) => void,
   reconnector: Reconnector,
   contextExtras: Pick<ResourceContext, 'blobDeliveries' | 'handlers'>,
-  store: RecordStore,
-  entry: RunEntry,
+  recorder: RunRecorder,
 ) {
   const { diffs, contextOf } = deployment;
   const skips = resolveSkips(deployment.plan.steps, options.skipped ?? []);
@@ -309,12 +244,7 @@ function createStepRunner(
       emit({ type: 'step-skipped', step: step.id, by: skip.by, decided: skip.at });
       return 'skipped';
     }
-    if (step.risk !== 'read-only') await entry.beforeChange(step, signal);
-    // the cluster may hold data from here on, so record the start of the bootstrap before kubeadm runs
-    if (step.title === init.title) {
-      await store.save({ ...deployment.recordTransition.atBegin, stage: initStartedStage });
-      await store.replicate(signal);
-    }
+    await recorder.beforeStep(step, signal);
     const output = limitStepOutput((event) => emit({ ...event, step: step.id }));
     const context = { ...contextOf(step.host, output, signal), ...contextExtras };
     const lostHosts = new Set<string>();
@@ -323,12 +253,7 @@ function createStepRunner(
       emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
     };
     const reconciled = await reconnector.runWithRetry(() => reconcile(step.resources, context), onWaiting, signal);
-    // other copies of the workspace would take a marked host without the record for a damaged master of their own cluster
-    if (
-      !mayHaveData(store.current) &&
-      step.resources.some((one) => one.kind === 'file' && one.path === barqueFiles.clusterMarker)
-    )
-      await store.replicate(signal, step.host);
+    await recorder.afterStep?.(step, signal);
     // changes from before a lost connection are not reported again afterwards
     const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
     // releasing the VIP changes no resource, but the later step that returns the master to service must still run
@@ -338,7 +263,7 @@ function createStepRunner(
 }
 
 /** The digests of all blobs that are missing on any host. */
-function neededBlobs({ plan, diffs }: Deployment): string[] {
+function neededBlobs({ plan, diffs }: PlannedRun): string[] {
   const unsatisfied = plan.steps.flatMap((step) => diffs.get(step.id) ?? []).filter(({ state }) => state === 'unsatisfied');
   return [...new Set(unsatisfied.flatMap(({ resource }) => kindOf(resource).blobs?.(resource) ?? []))];
 }

@@ -1,7 +1,7 @@
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
 import { concurrently } from '../util/concurrently.ts';
-import { type Deployment, isSatisfied } from './deployment.ts';
+import { type PlannedRun, isSatisfied } from './deployment.ts';
 import type { ResourceDiff, ResourceContext } from '../resources/context.ts';
 import { kindOf } from '../resources/kind-of.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
@@ -18,12 +18,12 @@ async function describeDifferences(resourceDiff: ResourceDiff, context: Resource
 const concurrency = 64;
 
 /** Describes what each step of a diffed plan would change. Secrets are shown by name only. */
-export async function describePlannedSteps(deployment: Deployment, signal: AbortSignal): Promise<PlannedStep[]> {
+export async function describePlannedSteps(deployment: PlannedRun, signal: AbortSignal): Promise<PlannedStep[]> {
   const { steps } = deployment.plan;
   return concurrently(steps, concurrency, (step) => describeStep(deployment, step, signal));
 }
 
-async function describeStep(deployment: Deployment, step: Step, signal: AbortSignal): Promise<PlannedStep> {
+async function describeStep(deployment: PlannedRun, step: Step, signal: AbortSignal): Promise<PlannedStep> {
   const { id, phase, title, host, risk } = step;
   const context = deployment.contextOf(host, () => undefined, signal);
   const changes = (deployment.diffs.get(id) ?? [])

@@ -7,11 +7,20 @@ import type { Bundle } from '../bundle/bundle.ts';
 import type { ConnectOptions, Fleet } from '../hosts/fleet.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import type { Deployment, PreparationStage } from './deployment.ts';
+import type { AnyRun, Deployment, PreparationStage, RunWithoutSpec } from './deployment.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
 
 /** The context in which an operation is planned. */
-export interface PrepareContext extends ConnectionContext {
+export interface RunContext extends ConnectionContext {
   readonly workspace: Workspace;
+  /** Reports the stage that the preparation has reached; `reach` is connecting to the hosts. */
+  readonly stage: (stage: 'reach' | PreparationStage) => void;
+  /** Has the runner close these connections after the run. */
+  readonly closeAfterRun: (fleet: Pick<Fleet, 'close'>) => void;
+}
+
+/** The context for a cluster that has a spec. */
+export interface PrepareContext extends RunContext {
   readonly spec: ClusterSpec;
   /** The spec's text. */
   readonly yaml: string;
@@ -24,15 +33,13 @@ export interface PrepareContext extends ConnectionContext {
     spec: ClusterSpec,
     options?: { readonly awaitsHosts?: true | undefined; readonly hostKeys?: ConnectOptions['hostKeys'] },
   ) => Promise<Fleet>;
-  /** Reports the stage that the preparation has reached. */
-  readonly stage: (stage: PreparationStage) => void;
   /** Reports the blockers that were not accepted, before their problems are thrown. */
   readonly blocked: (blockers: readonly Finding[]) => void;
 }
 
 /** An operation that was planned and diffed against the hosts. Nothing on them is changed yet. */
-export interface PreparedRun {
-  readonly deployment: Deployment;
+export interface PreparedRun<Run extends AnyRun = Deployment> {
+  readonly deployment: Run;
   /** Whether the run needs confirmation, starts without it because it only tests, or has no steps. */
   readonly start: 'if-confirmed' | 'immediately' | 'never';
   /** What the run will do, as lines for the confirmation prompt. */
@@ -54,3 +61,10 @@ export interface PreparedRun {
 
 /** Plans an operation. @throws {ProblemError} if it is refused */
 export type Prepare<Request> = (request: Request, context: PrepareContext, signal: AbortSignal) => Promise<PreparedRun>;
+
+/** Finds the hosts of a cluster without a spec, and plans an operation on them. @throws {ProblemError} if it is refused */
+export type PrepareWithoutSpec = (
+  request: AnyRequest,
+  context: RunContext,
+  signal: AbortSignal,
+) => Promise<PreparedRun<RunWithoutSpec>>;

@@ -16,8 +16,12 @@ import { prepareVerify } from './verify/verify.ts';
 import { prepareDrill } from './drill/prepare.ts';
 import { prepareRemoval } from './remove-node/successor.ts';
 import { prepareWithPlanner } from './cluster-operation.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<P>> };
+
+const onlyForAdopted: Prepare<AnyRequest> = (_, { workspace }) =>
+  Promise.reject(new ProblemError(problem('adopt.not-adopted', { path: workspace.dir })));
 
 /**
  * The functions that turn a request into a run that is ready to execute. An operation without a planner must have one; an
@@ -32,9 +36,12 @@ const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Prepare
   leave: prepareRemoval,
   move: prepareMove,
   'move-nodes': prepareNodeMove,
+  release: onlyForAdopted,
   renew: prepareRenewal,
   repair: prepareRepair,
   'rotate-ca': prepareCaChange,
+  'schedule-backup': onlyForAdopted,
+  'undo-restore': onlyForAdopted,
   verify: prepareVerify,
 };
 

@@ -15,15 +15,20 @@ import { maskProblem } from '../workspace/journal/mask.ts';
 import { saveRunRequest } from '../workspace/journal/run-request.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import { executePlan, type ExecutionOptions } from './execute-plan.ts';
-import type { PreparationStage } from './deployment.ts';
-import type { Prepare, PrepareContext, PreparedRun } from './prepared-run.ts';
+import type { PreparationStage, AnyRun } from './deployment.ts';
+import type { Prepare, PrepareContext, PreparedRun, PrepareWithoutSpec, RunContext } from './prepared-run.ts';
 import { prepareRequest } from './preparers.ts';
 import { isDelta } from '../../../shared/bundle/delta.ts';
 import type { Impact } from '../../../shared/operations/impact.ts';
 import { describeImpact } from './impact.ts';
 import { findRefusals, type Refusals } from './unfinished.ts';
 
-export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'workspace' | 'spec' | 'yaml'> {
+export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'workspace'> {
+  /** The spec and its text, if the cluster has one. */
+  readonly spec?: PrepareContext['spec'] | undefined;
+  readonly yaml?: string | undefined;
+  /** Plans the request if it has none. */
+  readonly prepareWithoutSpec?: PrepareWithoutSpec;
   readonly request: AnyRequest;
   /** Whether to accept a bundle without a trusted signature. */
   readonly allowUnsigned?: boolean | undefined;
@@ -45,7 +50,7 @@ export interface RunListener extends PlanListener {
   /** Called with the hosts that do not answer yet; the run waits up to `within` ms for them. */
   readonly missing?: (hosts: readonly string[], within: number) => void;
   /** Called when everything is planned and nothing is changed yet. */
-  readonly planned?: (prepared: PreparedRun, impact: Impact | undefined) => void;
+  readonly planned?: (prepared: PreparedRun<AnyRun>, impact: Impact | undefined) => void;
   /** Called next, if the run needs confirmation; returns whether to start. */
   readonly confirm: () => Promise<boolean>;
   /** Called before the first step, if the run is to change hosts from a bundle. */
@@ -67,12 +72,11 @@ export function executeOperation(
   signal: AbortSignal,
   prepare: Prepare<AnyRequest> = prepareRequest,
 ): Promise<RunEnd | 'declined'> {
-  const { workspace, run, who, yaml, skipped = [], reconnectPolicy: limits = bootWaitPolicy } = options;
+  const { workspace, run, who, yaml = '', skipped = [], reconnectPolicy: limits = bootWaitPolicy } = options;
   const saveRequest = (request: AnyRequest) =>
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
   const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
-  return withContext(options, { ...listener, saveRequest, bootWait }, signal, async (context) => {
-    const prepared = await prepareIfAllowed(prepare, options.request, context, signal);
+  return withPreparedRun(options, { ...listener, saveRequest, bootWait, prepare }, signal, async (prepared) => {
     listener.planned?.(
       prepared,
       prepared.start === 'if-confirmed' ? describeImpact(options.request, prepared.deployment) : undefined,
@@ -93,11 +97,8 @@ export const planOperation = <T>(
   options: PlanOptions,
   listener: PlanListener,
   signal: AbortSignal,
-  read: (prepared: PreparedRun) => Promise<T>,
-): Promise<T> =>
-  withContext(options, listener, signal, async (context) =>
-    read(await prepareIfAllowed(prepareRequest, options.request, context, signal)),
-  );
+  read: (prepared: PreparedRun<AnyRun>) => Promise<T>,
+): Promise<T> => withPreparedRun(options, listener, signal, read);
 
 /**
  * Prepares a request unless an unfinished operation forbids it. That is decided once the masters are connected, or after
@@ -129,26 +130,27 @@ async function prepareIfAllowed(
 interface Hooks extends PlanListener {
   readonly saveRequest?: (request: AnyRequest) => Promise<void>;
   readonly bootWait?: BootWaitOptions;
+  readonly prepare?: Prepare<AnyRequest>;
 }
 
-/** Keeps the vault, the bundle and the connections open while `work` runs. */
-function withContext<T>(
+/** Prepares the request, and keeps the vault, the bundle and the connections open while `work` runs. */
+function withPreparedRun<T>(
   options: PlanOptions,
-  { stage = () => undefined, blocked = () => undefined, saveRequest, bootWait }: Hooks,
+  { stage = () => undefined, blocked = () => undefined, saveRequest, bootWait, prepare = prepareRequest }: Hooks,
   signal: AbortSignal,
-  work: (context: PrepareContext) => Promise<T>,
+  work: (prepared: PreparedRun<AnyRun>) => Promise<T>,
 ): Promise<T> {
-  const { workspace, request, connectOptions, who, allowUnsigned } = options;
+  const { workspace, request, connectOptions, who, allowUnsigned, spec, yaml = '', prepareWithoutSpec } = options;
   return withVault(workspace, options, async () => {
     const bundleRequest = needsBundle(request) ? { ...request, bundle: resolve(request.bundle), manifest: undefined } : undefined;
     // store the request first, so that a run with an unusable bundle is recorded too
     await saveRequest?.(bundleRequest ?? request);
     const bundle = needsBundle(request) ? await openBundle(request.bundle, signal) : noBundle;
-    const fleets: Fleet[] = [];
-    const connect: PrepareContext['connect'] = async (spec, { awaitsHosts, hostKeys = connectOptions.hostKeys } = {}) => {
+    const fleets: Pick<Fleet, 'close'>[] = [];
+    const connect: PrepareContext['connect'] = async (hosts, { awaitsHosts, hostKeys = connectOptions.hostKeys } = {}) => {
       stage('reach');
       const fleet = await openFleet(
-        spec,
+        hosts,
         { ...connectOptions, hostKeys },
         signal,
         awaitsHosts && bootWait ? bootWait : 'reachable',
@@ -163,7 +165,12 @@ function withContext<T>(
         : [];
       if (bundleRequest)
         await saveRequest?.({ ...bundleRequest, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });
-      return await work({ ...options, bundle, accepted, connect, stage, blocked });
+      const context: RunContext = { ...options, stage, closeAfterRun: (fleet) => fleets.push(fleet) };
+      const prepared = await (spec
+        ? prepareIfAllowed(prepare, request, { ...context, spec, yaml, bundle, accepted, connect, blocked }, signal)
+        : prepareWithoutSpec?.(request, context, signal));
+      if (prepared === undefined) throw new Error('a run needs a spec, or a way to find its hosts');
+      return await work(prepared);
     } finally {
       for (const fleet of fleets) await fleet.close();
       await bundle.close();
@@ -173,7 +180,7 @@ function withContext<T>(
 
 /** Executes the plan. A problem thrown after the first step has started, such as a full disk, becomes a failed result. */
 async function execute(
-  { deployment, forcePodNetworkTest, afterSuccess }: PreparedRun,
+  { deployment, forcePodNetworkTest, afterSuccess }: PreparedRun<AnyRun>,
   options: RunOptions,
   listener: RunListener,
   signal: AbortSignal,

@@ -76,13 +76,6 @@ export const drained: SequentialHandler<DrainedResource> = {
   reconcile,
 };
 
-/** Drains a node outside a plan. */
-export async function drainNode(resource: DrainedResource, context: DrainContext): Promise<void> {
-  await reconcile(resource, context, {
-    current: await observeBatch([probesFor(resource, context.node.layout)], new Map(), context),
-  });
-}
-
 /**
  * Cordons the node, evicts the pods that are on it at that point, and waits until they are gone. This can be interrupted and
  * resumed at any time.

@@ -36,4 +36,5 @@ export { swapOff as 'swap-off' } from './swap-off.ts';
 export { sysctl } from './sysctl.ts';
 export { sysctlConf as 'sysctl-conf' } from './sysctl-conf.ts';
 export { systemAddresses as 'system-addresses' } from './system-addresses.ts';
+export { task } from './task.ts';
 export { textBlock as 'text-block' } from './text-block.ts';

@@ -36,7 +36,7 @@ async function reconcile({ requested, pending }: RebootedResource, { node, signa
  * Requests a reboot, and waits until the connection ends or the marker file `pending` has vanished.
  * @throws {ProblemError} `ssh.connection-lost` when the host goes down; `node.not-rebooted` if it does not
  */
-export async function rebootAndDisconnect(
+async function rebootAndDisconnect(
   pending: string,
   { node, signal }: Pick<ResourceContext, 'node' | 'signal'>,
 ): Promise<undefined> {

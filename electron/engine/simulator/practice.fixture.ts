@@ -132,7 +132,7 @@ export class Practice {
     const options = { ...runOptions, workspace, spec, yaml, request, connectOptions, skipped, run: await workspace.newRun() };
     const listener: RunListener = {
       missing,
-      planned: ({ deployment }) => onPlanned(deployment),
+      planned: ({ deployment }) => ('spec' in deployment ? onPlanned(deployment) : undefined),
       confirm: async () => {
         await beforeFirstStep?.();
         return true;

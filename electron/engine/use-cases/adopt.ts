@@ -1,40 +1,35 @@
 import { rm, rmdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { assess } from '../../../shared/adopt/assess.ts';
 import type { Assessment } from '../../../shared/adopt/assessment.ts';
-import { carePreview, type CareRequest, type CareStep } from '../../../shared/adopt/care.ts';
-import { isMaster, type ObservedCluster } from '../../../shared/adopt/observed.ts';
 import { type AdoptedHost, type AdoptedRecord, loginFor } from '../../../shared/adopt/stored.ts';
-import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
-import type { CareSummary } from '../../../shared/contract/adopt.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Access } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpecHosts } from '../../../shared/spec/hosts.ts';
-import { planBackup, planFetch, planSchedule, planUnschedule } from '../adopt/backup.ts';
-import type { CareContext, CarePlan } from '../adopt/care.ts';
-import { planDefrag } from '../adopt/defrag.ts';
-import { type AdoptedConnection, connectAdopted } from '../adopt/discover.ts';
-import { planDrill } from '../adopt/drill.ts';
-import { planExtension } from '../adopt/extend-ca.ts';
-import { withImpact } from '../adopt/impact.ts';
-import { planMaintenance } from '../adopt/node-maintenance.ts';
-import { planReboot } from '../adopt/reboot.ts';
-import { planRelease } from '../adopt/release.ts';
-import { planRenewal } from '../adopt/renew.ts';
-import { planRestore } from '../adopt/restore.ts';
-import { listAdoptedBackups, readAdopted, saveAdopted, saveAssessment } from '../adopt/store.ts';
+import { connectAdopted } from '../adopt/discover.ts';
+import { listAdoptedBackups, readAdopted } from '../adopt/store.ts';
 import { type ConnectionContext, openConnectionContext, withVault } from '../hosts/connection-context.ts';
-import { releaseHostLease, takeLease as takeHostLease } from '../node/lease.ts';
-import type { Node } from '../node/node.ts';
 import { fsErrorReason, replaceFile } from '../util/durable-file.ts';
 import { maskProblem } from '../workspace/journal/mask.ts';
-import { takeLease } from '../workspace/lease.ts';
-import { newRunId } from '../workspace/run-id.ts';
 import { createWorkspace, isAdopted, openAnyWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { prepareConnectionInputs, type SessionOptions } from './session.ts';
 import { readSpecText } from './workspaces.ts';
+import type { Impact } from '../../../shared/operations/impact.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
+import { changeOf } from '../../../shared/operations/unfinished/rules.ts';
+import { examineAdopted, requireRecord } from '../adopt/examine.ts';
+import { unreachableProblems } from '../adopt/planning.ts';
+import { prepareAdopted } from '../adopt/prepare.ts';
+import { describeUnfinished } from '../adopt/unfinished.ts';
+import type { AnyRun } from '../operations/deployment.ts';
+import { describeImpact } from '../operations/impact.ts';
+import type { PreparedRun } from '../operations/prepared-run.ts';
+import { planOperation } from '../operations/runner.ts';
+import type { RunRequest } from '../workspace/journal/request-schema.ts';
+import { latestRun } from '../workspace/journal/run-request.ts';
+import { readUnfinishedRequest } from './unfinished.ts';
 
 export { listAdoptedBackups };
+export { type Care, toCare, toRequest } from '../adopt/care.ts';
 
 /** The workspace of an adopted cluster, and the means to connect to its hosts. */
 export interface AdoptedAccess extends ConnectionContext {
@@ -106,7 +101,7 @@ export const writeAssessment = (path: string, text: string): Promise<void> =>
 
 export interface AssessmentResult {
   readonly assessment: Assessment;
-  /** Why hosts could not be inspected. */
+  /** Why hosts could not be inspected, and the unfinished operations that others have to wait for. */
   readonly problems: readonly Problem[];
 }
 
@@ -136,160 +131,46 @@ export const assessAdopted = async (access: AdoptedAccess, signal: AbortSignal):
   assessRecord(access, await requireRecord(access.workspace), signal);
 
 const assessRecord = (access: AdoptedAccess, record: AdoptedRecord, signal: AbortSignal): Promise<AssessmentResult> =>
-  withConnection(access, record, async (connection) => saveObservation(access, connection, await connection.observe(signal)));
+  examine(access, record, signal, ({ assessment, cluster, operations }) => {
+    const blocking = operations.unfinished.filter((run) => changeOf(run) !== 'nothing');
+    const problems = [...unreachableProblems(cluster), ...blocking.map(describeUnfinished)];
+    return { assessment, problems: problems.map((one) => maskProblem(one, access.maskSecrets)) };
+  });
 
-async function requireRecord(workspace: Workspace): Promise<AdoptedRecord> {
-  const record = await readAdopted(workspace);
-  if (record === undefined) throw new ProblemError(problem('adopt.not-adopted', { path: workspace.dir }));
-  return record;
-}
-
-const withConnection = <T>(
+const examine = <T>(
   access: AdoptedAccess,
   record: AdoptedRecord,
-  work: (connection: AdoptedConnection) => Promise<T>,
+  signal: AbortSignal,
+  read: (found: Awaited<ReturnType<typeof examineAdopted>>) => T,
 ): Promise<T> =>
   withVault(access.workspace, access, async () => {
     const connection = connectAdopted(record, access.connectOptions);
     try {
-      return await work(connection);
+      return read(await examineAdopted(access.workspace, connection, signal));
     } finally {
-      await connection.close();
+      await connection.fleet.close();
     }
   });
 
-async function saveObservation(
-  { workspace, maskSecrets }: AdoptedAccess,
-  connection: AdoptedConnection,
-  cluster: ObservedCluster,
-): Promise<AssessmentResult> {
-  const record = connection.record();
-  const newest = (await listAdoptedBackups(workspace)).find(({ authority }) => authority === record.authority);
-  const { name } = workspace.cluster;
-  const assessment = assess(cluster, {
-    name,
-    now: Date.now(),
-    lastBackup: newest && parseBackupTime(newest.name),
-  });
-  await saveAdopted(workspace, record);
-  await saveAssessment(workspace, assessment);
-  return {
-    assessment,
-    problems: cluster.unreachable.flatMap(({ problems }) => problems.map((one) => maskProblem(one, maskSecrets))),
-  };
-}
-
-export interface CareListener {
-  /** Called when the operation is planned and nothing is changed yet; returns whether to start. */
-  readonly confirm: (preview: CareSummary, warnings: readonly Problem[]) => Promise<boolean>;
-  /** Called when a step starts. */
-  readonly step: (step: CareStep) => void;
-  readonly measured: CareContext['onMeasured'];
-}
-
-export type CareResult =
-  | { readonly outcome: 'declined' | 'success'; /** Whether a host or a certificate was left out. */ readonly isPartial: boolean }
-  | { readonly outcome: 'failed'; readonly problems: readonly Problem[] };
-
-function planCare(request: CareRequest, context: CareContext): CarePlan | Promise<CarePlan> {
-  switch (request.action) {
-    case 'renew':
-      return planRenewal(context);
-    case 'extend-ca':
-      return planExtension(context);
-    case 'backup':
-      return planBackup(context);
-    case 'schedule-backup':
-      return planSchedule(context, request.schedule);
-    case 'unschedule-backup':
-      return planUnschedule(context);
-    case 'fetch-backup':
-      return planFetch(context);
-    case 'restore':
-      if (request.cluster !== context.workspace.cluster.name)
-        throw new ProblemError(problem('adopt.not-confirmed', { name: context.workspace.cluster.name }));
-      return planRestore(context, request.backup);
-    case 'defrag':
-      return planDefrag(context);
-    case 'cordon':
-    case 'drain':
-    case 'uncordon':
-      return planMaintenance(context, request);
-    case 'reboot':
-      return planReboot(context, request);
-    case 'drill':
-      return planDrill(context, request);
-    case 'release':
-      return planRelease(context);
-  }
-}
-
-/**
- * Runs an operation on an adopted cluster, under the workspace's lease and those of its masters.
- * @throws {ProblemError} if it is refused, with no host changed; later problems are part of the result
- */
-export async function care(
+/** Plans an operation, and passes it to `read`. Changes nothing on the hosts. @throws {ProblemError} why it could not run now */
+export const previewAdopted = <T>(
   access: AdoptedAccess,
-  request: CareRequest,
-  listener: CareListener,
+  request: AnyRequest,
   signal: AbortSignal,
-): Promise<CareResult> {
-  const { workspace, who, maskSecrets } = access;
-  const run = newRunId();
-  const lease = await takeLease(workspace.dir, request.action);
-  try {
-    return await withConnection(access, await requireRecord(workspace), async (connection) => {
-      const { nodeOf, observe, withReconnect } = connection;
-      const cluster = await observe(signal);
-      await saveObservation(access, connection, cluster);
-      const plan = await planCare(request, {
-        workspace,
-        cluster,
-        authority: connection.record().authority ?? '',
-        nodeOf,
-        observe,
-        withReconnect,
-        onMeasured: listener.measured,
-        signal,
-      });
-      const preview = carePreview.parse({
-        notices: plan.notices,
-        steps: plan.steps.map(({ step, hosts, details }) => ({ step, hosts, details })),
-      });
-      const masked = (problems: readonly Problem[]) => problems.map((one) => maskProblem(one, maskSecrets));
-      const isPartial = plan.warnings.length > 0;
-      if (!(await listener.confirm(withImpact(request, preview), masked([...plan.warnings, ...(plan.risks ?? [])]))))
-        return { outcome: 'declined', isPartial };
-      const held: Node[] = [];
-      const releaseLeases = () =>
-        Promise.allSettled(
-          held.splice(0).map((node) => node.request([releaseHostLease(workspace.cluster.uid, run)], AbortSignal.timeout(10_000))),
-        );
-      let hasStarted = false;
-      try {
-        for (const node of cluster.hosts.filter(isMaster).map(nodeOf)) {
-          await takeHostLease(node, workspace.cluster.uid, run, who, signal);
-          held.push(node);
-        }
-        for (const [index, step] of plan.steps.entries()) {
-          hasStarted = true;
-          listener.step(preview.steps[index] ?? step);
-          await step.run();
-        }
-        await releaseLeases();
-        await plan.finish?.();
-        // a renewal may have found more hosts
-        if (request.action !== 'release') await saveAdopted(workspace, connection.record());
-        return { outcome: 'success', isPartial };
-      } catch (error) {
-        if (hasStarted) await plan.undo?.(AbortSignal.timeout(60_000)).catch(() => undefined);
-        if (!hasStarted || !(error instanceof ProblemError)) throw error;
-        return { outcome: 'failed', problems: masked(error.problems) };
-      } finally {
-        await releaseLeases();
-      }
-    });
-  } finally {
-    await lease.release();
-  }
+  read: (prepared: PreparedRun<AnyRun>, impact: Impact | undefined) => T,
+): Promise<T> =>
+  planOperation({ ...access, request, prepareWithoutSpec: prepareAdopted }, {}, signal, (prepared) =>
+    Promise.resolve(read(prepared, describeImpact(request, prepared.deployment))),
+  );
+
+/** The request that `barque resume` continues: the newest unfinished one, whichever workspace began it, or else the latest run's. */
+export async function findAdoptedRequestToResume(access: AdoptedAccess, signal: AbortSignal): Promise<RunRequest | undefined> {
+  const { workspace } = access;
+  const unfinished = await examine(access, await requireRecord(workspace), signal, ({ operations }) => operations.unfinished);
+  const newest = unfinished.findLast((run) => changeOf(run) !== 'nothing') ?? unfinished.at(-1);
+  const latest = await latestRun(workspace);
+  const recorded = newest && newest.run !== latest?.run ? await readUnfinishedRequest(workspace, newest) : undefined;
+  const request = recorded ? { ...recorded, by: newest?.by ?? '', spec: '', skipped: [] } : latest?.request;
+  // another workspace may have finished or undone a restore since its name was typed here
+  return request && 'cluster' in request && newest?.run !== latest?.run ? { ...request, cluster: '' } : request;
 }

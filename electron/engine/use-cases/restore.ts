@@ -30,12 +30,13 @@ import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import { latestRequest, listPastRuns } from '../workspace/journal/run-request.ts';
 import { readRecord } from '../workspace/record.ts';
 import { endpointHostsSetting, listedEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
+import type { Cluster } from './workspaces.ts';
 
-type Options = Omit<PlanOptions, 'request'>;
+type Options = Omit<PlanOptions, 'request'> & Cluster;
 
 /** The runs of a rollback, in order. Start each only after the previous one has succeeded. */
 export interface RollbackPlan {
-  readonly runs: readonly Pick<RunOptions, 'request' | 'followedBy' | 'spec' | 'yaml'>[];
+  readonly runs: readonly (Pick<RunOptions, 'request' | 'followedBy'> & Pick<Cluster, 'spec' | 'yaml'>)[];
   /** Notices to show before the first run. */
   readonly notices: readonly Problem[];
   /** Set if the first run deletes the current cluster. */

@@ -1,18 +1,25 @@
 import { existsSync } from 'node:fs';
 import type { LocalizedText } from '../../../shared/model/language.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
-import { operationOf, type RequestOf, type Consents, withConsents } from '../../../shared/operations/requests.ts';
+import {
+  operationOf,
+  type RequestOf,
+  type Consents,
+  withConsents,
+  type AnyRequest,
+} from '../../../shared/operations/requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { openBundle } from '../bundle/bundle.ts';
 import { currentUser } from '../hosts/connection-context.ts';
 import { latestDeployRequest, latestRequest } from '../workspace/journal/run-request.ts';
 import { decideSkips, mergeSkips } from '../workspace/journal/skips.ts';
-import type { RunOptions } from '../operations/runner.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { ClusterAccess } from './session.ts';
 import { findRequestToResume } from './unfinished.ts';
+import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import type { RunRequest } from '../workspace/journal/request-schema.ts';
 
 /** The path of the bundle for a cluster: the one in the draft, or the one of its latest deployment. */
 export async function findBundle(workspace: Workspace): Promise<string | undefined> {
@@ -72,20 +79,38 @@ export interface ResumeOptions extends Consents {
  */
 export async function resumeRequest(
   workspace: Workspace,
-  { skip, bundle, askName, access, ...given }: ResumeOptions,
+  { access, ...options }: ResumeOptions,
   signal: AbortSignal,
-): Promise<Pick<RunOptions, 'request' | 'spec' | 'yaml'> & { readonly skipped: Skip[] }> {
-  let request = await (access ? findRequestToResume(access, bundle, signal) : latestRequest(workspace));
+): Promise<Continuation & { readonly spec: ClusterSpec }> {
+  const request = await (access ? findRequestToResume(access, options.bundle, signal) : latestRequest(workspace));
+  const continuation = await continueRequest(workspace, request, options, signal);
+  return { ...continuation, spec: parseSpecOrThrow(continuation.yaml) };
+}
+
+interface Continuation {
+  readonly request: AnyRequest;
+  /** The spec's text; empty for an adopted cluster. */
+  readonly yaml: string;
+  readonly skipped: Skip[];
+}
+
+/** Adds the operator's new decisions to the request of an earlier run. @throws {ProblemError} as `resumeRequest` */
+export async function continueRequest(
+  workspace: Workspace,
+  earlier: RunRequest | undefined,
+  { skip, bundle, askName, ...given }: Omit<ResumeOptions, 'access'>,
+  signal: AbortSignal,
+): Promise<Continuation> {
+  let request = earlier;
   if (request === undefined) throw new ProblemError(problem('engine.nothing-to-resume', { path: workspace.dir }));
   const skipped = mergeSkips(request.skipped, await decideSkips(workspace, skip, currentUser(), Date.now(), signal));
-  const spec = parseSpecOrThrow(request.spec);
   const { confirmByName } = operationOf(request);
   if (confirmByName && 'cluster' in request && request.cluster === '') {
-    const { name } = spec;
+    const { name } = request.spec === '' ? workspace.cluster : parseSpecOrThrow(request.spec);
     const typedName = await askName(confirmByName.prompt(name));
     if (typedName !== name) throw new ProblemError(confirmByName.mismatch(typedName, name));
     request = { ...request, cluster: typedName };
   }
   if (bundle !== undefined && needsBundle(request)) request = { ...request, bundle };
-  return { request: withConsents(request, given), spec, yaml: request.spec, skipped };
+  return { request: withConsents(request, given), yaml: request.spec, skipped };
 }

@@ -9,11 +9,15 @@ import { executeOperation, type RunEnd, type RunListener, type RunOptions } from
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { withPurpose } from './run-purpose.ts';
+import type { PrepareWithoutSpec } from '../operations/prepared-run.ts';
 
 export { listSkippableSteps } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
 
-export interface StartOptions extends Omit<RunOptions, keyof ConnectionContext | 'run' | 'reconnectPolicy'> {
+export interface StartOptions extends Omit<
+  RunOptions,
+  keyof ConnectionContext | 'run' | 'reconnectPolicy' | 'prepareWithoutSpec'
+> {
   /** Prepares the connections to the hosts. Called within the run, so an error here fails the run. */
   readonly openConnection: () => Promise<ConnectionContext>;
   /** The language of the webhook's message. */
@@ -35,11 +39,13 @@ export interface StartedRun {
 /** Practice mode gives up on a lost host sooner. */
 const practiceReconnectPolicy: ReconnectPolicy = { ...defaultReconnectPolicy, within: 20_000, longestPause: 2_000 };
 
+const prepareWithoutSpec: PrepareWithoutSpec = async (...args) => (await import('../adopt/prepare.ts')).prepareAdopted(...args);
+
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
-  const { workspace } = options;
+  const { workspace, spec } = options;
   // labels an apply as a change, addition or replacement of nodes; errors are ignored, as the run reports a damaged workspace
-  const request = await withPurpose(workspace, options.spec, options.request).catch(() => options.request);
+  const request = spec ? await withPurpose(workspace, spec, options.request).catch(() => options.request) : options.request;
   const run = await workspace.newRun();
   const lease = await takeLease(workspace.dir, run);
   // locking the vault automatically would end the run
@@ -68,7 +74,7 @@ async function execute(
   try {
     const reconnectPolicy = workspace.cluster.practice === true ? practiceReconnectPolicy : undefined;
     return await executeOperation(
-      { ...options, ...(await options.openConnection()), run, reconnectPolicy },
+      { ...options, ...(await options.openConnection()), run, reconnectPolicy, prepareWithoutSpec },
       { ...listener, event },
       signal,
     );

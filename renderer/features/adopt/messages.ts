@@ -45,6 +45,7 @@ export const adoptMessages = dictionary({
         'extend-ca': 'Extend the CAs',
         backup: 'Back up',
         restore: 'Restore',
+        'undo-restore': 'Undo the restore',
         release: 'Release',
       },
       ...{ 'schedule-backup': 'Schedule backups', 'unschedule-backup': 'Turn off', 'fetch-backup': 'Fetch latest backup' },
@@ -109,7 +110,14 @@ export const adoptMessages = dictionary({
     backups: '备份',
     backupsHead: ['时间', 'Kubernetes', '大小', ''],
     actions: {
-      ...{ renew: '续期证书', 'extend-ca': '延长 CA 有效期', backup: '备份', restore: '恢复', release: '解除纳管' },
+      ...{
+        renew: '续期证书',
+        'extend-ca': '延长 CA 有效期',
+        backup: '备份',
+        restore: '恢复',
+        'undo-restore': '撤销恢复',
+        release: '解除纳管',
+      },
       ...{ 'schedule-backup': '启用定时备份', 'unschedule-backup': '停用', 'fetch-backup': '取回最新快照' },
       ...{ defrag: '整理碎片', cordon: '停止调度', drain: '排空', uncordon: '恢复调度', reboot: '重启', drill: '开始测试' },
     },

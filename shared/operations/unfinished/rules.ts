@@ -26,8 +26,8 @@ function parse(run: UnfinishedRun): Parsed {
 
 export const changeOf = (run: UnfinishedRun): Change | 'nothing' => parse(run).change;
 
-const isOver = ({ request }: Parsed, record: ClusterRecord): boolean =>
-  request !== undefined && leavesOf(request)?.isOver?.(request, record) === true;
+const isOver = ({ request }: Parsed, record: ClusterRecord | undefined): boolean =>
+  request !== undefined && record !== undefined && leavesOf(request)?.isOver?.(request, record) === true;
 
 /** Whether a request continues the change of an unfinished run, or takes it back. */
 function continues(request: AnyRequest, other: Parsed): boolean {
@@ -52,7 +52,7 @@ function replaces(request: AnyRequest, other: Parsed): boolean {
 export function listBlockingRuns(
   request: AnyRequest,
   unfinished: readonly UnfinishedRun[],
-  record: ClusterRecord,
+  record: ClusterRecord | undefined,
   recoversExpiry = false,
 ): UnfinishedRun[] {
   const { runsDuring = [], recoversExpiryDuring = [] } = operationOf(request);
@@ -121,18 +121,18 @@ export function withRunBegun(unfinished: readonly UnfinishedRun[], request: AnyR
   return first ? unfinished.flatMap((run) => (run === first ? [begun] : isReplaced(run) ? [] : [run])) : [...unfinished, begun];
 }
 
-/** The list after a run's success. @param record the record that the run leaves */
+/** The list after a run's success. @param record the record that the run leaves; an adopted cluster has none */
 export function withRunSucceeded(
   unfinished: readonly UnfinishedRun[],
   request: AnyRequest,
   author: Author,
-  record: ClusterRecord,
+  record: ClusterRecord | undefined,
 ): UnfinishedRun[] {
   const { settles, readOnly, keepsEarlierRunsResumable } = operationOf(request);
   const settled = [...(settles?.(request) ?? []), ...(readOnly || keepsEarlierRunsResumable ? [] : ['nothing'])];
   const isEnded = (one: Parsed) => replaces(request, one) || settled.includes(one.change) || (!readOnly && isOver(one, record));
   const others = unfinished.filter((run) => !isEnded(parse(run)));
-  if (leavesOf(request)?.isPausedAfter?.(request, record) !== true) return others;
+  if (record === undefined || leavesOf(request)?.isPausedAfter?.(request, record) !== true) return others;
   // if it has overtaken a run to replace expired certificates, its next phase waits for that run
   const overtaken = listBlockingRuns(request, others, record).at(-1);
   const { startedAt } = unfinished.find((run) => replaces(request, parse(run))) ?? author;

@@ -145,6 +145,10 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     ],
     zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请延长 CA 的有效期。'],
   },
+  'operation-unfinished': {
+    en: ['An operation is unfinished', 'It is still running, or was interrupted. Resume it, or start it again.'],
+    zh: ['有操作尚未完成', '它可能仍在执行，也可能已中断。请继续该操作，或重新发起。'],
+  },
   'certificates-not-loaded': {
     en: [
       'Components have not been restarted since their kubeconfig changed',

@@ -77,11 +77,6 @@ export class Drill implements RunExtension {
     private readonly targets: FaultTargets,
   ) {}
 
-  /** Why the faults so far fail the drill. */
-  get findings(): readonly Problem[] {
-    return this.#findings;
-  }
-
   readonly inject = (resource: FaultResource, context: ResourceContext): Promise<void> =>
     this.measure(resource, context, async () => {
       for (const check of resource.healthChecks) await context.runHealthCheck(check, context);

@@ -56,7 +56,12 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   }
   // no component could be examined; the findings say why and what to do
   if (health.components.size === 0) throwAll(health.diagnoses.map((diagnosis) => diagnosis.problem));
-  throwAll(unknownNodes(found, request.nodes ?? []));
+  throwAll(
+    unknownNodes(
+      found.record.nodes.map(({ name }) => name),
+      request.nodes ?? [],
+    ),
+  );
   stage('plan');
   const options = { ...context, spec, fleet, secrets: context.connectOptions.secrets };
   const deployment = await buildRepairDeployment(options, buildRepair(options, health, found.observation.facts, request), signal);

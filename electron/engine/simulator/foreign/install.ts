@@ -3,14 +3,14 @@ import { type Authority, createAuthority } from '../../secrets/pki/authority.ts'
 import { DAY, validFor } from '../../secrets/pki/certificate.ts';
 import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
-import type { Machine } from '../machine/machine.ts';
+import type { Machine, Unit } from '../machine/machine.ts';
 
 // A cluster that somebody set up with kubeadm, as far as adopting it reads it: packages, stacked etcd, and no VIP.
 
 export const foreignVersions = { kubernetes: '1.28.15', etcd: '3.5.15' };
 export const pki = '/etc/kubernetes/pki';
 export const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.pem';
-/** Stands for a member's data. It holds the uid of kube-system. */
+/** Stands for a member's data. It holds the uid of kube-system, and then a line for each Secret. */
 export const etcdDatabase = '/var/lib/etcd/member/snap/db';
 
 /** On the first master: the kubeconfig in the cluster-info ConfigMap. */
@@ -18,6 +18,15 @@ export const clusterInfo = '/var/lib/kubelet/cluster-info';
 
 /** Whether a host belongs to such a cluster. */
 export const isForeign = ({ files }: Machine): boolean => files.at('/usr/bin/kubeadm') !== undefined;
+
+/** While this file exists the kubelet, or a pod that it would have restarted, is stopped. A boot starts them all. */
+export const stoppedFile = (name: string): string => `/run/stopped-${name}`;
+
+/** The kubelet's unit, which has been active for long. */
+export const foreignKubelet = ({ files }: Machine): Pick<Unit, 'active' | 'enabled' | 'entered'> => ({
+  active: files.at(stoppedFile('kubelet')) ? 'inactive' : 'active',
+  ...{ enabled: true, entered: 1 },
+});
 
 /** Writes the cluster's files. Its certificates were issued for a year, `ageDays` ago. */
 export async function installForeignCluster(machines: readonly Machine[], ageDays: number): Promise<void> {

@@ -1,35 +1,33 @@
-import { randomUUID } from 'node:crypto';
+// kubectl on a foreign cluster, which has no workloads. A Node's state is kept in files of its machine.
 import { z } from 'zod';
 import type { Machine } from '../machine/machine.ts';
 import type { Call } from '../program/program.ts';
 import { clusterInfo, etcdDatabase, isForeign } from './install.ts';
 
-// kubectl on a foreign cluster, which has no workloads. A Node's state is kept in files of its machine.
-
 /** Exists while the Node is cordoned, and holds the label that was set with the cordon. */
 const cordonFile = '/var/lib/kubelet/cordon';
-const bootIdFile = '/run/boot-id';
 const clusterInfoPatch = z.object({ data: z.object({ kubeconfig: z.string() }) });
+const named = z.object({ metadata: z.object({ name: z.string() }) });
 
-function bootIdOf({ files }: Machine): string {
-  if (files.at(bootIdFile) === undefined) files.write(bootIdFile, 0o444, randomUUID());
-  return files.text(bootIdFile) ?? '';
+/** Fills a Node's fields into a JSONPath template. */
+function describeNode({ files, hostname }: Machine, template: string): string {
+  const label = files.text(cordonFile);
+  const fields: Readonly<Record<string, string>> = {
+    ...{ '.kind': 'Node', '.metadata.name': hostname, '"\\n"': '\n' },
+    ...(label !== undefined && { '.spec.unschedulable': 'true', [`.metadata.labels.${label}`]: 'true' }),
+  };
+  return template.replace(/^jsonpath=/, '').replace(/\{([^}]*)\}/g, (_, field: string) => fields[field] ?? '');
 }
 
-/** Answers `get node NAME -o jsonpath=…`. */
-function describeNode(machine: Machine, jsonPath: string): string {
-  const label = machine.files.text(cordonFile);
-  const flag = (isSet: boolean) => (isSet ? 'true' : '');
-  if (jsonPath.includes('bootID')) return machine.isPoweredOn ? `${bootIdOf(machine)} True` : ' Unknown';
-  if (jsonPath.includes('.labels.')) return `value=${flag(label !== undefined && jsonPath.includes(`.labels.${label}}`))}`;
-  return `${jsonPath.includes('.kind') ? 'Node ' : 'value='}${flag(label !== undefined)}`;
-}
-
-/** Returns the command's output. */
-export function runKubectl({ argv, cluster, machine }: Call): string {
+/**
+ * Returns the command's output.
+ * @param members the working etcd members that have the same data as the API server's
+ */
+export function runKubectl({ argv, cluster, machine }: Call, members: readonly Machine[]): string {
   const machines = [...cluster.machines.values()].filter(isForeign);
   const [output = '', patch] = [argv.at(-1), argv.find((word) => word.startsWith('--patch='))?.slice('--patch='.length)];
   const node = argv.includes('node') ? machines.find(({ hostname }) => argv.includes(hostname)) : undefined;
+  const [uid = '', ...secrets] = readData(members).split('\n');
   if (argv.includes('cluster-info')) {
     if (patch !== undefined)
       machines[0]?.files.write(clusterInfo, 0o600, clusterInfoPatch.parse(JSON.parse(patch)).data.kubeconfig);
@@ -40,12 +38,22 @@ export function runKubectl({ argv, cluster, machine }: Call): string {
     else node.files.write(cordonFile, 0o600, /labels\/([\w-]+)/.exec(patch)?.[1] ?? '');
     return '';
   }
+  if (argv.includes('apply')) {
+    const { name } = named.parse(JSON.parse(machine.files.text(output) ?? '')).metadata;
+    for (const { files } of members) files.write(etcdDatabase, 0o600, [uid, ...secrets, `secret/${name}`].join('\n'));
+  }
+  if (argv.includes('secrets')) return secrets.join('\n');
   if (node && argv.includes('get')) return describeNode(node, output);
-  if (output.includes('.metadata.uid') && argv.includes('namespace')) return machine.files.text(etcdDatabase) ?? '';
+  if (output.includes('.metadata.uid') && argv.includes('namespace')) return uid;
   if (output === 'json') return '{"items":[]}';
-  if (output.includes('.spec.unschedulable'))
+  if (argv.includes('nodes,leases'))
     return machines
-      .map((one) => `${one.hostname} ${describeNode(one, '')}/${describeNode(one, output)}\n`.replaceAll('value=', ''))
+      .map((one) => `${one.hostname} ${one.isPoweredOn ? 'True' : 'Unknown'} ${new Date(one.date()).toISOString()} \n`)
       .join('');
+  if (output.includes('.spec.unschedulable')) return machines.map((one) => describeNode(one, output)).join('');
   return output.startsWith('jsonpath=value=') ? 'value=' : '';
 }
+
+/** A member that was away has caught up, so the longest data counts. */
+export const readData = (members: readonly Machine[]): string =>
+  members.map(({ files }) => files.text(etcdDatabase) ?? '').sort((a, b) => b.length - a.length)[0] ?? '';

@@ -7,14 +7,13 @@ import { parseCertificatePem, splitPem } from '../../secrets/pki/inspect.ts';
 import { schedulePowerCycle } from '../host/power.ts';
 import type { Machine } from '../machine/machine.ts';
 import { type Call, type Program, type Programs, simulateDelay } from '../program/program.ts';
-import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, pki } from './install.ts';
-import { runKubectl } from './kubectl.ts';
+import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, pki, stoppedFile } from './install.ts';
+import { runKubectl, readData } from './kubectl.ts';
+import { sh } from '../host/shell.ts';
 
 // The scripts of shared/adopt/scripts.ts and a few programs, on the hosts of install.ts. A component works if its certificates are
 // valid and it has been started since they were written.
 
-/** While this file exists the kubelet, or a pod that it would have restarted, is stopped. */
-const stoppedFile = (name: string): string => `/var/lib/kubelet/stopped-${name}`;
 /** Holds the time at which a pod was last restarted. */
 const startedFile = (name: string): string => `/var/lib/kubelet/started-${name}`;
 
@@ -34,10 +33,19 @@ const etcdWorks = (machine: Machine): boolean =>
   machine.files.at(etcdDatabase) !== undefined &&
   ['peer', 'ca'].every((name) => isValid(machine, `${pki}/etcd/${name}.crt`));
 
-function hasLeader(call: Call, machine: Machine): boolean {
-  const members = peersOf(call).filter(isMaster);
-  return etcdWorks(machine) && members.filter(etcdWorks).length > members.length / 2;
-}
+/** A restore starts a new etcd cluster. */
+const lineageOf = ({ files }: Machine): string => files.text('/var/lib/etcd/member/barque-restore') ?? '';
+/** On a member: when it was made the leader. */
+const electedFile = '/run/etcd-elected';
+
+/** The working members of a master's etcd cluster, the leader first. */
+const membersWith = (call: Call, machine: Machine): Machine[] =>
+  peersOf(call)
+    .filter((one) => isMaster(one) && lineageOf(one) === lineageOf(machine) && etcdWorks(one))
+    .sort((a, b) => Number(b.files.text(electedFile) ?? 0) - Number(a.files.text(electedFile) ?? 0));
+
+const hasLeader = (call: Call, machine: Machine): boolean =>
+  etcdWorks(machine) && membersWith(call, machine).length > peersOf(call).filter(isMaster).length / 2;
 
 const apiWorks = (call: Call, machine: Machine): boolean =>
   hasLeader(call, machine) &&
@@ -120,7 +128,7 @@ function listObjects(call: Call): number {
     isRunning(machine, 'kubelet') && isValid(machine, kubeletCertificate) ? 'True' : 'Unknown';
   const machines = peersOf(call);
   return printLines(call, [
-    `uid|${call.machine.files.text(etcdDatabase) ?? ''}`,
+    `uid|${call.machine.files.text(etcdDatabase)?.split('\n')[0] ?? ''}`,
     ...machines.map(
       (one) => `node|${one.hostname}|${one.config.address}|${isReady(one)}|v${foreignVersions.kubernetes}|containerd://1.7.24`,
     ),
@@ -138,13 +146,24 @@ function etcdctl(call: Call, args: readonly string[]): number {
       JSON.stringify({ members: members.map((one, index) => ({ ID: index + 1, peerURLs: [peerUrlOf(one)] })) }),
     ]);
   if (args.includes('save')) {
-    const data = machine.files.read(etcdDatabase) ?? Buffer.alloc(0);
+    const data = Buffer.from(readData([machine, ...membersWith(call, machine)]));
     machine.files.write(args.at(-1) ?? '', 0o600, Buffer.concat([data, createHash('sha256').update(data).digest()]));
     return 0;
   }
-  const leader = hasLeader(call, machine) ? members.findIndex(etcdWorks) + 1 : 0;
-  const header = { member_id: members.indexOf(machine) + 1, revision: 48_213_907 };
-  return printLines(call, [JSON.stringify([{ Status: { header, version: foreignVersions.etcd, dbSize: 31_457_280, leader } }])]);
+  if (args.includes('move-leader')) members[Number(args.at(-1)) - 1]?.files.write(electedFile, 0o600, String(machine.date()));
+  const asked = args.includes('--cluster') ? members : [machine];
+  const urlOf = ({ config }: Machine) => `https://${config.address}:2379`;
+  const isHealthy = (one: Machine) => hasLeader(call, one) && lineageOf(one) === lineageOf(machine);
+  if (args.includes('health'))
+    return printLines(call, [JSON.stringify(asked.map((one) => ({ endpoint: urlOf(one), health: isHealthy(one) })))]);
+  const statuses = asked
+    .filter((one) => one === machine || etcdWorks(one))
+    .map((one) => {
+      const header = { member_id: members.indexOf(one) + 1, revision: 48_213_907 };
+      const leader = hasLeader(call, one) ? members.findIndex((member) => member === membersWith(call, one)[0]) + 1 : 0;
+      return { Endpoint: urlOf(one), Status: { header, version: foreignVersions.etcd, dbSize: 31_457_280, leader } };
+    });
+  return printLines(call, [JSON.stringify(statuses)]);
 }
 
 /** Replaces a file or directory by another. */
@@ -180,10 +199,9 @@ const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => 
     return 0;
   },
   free: (call) => printLines(call, [call.machine.isDiskFull ? '0' : String(40e9)]),
-  unschedule: ({ machine: { files } }, [snapshots]) => {
+  unschedule: ({ machine: { files } }) => {
     const { script, service, timer } = scheduledBackups;
-    for (const path of [script, unitPath(service), unitPath(timer), ...(snapshots ? [barqueFiles.backups] : [])])
-      files.removeTree(path);
+    for (const path of [script, unitPath(service), unitPath(timer)]) files.removeTree(path);
     return 0;
   },
   replace: ({ machine }, [staged = '', path = '']) => {
@@ -201,13 +219,16 @@ const scripts: Readonly<Record<string, (call: Call, args: readonly string[]) => 
     return 0;
   },
   swap: ({ machine }, [data = '', restored = '', previous = '']) => {
-    if (machine.files.at(`${data}/member`)) machine.files.rename(`${data}/member`, previous);
-    moveOver(machine, `${restored}/member`, `${data}/member`);
+    const kept = machine.files.at(previous) ? `${previous}-${machine.seconds()}` : previous;
+    if (machine.files.at(`${data}/member`)) machine.files.rename(`${data}/member`, kept);
+    else machine.files.makeDirectories(previous, 0o700);
+    moveOver(machine, restored, `${data}/member`);
     return 0;
   },
   remove: ({ machine: { files } }, directories) => {
     for (const directory of directories)
-      for (const name of files.list(directory)) if (name.startsWith('barque-')) files.removeTree(`${directory}/${name}`);
+      for (const name of [...files.list(directory), 'member/barque-restore'])
+        if (name.includes('barque-')) files.removeTree(`${directory}/${name}`);
     return 0;
   },
 };
@@ -217,12 +238,18 @@ const programs: Readonly<Record<string, Program>> = {
     const [, file, , name = '', ...args] = call.argv;
     if (file === scheduledBackups.script)
       return etcdctl(call, ['save', `${barqueFiles.backups}/${formatBackupName(new Date()).slice(0, 15)}.db`]);
-    return scripts[name.replace(/^barque-/, '')]?.(call, args) ?? fail(call, `the simulator does not support the script ${name}`);
+    return name.startsWith('barque-') ? (scripts[name.slice('barque-'.length)]?.(call, args) ?? 127) : sh(call);
   },
   mkdir: ({ machine, argv }) => (machine.files.makeDirectories(argv.at(-1) ?? '', 0o755), 0),
   rm: ({ machine, argv }) => (argv.slice(2).forEach((path) => machine.files.removeTree(path)), 0),
-  kubectl: (call) =>
-    apiWorks(call, call.machine) ? (call.print(runKubectl(call)), 0) : fail(call, 'The connection to the server was refused'),
+  kubectl: (call) => {
+    const server = peersOf(call).find(({ config }) => call.argv.includes(`https://${config.address}:6443`)) ?? call.machine;
+    if (!apiWorks(call, server)) return fail(call, 'The connection to the server was refused');
+    call.print(
+      runKubectl(call, server === call.machine && call.argv.includes('namespace') ? [server] : membersWith(call, server)),
+    );
+    return 0;
+  },
   systemctl: (call) => {
     const { machine, argv } = call;
     const [, action] = argv;

@@ -13,6 +13,7 @@ import { unitKey, type Machine } from '../machine/machine.ts';
 import { runProgram, isRunning, startCommand, stopCommand, waitForCommand } from './supervisor.ts';
 import { reconcileEtcd } from '../etcd/members.ts';
 import { removeUnit, startUnit, stopUnit } from '../host/services.ts';
+import { foreignKubelet, isForeign } from '../foreign/install.ts';
 
 // Simulates the node helper: the shell script on a host that handles the engine's requests. A request's name is its verb.
 
@@ -328,7 +329,7 @@ function formatPaths({ files }: Machine, paths: readonly string[]): string {
 function formatUnits({ machine, run: runDir }: Helper, units: readonly string[]): string {
   const configHashes = units.map((unit) => machine.unitConfigHashes.get(unitKey(runDir, unit)) ?? '-');
   const blocks = units.map((name) => {
-    const unit = machine.unit(name);
+    const unit = isForeign(machine) && name === 'kubelet.service' ? foreignKubelet(machine) : machine.unit(name);
     const exists = machine.unitText(name) !== undefined;
     const active = unit?.active ?? 'inactive';
     const sub = { active: 'running', activating: 'start', inactive: 'dead', failed: 'failed' }[active];

@@ -1,0 +1,153 @@
+import { noticeTexts } from '../../../shared/adopt/care-messages.ts';
+import { isMaster } from '../../../shared/adopt/observed.ts';
+import { sortTopologically } from '../../../shared/operations/planner/topological.ts';
+import type { AnyRequest, RequestOf, RunOperation } from '../../../shared/operations/requests.ts';
+import { changeList } from '../../../shared/operations/summary.ts';
+import { continuesAny, listBlockingRuns } from '../../../shared/operations/unfinished/rules.ts';
+import type { Step } from '../../../shared/plan/plan.ts';
+import { type TaskResource } from '../../../shared/plan/resources/task.ts';
+import { step } from '../../../shared/plan/step-draft.ts';
+import { warning } from '../../../shared/preflight/check.ts';
+import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
+import { noBundle } from '../bundle/no-bundle.ts';
+import { runQueries } from '../operations/cluster-operation.ts';
+import { createContextFactory, diffPlan, listChangingSteps, type RunWithoutSpec } from '../operations/deployment.ts';
+import type { PreparedRun, RunContext } from '../operations/prepared-run.ts';
+import type { ResourceHandlers } from '../resources/context.ts';
+import { reconcile } from '../resources/reconcile.ts';
+import { runSteps } from '../util/scheduler/scheduler.ts';
+import { maskProblem } from '../workspace/journal/mask.ts';
+import { planBackup } from './backup.ts';
+import { connectAdopted } from './discover.ts';
+import { planDrill } from './drill.ts';
+import { examineAdopted, requireRecord } from './examine.ts';
+import { planExtension } from './extend-ca.ts';
+import { planDefragmentation, planNodeMaintenance, planRollingReboot } from './maintenance.ts';
+import type { AdoptedContext, AdoptedPlan, AdoptedStep } from './planning.ts';
+import { planRelease } from './release.ts';
+import { planRenewal } from './renew.ts';
+import { planRestore, planUndo } from './restore.ts';
+import { planSchedule } from './schedule.ts';
+import { saveAdopted } from './store.ts';
+import { describeUnfinished, recordAdopted } from './unfinished.ts';
+import { hostText } from '../../../shared/model/host-text.ts';
+
+type Planner<K extends RunOperation> = (context: AdoptedContext, request: RequestOf<K>) => AdoptedPlan | Promise<AdoptedPlan>;
+type Planners = { readonly [K in RunOperation]?: Planner<K> };
+
+/** The operations that an adopted cluster has. */
+const planners: Planners = {
+  'back-up': planBackup,
+  defrag: planDefragmentation,
+  drill: planDrill,
+  'extend-ca': (context) => planExtension(context),
+  'node-maintenance': planNodeMaintenance,
+  reboot: planRollingReboot,
+  release: planRelease,
+  renew: (context) => planRenewal(context),
+  restore: planRestore,
+  'schedule-backup': planSchedule,
+  'undo-restore': planUndo,
+};
+const findPlanner = <K extends RunOperation>(request: RequestOf<K>): Planner<K> | undefined => planners[request.operation];
+
+export interface AdoptedRun extends RunWithoutSpec, Required<Pick<AdoptedPlan, 'notices' | 'leftOut'>> {}
+
+/** A cluster of any size answers a planner's query in this time. */
+const querySeconds = 60;
+
+const noMaterial = (): never => {
+  throw new Error('an adopted cluster has no bundle, and its keys stay on its hosts');
+};
+
+/** The files and components that a step's tasks change. A path comes from a host. */
+export const detailsOf = ({ resources }: Step): string[] =>
+  resources.flatMap((resource) => (resource.kind === 'task' ? resource.details.map((text) => hostText().parse(text)) : []));
+
+const toSteps = (drafts: readonly AdoptedStep[]): Step[] => sortTopologically(drafts.map((draft) => step(draft, 0)));
+
+/** Finds an adopted cluster's hosts, and plans an operation on them. Changes nothing on them. @throws {ProblemError} if it is refused */
+export async function prepareAdopted(
+  request: AnyRequest,
+  runContext: RunContext,
+  signal: AbortSignal,
+): Promise<PreparedRun<AdoptedRun>> {
+  const { workspace, connectOptions, stage } = runContext;
+  const planner = findPlanner(request);
+  if (planner === undefined) throw new ProblemError(problem('adopt.unsupported', { path: workspace.dir }));
+  stage('reach');
+  const connection = connectAdopted(await requireRecord(workspace), connectOptions);
+  const { fleet, nodeOf, observe } = connection;
+  runContext.closeAfterRun(fleet);
+  const { cluster, authority, controlPlane, operations, assessment } = await examineAdopted(workspace, connection, signal);
+  const { unfinished } = operations;
+  throwAll(listBlockingRuns(request, unfinished, undefined).slice(0, 1).map(describeUnfinished));
+
+  stage('plan');
+  const tasks = new Map<TaskResource, (signal: AbortSignal) => Promise<unknown>>();
+  const handlers: ResourceHandlers = { task: async (resource, { signal: abort }) => void (await tasks.get(resource)?.(abort)) };
+  const foundLater: Problem[] = [];
+  const [startedAt, isResumed] = [Date.now(), continuesAny(request, unfinished)];
+  const context: AdoptedContext = {
+    ...{ workspace, cluster, authority, unfinished, isResumed, startedAt, nodeOf, observe, signal },
+    query: (queries) => runQueries(queries, fleet, signal, querySeconds),
+    task: (name, details, work) => {
+      const resource = { kind: 'task', name, details } as const;
+      tasks.set(resource, work);
+      return resource;
+    },
+    runLater: async ({ steps, leftOut = [] }, abort) => {
+      const perform = ({ host, resources }: Step) =>
+        reconcile(
+          resources,
+          contextOf(host, () => undefined, abort),
+        );
+      const result = await runSteps(toSteps(steps), perform, { perHost: 1, overall: 16, uploads: 1 }, () => undefined, abort);
+      abort.throwIfAborted();
+      throwAll(result.problems);
+      foundLater.push(...leftOut);
+    },
+  };
+  const planned = await planner(context, request);
+  const { refused = [], warnings = [], leftOut = [], notices = [], extension, afterRelease } = planned;
+  throwAll(refused);
+
+  stage('compare');
+  const { uid, name } = workspace.cluster;
+  const baseContextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: noMaterial }, planned.saveBackup);
+  const contextOf: AdoptedRun['contextOf'] = (...args) => ({ ...baseContextOf(...args), handlers });
+  const plan = { cluster: name, kubernetes: assessment.kubernetes[0] ?? '', steps: toSteps(planned.steps) };
+  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const changes = listChangingSteps({ plan, diffs });
+  const deployment: AdoptedRun = {
+    ...{ workspace, fleet, plan, diffs, contextOf, notices, leftOut },
+    ...{ cleanup: planned.cleanup ?? [], isAllAtOnce: planned.isAllAtOnce === true, describeImpact: planned.describeImpact },
+    masters: cluster.hosts.filter(isMaster).map(({ entry }) => entry.name),
+    warnings: [...leftOut, ...warnings].map((cause) => ({
+      check: 'adopt',
+      ...warning(maskProblem(cause, runContext.maskSecrets)),
+    })),
+    extension: {
+      handlers: { ...extension?.handlers, ...handlers },
+      stop: () => extension?.stop?.(),
+      verdict: (result) => extension?.verdict?.(result) ?? result,
+    },
+    createRecorder: ({ run, who: by }) =>
+      recordAdopted(workspace, controlPlane, operations, planned.request ?? request, { run, by, startedAt }),
+    // a renewal may have found more hosts
+    finish: () => (afterRelease ? Promise.resolve() : saveAdopted(workspace, connection.record())),
+    findNotices: () =>
+      Promise.resolve([...new Map([...leftOut, ...foundLater].map((one) => [JSON.stringify(one), one])).values()]),
+  };
+  const notes = notices.map((notice) => noticeTexts[notice]);
+  return {
+    ...{ deployment, notes, ...(afterRelease && { afterSuccess: afterRelease }) },
+    // a run that was killed after its last change only has to be taken off the list
+    start: changes.length > 0 ? 'if-confirmed' : isResumed ? 'immediately' : 'never',
+    summary: (language) => [
+      ...(changes.length === 0 ? changeList([], language) : []),
+      ...changes.flatMap((one) => [...changeList([one], language), ...detailsOf(one).map((detail) => `      ${detail}`)]),
+      ...notes.map((note) => note[language]),
+    ],
+  };
+}
