@@ -1,4 +1,4 @@
-import type { NodeSpec } from '../../shared/spec/cluster-spec.ts';
+import type { NodeSpec, ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import type { Barque, BarqueOptions } from '../lab/scenarios/barque.ts';
 import type { Health } from '../lab/scenarios/health/status.ts';
 
@@ -69,6 +69,8 @@ export interface Site extends Hosts {
 /** A deployed cluster of three masters and a worker, for pairs of operations. */
 export interface PairSite extends Hosts, Pick<Site, 'spare' | 'workspace' | 'bundles' | 'say'> {
   readonly masters: readonly [string, string, string];
+  /** Set if another tool installed the cluster: what a spec would say of it, and how to name a master to a workspace. */
+  readonly adopted?: { readonly spec: ClusterSpec; readonly enter: (workspace: string) => Promise<void> };
   readonly worker: string;
   /** Starts `barque ARGS -w WORKSPACE --yes --json`. A kill is SIGKILL: no clean-up step runs. */
   readonly barque: (

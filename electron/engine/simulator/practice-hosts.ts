@@ -93,7 +93,7 @@ export interface PracticeHosts {
   /** Creates or deletes workloads that fail in common ways. */
   readonly setFailingWorkloads: (isPresent: boolean) => void;
   /** Installs a kubeadm cluster that Barque did not create. By default its certificates expired two days ago. */
-  readonly installForeignCluster: (ageDays?: number) => Promise<void>;
+  readonly installForeignCluster: (ageDays?: number, caAgeDays?: number) => Promise<void>;
   /** Injects faults into a host without the engine, for tests. @throws {RangeError} */
   readonly onHost: (host: string) => FaultInjector;
   /** Connects to a host without SSH, for large numbers of hosts. @throws {RangeError} */
@@ -229,10 +229,11 @@ async function launchHosts(
       await Promise.all(toBoot.map(({ machine }) => injectorFor(machine.config.name).start()));
     },
     setFailingWorkloads: (isPresent) => setFailingWorkloads(cluster, isPresent),
-    installForeignCluster: (ageDays = 367) =>
+    installForeignCluster: (ageDays = 367, caAgeDays = ageDays) =>
       installForeignCluster(
         running.slice(0, nodeCount).map(({ machine }) => machine),
         ageDays,
+        caAgeDays,
       ),
     onHost: injectorFor,
     transport: (host) => memoryTransport(host, { machine: getHost(host).machine, cluster, programs }),

@@ -20,6 +20,8 @@ const report = z.discriminatedUnion('type', [
   z.object({ type: z.literal('problems'), problems: z.array(problem) }),
   z.object({ type: z.literal('plan'), steps: z.array(plannedStep) }),
   z.object({ type: z.literal('status'), health: z.unknown().optional() }),
+  z.looseObject({ type: z.literal('assessment') }),
+  z.object({ type: z.enum(['care-plan', 'care-step', 'care-measurement']) }),
 ]);
 
 /** The result of a barque process, and its output with `--json`. */
@@ -34,7 +36,7 @@ export interface BarqueResult {
   readonly plan: readonly z.infer<typeof plannedStep>[];
   /** Its other messages for the user. */
   readonly notes: readonly string[];
-  /** The health report of `barque status`. */
+  /** The health report of `barque status`, or an adopted cluster's assessment. */
   readonly health?: unknown;
   readonly stderr: string;
 }
@@ -152,7 +154,8 @@ export function createOutputParser(onEvent: BarqueOptions['onEvent']) {
     else if (data.type === 'warnings') collected.warnings.push(...data.findings);
     else if (data.type === 'plan') collected.plan.push(...data.steps);
     else if (data.type === 'status') collected.health = data.health;
-    else collected.notes.push(data.line);
+    else if (data.type === 'assessment') collected.health = data;
+    else if (data.type === 'note') collected.notes.push(data.line);
   };
   return { collected, unknownLines, read };
 }

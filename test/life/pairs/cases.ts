@@ -3,7 +3,9 @@ import { z } from 'zod';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 
 export const topologies = ['stacked', 'external'] as const;
-export type Topology = (typeof topologies)[number];
+/** An adopted cluster has stacked etcd, and operations of its own. */
+export const clusterKinds = [...topologies, 'adopted'] as const;
+export type Topology = (typeof clusterKinds)[number];
 
 /** Where the second operation is started: in the workspace of the first, or in a copy from before the first. */
 export const copies = ['same', 'copy'] as const;
@@ -19,7 +21,7 @@ export type Stop = z.infer<typeof stop>;
 
 export const finished: Stop = { name: 'finished' };
 
-const pairCase = z.object({ topology: z.enum(topologies), first: z.string(), stop, second: z.string(), copy: z.enum(copies) });
+const pairCase = z.object({ topology: z.enum(clusterKinds), first: z.string(), stop, second: z.string(), copy: z.enum(copies) });
 export type Case = z.infer<typeof pairCase>;
 
 export const secondOutcome = z.enum(['succeeded', 'failed', 'refused']);

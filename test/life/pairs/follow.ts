@@ -1,11 +1,12 @@
 import { type HealthFinding, healthFinding, listFaults } from '../../../shared/cluster/health-report.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import type { Problem } from '../../../shared/problems/problem.ts';
+import { type Problem, problem } from '../../../shared/problems/problem.ts';
 import { z } from 'zod';
 import type { BarqueResult } from '../../lab/scenarios/barque.ts';
 import { formatFinding } from '../../lab/scenarios/health/status.ts';
 import { type Advice, findCommands, listAdvice } from './advice.ts';
 import { type Args, formatArgs, hasStarted, listCodes, type Trial } from './trial.ts';
+import { assessment } from '../../../shared/adopt/assessment.ts';
 
 /** Why a case has failed. `kind` and `cause` are the same for cases that fail alike. */
 export interface Failure {
@@ -24,6 +25,22 @@ const isUnfinished = ({ problem }: HealthFinding): boolean => /unfinished|rotati
 /** What keeps the cluster from being healthy, by `barque status`. */
 async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: boolean; problems: Problem[] }> {
   const { status, health, problems } = await site.barque(workspace, ['status']).ended;
+  if (site.adopted) {
+    const found = assessment.loose().safeParse(health).data;
+    const open =
+      found?.findings.filter(({ code, severity }) => severity === 'critical' || /unfinished|not-loaded/.test(code)) ?? [];
+    site.say(
+      ['barque status', ...listCodes({ problems }), ...open.map(({ code, hosts }) => `${code} ${hosts.join()}`)].join('\n  '),
+    );
+    // this finding advises `barque resume`, as the problem of an operation that blocks others does
+    const [operation] = open.find(({ code }) => code === 'operation-unfinished')?.details ?? [];
+    if (operation !== undefined && problems.length === 0) {
+      const params = { operation, en: operation, zh: operation, change: 'nothing', by: '', begun: '' } as const;
+      return { isHealthy: false, problems: [problem('adopt.unfinished', params)] };
+    }
+    // its single endpoint and its old version keep the exit status at 1
+    return { isHealthy: found !== undefined && open.length + problems.length === 0, problems: [...problems] };
+  }
   const { findings = [] } = report.parse(health) ?? {};
   const open = [...new Set([...listFaults({ findings }), ...findings.filter(isUnfinished)])];
   site.say(['barque status', `exit status ${status}`, ...listCodes({ problems }), ...open.map(formatFinding)].join('\n  '));
@@ -113,7 +130,9 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
     case 'reset':
       return flags.includes('--node') && host !== undefined ? [{ args: ['reset', '--node', host] }] : again(command);
     case 'restore':
-      return again(command);
+      return flags.includes('--undo') ? [{ args: words }] : again(command);
+    case 'adopt':
+      return [{ args: ['adopt'], prepare: async () => site.adopted?.enter(trial.workspace) }];
     case 'correct-address':
       return host === site.spare ? [{ args: await trial.addNode(host), purpose: ' with the new address' }] : [];
     default:

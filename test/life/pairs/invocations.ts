@@ -3,6 +3,7 @@ import { nodeAddressOf } from '../../../electron/engine/cluster/record.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
 import type { Args, Trial } from './trial.ts';
+import type { Topology } from './cases.ts';
 
 /** A command, after the hosts were prepared for it. */
 export interface Prepared {
@@ -23,9 +24,15 @@ export interface Invocation {
   readonly stopsAt?: readonly string[];
   /** It is the second of a pair only after these; elsewhere it equals another invocation. */
   readonly onlyAfter?: readonly string[];
+  /** Whether an adopted cluster has it too, or alone. */
+  readonly adopted?: 'too' | 'only';
+  /** It is no first of a pair, because a healthy cluster refuses it. */
+  readonly needsUnfinished?: true;
 }
 
 const command = (name: string, ...args: Args): Invocation => ({ name, prepare: () => args });
+const adoptedToo = (invocation: Invocation): Invocation => ({ ...invocation, adopted: 'too' });
+const adoptedOnly = (name: string, ...args: Args): Invocation => ({ ...command(name, ...args), adopted: 'only' });
 const after =
   (...commands: readonly Args[]) =>
   async (trial: Trial): Promise<void> => {
@@ -80,12 +87,12 @@ const chooseVictim = ({ site, memory }: Trial): string => site.masters.find((hos
 
 /** Every operation needs an entry: the type and `pairs.test.ts` see to that. */
 export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Invocation, ...Invocation[]]>> = {
-  'back-up': [command('backup', 'backup')],
+  'back-up': [adoptedToo(command('backup', 'backup'))],
   'change-endpoint': [
     { name: 'move-vip', prepare: moveVip, stopsAt: ['update-system-addresses'] },
     { name: 'move-vip-keeping-old', prepare: async (trial) => [...(await moveVip(trial)), '--keep-old-endpoint'], onlyAfter: [] },
   ],
-  defrag: [command('defrag', 'etcd', 'defrag')],
+  defrag: [adoptedToo(command('defrag', 'etcd', 'defrag'))],
   deploy: [
     {
       name: 'change-hardening',
@@ -94,7 +101,7 @@ export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Inv
     { name: 'add-worker', prepare: (trial) => trial.addNode(trial.site.spare) },
   ],
   drill: [command('drill', 'drill', '--fault', 'api-server')],
-  'extend-ca': [command('extend-ca', 'certs', 'extend-ca')],
+  'extend-ca': [adoptedToo(command('extend-ca', 'certs', 'extend-ca'))],
   leave: [
     {
       name: 'remove-master',
@@ -108,15 +115,19 @@ export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Inv
   move: [{ name: 'relocate', prepare: relocate, stopsAt: ['recover-etcd'] }],
   'move-nodes': [{ name: 'move-master', prepare: moveMaster }],
   'node-maintenance': [
-    { name: 'drain', prepare: ({ site }) => ['node', 'drain', site.worker] },
+    { name: 'drain', adopted: 'too', prepare: ({ site }) => ['node', 'drain', site.worker] },
     {
       name: 'uncordon',
+      adopted: 'too',
       before: (trial) => trial.expectSuccess(['node', 'drain', trial.site.worker]),
       prepare: ({ site }) => ['node', 'uncordon', site.worker],
     },
   ],
-  reboot: [{ name: 'reboot', prepare: ({ site }) => ['reboot', '--node', site.masters[0], '--node', site.worker] }],
-  renew: [command('renew', 'certs', 'renew')],
+  reboot: [
+    { name: 'reboot', adopted: 'too', prepare: ({ site }) => ['reboot', '--node', site.masters[0], '--node', site.worker] },
+  ],
+  release: [adoptedOnly('release', 'adopt', '--release')],
+  renew: [adoptedToo(command('renew', 'certs', 'renew'))],
   repair: [
     {
       name: 'repair',
@@ -126,7 +137,7 @@ export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Inv
   ],
   reset: [{ name: 'reset', prepare: resetAll }],
   restore: [
-    { name: 'restore', prepare: restore },
+    { name: 'restore', adopted: 'too', prepare: restore },
     {
       name: 'roll-back',
       before: (trial) => trial.expectSuccess(upgrade(trial)),
@@ -141,9 +152,11 @@ export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Inv
     rotation('switch-back', 'trust', 'switch'),
     rotation('undo', 'trust'),
   ],
+  'schedule-backup': [adoptedOnly('schedule-backup', 'adopt', '--schedule-backup', '6h')],
   'shut-down': [command('shutdown', 'shutdown')],
   'stage-upgrade': [{ name: 'stage', prepare: (trial) => upgrade(trial, '--stage') }],
   start: [{ ...command('start', 'start'), before: after(['shutdown']) }],
+  'undo-restore': [{ ...adoptedOnly('undo-restore', 'restore', '--undo'), needsUnfinished: true }],
   'unstage-upgrade': [
     { ...command('unstage', 'upgrade', '--unstage'), before: (trial) => trial.expectSuccess(upgrade(trial, '--stage')) },
   ],
@@ -151,7 +164,10 @@ export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Inv
   verify: [command('verify', 'verify')],
 };
 
-export const invocations: readonly Invocation[] = Object.values(invocationsByOperation).flat();
+const invocations: readonly Invocation[] = Object.values(invocationsByOperation).flat();
+
+export const invocationsOn = (topology: Topology): Invocation[] =>
+  invocations.filter(({ adopted }) => (topology === 'adopted' ? adopted !== undefined : adopted !== 'only'));
 
 /** Accidents that no single operation leads to. Each is the first of a pair, and is not stopped. */
 export const situations: readonly Invocation[] = [

@@ -3,9 +3,9 @@ import './virtual-time.ts';
 import { appendFileSync, mkdirSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
-import { hashOf, nameOf, topologies, type Topology, topologyInRound } from './cases.ts';
+import { hashOf, nameOf, topologies, type Topology, topologyInRound, clusterKinds } from './cases.ts';
 import { drawChain } from './chain.ts';
-import { findInvocation, type Invocation, invocations, situations } from './invocations.ts';
+import { findInvocation, type Invocation, situations, invocationsOn } from './invocations.ts';
 import { Matrix } from './matrix.ts';
 import { readResults, type Result, summarize } from './results.ts';
 
@@ -59,7 +59,7 @@ const round = options.round === undefined ? undefined : Number(options.round);
 
 /** The first operations that this process runs on a topology. */
 function listFirsts(topology: Topology): Invocation[] {
-  const all = [...situations, ...invocations];
+  const all = [...(topology === 'adopted' ? [] : situations), ...invocationsOn(topology).filter((one) => !one.needsUnfinished)];
   const shuffled = all.toSorted((a, b) => hashOf(`${round} ${a.name}`) - hashOf(`${round} ${b.name}`));
   const share = shuffled.slice(0, Number(options.share ?? Infinity));
   return all.filter(
@@ -67,7 +67,7 @@ function listFirsts(topology: Topology): Invocation[] {
       at % shards === shard - 1 &&
       share.includes(first) &&
       isWanted(`${topology}:${first.name}`) &&
-      (round === undefined || topologyInRound(first.name, round) === topology),
+      (round === undefined || topology === 'adopted' || topologyInRound(first.name, round) === topology),
   );
 }
 
@@ -129,7 +129,7 @@ if (options.chain !== undefined) {
 }
 mkdirSync(dirname(options.results), { recursive: true });
 if (!options.summary)
-  for (const topology of topologies.filter((one) => listFirsts(one).length > 0))
+  for (const topology of clusterKinds.filter((one) => listFirsts(one).length > 0))
     await runCases(await Matrix.deploy(topology, options.trace ? print : () => undefined));
 const results = [...stored.values()].filter(({ name }) =>
   options.summary || options.again === 'failed' ? isWanted(name) : selected.has(name),

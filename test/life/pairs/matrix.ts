@@ -3,7 +3,7 @@ import { describeExit } from '../../lab/scenarios/barque.ts';
 import type { Advice } from './advice.ts';
 import { type Case, copies, type Copy, finished, listStops, type Stop, type Topology, variantInRound } from './cases.ts';
 import type { Failure } from './follow.ts';
-import { type Invocation, invocations, situations } from './invocations.ts';
+import { type Invocation, invocationsOn, situations } from './invocations.ts';
 import { conclude, type Ending, runFirst, runSecond, type SecondResult, sync } from './pair.ts';
 import { deploySimulatedSite, type SimulatedPairSite } from './simulated-site.ts';
 import { Trial } from './trial.ts';
@@ -76,7 +76,7 @@ export class Matrix {
       const variant = round && variantInRound(nth, round.stops.length, round.number);
       return !variant || (round.stops[variant.stop] === stop && variant.copy === copy);
     };
-    const seconds = invocations.filter(({ onlyAfter }) => onlyAfter?.includes(first.name) !== false);
+    const seconds = invocationsOn(this.topology).filter(({ onlyAfter }) => onlyAfter?.includes(first.name) !== false);
     return copies.flatMap((copy) =>
       seconds
         .filter((_, nth) => isInRound(nth, copy))

@@ -15,6 +15,8 @@ import type { PairSite } from '../site.ts';
 import type { Topology } from './cases.ts';
 import { connection } from './memory-connection.ts';
 import { checkpointTime, noteProgress, runInVirtualTime } from './virtual-time.ts';
+import { saveAdopted } from '../../../electron/engine/adopt/store.ts';
+import { createWorkspace } from '../../../electron/engine/workspace/workspace.ts';
 
 export interface SimulatedPairSite extends PairSite {
   /** @returns a function that takes hosts, workspaces and clocks back to this moment */
@@ -82,7 +84,7 @@ function startKillable(
   };
 }
 
-/** Deploys a cluster on simulated hosts. Call everything on it through `runInVirtualTime`. */
+/** Deploys or adopts a cluster on simulated hosts. Call everything on it through `runInVirtualTime`. */
 export async function deploySimulatedSite(topology: Topology, say: PairSite['say']): Promise<SimulatedPairSite> {
   const practice = await startPractice(3, 2, 1000, 'memory');
   // these hosts are never loaded again, so the timer that saves them can go
@@ -92,12 +94,21 @@ export async function deploySimulatedSite(topology: Topology, say: PairSite['say
   const [workspace, spare] = [join(workspaces, 'first'), 'worker-2'];
   await makePracticeBundle(next, '1.35.12');
   writeFileSync(secrets, JSON.stringify({ [hosts.credentials.secret]: hosts.credentials.password }), { mode: 0o600 });
-  await practice.workspace.saveSpec(yaml({ ...spec, etcd: { ...spec.etcd, topology }, nodes: spec.nodes.slice(0, -1) }));
   mkdirSync(workspaces);
-  renameSync(practice.workspace.dir, workspace);
+  const first = hosts.all.slice(0, 1).map(({ name, address, port }) => ({ name, address, port, addresses: [], roles: [] }));
+  const enter = (dir: string) => saveAdopted({ dir }, { schema: 'barque-adopted/v1', access: spec.access, hosts: first });
+  if (topology === 'adopted') {
+    // old enough for a renewal and a CA extension to have work
+    await hosts.installForeignCluster(300, 1000);
+    await enter((await createWorkspace(workspace, spec.name, { adopted: true })).dir);
+  } else {
+    await practice.workspace.saveSpec(yaml({ ...spec, etcd: { ...spec.etcd, topology }, nodes: spec.nodes.slice(0, -1) }));
+    renameSync(practice.workspace.dir, workspace);
+  }
   const site: SimulatedPairSite = {
     ...simulatedHosts(practice),
     ...{ masters: ['master-1', 'master-2', 'master-3'], worker: 'worker-1', spare, workspace, say },
+    ...(topology === 'adopted' && { adopted: { spec, enter } }),
     bundles: { deployed: hosts.bundle, next },
     barque: (dir, args, options = {}) =>
       startKillable(
@@ -120,7 +131,7 @@ export async function deploySimulatedSite(topology: Topology, say: PairSite['say
       return () => parts.forEach((rewind) => rewind());
     },
   };
-  const deployed = await runInVirtualTime(site.barque(workspace, ['apply', '-b', hosts.bundle]).ended);
+  const deployed = await runInVirtualTime(site.barque(workspace, site.adopted ? ['adopt'] : ['apply', '-b', hosts.bundle]).ended);
   assert.equal(deployed.status, 0, describeExit(deployed));
   return site;
 }

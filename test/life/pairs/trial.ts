@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
-import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { memoized } from '../../../electron/engine/util/memoized.ts';
-import { listBackups } from '../../../electron/engine/workspace/backups/backups.ts';
 import { parseSpecOrThrow } from '../../../electron/engine/workspace/spec-text.ts';
-import { openWorkspace } from '../../../electron/engine/workspace/workspace.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
@@ -88,13 +86,13 @@ export class Trial {
     assert.ok(await this.write(), 'the cluster takes no writes');
     memory.backedUp = memory.writes;
     await this.expectSuccess(['backup']);
-    memory.backup = (await listBackups(await openWorkspace(site.workspace))).at(-1)?.name ?? assert.fail('no backup');
+    memory.backup = (await readdir(join(site.workspace, 'backups'))).sort().at(-1) ?? assert.fail('no backup');
     memory.oldKubeconfig = (await site.readFile(site.masters[0], layout.adminConf)) ?? assert.fail('no admin.conf');
     await replaceDirectory(site.workspace, `${site.workspace}-copy`);
   }
 
   async spec(): Promise<ClusterSpec> {
-    return parseSpec(await readFile(join(this.workspace, 'cluster.yaml'), 'utf8'));
+    return this.site.adopted?.spec ?? parseSpec(await readFile(join(this.workspace, 'cluster.yaml'), 'utf8'));
   }
 
   /** The bundle of the version in the workspace's spec. */
@@ -142,7 +140,7 @@ export class Trial {
   }
 
   kubectl(master: string, ...args: Args): Promise<string | undefined> {
-    return this.site.run(master, kubectl(layout, ...args));
+    return this.site.run(master, kubectl(this.site.adopted ? { ...layout, kubectl: 'kubectl' } : layout, ...args));
   }
 
   /** Writes a Secret through the endpoint. @returns whether that was acknowledged */

@@ -99,6 +99,8 @@ const checks = [
 
 export async function checkPromises(trial: Trial): Promise<Failure | undefined> {
   for (const [kind, check] of checks) {
+    // the simulated adopted cluster neither checks credentials nor publishes CAs
+    if (trial.site.adopted && (kind === 'credentials' || kind === 'published CAs')) continue;
     const cause = await check(trial);
     if (cause !== undefined) return { kind, cause };
   }

@@ -28,12 +28,12 @@ export const foreignKubelet = ({ files }: Machine): Pick<Unit, 'active' | 'enabl
   ...{ enabled: true, entered: 1 },
 });
 
-/** Writes the cluster's files. Its certificates were issued for a year, `ageDays` ago. */
-export async function installForeignCluster(machines: readonly Machine[], ageDays: number): Promise<void> {
+/** Writes the cluster's files. Its certificates were issued for a year, `ageDays` ago, and its CAs for ten. */
+export async function installForeignCluster(machines: readonly Machine[], ageDays: number, caAgeDays = ageDays): Promise<void> {
   const issuedAt = new Date(Date.now() - ageDays * DAY);
   const algorithm = 'ecdsa-p256';
   const newAuthority = (commonName: string) =>
-    createAuthority({ commonName, algorithm, validity: validFor(3650 * DAY, issuedAt) });
+    createAuthority({ commonName, algorithm, validity: validFor(3650 * DAY, new Date(Date.now() - caAgeDays * DAY)) });
   const [ca, etcdCa] = await Promise.all([newAuthority('kubernetes'), newAuthority('etcd-ca')]);
   const caData = Buffer.from(ca.certificate).toString('base64');
   const masters = machines.filter(({ config }) => config.role === 'master');
