@@ -1,7 +1,7 @@
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CareRequest } from '../../../shared/adopt/care.ts';
 import type { Input, Output } from '../../../shared/contract/engine-api.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
@@ -10,6 +10,8 @@ import { openNode } from '../node/node.ts';
 import { clusterInfo, etcdDatabase, pki } from '../simulator/foreign/install.ts';
 import { startPracticeHosts } from '../simulator/practice-hosts.ts';
 import { openEngine } from './engine.ts';
+import { defaultReconnectPolicy } from '../hosts/reconnect.ts';
+import { Deadline } from '../node/deadline.ts';
 
 const { signal } = new AbortController();
 
@@ -60,6 +62,19 @@ async function startSite(ageDays: number | undefined) {
       (await collect(api['adopt.care']({ dir, request, dryRun }, signal))).flatMap((item) =>
         item.type === 'step' ? [[item.step, ...item.hosts].join(' ')] : [],
       ),
+    /** Runs a request, and calls `act` when this step starts. */
+    careUntil: async (request: CareRequest, step: string, act: () => void, started: string[] = []) => {
+      for await (const item of api['adopt.care']({ dir, request, dryRun: false }, signal))
+        if (item.type === 'step') {
+ started.push([item.step, ...item.hosts].join(' '));
+ if (started.at(-1)?.startsWith(step)) act();
+}
+    },
+    backUp: async () => {
+      await collect(api['adopt.care']({ dir, request: { action: 'backup' }, dryRun: false }, signal));
+      const [{ name: backup } = { name: '' }] = (await api['adopt.open']({ dir }, signal)).backups;
+      return { action: 'restore', backup, cluster: 'shop' } as const;
+    },
     write: (host: string, path: string, text: string) =>
       nodeOf(host).request([put(path, 0o600, Buffer.from(text), 'secret')], signal),
     text: async (host: string, path: string) => (await nodeOf(host).request([read(path, 100_000)], signal))[0]?.toString(),
@@ -250,6 +265,53 @@ test('a restore needs the name, every member and room on its disk; a release rem
   await expect(site.assess()).rejects.toThrow('adopt.not-adopted');
   expect(await site.api['adopt.list']({}, signal)).toEqual([]);
   expect(await readdir(join(site.dir, 'backups'))).toEqual([backup]);
+});
+
+/** Waits a few seconds for a lost host, and 30 polls for a check. */
+function giveUpSooner(): void {
+  const polls = new Map<Deadline, number>();
+  const spies = [
+    vi.spyOn(defaultReconnectPolicy, 'within', 'get').mockReturnValue(2000),
+    vi.spyOn(Deadline.prototype, 'passed', 'get').mockImplementation(function (this: Deadline) {
+      return (polls.set(this, (polls.get(this) ?? 0) + 1).get(this) ?? 0) > 30;
+    }),
+  ];
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+}
+
+test.each(['undo-restore', 'restore'] as const)(
+  'after a restore has lost a master, the others run again and other changes wait, until %s ends it',
+  async (action) => {
+    const site = await startSite(10);
+    await site.adopt();
+    const restore = await site.backUp();
+    giveUpSooner();
+    const loseMaster = () => site.hosts.injectFault('master-3', 'power-off');
+    await expect(site.careUntil(restore, 'stop-control-plane', loseMaster)).rejects.toThrow('adopt.unfinished');
+    const { codes } = await site.assess();
+    expect([codes.includes('operation-unfinished'), codes.includes('api-down')]).toEqual([true, false]);
+    for (const request of [{ action: 'defrag' }, { action: 'release' }] as const)
+      await expect(site.care(request)).rejects.toThrow('adopt.unfinished');
+
+    site.hosts.clearFault('master-3', 'power-off');
+    await site.care(action === 'restore' ? restore : { action });
+    const after = await site.assess();
+    expect([after.works, after.codes.includes('operation-unfinished')]).toEqual(['yes', false]);
+    await expect(site.care({ action: 'undo-restore' })).rejects.toThrow('adopt.nothing-to-undo');
+  },
+);
+
+test.each([
+  [{ action: 'reboot', nodes: [] }, 'reboot worker-1'],
+  [{ action: 'renew' }, 'sign'],
+] satisfies [CareRequest, string][])('%o interrupts no etcd member after another has died', async (request, step) => {
+  const site = await startSite(320);
+  await site.adopt();
+  const loseMember = () => site.hosts.injectFault('master-3', 'power-off');
+  const started: string[] = [];
+  giveUpSooner();
+  await expect(site.careUntil(request, step, loseMember, started)).rejects.toThrow('proof.failed');
+  expect(started.filter((one) => /^(reboot|restart) master/.test(one))).toEqual([]);
 });
 
 test.each([
