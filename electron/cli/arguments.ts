@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Language } from '../../shared/model/language.ts';
+import { backupName } from '../../shared/cluster/backups/backup.ts';
 
 const text = z.string().optional();
 const flag = z.boolean().default(false);
@@ -70,6 +71,9 @@ const optionsSchema = z.object({
   /** The hosts of the nodes to remove are permanently lost. */
   gone: flag,
   fetch: flag,
+  snapshot: text,
+  scheduled: flag,
+  'keys-of': text,
   undo: flag,
   'lose-pods': flag,
   'skip-backup': flag,
@@ -116,3 +120,9 @@ export function invalidValueError(value: string, expected: string | Readonly<Rec
 /** The error for a missing option or operand. */
 export const missingArgumentError = (en: string, zh = en): UsageError =>
   new UsageError({ en: `${en} is missing`, zh: `缺少 ${zh}` });
+
+/** @throws {UsageError} */
+export function parseBackupName(text: string): string {
+  if (!backupName.safeParse(text).success) throw invalidValueError(text, { en: 'the name of a backup', zh: '备份的名称' });
+  return text;
+}

@@ -144,6 +144,12 @@ export const jsonLines = {
     containers: z.array(containerName),
   }),
   backups: z.strictObject({ type: z.literal('backups'), backups: z.array(savedBackup).describe('the newest first') }),
+  snapshots: z.strictObject({
+    type: z.literal('snapshots'),
+    snapshots: z
+      .array(z.strictObject({ name: z.string(), host: z.string() }))
+      .describe('the scheduled snapshots on the hosts, the newest first'),
+  }),
   'backup-deleted': z.strictObject({ type: z.literal('backup-deleted'), name: z.string() }),
   scan: scan.extend({ type: z.literal('scan') }),
   inventory: inventory.extend({ type: z.literal('inventory') }),

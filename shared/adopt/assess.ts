@@ -7,7 +7,7 @@ import { countEtcdMembers, findSplit, isMemberUnknown, isOwnAddress, listUnknown
 import { controlPlanePods, etcdQuotaOf, kubeletUnit } from './layout.ts';
 import {
   findPodsToRestart,
-  findScheduledSnapshot,
+  findScheduledSnapshots,
   findStaleComponents,
   hasEtcdLeader,
   type HostCertificate,
@@ -256,7 +256,7 @@ function checkEndpoint(host: ObservedHost, masters: readonly ObservedHost[]): Ob
 /** Whether Barque's own backup timer has missed two snapshots in a row. */
 function checkBackupTimer(cluster: ObservedCluster, now: number): Observation[] {
   const [hours] = cluster.hosts.flatMap(({ probe }) => probe.backupIntervalHours ?? []);
-  const newest = findScheduledSnapshot(cluster, now)?.name;
+  const newest = findScheduledSnapshots(cluster, now).newest?.name;
   const isOverdue = hours !== undefined && (newest === undefined || parseBackupTime(newest) < now - 2 * hours * 3_600_000);
   return when(isOverdue, 'backup-overdue', undefined, newest ?? '');
 }

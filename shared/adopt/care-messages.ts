@@ -31,8 +31,8 @@ export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
   'test-timer': { en: 'take the first scheduled snapshot now', zh: '立即保存第一份定时快照' },
   'remove-timer': { en: 'remove Barque’s backup timer', zh: '删除 Barque 的备份定时器' },
   'fetch-snapshot': {
-    en: 'store an encrypted copy of the newest scheduled snapshot in the workspace',
-    zh: '将最新的定时快照加密后复制到工作区',
+    en: 'store an encrypted copy of the scheduled snapshot in the workspace',
+    zh: '将定时快照加密后复制到工作区',
   },
   'prepare-restore': {
     en: 'copy the snapshot, and restore it next to etcd’s current data',
@@ -97,8 +97,8 @@ export const noticeTexts: Readonly<Record<Notice, LocalizedText>> = {
   'data-lost': { en: 'Every change to Kubernetes objects since the backup.', zh: '备份之后对 Kubernetes 对象的所有更改。' },
   'api-down': { en: 'The API is down until the restore has finished.', zh: '恢复完成前 API 不可用。' },
   'snapshot-version-assumed': {
-    en: 'A scheduled snapshot does not state its Kubernetes version, so it is recorded with the current one. Do not restore it if the cluster was upgraded after it was taken.',
-    zh: '定时快照不包含 Kubernetes 版本信息，因此按当前版本记录。如果集群在快照之后升级过，请勿用它恢复。',
+    en: 'The backup gets the CAs and keys that the hosts have now, and the Kubernetes version of the API server images that the snapshot names.',
+    zh: '备份中的 CA 和密钥取自主机的当前状态，Kubernetes 版本取自快照中记录的 API server 镜像。',
   },
   'revision-not-bumped': {
     en: 'This etcd version cannot bump the revision during a restore, so controllers may keep stale caches. Afterwards restart the pods that watch the API: CoreDNS, kube-proxy, the CNI, ingress controllers and operators.',

@@ -15,7 +15,11 @@ export const careRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('backup') }),
   z.strictObject({ action: z.literal('schedule-backup'), schedule: backupSchedule }),
   z.strictObject({ action: z.literal('unschedule-backup') }),
-  z.strictObject({ action: z.literal('fetch-backup') }),
+  z.strictObject({
+    action: z.literal('fetch-backup'),
+    /** A scheduled snapshot; by default the newest. */
+    snapshot: backupName.optional(),
+  }),
   z.strictObject({
     action: z.literal('restore'),
     backup: backupName,

@@ -1,4 +1,4 @@
-import { findNewestSnapshot, type ScheduledBackup } from '../cluster/backups/scheduled.ts';
+import { findNewestSnapshot, type ScheduledSnapshots } from '../cluster/backups/scheduled.ts';
 import type { MemberData } from '../cluster/etcd-lineage.ts';
 import type { ScannedItem } from '../cluster/scan/scan.ts';
 import type { HostLayout } from '../model/host-layout.ts';
@@ -135,12 +135,12 @@ export const isEtcdLeader = ({ etcdStatus }: ObservedHost): boolean => etcdStatu
 export const leaderLast = <H extends ObservedHost>(hosts: readonly H[]): H[] =>
   hosts.toSorted((a, b) => Number(isEtcdLeader(a)) - Number(isEtcdLeader(b)));
 
-/** The newest snapshot that Barque's backup timer has saved on a reachable host. */
-export const findScheduledSnapshot = ({ hosts }: ObservedCluster, now: number): ScheduledBackup | undefined =>
+/** The snapshots that Barque's backup timer has saved on the reachable hosts. */
+export const findScheduledSnapshots = ({ hosts }: ObservedCluster, now: number): ScheduledSnapshots =>
   findNewestSnapshot(
     new Map(hosts.map(({ entry, probe }) => [entry.name, { status: 0, output: probe.snapshots.join('\n') }])),
     now,
-  ).newest;
+  );
 
 /** Whether a file was written after a process had started. File times are whole seconds, and the clock is read a moment before the processes. */
 export const isNewerThan = ({ clock }: ObservedHost, { modified }: HostCertificate, processes: readonly HostProcess[]): boolean =>

@@ -180,7 +180,7 @@ export function parseProbe(output: string): HostProbe | undefined {
       .flatMap(([purpose, name]) => (purpose === 'renewal' || purpose === 'backup' ? [{ purpose, name }] : [])),
     brokenJobs: all('broken').slice(0, 20),
     backupIntervalHours: all('schedule').map((calendar) => Number(/ 00\/([1-9]\d?):/.exec(calendar)?.[1] ?? 24))[0],
-    snapshots: all('snapshot').slice(0, 20),
+    snapshots: all('snapshot').slice(0, 1000),
   };
 }
 

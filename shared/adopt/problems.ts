@@ -326,6 +326,31 @@ export const adoptProblems = {
       ],
     }),
   }),
+  'adopt.other-data': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The snapshot does not have the adopted cluster’s data, and was not saved',
+      found: `${p.name} was taken after etcd had lost its data`,
+      expected: 'a snapshot with the namespace kube-system that Barque has recorded',
+      remedies: [
+        'Restore an earlier backup',
+        {
+          cli: '`barque backup list --scheduled` lists the snapshots on the hosts, and `barque backup --snapshot NAME` fetches one',
+        },
+        'To keep the new data instead, release the cluster and adopt it again',
+      ],
+    }),
+    zh: (p) => ({
+      what: '快照中不是所纳管集群的数据，未予保存',
+      found: `${p.name} 生成于 etcd 丢失数据之后`,
+      expected: '包含 Barque 所记录的 kube-system 命名空间的快照',
+      remedies: [
+        '请从更早的备份恢复',
+        { cli: '`barque backup list --scheduled` 列出主机上的快照，`barque backup --snapshot 名称` 取回其中一份' },
+        '如需保留新数据，请解除纳管后重新纳管',
+      ],
+    }),
+  }),
   'adopt.no-snapshot': kind<Record<string, never>>({
     retry: true,
     en: () => ({
@@ -407,13 +432,16 @@ export const adoptProblems = {
       what: `This workspace has no usable backup named ${p.name}`,
       found: p.known.length === 0 ? 'no backups' : list(p.known),
       expected: 'a backup of this cluster, with its key in the vault',
-      remedies: ['Choose one of the workspace’s backups'],
+      remedies: [
+        'Choose one of the workspace’s backups',
+        { cli: `If it is a scheduled snapshot, fetch it first: barque backup --snapshot ${p.name}` },
+      ],
     }),
     zh: (p) => ({
       what: `该工作区没有可用的备份 ${p.name}`,
       found: p.known.length === 0 ? '没有备份' : list(p.known, '、'),
       expected: '本集群的备份，且其密钥在凭据库中',
-      remedies: ['请选择工作区中的备份'],
+      remedies: ['请选择工作区中的备份', { cli: `如果它是定时快照，请先取回：barque backup --snapshot ${p.name}` }],
     }),
   }),
   'adopt.cannot-restore': kind<{ found: string; expected: string }>({
@@ -570,6 +598,7 @@ export const adoptSamples: SamplesOf<typeof adoptProblems> = {
   'adopt.etcd-full': [{ size: 2.2e9, quota: 2 ** 31 }],
   'adopt.etcd-failover': [{ fault: 'etcd-member', members: 3 }],
   'adopt.no-snapshot': [{}],
+  'adopt.other-data': [{ name: '20260131-060005' }],
   'adopt.clock': [{ minutes: 1440 }],
   'adopt.quorum': [{ available: 2, members: 3 }],
   'adopt.no-etcd': [{}],

@@ -118,7 +118,7 @@ $(scripts_in "$text")"
 for unit in $(systemctl list-timers --no-legend --full | grep -oE '[^ ]+\.service'); do systemctl cat "$unit" 2>/dev/null | classify "$unit"; done
 for table in /etc/crontab /etc/cron.*/* /var/spool/cron/root /var/spool/cron/crontabs/root; do [ ! -f "$table" ] || classify "$table" <"$table"; done
 sed -n 's/^OnCalendar=/schedule /p' ${unitPath(scheduledBackups.timer)} 2>/dev/null
-ls ${barqueFiles.backups} 2>/dev/null | tail -n 20 | sed 's/^/snapshot /'
+ls ${barqueFiles.backups} 2>/dev/null | tail -n 1000 | sed 's/^/snapshot /'
 say end`,
 );
 

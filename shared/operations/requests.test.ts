@@ -7,9 +7,9 @@ test('each operation is exported under the name in its request schema', () => {
   for (const [name, { request }] of Object.entries(operations)) expect(request.shape.operation.value).toBe(name);
 });
 
-test("only repair and restore may run on a split etcd cluster, and no operation on another workspace's cluster", () => {
+test("only a fetch, repair and restore may run on a split etcd cluster, and no operation on another workspace's cluster", () => {
   const names = allOperations.flatMap(({ request, allowedIn }) => (allowedIn ? [request.shape.operation.value] : []));
-  expect(names.filter((name) => isAllowedInState('split', name))).toEqual(['repair', 'restore']);
+  expect(names.filter((name) => isAllowedInState('split', name))).toEqual(['back-up', 'repair', 'restore']);
   expect(names.filter((name) => isAllowedInState('foreign', name))).toEqual([]);
 });
 

@@ -38,6 +38,7 @@ export const adoptDefinition = define(
       'schedule-backup',
       'retention',
       'release',
+      'keys-of',
       ...(['passphrase', 'secrets', 'timeout-factor', 'yes'] as const),
     ],
     json: ['assessment', 'run', 'care-plan', 'care-step', 'care-measurement', 'adopted-backups'],

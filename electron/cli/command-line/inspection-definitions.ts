@@ -70,11 +70,11 @@ export const backupDefinitions: readonly CommandDefinition[] = [
   define(
     {
       commandName: 'backup list',
-      about: { en: 'list the backups in the workspace; contacts no host', zh: '列出工作区中的备份；不连接任何主机' },
+      about: { en: 'list the backups in the workspace, or the scheduled snapshots', zh: '列出工作区中的备份，或定时快照' },
       oneOf: ['file', 'workspace'],
       inference: 'read-only',
-      options: ['file', 'workspace'],
-      json: ['backups'],
+      options: [...hosts, 'scheduled'],
+      json: ['backups', 'snapshots'],
       examples: ['backup list -w prod.barque', 'backup list -w prod.barque --json'],
     },
     async () => (await import('../commands/backups.ts')).backupList,

@@ -3,7 +3,7 @@ import { type LeafGroup, leafGroups } from '../../../shared/cluster/certificates
 import type { LocalizedText } from '../../../shared/model/language.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import type { MaintenanceRequest } from '../../../shared/operations/node-maintenance/request.ts';
-import { type Arguments, missingArgumentError, UsageError, invalidValueError } from '../arguments.ts';
+import { type Arguments, missingArgumentError, UsageError, invalidValueError, parseBackupName } from '../arguments.ts';
 import type { Command } from '../commands/command.ts';
 import type { RequestBuilder } from '../commands/operation.ts';
 import { define, hosts as connectionOptions } from './define.ts';
@@ -228,11 +228,16 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       commandName: 'backup',
       about: { en: 'save an encrypted etcd snapshot in the workspace', zh: '将 etcd 加密备份到工作区' },
       oneOf: ['file', 'workspace'],
-      options: [...connectionOptions, 'fetch'],
+      options: [...connectionOptions, 'fetch', 'snapshot'],
       json: ['run'],
       examples: ['backup -w prod.barque', 'backup -w prod.barque --fetch --yes'],
     },
-    operation(({ fetch }, now) => ({ operation: 'back-up', name: now, ...(fetch && { fetch }) })),
+    operation(({ fetch, snapshot }, now) => ({
+      operation: 'back-up',
+      name: now,
+      ...(fetch && { fetch }),
+      ...(snapshot !== undefined && { fetch: true, snapshot: parseBackupName(snapshot) }),
+    })),
   ),
   define(
     {

@@ -206,6 +206,21 @@ export const options = define({
       zh: '取回 master 上最新的定时备份，不新建备份',
     },
   },
+  snapshot: {
+    value: { en: 'NAME', zh: '名称' },
+    about: {
+      en: 'download this scheduled snapshot; `backup list --scheduled` shows the names',
+      zh: '取回指定的定时快照；名称见 `backup list --scheduled`',
+    },
+  },
+  scheduled: { about: { en: 'list the scheduled snapshots on the hosts instead', zh: '改为列出主机上的定时快照' } },
+  'keys-of': {
+    value: { en: 'BACKUP', zh: '备份' },
+    about: {
+      en: 'write this backup’s CAs and keys, unencrypted, to the tar archive that --to names',
+      zh: '将该备份中的 CA 和密钥以明文写入 --to 指定的 tar 文件',
+    },
+  },
   undo: {
     about: {
       en: 'take back an unfinished restore of an adopted cluster, and start its control plane',

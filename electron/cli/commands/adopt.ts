@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { z } from 'zod';
 import type { CareRequest } from '../../../shared/adopt/care.ts';
 import { defaultAdoptedName, loginFor, parseHostAddresses } from '../../../shared/adopt/stored.ts';
-import { backupName, parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 import { user as userName } from '../../../shared/model/scalars.ts';
 import { formatSize } from '../../../shared/model/text/size.ts';
 import { impactLines } from '../../../shared/operations/impact.ts';
@@ -12,7 +12,7 @@ import { assessmentMarkdown, assessmentPage, assessmentTables, type Table } from
 import { type Access, backup as backupSchedule } from '../../../shared/spec/cluster-spec.ts';
 import * as adoption from '../../engine/use-cases/adopt.ts';
 import type { Workspace } from '../../engine/use-cases/workspaces.ts';
-import { type Arguments, invalidValueError, missingArgumentError, UsageError } from '../arguments.ts';
+import { type Arguments, invalidValueError, missingArgumentError, UsageError, parseBackupName } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
 import { shortenEtcdLog } from '../etcd-log.ts';
 import { exit, type Exit } from '../exit.ts';
@@ -27,12 +27,14 @@ import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { continueRequest } from '../../engine/use-cases/run-requests.ts';
 import type { RunListener } from '../../engine/use-cases/runs.ts';
+import { printSnapshots } from './backups.ts';
 
 const messages = {
   en: {
     connecting: 'Connecting to the hosts and inspecting them …',
     adopted: (dir: string) => `No host was changed. The cluster’s workspace is ${dir}`,
     written: (path: string) => `The assessment is in ${path}`,
+    keysWritten: (path: string) => `The CAs and keys are in ${path}, unencrypted. Delete it after use.`,
     typeName: (name: string) => `Type the cluster’s name (${name}) to confirm the restore: `,
     done: 'Done.',
     partial: 'Incomplete: what the warnings above name was left out.',
@@ -42,6 +44,7 @@ const messages = {
     connecting: '正在连接主机并读取其运行状态……',
     adopted: (dir: string) => `没有更改任何主机。集群的工作区为 ${dir}`,
     written: (path: string) => `评估报告位于 ${path}`,
+    keysWritten: (path: string) => `CA 和密钥已以明文写入 ${path}，用后请删除。`,
     typeName: (name: string) => `请输入集群名称（${name}）以确认恢复：`,
     done: '已完成。',
     partial: '未全部完成：上方警告所列的部分未处理。',
@@ -61,6 +64,7 @@ export const adoptCommand: Command = async (invocation) => {
   const { arguments: args, console, signal } = invocation;
   const { operand, file, to, release } = args;
   const msg = messages[console.language];
+  if (args['keys-of'] !== undefined) return exportKeys(invocation, parseBackupName(args['keys-of']));
   const careRequested = parseSchedule(args) ?? (release ? ({ action: 'release' } as const) : undefined);
   if ([operand, file, args['schedule-backup'], release || undefined].filter((one) => one !== undefined).length > 1)
     throw new UsageError({
@@ -87,7 +91,7 @@ export const adoptCommand: Command = async (invocation) => {
   print(invocation, result, ['summary', 'hosts', 'findings']);
   console.note(msg.adopted(dir));
   if (to !== undefined) {
-    await adoption.writeAssessment(
+    await adoption.writeExport(
       to,
       (/\.md$/i.test(to) ? assessmentMarkdown : assessmentPage)(result.assessment, console.language),
     );
@@ -95,6 +99,15 @@ export const adoptCommand: Command = async (invocation) => {
   }
   return exit.success;
 };
+
+async function exportKeys(invocation: Invocation, backup: string): Promise<Exit> {
+  const { workspace: dir, to } = invocation.arguments;
+  if (dir === undefined) throw missingArgumentError('-w DIR', '-w 目录');
+  if (to === undefined) throw missingArgumentError('--to FILE', '--to 文件');
+  await adoption.exportKeyFiles(await openAccess(invocation, await adoption.openAdoptedWorkspace(dir)), backup, to);
+  invocation.console.note(messages[invocation.console.language].keysWritten(to));
+  return exit.success;
+}
 
 /** @throws {UsageError} */
 function parseSchedule({ 'schedule-backup': interval, retention }: Arguments): CareRequest | undefined {
@@ -256,9 +269,12 @@ const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
     if (faults === undefined) throw invalidValueError('--fault', timedFaults.join(', '));
     return { action: 'drill', faults };
   }),
-  backup: operation(['fetch'], ({ fetch }) => ({ action: fetch ? 'fetch-backup' : 'backup' })),
+  backup: operation(['fetch', 'snapshot'], ({ fetch, snapshot }) => snapshot === undefined ? { action: fetch ? 'fetch-backup' : 'backup' } : { action: 'fetch-backup', snapshot: parseBackupName(snapshot) }),
   'backup list': {
-    run: async ({ arguments: args, console }, workspace) => {
+    options: ['scheduled'],
+    run: async (invocation, workspace) => {
+      const { arguments: args, console, signal } = invocation;
+      if (args.scheduled) return printSnapshots(invocation, await adoption.listAdoptedSnapshots(await openAccess(invocation, workspace), signal));
       const backups = await adoption.listAdoptedBackups(workspace);
       const rows = backups.map(({ name, kubernetes, snapshot }) => [
         name,
@@ -296,8 +312,7 @@ const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
         throw new UsageError({ en: '--undo takes no backup', zh: '--undo 不能与备份名称同时使用' });
       if (undo) return runCare(invocation, workspace, { action: 'undo-restore' });
       if (operand === undefined) throw missingArgumentError('BACKUP', '备份');
-      const backup = backupName.safeParse(basename(operand)).data;
-      if (backup === undefined) throw invalidValueError(operand, { en: 'the name of a backup', zh: '备份的名称' });
+      const backup = parseBackupName(basename(operand));
       const { name } = workspace.cluster;
       const prompt = { en: messages.en.typeName(name), zh: messages.zh.typeName(name) };
       return runCare(invocation, workspace, {

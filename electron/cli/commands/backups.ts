@@ -1,18 +1,25 @@
-import { backupName } from '../../../shared/cluster/backups/backup.ts';
+import { backupName, parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 import { formatSize } from '../../../shared/model/text/size.ts';
 import { describeBackupReason } from '../../../shared/operations/backup-reason.ts';
-import { deleteBackup, listBackupSummaries, requireDeletableBackup } from '../../engine/use-cases/backups.ts';
+import {
+  deleteBackup,
+  listBackupSummaries,
+  requireDeletableBackup,
+  listScheduledSnapshots,
+  type SnapshotList,
+} from '../../engine/use-cases/backups.ts';
 import { invalidValueError, missingArgumentError } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
-import { exit } from '../exit.ts';
+import { exit, type Exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import { formatTime } from '../local-time.ts';
-import { loadWorkspaceFromArgs } from '../session.ts';
-import type { Command } from './command.ts';
+import { loadWorkspaceFromArgs, openSession } from '../session.ts';
+import type { Command, Invocation } from './command.ts';
 
 const messages = {
   en: {
     columns: ['NAME', 'CREATED', 'REASON', 'KUBERNETES', 'NODES', 'SIZE', 'TEST RESTORE'],
+    snapshotColumns: ['NAME', 'CREATED', 'HOST'],
     none: 'This workspace has no backup.',
     passed: 'passed',
     untested: 'not run',
@@ -23,6 +30,7 @@ const messages = {
   },
   zh: {
     columns: ['名称', '时间', '原因', 'KUBERNETES', '节点数', '大小', '恢复测试'],
+    snapshotColumns: ['名称', '时间', '主机'],
     none: '此工作区中没有备份。',
     passed: '已通过',
     untested: '未执行',
@@ -32,8 +40,21 @@ const messages = {
   },
 };
 
-/** `barque backup list`: the backups in the workspace, newest first. Contacts no host. */
-export const backupList: Command = async ({ arguments: args, console }) => {
+/** Prints the scheduled snapshots. Exits with 1 if a host that may have more was not reached. */
+export function printSnapshots({ arguments: args, console }: Invocation, { snapshots, problems }: SnapshotList): Exit {
+  const rows = snapshots.map(({ name, host }) => [name, formatTime(parseBackupTime(name)), host]);
+  console.print(
+    args.json ? jsonLine({ type: 'snapshots', snapshots }) : formatTable([messages[console.language].snapshotColumns, ...rows]),
+  );
+  console.problems(problems);
+  return problems.length === 0 ? exit.success : exit.failed;
+}
+
+/** `barque backup list`: the backups in the workspace, newest first. Contacts the hosts only with `--scheduled`. */
+export const backupList: Command = async (invocation) => {
+  const { arguments: args, console, signal } = invocation;
+  if (args.scheduled)
+    return printSnapshots(invocation, await listScheduledSnapshots(await openSession(args, console, false, signal), signal));
   const msg = messages[console.language];
   const backups = await listBackupSummaries(await loadWorkspaceFromArgs(args));
   const rows = backups.map((backup) => [

@@ -1,15 +1,16 @@
+import { rm } from 'node:fs/promises';
 import { apiVersionOf, etcdVersionOf } from '../../../shared/adopt/assess.ts';
 import { findKeysAt } from '../../../shared/adopt/encryption.ts';
 import { findSplit, splitProblems, unknownMemberProblems } from '../../../shared/adopt/etcd.ts';
 import {
-  findScheduledSnapshot,
+  findScheduledSnapshots,
   hasEtcdLeader,
   isMaster,
   type ObservedCluster,
   type ObservedHost,
 } from '../../../shared/adopt/observed.ts';
 import { freeSpaceScript } from '../../../shared/adopt/scripts.ts';
-import { isScheduled, parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import { isScheduled, parseBackupTime, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { statPaths, remove } from '../node/verbs.ts';
@@ -28,8 +29,16 @@ import {
   saveCommand,
   snapshotCleanup,
   snapshotSteps,
+  maxEtcdBytes,
+  snapshotPath,
 } from '../../../shared/operations/planner/snapshot/steps.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import { chooseSnapshot } from '../../../shared/cluster/backups/scheduled.ts';
+import type { Node } from '../node/node.ts';
+import { decryptChunks } from '../workspace/backups/sealed-file.ts';
+import { readSnapshotFacts, saveKeyFiles } from './backup-contents.ts';
+import { mustRun } from './host-commands.ts';
+import { findTool, type MemberHost, refuseUnrestorable, toolCommand } from './restore-tool.ts';
 
 /** The hosts without those whose etcd is not the cluster's. @throws {ProblemError} `adopt.etcd-split` if that leaves no member */
 function withoutStrays(cluster: ObservedCluster): ObservedHost[] {
@@ -39,12 +48,21 @@ function withoutStrays(cluster: ObservedCluster): ObservedHost[] {
   return hosts;
 }
 
-/** Copies a snapshot from a host into the workspace. After a lost connection, only the missing part is copied. */
+/** The members that a host's etcd lists. One that has started empty may list only itself. */
+const listedMembers = (cluster: ObservedCluster, host: ObservedHost): readonly string[] | undefined =>
+  findSplit(cluster)?.strays.includes(host.entry.name) ? undefined : host.etcdMembers;
+
+/**
+ * Copies a snapshot from a host into the workspace. After a lost connection, only the missing part is copied.
+ * @param uid that of kube-system, if the snapshot must have it
+ */
 async function storeSnapshot(
-  { workspace, cluster, authority, nodeOf }: AdoptedContext,
+  context: AdoptedContext,
   host: ObservedHost,
+  uid: string | undefined,
   ...[{ name, path }, node, signal, progress]: Parameters<SaveBackup>
 ): Promise<void> {
+  const { workspace, cluster, authority, nodeOf } = context;
   const [[saved]] = await node.request([statPaths([path])], signal);
   const damaged = new ProblemError(problem('backup.damaged', { path }, { host: node.host }));
   if (saved?.type !== 'file') throw damaged;
@@ -60,17 +78,24 @@ async function storeSnapshot(
     const keys = isScheduled(name) ? findKeysAt(configs, parseBackupTime(name)) : configs.flatMap((one) => one.keys);
     if (keys) await saveBackupKeys(workspace, name, [...new Set(keys)].slice(0, 100));
   }
+  const current = cluster.hosts.filter(isMaster).map(apiVersionOf)[0] ?? '';
+  const { kubernetes, hasOtherData } = await readSnapshotFacts(decryptChunks(file), current, uid);
+  if (hasOtherData) {
+    await rm(backupFolder(workspace, name), { recursive: true });
+    throw new ProblemError(problem('adopt.other-data', { name }, { host: node.host }));
+  }
+  await saveKeyFiles(context, name, file.key, signal);
   await saveAdoptedBackup(workspace, {
     schema: 'barque-adopted-backup/v1',
     name,
     authority,
     host: host.entry.name,
-    kubernetes: cluster.hosts.filter(isMaster).map(apiVersionOf)[0] ?? '',
+    kubernetes: isScheduled(name) ? kubernetes : current,
     etcd: {
       version: etcdVersionOf(host),
       revision: host.etcdStatus?.ok ? host.etcdStatus.revision : '0',
       // a scheduled snapshot is needed most when etcd is down
-      members: [...(host.etcdMembers ?? cluster.hosts.flatMap(({ etcd }) => etcd?.peerUrls ?? []))],
+      members: [...(listedMembers(cluster, host) ?? cluster.hosts.flatMap(({ etcd }) => etcd?.peerUrls ?? []))],
     },
     snapshot,
   });
@@ -79,11 +104,25 @@ async function storeSnapshot(
 
 type SaveBackup = NonNullable<AdoptedPlan['saveBackup']>;
 
-function planSnapshot(context: AdoptedContext, host: ObservedHost, name: string, take: Resource): AdoptedPlan {
-  const steps = snapshotSteps(host.entry, name, take, []);
+/** Restores a snapshot beside itself, with the tool that a restore would use. */
+async function testRestore(node: Node, host: MemberHost, name: string, signal: AbortSignal): Promise<void> {
+  refuseUnrestorable([host]);
+  const { tool } = await findTool(node, host, signal);
+  const [path, data] = [snapshotPath(name), `${barqueFiles.snapshots}/restored`];
+  const command = toolCommand(host, tool, ['snapshot', 'restore', path, `--data-dir=${data}`], barqueFiles.snapshots);
+  const seconds = snapshotTimeoutSeconds(host.etcdStatus?.ok ? host.etcdStatus.sizeBytes : maxEtcdBytes, 300);
+  await mustRun(node, 'rm', 300, ['rm', '-rf', data], signal);
+  await mustRun(node, `${tool.name} snapshot restore`, seconds, command, signal);
+}
+
+function planSnapshot(context: AdoptedContext, host: ObservedHost, name: string, take: Resource, uid?: string): AdoptedPlan {
+  const { etcd } = host;
+  const test =
+    etcd && context.task('test-restore', [], (signal) => testRestore(context.nodeOf(host), { ...host, etcd }, name, signal));
+  const steps = snapshotSteps(host.entry, name, take, test ? [test] : []);
   return {
     ...{ steps, cleanup: snapshotCleanup(steps), warnings: splitProblems(context.cluster) },
-    saveBackup: (...args) => storeSnapshot(context, host, ...args),
+    saveBackup: (...args) => storeSnapshot(context, host, uid, ...args),
   };
 }
 
@@ -91,8 +130,8 @@ function planSnapshot(context: AdoptedContext, host: ObservedHost, name: string,
  * Plans an etcd snapshot with the cluster's own etcdctl, or the download of a scheduled one.
  * @throws {ProblemError} `adopt.no-etcd`, `adopt.no-snapshot`, `adopt.etcd-*`, `backup.no-room-here`
  */
-export async function planBackup(context: AdoptedContext, { name, fetch }: RequestOf<'back-up'>): Promise<AdoptedPlan> {
-  if (fetch) return planFetch(context);
+export async function planBackup(context: AdoptedContext, { name, fetch, snapshot }: RequestOf<'back-up'>): Promise<AdoptedPlan> {
+  if (fetch) return planFetch(context, snapshot);
   const { workspace, cluster, query } = context;
   if ((await listAdoptedBackups(workspace)).some((one) => one.name === name)) return { steps: [] };
   const host = withoutStrays(cluster).find((one) => hasEtcdLeader(one) && one.etcdMembers !== undefined);
@@ -104,20 +143,29 @@ export async function planBackup(context: AdoptedContext, { name, fetch }: Reque
   const space = { host: host.entry.name, argv: freeSpaceScript(directoryOf(barqueFiles.state)) };
   const { status, output } = (await query([space]))(space);
   return {
-    ...planSnapshot(context, host, name, saveCommand(host.layout, client, name, sizeBytes)),
+    ...planSnapshot(context, host, name, saveCommand(host.layout, client, name, sizeBytes), cluster.kubeSystem),
     refused: checkSnapshotSpace(host.entry, status === 0 ? Number(output) : undefined, sizeBytes),
   };
 }
 
 /** etcd need not be running. */
-async function planFetch(context: AdoptedContext): Promise<AdoptedPlan> {
+async function planFetch(context: AdoptedContext, name: string | undefined): Promise<AdoptedPlan> {
   const { workspace, cluster } = context;
-  const newest = findScheduledSnapshot({ ...cluster, hosts: withoutStrays(cluster) }, Date.now());
-  const holder = cluster.hosts.find(({ entry }) => entry.name === newest?.host);
-  const leftOut = cluster.unreachable.flatMap(({ entry, problems }) => (entry.roles.includes('etcd') ? problems : []));
+  const hosts = name === undefined ? withoutStrays(cluster) : cluster.hosts;
+  const chosen = chooseSnapshot(findScheduledSnapshots({ ...cluster, hosts }, Date.now()), name);
+  const holder = cluster.hosts.find(({ entry }) => entry.name === chosen?.host);
+  const missing = cluster.unreachable.flatMap(({ entry, problems }) => (entry.roles.includes('etcd') ? problems : []));
   // without etcd's own list, the members are those that were reached
-  if (holder?.etcdMembers === undefined) throwAll(leftOut);
-  if (newest === undefined || holder === undefined) throw new ProblemError(problem('adopt.no-snapshot', {}));
-  if ((await listAdoptedBackups(workspace)).some(({ name }) => name === newest.name)) return { steps: [], leftOut };
-  return { ...planSnapshot(context, holder, newest.name, linkCommand(newest)), notices: ['snapshot-version-assumed'], leftOut };
+  if (holder === undefined || listedMembers(cluster, holder) === undefined) throwAll(missing);
+  if (chosen === undefined || holder === undefined)
+    throw new ProblemError(name === undefined ? problem('adopt.no-snapshot', {}) : problem('backup.no-such-snapshot', { name }));
+  const leftOut = name === undefined ? missing : [];
+  if ((await listAdoptedBackups(workspace)).some((one) => one.name === chosen.name)) return { steps: [], leftOut };
+  // a workspace that adopted the cluster after the loss has recorded the wrong uid, so a named snapshot may have another
+  const uid = name === undefined ? cluster.kubeSystem : undefined;
+  return {
+    ...planSnapshot(context, holder, chosen.name, linkCommand(chosen), uid),
+    notices: ['snapshot-version-assumed'],
+    leftOut,
+  };
 }

@@ -26,7 +26,7 @@ export function toRequest(care: CareRequest): AnyRequest {
     case 'backup':
       return { operation: 'back-up', name: now };
     case 'fetch-backup':
-      return { operation: 'back-up', name: now, fetch: true };
+      return { operation: 'back-up', name: now, fetch: true, ...(care.snapshot !== undefined && { snapshot: care.snapshot }) };
     case 'schedule-backup':
       return { operation: 'schedule-backup', schedule: care.schedule };
     case 'unschedule-backup':

@@ -31,6 +31,7 @@ import { planSchedule } from './schedule.ts';
 import { saveAdopted } from './store.ts';
 import { describeUnfinished, recordAdopted } from './unfinished.ts';
 import { hostText } from '../../../shared/model/host-text.ts';
+import { saveUntestedBackup } from '../workspace/backups/save-untested.ts';
 
 type Planner<K extends RunOperation> = (context: AdoptedContext, request: RequestOf<K>) => AdoptedPlan | Promise<AdoptedPlan>;
 type Planners = { readonly [K in RunOperation]?: Planner<K> };
@@ -109,12 +110,12 @@ export async function prepareAdopted(
     },
   };
   const planned = await planner(context, request);
-  const { refused = [], warnings = [], leftOut = [], notices = [], extension, afterRelease } = planned;
+  const { refused = [], warnings = [], leftOut = [], notices = [], extension, saveBackup, afterRelease } = planned;
   throwAll(refused);
 
   stage('compare');
   const { uid, name } = workspace.cluster;
-  const baseContextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: noMaterial }, planned.saveBackup);
+  const baseContextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: noMaterial }, saveBackup);
   const contextOf: AdoptedRun['contextOf'] = (...args) => ({ ...baseContextOf(...args), handlers });
   const plan = { cluster: name, kubernetes: assessment.kubernetes[0] ?? '', steps: toSteps(planned.steps) };
   const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
@@ -134,6 +135,8 @@ export async function prepareAdopted(
     },
     createRecorder: ({ run, who: by }) =>
       recordAdopted(workspace, controlPlane, operations, planned.request ?? request, { run, by, startedAt }),
+    saveUntestedBackup: async (result, abort) =>
+      saveBackup ? saveUntestedBackup(plan.steps, result, fleet.nodes, saveBackup, abort) : [],
     // a renewal may have found more hosts
     finish: () => (afterRelease ? Promise.resolve() : saveAdopted(workspace, connection.record())),
     findNotices: () =>

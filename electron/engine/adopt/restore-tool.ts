@@ -8,6 +8,7 @@ import { tryParseJson } from '../../../shared/model/text/json.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { commandFailed } from './host-commands.ts';
+import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 export type MemberHost = ObservedHost & { readonly etcd: EtcdMember };
 /** A program that restores snapshots, and the reference of the image that has it. */
@@ -66,4 +67,11 @@ export async function findTool(node: Node, host: MemberHost, signal: AbortSignal
     errors += help.errors;
   }
   throw commandFailed(node, 'etcdutl snapshot restore --help', 1, errors);
+}
+
+/** @throws {ProblemError} `adopt.cannot-restore` for members that Barque cannot restore any snapshot on */
+export function refuseUnrestorable(members: readonly MemberHost[]): void {
+  const refuse = (found: string, expected: string) => new ProblemError(problem('adopt.cannot-restore', { found, expected }));
+  if (members.some(({ etcd }) => etcd.flags.get('wal-dir'))) throw refuse('etcd --wal-dir', 'etcd --data-dir');
+  if (members.some(({ etcd, runtime }) => !etcd.unit && runtime.name === 'crio')) throw refuse('CRI-O', 'containerd, Docker');
 }

@@ -32,7 +32,7 @@ import { changeOf, requestOf } from '../../../shared/operations/unfinished/rules
 import { stepId } from '../../../shared/plan/step-draft.ts';
 import type { StepKind } from '../../../shared/plan/step-kind.ts';
 import { clearSnapshot, restartKubelet, startControlPlane, stopControlPlane } from '../../../shared/plan/steps/backup.ts';
-import { findTool, type MemberHost, type Tool, toolCommand } from './restore-tool.ts';
+import { findTool, type MemberHost, type Tool, toolCommand, refuseUnrestorable } from './restore-tool.ts';
 import { describeUnfinished } from './unfinished.ts';
 
 /** Inside the data directory, which may be a file system of its own: the restored member is then moved by a rename. */
@@ -269,8 +269,7 @@ function refuseMismatch({ hosts }: ObservedCluster, members: readonly MemberHost
     .map(apiVersionOf)
     .find((version) => minor(version) !== minor(backup.kubernetes));
   if (other !== undefined) throw refuse(`Kubernetes ${other}`, `Kubernetes ${minor(backup.kubernetes)}`);
-  if (members.some(({ etcd }) => etcd.flags.get('wal-dir'))) throw refuse('etcd --wal-dir', 'etcd --data-dir');
-  if (members.some(({ etcd, runtime }) => !etcd.unit && runtime.name === 'crio')) throw refuse('CRI-O', 'containerd, Docker');
+  refuseUnrestorable(members);
 }
 
 /** The units that run a host's control plane and etcd member. */

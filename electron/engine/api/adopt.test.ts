@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +13,8 @@ import { startPracticeHosts } from '../simulator/practice-hosts.ts';
 import { openEngine } from './engine.ts';
 import { defaultReconnectPolicy } from '../hosts/reconnect.ts';
 import { Deadline } from '../node/deadline.ts';
+import { readKeyFiles } from '../adopt/backup-contents.ts';
+import { openAnyWorkspace } from '../workspace/workspace.ts';
 
 const { signal } = new AbortController();
 
@@ -379,6 +382,40 @@ test('a scheduled snapshot is fetched and restored after etcd was lost; a releas
   expect((await site.assess()).codes).toContain('backup-overdue');
   await site.care({ action: 'release' });
   expect(site.hosts.onHost('master-2').listDiskContents().join('\n')).not.toMatch(/barque-backup|backup-etcd|var\/lib\/barque/);
+});
+
+test('after the data was replaced, neither it nor its snapshot is saved, and an earlier snapshot is fetched by name, with its own version', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  const masters = ['master-1', 'master-2', 'master-3'];
+  const data = (await site.text('master-1', etcdDatabase)) ?? '';
+  const [good, bad] = ['20200101-060000', '20200101-120000'];
+  for (const [name, text] of [[good, `${data}\nkube-apiserver:v1.21.3`], [bad, 'another-uid']] as const) {
+    const snapshot = Buffer.concat([Buffer.from(text), createHash('sha256').update(text).digest()]);
+    await site.nodeOf('master-2').request([put(`/var/lib/barque/backups/${name}.db`, 0o600, snapshot, 'secret')], signal);
+  }
+  for (const host of masters) await site.write(host, etcdDatabase, 'another-uid');
+  for (const action of ['backup', 'fetch-backup'] as const) await expect(site.care({ action })).rejects.toThrow('adopt.other-data');
+  await expect(site.care({ action: 'fetch-backup', snapshot: '20200101-000000' })).rejects.toThrow('backup.no-such-snapshot');
+  await site.care({ action: 'fetch-backup', snapshot: good });
+  expect((await site.api['adopt.open']({ dir: site.dir }, signal)).backups).toMatchObject([{ name: good, kubernetes: '1.21.3' }]);
+  await expect(site.care({ action: 'restore', backup: good, cluster: 'shop' })).rejects.toThrow('adopt.cannot-restore');
+});
+
+test('a backup holds the CAs and keys, encrypted; one that cannot be restored is kept, and fails', async () => {
+  const site = await startSite(10);
+  await site.adopt();
+  const { backup } = await site.backUp();
+  const files = await readKeyFiles(await openAnyWorkspace(site.dir), backup);
+  const key = files.find(({ host, path }) => host === 'master-2' && path === `${pki}/ca.key`)?.base64 ?? '';
+  expect(Buffer.from(key, 'base64').toString()).toBe(await site.text('master-2', `${pki}/ca.key`));
+  expect(Buffer.from(await readFile(join(site.dir, 'backups', backup, 'pki.sealed'), 'utf8'), 'base64').includes(key)).toBe(false);
+
+  const manifest = '/etc/kubernetes/manifests/etcd.yaml';
+  for (const host of ['master-1', 'master-2', 'master-3'])
+    await site.write(host, manifest, (await site.text(host, manifest))?.replace(/--advertise-client-urls=/, '--wal-dir=') ?? '');
+  await expect(site.backUp()).rejects.toThrow(/adopt\.cannot-restore.*backup\.untested/s);
+  expect(await readdir(join(site.dir, 'backups'))).toHaveLength(2);
 });
 
 test('etcd is defragmented one member at a time, and not without a member or without disk space', async () => {

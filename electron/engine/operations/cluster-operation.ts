@@ -170,6 +170,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
         throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentKind }));
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
+    leavesOtherData: operation.readOnly === true && state.kind === 'split',
     // practice hosts have no network
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
     saveUntestedBackup: (result, abort) => saveUntestedBackup(plan.steps, result, fleet.nodes, snapshotStore, abort),

@@ -72,6 +72,8 @@ export interface PlannedRun extends Pick<DeploymentOptions, 'workspace' | 'fleet
 
 /** A run on a cluster that has a spec and a record. */
 export interface Deployment extends PlannedRun, Omit<DeploymentOptions, 'addToMask'> {
+  /** Set if etcd will still have other data than the record's, which must not be recorded as the cluster's. */
+  readonly leavesOtherData?: boolean;
   readonly site: Site;
   /** The observed state of the cluster. */
   readonly state: ClusterState;

@@ -77,7 +77,8 @@ export function recordDeployment(deployment: Deployment, options: RecordOptions)
     },
     commit: async (result, signal) => {
       const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-      const uidAndRevision = needsLease ? await readUidAndRevision(deployment, signal) : recordTransition.atBegin.seen;
+      const readsData = needsLease && deployment.leavesOtherData !== true;
+      const uidAndRevision = readsData ? await readUidAndRevision(deployment, signal) : recordTransition.atBegin.seen;
       const record = recordTransition.atEnd({ seen: uidAndRevision, left: omittedSteps });
       const remaining = needsLease && record ? entry.onSuccess(record) : [];
       await (record === undefined ? archiveRecord(workspace, options.run) : store.save(record));

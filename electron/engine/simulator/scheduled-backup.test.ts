@@ -8,6 +8,7 @@ import { listBackups } from '../workspace/backups/backups.ts';
 import { queryClusterStatus } from '../cluster/status.ts';
 import type { Practice } from './practice.fixture.ts';
 import { savedCluster } from './saved-cluster.fixture.ts';
+import { readRecord } from '../workspace/record.ts';
 
 const { signal } = new AbortController();
 let practice: Practice;
@@ -59,4 +60,21 @@ it('apply enables scheduled backups, `backup` fetches the newest snapshot, and a
   expect((await practice.deploy()).result.problems).toEqual([]);
   expect(listHostsWithTimer()).toEqual([]);
   expect(practice.onHost('master-2').readFile(path)).toBeDefined();
+});
+
+it('after the data was replaced, an earlier snapshot is fetched by name and restored', async () => {
+  ({ practice } = await savedCluster(3, 1));
+  const { spec, workspace } = practice;
+  const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPki(spec, layout)), 'snapshot', 'save'];
+  await practice.run('master-2', ...save, `${layout.backups}/${name}.db`);
+  const uid = (await readRecord(workspace.dir))?.seen?.uid;
+  for (const host of ['master-1', 'master-2', 'master-3']) practice.onHost(host).replaceEtcd();
+  await practice.run('master-2', ...save, `${layout.backups}/20260131-153005.db`);
+
+  const fetch = { operation: 'back-up', name: '20260201-000000-000', fetch: true } as const;
+  expect(await practice.operate({ ...fetch, snapshot: name })).toMatchObject({ outcome: 'success' });
+  expect(await listBackups(workspace)).toMatchObject([{ name, kubeSystem: uid, tested: true }]);
+  expect((await readRecord(workspace.dir))?.seen?.uid).toBe(uid);
+  const restore = { operation: 'restore', backup: name, ordered: '20260201-000001', cluster: spec.name } as const;
+  expect(await practice.operate(restore)).toMatchObject({ outcome: 'success' });
 });

@@ -1,5 +1,7 @@
 import { rm, rmdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type { Assessment } from '../../../shared/adopt/assessment.ts';
 import { type AdoptedHost, type AdoptedRecord, loginFor } from '../../../shared/adopt/stored.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -27,6 +29,11 @@ import { planOperation } from '../operations/runner.ts';
 import type { RunRequest } from '../workspace/journal/request-schema.ts';
 import { latestRun } from '../workspace/journal/run-request.ts';
 import { readUnfinishedRequest } from './unfinished.ts';
+import { findScheduledSnapshots } from '../../../shared/adopt/observed.ts';
+import { readKeyFiles } from '../adopt/backup-contents.ts';
+import { missingMasterProblems } from '../adopt/restore.ts';
+import { type TarEntry, tarStream } from '../util/tar.ts';
+import type { SnapshotList } from './backups.ts';
 
 export { listAdoptedBackups };
 export { type Care, toCare, toRequest } from '../adopt/care.ts';
@@ -94,8 +101,8 @@ export async function readAdoptionRequest(file: string): Promise<AdoptionRequest
 }
 
 /** @throws {ProblemError} `export.unwritable` */
-export const writeAssessment = (path: string, text: string): Promise<void> =>
-  replaceFile(path, text, 0o600).catch((error: unknown) => {
+export const writeExport = (path: string, content: string | Uint8Array): Promise<void> =>
+  replaceFile(path, content, 0o600).catch((error: unknown) => {
     throw new ProblemError(problem('export.unwritable', { path, reason: fsErrorReason(error) }));
   });
 
@@ -173,4 +180,23 @@ export async function findAdoptedRequestToResume(access: AdoptedAccess, signal: 
   const request = recorded ? { ...recorded, by: newest?.by ?? '', spec: '', skipped: [] } : latest?.request;
   // another workspace may have finished or undone a restore since its name was typed here
   return request && 'cluster' in request && newest?.run !== latest?.run ? { ...request, cluster: '' } : request;
+}
+
+/** The scheduled snapshots on the hosts, and why hosts were not asked. */
+export const listAdoptedSnapshots = async (access: AdoptedAccess, signal: AbortSignal): Promise<SnapshotList> =>
+  examine(access, await requireRecord(access.workspace), signal, ({ cluster }) => ({
+    snapshots: findScheduledSnapshots(cluster, Date.now()).all,
+    problems: missingMasterProblems(cluster).map((one) => maskProblem(one, access.maskSecrets)),
+  }));
+
+/** Writes a backup's key files, decrypted, as a tar archive with a folder for each host. @throws {ProblemError} `adopt.unknown-backup`, `export.unwritable` */
+export async function exportKeyFiles(access: AdoptedAccess, backup: string, to: string): Promise<void> {
+  const files = await withVault(access.workspace, access, () => readKeyFiles(access.workspace, backup));
+  const entries = files.map(({ host, path, base64 }): TarEntry => {
+    const content = Buffer.from(base64, 'base64');
+    // both names come from a host
+    const name = [host.slice(0, 40), ...path.split('/')].map((part) => part.replace(/^\.+|[^\w.-]/g, '_')).filter(Boolean);
+    return { name: name.join('/').slice(-100).replace(/^[./]+/, ''), size: content.length, mode: 0o600, open: () => Readable.from([content]) };
+  });
+  await writeExport(to, await buffer(tarStream(entries)));
 }

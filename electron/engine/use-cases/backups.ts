@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Backup, inferBackupVersion } from '../../../shared/cluster/backups/backup.ts';
-import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { problem, ProblemError, type Problem } from '../../../shared/problems/problem.ts';
 import { unusablePathError } from '../util/durable-file.ts';
 import { openRegularFile } from '../util/owned-file.ts';
 import { type TarEntry, tarStream } from '../util/tar.ts';
@@ -9,6 +9,10 @@ import { backupFiles, backupFolder, listBackups } from '../workspace/backups/bac
 import { listPastRuns } from '../workspace/journal/run-request.ts';
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { findNewestSnapshot, type ScheduledBackup, scheduledBackupsQuery } from '../../../shared/cluster/backups/scheduled.ts';
+import { withFleet } from '../hosts/fleet.ts';
+import { run } from '../node/verbs.ts';
+import type { ClusterAccess } from './session.ts';
 
 export { listBackupSummaries } from '../workspace/backups/backups.ts';
 
@@ -64,4 +68,22 @@ export async function* readBackupArchive(workspace: Workspace, name: string, sig
   } finally {
     await Promise.allSettled(opened.map((handle) => handle.close()));
   }
+}
+
+export interface SnapshotList {
+  /** The newest first. */
+  readonly snapshots: readonly ScheduledBackup[];
+  /** Why the list may be incomplete. */
+  readonly problems: readonly Problem[];
+}
+
+/** The scheduled snapshots on the masters. Changes nothing on them. */
+export function listScheduledSnapshots({ spec, connectOptions }: ClusterAccess, signal: AbortSignal): Promise<SnapshotList> {
+  return withFleet(spec, connectOptions, signal, async ({ nodes }) => {
+    const ask = async ({ name }: { readonly name: string }) =>
+      [name, (await nodes.get(name)?.request([run(15, scheduledBackupsQuery)], signal))?.[0]] as const;
+    const listings = await Promise.all(spec.nodes.filter(({ roles }) => roles.includes('master')).map(ask));
+    const { all, unknown: hosts } = findNewestSnapshot(new Map(listings), Date.now());
+    return { snapshots: all, problems: hosts.length > 0 ? [problem('backup.scheduled-unknown', { hosts })] : [] };
+  });
 }

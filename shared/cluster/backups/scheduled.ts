@@ -16,6 +16,8 @@ export const scheduledBackupPath = ({ name }: ScheduledBackup): string => `${bar
 
 /** The scheduled snapshots found on the masters. */
 export interface ScheduledSnapshots {
+  /** The newest first. */
+  readonly all: readonly ScheduledBackup[];
   readonly newest: ScheduledBackup | undefined;
   /** The masters that could not be queried. */
   readonly unknown: readonly string[];
@@ -29,19 +31,23 @@ const maxSkewMs = 15 * 60_000;
 const missingDirectoryStatus = 2;
 
 /**
- * Finds the newest snapshot. Ignores snapshots dated in the future: the clock was wrong, so their age is unknown.
+ * Finds the snapshots. One that is dated in the future is not the newest: the clock was wrong, so its age is unknown.
  * @param listings each master's output of `scheduledBackupsQuery`; undefined if it was unreachable
  * @param now in ms since the epoch
  */
 export function findNewestSnapshot(listings: ReadonlyMap<string, Listing | undefined>, now: number): ScheduledSnapshots {
-  const [newest] = [...listings]
+  const all = [...listings]
     .flatMap(([host, answer]) =>
       [...(answer?.output ?? '').matchAll(/^(\d{8}-\d{6})\.db$/gm)].map(([, name = '']) => ({ host, name })),
     )
-    .filter(({ name }) => parseBackupTime(name) <= now + maxSkewMs)
     .sort((a, b) => parseBackupTime(b.name) - parseBackupTime(a.name));
+  const newest = all.find(({ name }) => parseBackupTime(name) <= now + maxSkewMs);
   const unknown = [...listings]
     .filter(([, answer]) => answer?.status !== 0 && answer?.status !== missingDirectoryStatus)
     .map(([host]) => host);
-  return { newest, unknown };
+  return { all, newest, unknown };
 }
+
+/** The snapshot with this name, or without a name the newest. */
+export const chooseSnapshot = ({ all, newest }: ScheduledSnapshots, name: string | undefined): ScheduledBackup | undefined =>
+  name === undefined ? newest : all.find((one) => one.name === name);

@@ -5,6 +5,7 @@ import { backUp } from './back-up.ts';
 import { formatBackupName } from '../../cluster/backups/backup.ts';
 import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
+import { backupNamesInStep } from '../planner/snapshot/steps.ts';
 
 const cluster = buildFoundCluster({ ...buildTestSpec(), backup: { interval: '6h', retention: 14 } });
 const nameHoursAgo = (hours: number): string => formatBackupName(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
@@ -25,6 +26,20 @@ function planFetch(...answers: readonly HostQueryResult[]) {
   const fetched = steps.flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : [])));
   return { refused: refused.map(({ code }) => code), warnings, kept: fetched };
 }
+
+test('a scheduled snapshot is fetched by name, also after the data was replaced, which is not backed up', () => {
+  const replaced = { ...cluster, state: { kind: 'split' as const, said: [] } };
+  const plan = (snapshot?: string) => {
+    const request = { operation: 'back-up', name: nameHoursAgo(0), ...(snapshot && { fetch: true as const, snapshot }) } as const;
+    const { refused, steps } = planWith(backUp, replaced, request, () => listing(1, 7, 13));
+    return refused[0]?.code ?? steps.flatMap(backupNamesInStep).join();
+  };
+  expect([plan(nameHoursAgo(7)), plan(nameHoursAgo(2)), plan()]).toEqual([
+    nameHoursAgo(7),
+    'backup.no-such-snapshot',
+    'cluster.not-now',
+  ]);
+});
 
 describe('a backup without a quorum', () => {
   /** The master that is backed up, or the refusal. The record last saw revision 1000. */

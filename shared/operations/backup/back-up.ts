@@ -3,10 +3,15 @@ import { barqueFiles } from '../../model/layout.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import * as steps from '../../plan/steps/backup.ts';
-import type { ObservedCluster, Planner } from '../operation.ts';
+import { type ObservedCluster, type Planner, states } from '../operation.ts';
 import type { BackUpRequest } from './request.ts';
 import { parseBackupTime } from '../../cluster/backups/backup.ts';
-import { scheduledBackupsQuery, type ScheduledSnapshots, findNewestSnapshot } from '../../cluster/backups/scheduled.ts';
+import {
+  scheduledBackupsQuery,
+  type ScheduledSnapshots,
+  findNewestSnapshot,
+  chooseSnapshot,
+} from '../../cluster/backups/scheduled.ts';
 import type { QueryResultLookup, HostQueryResult } from '../queries.ts';
 import { backupIntervalHours, isBackupOverdue } from '../../spec/backup-interval.ts';
 import {
@@ -22,18 +27,20 @@ import {
 
 /**
  * Takes an etcd snapshot on a master, downloads it into the workspace, and deletes it from the master. With `fetch`, downloads
- * the newest scheduled snapshot instead, and leaves it on its master.
+ * a scheduled snapshot instead, and leaves it on its master.
  */
 export const backUp: Planner<BackUpRequest> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledBackupsQuery })) : []),
-  plan: (cluster, { name, fetch }, getResult) => {
+  plan: (cluster, { operation, name, fetch, snapshot }, getResult) => {
     const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
     const planned = fetch
-      ? planFetch(cluster, getResult)
-      : existing
-        ? planSnapshotDeletion(cluster, existing.host)
-        : planBackup(cluster, name);
+      ? planFetch(cluster, snapshot, getResult)
+      : cluster.state.kind === states.dataDiverged
+        ? { refused: problem('cluster.not-now', { operation, state: cluster.state.kind, en: 'Backup', zh: '备份' }) }
+        : existing
+          ? planSnapshotDeletion(cluster, existing.host)
+          : planBackup(cluster, name);
     // `refused` holds the problems that block the backup
     const drafts = 'refused' in planned ? [] : planned;
     return {
@@ -42,7 +49,7 @@ export const backUp: Planner<BackUpRequest> = {
       cleanup: snapshotCleanup(drafts),
       notes: (now) => (fetch ? drafts.flatMap(backupNamesInStep).map((one) => describeAge(one, now)) : []),
       warnings: [
-        ...(fetch ? fetchWarnings(cluster, findScheduled(cluster, getResult)) : []),
+        ...(fetch && snapshot === undefined ? fetchWarnings(cluster, findScheduled(cluster, getResult)) : []),
         ...(existing?.tested === false ? [problem('backup.untested', { name })] : []),
       ],
       recordOnSuccess: (record) => record,
@@ -53,8 +60,8 @@ export const backUp: Planner<BackUpRequest> = {
 function describeAge(name: string, now: number): LocalizedText {
   const hours = (Math.max(0, now - parseBackupTime(name)) / 3_600_000).toFixed(1);
   return {
-    en: `The newest scheduled backup, ${name}, was taken ${hours} h ago.`,
-    zh: `最新的定时备份 ${name} 生成于 ${hours} 小时前。`,
+    en: `The scheduled backup ${name} was taken ${hours} h ago.`,
+    zh: `定时备份 ${name} 生成于 ${hours} 小时前。`,
   };
 }
 
@@ -69,17 +76,23 @@ const planSnapshotDeletion = ({ masters }: ObservedCluster, host: string): StepD
       resources: [{ kind: 'absent', path: barqueFiles.snapshots }],
     }));
 
-/** Downloads the newest scheduled snapshot, unless the workspace already has it. */
-function planFetch(cluster: ObservedCluster, getResult: QueryResultLookup): StepDraft[] | { readonly refused: Problem } {
+/** Downloads a scheduled snapshot, unless the workspace already has it. */
+function planFetch(
+  cluster: ObservedCluster,
+  name: string | undefined,
+  getResult: QueryResultLookup,
+): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
-  const { newest, unknown: unqueriedHosts } = findScheduled(cluster, getResult);
-  if (newest === undefined && unqueriedHosts.length > 0)
-    return { refused: problem('backup.scheduled-unknown', { hosts: unqueriedHosts }) };
-  const node = masters.find(({ name }) => name === newest?.host);
-  if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
-  if (backups.some(({ name }) => name === newest.name)) return [];
-  const test = testOn(cluster, node, newest.name, chooseSnapshotSource(cluster)?.size ?? maxEtcdBytes);
-  return snapshotSteps(node, newest.name, linkCommand(newest), test);
+  const scheduled = findScheduled(cluster, getResult);
+  const chosen = chooseSnapshot(scheduled, name);
+  if (chosen === undefined && scheduled.unknown.length > 0)
+    return { refused: problem('backup.scheduled-unknown', { hosts: scheduled.unknown }) };
+  const node = masters.find((master) => master.name === chosen?.host);
+  if (chosen === undefined || node === undefined)
+    return { refused: name === undefined ? problem('backup.none-scheduled', {}) : problem('backup.no-such-snapshot', { name }) };
+  if (backups.some((one) => one.name === chosen.name)) return [];
+  const test = testOn(cluster, node, chosen.name, chooseSnapshotSource(cluster)?.size ?? maxEtcdBytes);
+  return snapshotSteps(node, chosen.name, linkCommand(chosen), test);
 }
 
 /** Finds the newest scheduled snapshot on the masters. */

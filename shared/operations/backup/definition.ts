@@ -4,7 +4,8 @@ import { whileDataIsWhole } from '../unfinished/declaration.ts';
 
 export const backUpOperation = clusterOperation(backUpRequest, {
   planner: async () => (await import('./back-up.ts')).backUp,
-  allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive],
+  // after the data was replaced, only a scheduled snapshot can be saved
+  allowedIn: [states.running, states.degraded, states.credentialsRejected, states.unresponsive, states.dataDiverged],
   readOnly: true,
   resumable: 'until-done',
   runsDuring: [...whileDataIsWhole, 'deletion', 'other'],

@@ -66,6 +66,21 @@ export const backupProblems = {
       remedies: [{ cli: '立即备份：barque backup', ui: '立即备份' }, '启用自动备份：设置 `backup.interval` 并重新应用'],
     }),
   }),
+  'backup.no-such-snapshot': kind<{ name: string }>({
+    retry: false,
+    en: (p) => ({
+      what: `No host has the scheduled snapshot ${p.name}`,
+      found: 'no snapshot of that name in /var/lib/barque/backups',
+      expected: 'a snapshot that the timer has saved, and not yet deleted',
+      remedies: [{ cli: 'List the snapshots: `barque backup list --scheduled`', ui: 'Choose another snapshot' }],
+    }),
+    zh: (p) => ({
+      what: `主机上没有定时快照 ${p.name}`,
+      found: '/var/lib/barque/backups 中没有此名称的快照',
+      expected: '由定时器保存且尚未删除的快照',
+      remedies: [{ cli: '列出快照：`barque backup list --scheduled`', ui: '请选择其他快照' }],
+    }),
+  }),
   'backup.scheduled-old': kind<{ name: string; hours: number; interval: number }>({
     retry: false,
     en: (p) => ({
@@ -277,6 +292,7 @@ export const backupSamples: SamplesOf<typeof backupProblems> = {
   'backup.other-data': [{ members: ['m1: revision 1'], recorded: '8007' }],
   'backup.no-member': [{}],
   'backup.none-scheduled': [{}],
+  'backup.no-such-snapshot': [{ name: '20260131-060005' }],
   'backup.scheduled-old': [{ name: '20260131-060005', hours: 2160, interval: 6 }],
   'backup.scheduled-unknown': [{ hosts: ['m2'] }],
   'backup.no-room': [{ path: '/var/lib/barque', free: 12e6, needed: 250e6 }],

@@ -7,5 +7,7 @@ export const backUpRequest = z.object({
   name: backupName,
   /** Downloads the newest scheduled snapshot instead of taking a new one. It keeps its own name. */
   fetch: z.literal(true).optional(),
+  /** With `fetch`, the scheduled snapshot to download instead of the newest. */
+  snapshot: backupName.optional(),
 });
 export type BackUpRequest = z.infer<typeof backUpRequest>;

@@ -8,13 +8,21 @@ export const restoreProblems = {
       what: 'Backup not found in the workspace',
       found: p.known.length === 0 ? 'no backups' : `available backups: ${list(p.known)}`,
       expected: `a completed backup named ${p.name}`,
-      remedies: ['Choose an existing backup', 'Move the backup’s folder back into the workspace’s `backups` folder'],
+      remedies: [
+        'Choose an existing backup',
+        'Move the backup’s folder back into the workspace’s `backups` folder',
+        { cli: `If it is a scheduled snapshot, fetch it first: barque backup --snapshot ${p.name}` },
+      ],
     }),
     zh: (p) => ({
       what: '工作区中没有这个备份',
       found: p.known.length === 0 ? '没有任何备份' : `现有备份：${list(p.known, '、')}`,
       expected: `名为 ${p.name} 的完整备份`,
-      remedies: ['指定一个已有的备份', '将该备份的文件夹放回工作区的 `backups` 中'],
+      remedies: [
+        '指定一个已有的备份',
+        '将该备份的文件夹放回工作区的 `backups` 中',
+        { cli: `如果它是定时快照，请先取回：barque backup --snapshot ${p.name}` },
+      ],
     }),
   }),
   // the confirmation did not match the cluster's name

@@ -140,12 +140,13 @@ export function snapshotSteps<H extends Host>(node: H, name: string, take: Resou
   ];
 }
 
-/** The uid of the namespace kube-system; undefined if no API server has ever answered. */
+/** The uid of the namespace kube-system in the cluster's own data; undefined if no API server has ever answered. */
 export const kubeSystemUid = ({
   observed,
-  record: { seen: lastObserved },
-}: Pick<ObservedCluster, 'observed' | 'record'>): string | undefined =>
-  observedUidAndRevision(observed)?.uid ?? lastObserved?.uid;
+  state,
+  record: { seen },
+}: Pick<ObservedCluster, 'observed' | 'state' | 'record'>): string | undefined =>
+  (state.kind === 'split' ? seen?.uid : undefined) ?? observedUidAndRevision(observed)?.uid ?? seen?.uid;
 
 /**
  * Chooses the master to take the snapshot from, among those with the cluster's data: a follower, since it has the least load, and
