@@ -1,5 +1,6 @@
 import { type Answer, healthFinding } from '../../shared/cluster/health-report.ts';
 import { latestBackupTime, type ClusterStatus, isHealthy } from '../../shared/cluster/status.ts';
+import type { Assessment } from '../../shared/adopt/assessment.ts';
 
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
@@ -7,10 +8,9 @@ const values: Readonly<Record<Answer, number>> = { yes: 1, no: 0, unknown: NaN }
 
 const escapeLabel = (text: string): string => text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
 
-/** Formats the status in Prometheus' text format. Unobserved values are NaN, which satisfies no comparison. */
-export function formatStatusMetrics(cluster: string, status: ClusterStatus): string {
-  const { at: checkedAt, health, expires: nextExpiry, scheduled: scheduledBackups, etcd } = status;
-  const gauge = (name: string, help: string, samples: readonly Sample[]): string[] => [
+const gaugesOf =
+  (cluster: string) =>
+  (name: string, help: string, samples: readonly Sample[]): string[] => [
     `# HELP barque_${name} ${help}`,
     `# TYPE barque_${name} gauge`,
     ...samples.map(([sampleLabels, value]) => {
@@ -18,33 +18,29 @@ export function formatStatusMetrics(cluster: string, status: ClusterStatus): str
       return `barque_${name}{${labels.join(',')}} ${value}`;
     }),
   ];
-  const findings = health?.findings ?? [];
+
+/** What is known of every cluster. Times are in ms since the epoch. */
+interface Summary {
+  readonly at: number;
+  readonly isHealthy: boolean;
+  readonly works: Answer;
+  readonly findings: readonly { readonly code: string; readonly host: string; readonly severity: string }[];
+  readonly lastBackupAt: number;
+  readonly firstExpiry: string | undefined;
+}
+
+function commonGauges(cluster: string, { at, works, findings, lastBackupAt, firstExpiry, ...summary }: Summary): string[] {
+  const gauge = gaugesOf(cluster);
   // a series may appear only once, and a host may have the same finding for several files
   const counts = new Map<string, Sample>();
-  for (const { severity, problem } of findings) {
-    const labels = { code: problem.code, host: problem.host ?? '', severity };
+  for (const labels of findings) {
     const key = JSON.stringify(labels);
     counts.set(key, [labels, (counts.get(key)?.[1] ?? 0) + 1]);
   }
-  const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduledBackups?.latest?.at ?? 0);
-  const members = etcd.filter((member) => 'version' in member);
   return [
-    ...gauge('status_timestamp_seconds', 'When the cluster was checked.', [[{}, checkedAt / 1000]]),
-    ...gauge('cluster_healthy', 'Whether the health check found nothing but advice.', [[{}, Number(isHealthy(status))]]),
-    ...gauge('cluster_works', 'Whether API, DNS, pod network, nodes, disks and clocks work.', [
-      [{}, values[health?.works ?? 'unknown']],
-    ]),
-    ...gauge('tolerated_master_failures', 'How many masters may fail.', [[{}, health?.tolerates ?? 0]]),
-    ...gauge(
-      'survives_master_loss',
-      'Whether the cluster would work without this master.',
-      (health?.masters ?? []).map(({ host, survives }) => [{ host }, values[survives]]),
-    ),
-    ...gauge(
-      'survives_reboot',
-      'Whether this host would come back from a reboot.',
-      (health?.reboots ?? []).map(({ host, comesBack: survivesReboot }) => [{ host }, values[survivesReboot]]),
-    ),
+    ...gauge('status_timestamp_seconds', 'When the cluster was checked.', [[{}, at / 1000]]),
+    ...gauge('cluster_healthy', 'Whether the health check found nothing but advice.', [[{}, Number(summary.isHealthy)]]),
+    ...gauge('cluster_works', 'Whether API, DNS, pod network, nodes, disks and clocks work.', [[{}, values[works]]]),
     ...gauge(
       'findings',
       'The findings of the health check.',
@@ -58,7 +54,48 @@ export function formatStatusMetrics(cluster: string, status: ClusterStatus): str
     ...gauge(
       'certificate_expiry_timestamp_seconds',
       "When the first of the workspace's certificates expires.",
-      nextExpiry ? [[{}, Date.parse(nextExpiry.until) / 1000]] : [],
+      firstExpiry ? [[{}, Date.parse(firstExpiry) / 1000]] : [],
+    ),
+  ];
+}
+
+/** Formats an adopted cluster's assessment in Prometheus' text format. */
+export const formatAssessmentMetrics = (
+  { cluster, at, verdict, works, findings, certificates }: Assessment,
+  lastBackupAt: number,
+): string =>
+  [
+    ...commonGauges(cluster, {
+      ...{ at: Date.parse(at), isHealthy: verdict === 'healthy', works, lastBackupAt },
+      findings: findings.flatMap(({ code, hosts, severity }) =>
+        (hosts.length > 0 ? hosts : ['']).map((host) => ({ code, host, severity })),
+      ),
+      firstExpiry: certificates.find(({ use }) => use !== 'other')?.notAfter,
+    }),
+    '',
+  ].join('\n');
+
+/** Formats the status in Prometheus' text format. Unobserved values are NaN, which satisfies no comparison. */
+export function formatStatusMetrics(cluster: string, status: ClusterStatus): string {
+  const { at, health, expires, scheduled, etcd } = status;
+  const gauge = gaugesOf(cluster);
+  const members = etcd.filter((member) => 'version' in member);
+  return [
+    ...commonGauges(cluster, {
+      ...{ at, isHealthy: isHealthy(status), works: health?.works ?? 'unknown', firstExpiry: expires?.until },
+      findings: (health?.findings ?? []).map(({ severity, problem: { code, host = '' } }) => ({ code, host, severity })),
+      lastBackupAt: Math.max(latestBackupTime(status) ?? 0, scheduled?.latest?.at ?? 0),
+    }),
+    ...gauge('tolerated_master_failures', 'How many masters may fail.', [[{}, health?.tolerates ?? 0]]),
+    ...gauge(
+      'survives_master_loss',
+      'Whether the cluster would work without this master.',
+      (health?.masters ?? []).map(({ host, survives }) => [{ host }, values[survives]]),
+    ),
+    ...gauge(
+      'survives_reboot',
+      'Whether this host would come back from a reboot.',
+      (health?.reboots ?? []).map(({ host, comesBack: survivesReboot }) => [{ host }, values[survivesReboot]]),
     ),
     ...gauge(
       'etcd_database_bytes',

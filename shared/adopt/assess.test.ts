@@ -64,7 +64,7 @@ test.each<[string, ObservedHost, string[]]>([
   ],
   [
     'an old CA without a key',
-    observedHost('m1', { certificates: [certificate('/pki/ca.crt', 200, { isCa: true })] }),
+    observedHost('m1', { certificates: [certificate('/pki/ca.crt', 80, { isCa: true })] }),
     ['yes yes yes', 'authority-expiring m1', 'authority-key-missing'],
   ],
   [

@@ -18,6 +18,8 @@ import {
 } from './observed.ts';
 import { findVersion, installerOf } from './probe.ts';
 import { criAdapters, endpointPrograms } from './scripts.ts';
+import { adviceThresholdDays } from '../cluster/advice.ts';
+import { isNearlyFull } from '../cluster/status.ts';
 
 /** What the workspace adds to the observation. Times are in ms since the epoch. */
 export interface AssessmentContext {
@@ -62,12 +64,11 @@ function checkCertificates(host: ObservedHost, now: number): Observation[] {
   return [
     ...host.certificates.filter(isInUse).flatMap(({ path, notAfter, isCa, users }): Observation[] => {
       const detail = `${fileName(path)} ${dateOf(notAfter)}`;
+      const { renew, extendCa } = adviceThresholdDays;
+      if (isCa) return when(notAfter < now + extendCa * day, 'authority-expiring', name, detail);
       // root's own copy of admin.conf is often forgotten, and nothing in the cluster depends on it
-      if (path.endsWith('/.kube/config')) return when(notAfter < now + 30 * day, 'certificates-expiring', name, detail);
-      if (isCa) return when(notAfter < now + 365 * day, 'authority-expiring', name, detail);
-      if (notAfter <= now) return [['certificates-expired', name, detail]];
-      // a kubelet rotates its certificate when 10 % of the lifetime is left, at the latest
-      return when(notAfter < now + (users.includes('kubelet') ? 30 : 60) * day, 'certificates-expiring', name, detail);
+      if (notAfter <= now && !path.endsWith('/.kube/config')) return [['certificates-expired', name, detail]];
+      return when(notAfter < now + renew * day, 'certificates-expiring', name, detail);
     }),
     // API servers and etcd load changed certificates themselves
     ...findStaleComponents(host).flatMap((pod) =>
@@ -129,7 +130,7 @@ function checkHost(cluster: ObservedCluster, host: ObservedHost): Observation[] 
       ? [
           ...etcdStatus.alarms.map((alarm): Observation => ['etcd-alarm', name, alarm]),
           ...when(
-            etcdStatus.sizeBytes > quota * 0.8,
+            isNearlyFull(etcdStatus.sizeBytes, quota),
             'etcd-nearly-full',
             name,
             `${Math.round((etcdStatus.sizeBytes / quota) * 100)} %`,
@@ -270,7 +271,7 @@ function checkUpkeep({ hosts }: ObservedCluster, { now, lastBackup = 0, unfinish
     ...unfinished.flatMap(({ operation, isBlocking }) =>
       when(true, 'operation-unfinished', undefined, operation, isBlocking ? undefined : 'advice'),
     ),
-    ...when(!hasBackupJob && lastBackup < now - 7 * day, 'no-backup'),
+    ...when(!hasBackupJob && lastBackup < now - adviceThresholdDays.backUp * day, 'no-backup'),
     ...unique(masters.map(apiVersionOf)).flatMap((version) => {
       const end = releases.find(({ minor }) => minor === minorOf(version))?.endOfLife;
       const hasEnded = end === undefined ? releases.every(({ minor }) => minor > minorOf(version)) : end < dateOf(now);

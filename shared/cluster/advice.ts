@@ -27,8 +27,8 @@ export interface Advice {
 }
 
 const day = 86_400_000;
-/** Thresholds in days: time left until a certificate expires, and age of the latest backup. */
-export const adviceThresholdDays = { renew: 30, backUp: 7 } as const;
+/** Thresholds in days: time left until a certificate or a CA expires, and age of the latest backup. */
+export const adviceThresholdDays = { renew: 30, extendCa: 90, backUp: 7 } as const;
 /** The kubelet evicts pods when less than this fraction of a disk is free. */
 export const evictionFreeFraction = 0.1;
 

@@ -28,6 +28,12 @@ import type { Skip } from '../../../shared/operations/run/skipping.ts';
 import { continueRequest } from '../../engine/use-cases/run-requests.ts';
 import type { RunListener } from '../../engine/use-cases/runs.ts';
 import { printSnapshots } from './backups.ts';
+import { daysLeft } from '../../../shared/cluster/certificates/inventory.ts';
+import { notifyOfExpiry } from '../../engine/use-cases/notifications.ts';
+import { writeMetrics } from '../../engine/use-cases/status.ts';
+import { formatAssessmentMetrics } from '../status-metrics.ts';
+import { parseWithinDays } from './certs.ts';
+import { checkMetricsOption } from './status.ts';
 
 const messages = {
   en: {
@@ -216,15 +222,17 @@ interface AdoptedCommand {
   readonly run: (invocation: Invocation, workspace: Workspace) => Promise<Exit>;
 }
 
-/** Prints tables of a new assessment. Exits with 1 if a host was not reached, or if `passes` says so. */
+/** A command that shows a new assessment. It exits with 1 if a host was not reached, or if `show` returns false. */
 const report = (
-  names: readonly TableName[],
-  passes: (result: adoption.AssessmentResult) => boolean = () => true,
+  options: readonly string[],
+  show: (invocation: Invocation, result: adoption.AssessmentResult, access: adoption.AdoptedAccess) => Promise<boolean>,
 ): AdoptedCommand => ({
+  options,
   run: async (invocation, workspace) => {
-    const result = await adoption.assessAdopted(await openAccess(invocation, workspace), invocation.signal);
-    print(invocation, result, names);
-    return result.problems.length === 0 && passes(result) ? exit.success : exit.failed;
+    checkMetricsOption(invocation.arguments);
+    const access = await openAccess(invocation, workspace);
+    const result = await adoption.assessAdopted(access, invocation.signal);
+    return (await show(invocation, result, access)) && result.problems.length === 0 ? exit.success : exit.failed;
   },
 });
 
@@ -242,18 +250,35 @@ const onNodes = (action: 'cordon' | 'drain' | 'uncordon'): AdoptedCommand =>
   }));
 
 const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
-  status: {
-    options: ['details'],
-    run: async (invocation, workspace) => {
-      const { details, json } = invocation.arguments;
-      const names: TableName[] = details ? ['summary', 'findings', 'hosts'] : ['summary', 'findings'];
-      const exitCode = await report(names, ({ assessment }) => assessment.verdict === 'healthy').run(invocation, workspace);
-      if (!details && !json) invocation.console.print(`\n${detailsHint[invocation.console.language]}\n`);
-      return exitCode;
-    },
-  },
-  scan: report(['scan']),
-  'certs list': report(['certificates'], ({ assessment }) => !assessment.findings.some(({ code }) => /-expir/.test(code))),
+  status: report(['details', 'metrics'], async (invocation, result) => {
+    const { arguments: args, console } = invocation;
+    const metrics = formatAssessmentMetrics(result.assessment, result.lastBackupAt);
+    if (args.metrics === '-') {
+      console.print(metrics);
+      console.problems(result.problems);
+    } else {
+      print(invocation, result, args.details ? ['summary', 'findings', 'hosts'] : ['summary', 'findings']);
+      if (!args.details && !args.json) console.print(`\n${detailsHint[console.language]}\n`);
+      if (args.metrics !== undefined) await writeMetrics(args.metrics, metrics);
+    }
+    return result.assessment.verdict === 'healthy';
+  }),
+  scan: report([], (invocation, result) => {
+    print(invocation, result, ['scan']);
+    return Promise.resolve(true);
+  }),
+  'certs list': report(['within', 'notify'], async (invocation, result, access) => {
+    const { arguments: args, console, signal } = invocation;
+    const { cluster, certificates, findings } = result.assessment;
+    const withinDays = parseWithinDays(args);
+    print(invocation, result, ['certificates']);
+    const inUse = certificates.flatMap(({ host, path, use, notAfter }) =>
+      use === 'other' ? [] : [{ host, path, certificate: { notAfter } }],
+    );
+    if (args.notify) await notifyOfExpiry(access, cluster, inUse, { withinDays, language: console.language }, signal);
+    const isDue = inUse.some(({ certificate }) => daysLeft(certificate, Date.now()) < withinDays);
+    return !isDue && !findings.some(({ code }) => /-expir/.test(code));
+  }),
   'certs renew': operation(['dry-run'], () => ({ action: 'renew' })),
   'certs extend-ca': operation(['dry-run'], () => ({ action: 'extend-ca' })),
   'etcd defrag': operation([], () => ({ action: 'defrag' })),
@@ -269,12 +294,17 @@ const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
     if (faults === undefined) throw invalidValueError('--fault', timedFaults.join(', '));
     return { action: 'drill', faults };
   }),
-  backup: operation(['fetch', 'snapshot'], ({ fetch, snapshot }) => snapshot === undefined ? { action: fetch ? 'fetch-backup' : 'backup' } : { action: 'fetch-backup', snapshot: parseBackupName(snapshot) }),
+  backup: operation(['fetch', 'snapshot'], ({ fetch, snapshot }) =>
+    snapshot === undefined
+      ? { action: fetch ? 'fetch-backup' : 'backup' }
+      : { action: 'fetch-backup', snapshot: parseBackupName(snapshot) },
+  ),
   'backup list': {
     options: ['scheduled'],
     run: async (invocation, workspace) => {
       const { arguments: args, console, signal } = invocation;
-      if (args.scheduled) return printSnapshots(invocation, await adoption.listAdoptedSnapshots(await openAccess(invocation, workspace), signal));
+      if (args.scheduled)
+        return printSnapshots(invocation, await adoption.listAdoptedSnapshots(await openAccess(invocation, workspace), signal));
       const backups = await adoption.listAdoptedBackups(workspace);
       const rows = backups.map(({ name, kubernetes, snapshot }) => [
         name,

@@ -18,6 +18,7 @@ import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
+import { adviceThresholdDays } from '../../../shared/cluster/advice.ts';
 
 interface Messages {
   readonly columnHeaders: readonly string[];
@@ -104,11 +105,12 @@ export const certsList: Command = async ({ arguments: args, console, signal }) =
   const caChange = await findCaChange(session.workspace);
   if (caChange) warn(console, unfinishedCaChange(caChange));
   console.problems(unreachable);
-  if (args.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
+  if (args.notify)
+    await notifyOfExpiry(session, session.spec.name, entries, { withinDays: days, language: console.language }, signal);
   return flagged.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;
 };
 
-function parseWithinDays({ within = '30' }: Arguments): number {
+export function parseWithinDays({ within = String(adviceThresholdDays.renew) }: Arguments): number {
   if (!/^\d{1,5}$/.test(within)) throw invalidValueError(`--within ${within}`, { en: 'a number of days', zh: '天数' });
   return Number(within);
 }

@@ -1,6 +1,6 @@
 import { isHealthy } from '../../../shared/cluster/status.ts';
 import { clusterStatus, writeMetrics } from '../../engine/use-cases/status.ts';
-import { UsageError, invalidValueError } from '../arguments.ts';
+import { UsageError, invalidValueError, type Arguments } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import { openSession } from '../session.ts';
 import { buildStatusLine } from '../status-json.ts';
@@ -12,9 +12,7 @@ import { jsonLine } from '../json-lines.ts';
 /** `barque status`: checks the health of the cluster, even if some hosts are unreachable. Exits with 1 for any finding above advice. */
 export const status: Command = async ({ arguments: args, console, signal }) => {
   const { json, details, metrics } = args;
-  if (metrics === '') throw invalidValueError('--metrics', { en: 'a file path, or - for stdout', zh: '文件或 -' });
-  if (json && metrics === '-')
-    throw new UsageError({ en: '--json cannot be combined with `--metrics -`', zh: '--json 与 --metrics - 不能同时使用' });
+  checkMetricsOption(args);
   const session = await openSession(args, console, false, signal);
   const result = await clusterStatus(session, signal);
   if (metrics === '-') console.print(formatStatusMetrics(session.spec.name, result));
@@ -24,3 +22,10 @@ export const status: Command = async ({ arguments: args, console, signal }) => {
   if (metrics !== undefined && metrics !== '-') await writeMetrics(metrics, formatStatusMetrics(session.spec.name, result));
   return isHealthy(result) ? exit.success : exit.failed;
 };
+
+/** @throws {UsageError} */
+export function checkMetricsOption({ json, metrics }: Arguments): void {
+  if (metrics === '') throw invalidValueError('--metrics', { en: 'a file path, or - for stdout', zh: '文件或 -' });
+  if (json && metrics === '-')
+    throw new UsageError({ en: '--json cannot be combined with `--metrics -`', zh: '--json 与 --metrics - 不能同时使用' });
+}

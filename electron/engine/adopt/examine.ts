@@ -24,11 +24,12 @@ export async function examineAdopted(workspace: Workspace, connection: AdoptedCo
   const controlPlane = cluster.hosts.filter(isControlPlane).map(connection.nodeOf);
   const operations = await findOperations(workspace, authority, controlPlane, signal);
   const newest = (await listAdoptedBackups(workspace)).find((backup) => backup.authority === authority);
+  const lastBackup = newest && parseBackupTime(newest.name);
   const assessment = assess(cluster, {
-    ...{ name: workspace.cluster.name, now: Date.now(), lastBackup: newest && parseBackupTime(newest.name) },
+    ...{ name: workspace.cluster.name, now: Date.now(), lastBackup },
     unfinished: operations.unfinished.map((run) => ({ operation: run.operation, isBlocking: changeOf(run) !== 'nothing' })),
   });
   await saveAdopted(workspace, record);
   await saveAssessment(workspace, assessment);
-  return { cluster, authority, controlPlane, operations, assessment };
+  return { cluster, authority, controlPlane, operations, assessment, lastBackup };
 }

@@ -34,6 +34,7 @@ import { readKeyFiles } from '../adopt/backup-contents.ts';
 import { missingMasterProblems } from '../adopt/restore.ts';
 import { type TarEntry, tarStream } from '../util/tar.ts';
 import type { SnapshotList } from './backups.ts';
+import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 
 export { listAdoptedBackups };
 export { type Care, toCare, toRequest } from '../adopt/care.ts';
@@ -108,6 +109,8 @@ export const writeExport = (path: string, content: string | Uint8Array): Promise
 
 export interface AssessmentResult {
   readonly assessment: Assessment;
+  /** When the newest backup or scheduled snapshot was made, in ms since the epoch; 0 without one. */
+  readonly lastBackupAt: number;
   /** Why hosts could not be inspected, and the unfinished operations that others have to wait for. */
   readonly problems: readonly Problem[];
 }
@@ -138,10 +141,12 @@ export const assessAdopted = async (access: AdoptedAccess, signal: AbortSignal):
   assessRecord(access, await requireRecord(access.workspace), signal);
 
 const assessRecord = (access: AdoptedAccess, record: AdoptedRecord, signal: AbortSignal): Promise<AssessmentResult> =>
-  examine(access, record, signal, ({ assessment, cluster, operations }) => {
+  examine(access, record, signal, ({ assessment, cluster, operations, lastBackup = 0 }) => {
+    const { newest } = findScheduledSnapshots(cluster, Date.now());
+    const lastBackupAt = Math.max(lastBackup, newest ? parseBackupTime(newest.name) : 0);
     const blocking = operations.unfinished.filter((run) => changeOf(run) !== 'nothing');
     const problems = [...unreachableProblems(cluster), ...blocking.map(describeUnfinished)];
-    return { assessment, problems: problems.map((one) => maskProblem(one, access.maskSecrets)) };
+    return { assessment, lastBackupAt, problems: problems.map((one) => maskProblem(one, access.maskSecrets)) };
   });
 
 const examine = <T>(
@@ -196,7 +201,15 @@ export async function exportKeyFiles(access: AdoptedAccess, backup: string, to: 
     const content = Buffer.from(base64, 'base64');
     // both names come from a host
     const name = [host.slice(0, 40), ...path.split('/')].map((part) => part.replace(/^\.+|[^\w.-]/g, '_')).filter(Boolean);
-    return { name: name.join('/').slice(-100).replace(/^[./]+/, ''), size: content.length, mode: 0o600, open: () => Readable.from([content]) };
+    return {
+      name: name
+        .join('/')
+        .slice(-100)
+        .replace(/^[./]+/, ''),
+      size: content.length,
+      mode: 0o600,
+      open: () => Readable.from([content]),
+    };
   });
   await writeExport(to, await buffer(tarStream(entries)));
 }

@@ -7,8 +7,11 @@ import type { Workspace } from './workspaces.ts';
 
 /** Notifies the webhook of certificates that expire soon, if any. @throws {ProblemError} `secrets.missing`, `notify.*` */
 export async function notifyOfExpiry(
-  { spec, connectOptions }: ClusterAccess,
-  certificates: readonly InventoryEntry[],
+  { connectOptions }: Pick<ClusterAccess, 'connectOptions'>,
+  cluster: string,
+  certificates: readonly (Pick<InventoryEntry, 'host' | 'path'> & {
+    readonly certificate?: { readonly notAfter: string } | undefined;
+  })[],
   { withinDays, language }: { readonly withinDays: number; readonly language: Language },
   signal: AbortSignal,
 ): Promise<void> {
@@ -18,7 +21,7 @@ export async function notifyOfExpiry(
   const expiring = certificates.flatMap(({ host, path, certificate }) =>
     certificate !== undefined && daysLeft(certificate, now) < withinDays ? [{ host, path, notAfter: certificate.notAfter }] : [],
   );
-  if (expiring.length > 0) await sendNotification(webhook, { cluster: spec.name, withinDays, expiring }, language, signal);
+  if (expiring.length > 0) await sendNotification(webhook, { cluster, withinDays, expiring }, language, signal);
 }
 
 /** Tests the webhook by sending it a sample "deployment succeeded" message. @throws {ProblemError} `notify.*` */

@@ -140,10 +140,10 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
   },
   'authority-expiring': {
     en: [
-      'A CA expires within a year, or has expired',
+      'A CA expires soon, or has expired',
       'Certificates stop working when their CA expires. Extend the validity of the CAs.',
     ],
-    zh: ['CA 将在一年内到期或已过期', '证书的有效期不会超过其 CA。请延长 CA 的有效期。'],
+    zh: ['CA 即将到期或已过期', '证书的有效期不会超过其 CA。请延长 CA 的有效期。'],
   },
   'operation-unfinished': {
     en: ['An operation is unfinished', 'It is still running, or was interrupted. Resume it, or start it again.'],
