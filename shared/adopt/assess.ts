@@ -62,7 +62,7 @@ const isInUse = ({ users }: HostCertificate): boolean => users.length > 0;
 function checkCertificates(host: ObservedHost, now: number): Observation[] {
   const { name } = host.entry;
   return [
-    ...host.certificates.filter(isInUse).flatMap(({ path, notAfter, isCa, users }): Observation[] => {
+    ...host.certificates.filter(isInUse).flatMap(({ path, notAfter, isCa }): Observation[] => {
       const detail = `${fileName(path)} ${dateOf(notAfter)}`;
       const { renew, extendCa } = adviceThresholdDays;
       if (isCa) return when(notAfter < now + extendCa * day, 'authority-expiring', name, detail);
@@ -186,6 +186,7 @@ function checkObjects({ objects, unreachable }: ObservedCluster): Observation[] 
   return [
     ...unreached,
     ...objects.nodes.flatMap(({ name, isReady }) => when(!isReady, 'nodes-not-ready', name)),
+    ...objects.nodes.flatMap(({ name, isCordoned }) => when(isCordoned, 'nodes-cordoned', name)),
     ...objects.pods.flatMap(({ name, node, isReady }) => when(!isReady, 'pods-not-ready', node || undefined, name)),
   ];
 }

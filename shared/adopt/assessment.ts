@@ -39,6 +39,7 @@ export const findingKinds = {
   'disk-nearly-full': ['upkeep', 'warning'],
   'clock-skew': ['upkeep', 'warning'],
   'etcd-corrupting': ['upkeep', 'warning'],
+  'nodes-cordoned': ['upkeep', 'advice'],
   'kubernetes-unsupported': ['upkeep', 'advice'],
   'etcd-old': ['upkeep', 'advice'],
   dockershim: ['upkeep', 'advice'],

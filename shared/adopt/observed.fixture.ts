@@ -97,6 +97,7 @@ export function observedCluster(...changed: readonly ObservedHost[]): ObservedCl
     name,
     address,
     isReady: true,
+    isCordoned: false,
     version: '1.36.2',
     runtime: 'containerd 2.1.4',
   }));

@@ -321,6 +321,7 @@ export interface ApiObjects {
     /** Its first IPv4 InternalIP. */
     readonly address: string | undefined;
     readonly isReady: boolean;
+    readonly isCordoned: boolean;
     readonly version: string;
     readonly runtime: string;
   }[];
@@ -334,10 +335,11 @@ export function parseObjects(output: string): ApiObjects {
   const all = (kind: string) => rows.flatMap(([first, ...cells]) => (first === kind ? [cells] : []));
   return {
     uid: all('uid')[0]?.[0] ?? '',
-    nodes: all('node').map(([name = '', addresses = '', ready, version = '', runtime = '']) => ({
+    nodes: all('node').map(([name = '', addresses = '', ready, version = '', runtime = '', unschedulable]) => ({
       name,
       address: addresses.split(' ').find((one) => address.safeParse(one).success),
       isReady: ready === 'True',
+      isCordoned: unschedulable === 'true',
       version: findVersion(version),
       runtime: runtime.replace('://', ' '),
     })),

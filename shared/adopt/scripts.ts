@@ -174,7 +174,7 @@ export const objectsScript = script(
 get() { "$kubectl" --kubeconfig "$config" --request-timeout=20s "$server" get "$@"; }
 ready='{.status.conditions[?(@.type=="Ready")].status}'
 get namespace kube-system -o 'jsonpath=uid|{.metadata.uid}{"\n"}' &&
-  get nodes -o 'jsonpath={range .items[*]}node|{.metadata.name}|{.status.addresses[?(@.type=="InternalIP")].address}|'"$ready"'|{.status.nodeInfo.kubeletVersion}|{.status.nodeInfo.containerRuntimeVersion}{"\n"}{end}' &&
+  get nodes -o 'jsonpath={range .items[*]}node|{.metadata.name}|{.status.addresses[?(@.type=="InternalIP")].address}|'"$ready"'|{.status.nodeInfo.kubeletVersion}|{.status.nodeInfo.containerRuntimeVersion}|{.spec.unschedulable}{"\n"}{end}' &&
   get pods -n kube-system -o 'jsonpath={range .items[*]}pod|{.metadata.name}|{.spec.nodeName}|'"$ready"'|{.status.phase}|{.metadata.labels.k8s-app}{"\n"}{end}'`,
 );
 

@@ -80,7 +80,7 @@ test.skipIf(browser === undefined)(
       await button('Fetch latest backup…').scrollIntoViewIfNeeded();
       await captureScreen(page, 'adopt-operations', '.adopted-operations');
       await page.getByLabel('Node', { exact: true }).selectOption('worker-2');
-      await button('Reboot…').first().click();
+      await button('Reboot…').click();
       await page.getByRole('dialog').getByText('cordon and drain the node (worker-2)').waitFor();
       await finishDialog('Reboot');
     } finally {

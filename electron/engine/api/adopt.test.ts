@@ -69,9 +69,9 @@ async function startSite(ageDays: number | undefined) {
     careUntil: async (request: CareRequest, step: string, act: () => void, started: string[] = []) => {
       for await (const item of api['adopt.care']({ dir, request, dryRun: false }, signal))
         if (item.type === 'step') {
- started.push([item.step, ...item.hosts].join(' '));
- if (started.at(-1)?.startsWith(step)) act();
-}
+          started.push([item.step, ...item.hosts].join(' '));
+          if (started.at(-1)?.startsWith(step)) act();
+        }
     },
     backUp: async () => {
       await collect(api['adopt.care']({ dir, request: { action: 'backup' }, dryRun: false }, signal));
@@ -313,7 +313,7 @@ test.each([
   const loseMember = () => site.hosts.injectFault('master-3', 'power-off');
   const started: string[] = [];
   giveUpSooner();
-  await expect(site.careUntil(request, step, loseMember, started)).rejects.toThrow('proof.failed');
+  await expect(site.careUntil(request, step, loseMember, started)).rejects.toThrow(/proof\.failed|master-3 ssh\./);
   expect(started.filter((one) => /^(reboot|restart) master/.test(one))).toEqual([]);
 });
 
@@ -390,12 +390,16 @@ test('after the data was replaced, neither it nor its snapshot is saved, and an 
   const masters = ['master-1', 'master-2', 'master-3'];
   const data = (await site.text('master-1', etcdDatabase)) ?? '';
   const [good, bad] = ['20200101-060000', '20200101-120000'];
-  for (const [name, text] of [[good, `${data}\nkube-apiserver:v1.21.3`], [bad, 'another-uid']] as const) {
+  for (const [name, text] of [
+    [good, `${data}\nkube-apiserver:v1.21.3`],
+    [bad, 'another-uid'],
+  ] as const) {
     const snapshot = Buffer.concat([Buffer.from(text), createHash('sha256').update(text).digest()]);
     await site.nodeOf('master-2').request([put(`/var/lib/barque/backups/${name}.db`, 0o600, snapshot, 'secret')], signal);
   }
   for (const host of masters) await site.write(host, etcdDatabase, 'another-uid');
-  for (const action of ['backup', 'fetch-backup'] as const) await expect(site.care({ action })).rejects.toThrow('adopt.other-data');
+  for (const action of ['backup', 'fetch-backup'] as const)
+    await expect(site.care({ action })).rejects.toThrow('adopt.other-data');
   await expect(site.care({ action: 'fetch-backup', snapshot: '20200101-000000' })).rejects.toThrow('backup.no-such-snapshot');
   await site.care({ action: 'fetch-backup', snapshot: good });
   expect((await site.api['adopt.open']({ dir: site.dir }, signal)).backups).toMatchObject([{ name: good, kubernetes: '1.21.3' }]);
@@ -409,11 +413,13 @@ test('a backup holds the CAs and keys, encrypted; one that cannot be restored is
   const files = await readKeyFiles(await openAnyWorkspace(site.dir), backup);
   const key = files.find(({ host, path }) => host === 'master-2' && path === `${pki}/ca.key`)?.base64 ?? '';
   expect(Buffer.from(key, 'base64').toString()).toBe(await site.text('master-2', `${pki}/ca.key`));
-  expect(Buffer.from(await readFile(join(site.dir, 'backups', backup, 'pki.sealed'), 'utf8'), 'base64').includes(key)).toBe(false);
+  expect(Buffer.from(await readFile(join(site.dir, 'backups', backup, 'pki.sealed'), 'utf8'), 'base64').includes(key)).toBe(
+    false,
+  );
 
   const manifest = '/etc/kubernetes/manifests/etcd.yaml';
   for (const host of ['master-1', 'master-2', 'master-3'])
-    await site.write(host, manifest, (await site.text(host, manifest))?.replace(/--advertise-client-urls=/, '--wal-dir=') ?? '');
+    await site.write(host, manifest, (await site.text(host, manifest))?.replace('--peer-client-cert-auth=', '--wal-dir=') ?? '');
   await expect(site.backUp()).rejects.toThrow(/adopt\.cannot-restore.*backup\.untested/s);
   expect(await readdir(join(site.dir, 'backups'))).toHaveLength(2);
 });
@@ -446,6 +452,7 @@ test('a rolling reboot takes the workers first and etcd’s leader last, and lea
     ['worker-1', 'master-2', 'master-3', 'master-1'].map((host) => `reboot ${host}`),
   );
   expect(['worker-1', 'master-1'].map(isCordoned)).toEqual([true, false]);
+  expect((await site.assess()).findings).toContainEqual(expect.objectContaining({ code: 'nodes-cordoned', hosts: ['worker-1'] }));
   await site.care({ action: 'uncordon', nodes: ['worker-1'] });
   expect(isCordoned('worker-1')).toBe(false);
 

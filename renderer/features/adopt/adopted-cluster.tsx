@@ -20,7 +20,7 @@ import { goTo } from '../../router/use-route.tsx';
 import { CareDialog } from './care-dialog.tsx';
 import { type AskDuring, useHostKeyDialog } from './host-keys.tsx';
 import { useLoginForm } from './login-form.tsx';
-import { adoptMessages, chipOf } from './messages.ts';
+import { adoptMessages, chipOf, labelOf } from './messages.ts';
 import { OperationsPanel } from './operations-panel.tsx';
 import './adopt.css';
 
@@ -53,7 +53,7 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
       disabled={isAssessing || isDisabled}
       onClick={() => setDialog(request)}
     >
-      {messages.actions[request.action]}…
+      {labelOf(request, messages)}…
     </Button>
   );
   const needsRenewal = assessment?.findings.some(({ code }) => code.startsWith('certificates-')) === true;
@@ -91,6 +91,9 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
         {({ name, backups }) => (
           <>
             <ProblemList problems={problems} />
+            {problems.some(({ code, params }) => code === 'adopt.unfinished' && params['change'] === 'data') && (
+              <div>{careButton({ action: 'undo-restore' })}</div>
+            )}
             {problems.some(({ code }) => code === 'vault.locked') && (
               <Button onClick={() => setDialog('unlock')}>{messages.unlock}</Button>
             )}

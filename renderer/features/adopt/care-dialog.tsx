@@ -15,7 +15,7 @@ import { formatNameList } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
 import type { AskDuring } from './host-keys.tsx';
-import { adoptMessages } from './messages.ts';
+import { adoptMessages, labelOf } from './messages.ts';
 
 type Planned = CareSummary & { readonly warnings: readonly Problem[] };
 
@@ -67,7 +67,7 @@ export function CareDialog({
   const leave = () => {
     if (!action.busy) close(isDone ? 'done' : progress ? 'failed' : 'cancelled');
   };
-  const label = messages.actions[request.action];
+  const label = labelOf(request, messages);
   const hasSteps = preview.state === 'answered' && preview.answer.steps.length > 0;
   const guard = hasSteps && !isDone ? nameGuard(preview.answer.impact, cluster, language) : undefined;
   const markOf = (index: number): string => {

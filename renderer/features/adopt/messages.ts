@@ -1,3 +1,4 @@
+import type { CareRequest } from '../../../shared/adopt/care.ts';
 import { dictionary } from '../../locales/dictionary.ts';
 
 const chipColours: Readonly<Record<string, string>> = {
@@ -58,6 +59,7 @@ export const adoptMessages = dictionary({
         drill: 'Start the drill',
       },
     },
+    rebootAll: 'Reboot all nodes',
     operations: {
       title: 'Operations',
       schedule: 'Save etcd snapshots on the hosts at this interval',
@@ -121,6 +123,7 @@ export const adoptMessages = dictionary({
       ...{ 'schedule-backup': '启用定时备份', 'unschedule-backup': '停用', 'fetch-backup': '取回最新快照' },
       ...{ defrag: '整理碎片', cordon: '停止调度', drain: '排空', uncordon: '恢复调度', reboot: '重启', drill: '开始测试' },
     },
+    rebootAll: '重启所有节点',
     operations: {
       title: '运维操作',
       schedule: '按此间隔在主机上保存 etcd 快照',
@@ -144,3 +147,7 @@ export const adoptMessages = dictionary({
     incomplete: '未全部完成：上方警告所列的部分未处理。',
   },
 });
+
+/** The label of an operation's button and dialog. */
+export const labelOf = (request: CareRequest, { actions, rebootAll }: (typeof adoptMessages)['en']): string =>
+  request.action === 'reboot' && request.nodes.length === 0 ? rebootAll : actions[request.action];

@@ -139,10 +139,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     zh: ['有证书需要续期', '请在组件停止工作之前续期。'],
   },
   'authority-expiring': {
-    en: [
-      'A CA expires soon, or has expired',
-      'Certificates stop working when their CA expires. Extend the validity of the CAs.',
-    ],
+    en: ['A CA expires soon, or has expired', 'Certificates stop working when their CA expires. Extend the validity of the CAs.'],
     zh: ['CA 即将到期或已过期', '证书的有效期不会超过其 CA。请延长 CA 的有效期。'],
   },
   'operation-unfinished': {
@@ -215,6 +212,10 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
     ],
     zh: ['所有主机上都没有某个 CA 的私钥', '请确认私钥由谁保管：没有私钥就无法续期它签发的证书。'],
   },
+  'nodes-cordoned': {
+    en: ['Nodes are cordoned', 'They get no new pods. Uncordon them when their maintenance has ended.'],
+    zh: ['有节点已停止调度', '新的 Pod 不会调度到这些节点。维护结束后请恢复调度。'],
+  },
   'renewal-job': {
     en: [
       'A timer or cron job renews certificates',
@@ -227,7 +228,7 @@ export const findingTexts: Readonly<Record<FindingCode, Readonly<Record<Language
 const en = {
   title: (cluster: string) => `Assessment of the cluster ${cluster}`,
   scope:
-    'Collected over SSH, without changing any host. The results are based on configuration and state: no fault was injected, and applications, storage and traffic between pods were not examined.',
+    'The assessment only reads from the hosts, over SSH. Its results are based on configuration and state: no fault was injected, and applications, storage and traffic between pods were not examined.',
   summary: 'Summary',
   summaryHead: ['Item', 'Result'],
   assessedAt: 'Assessed at',
@@ -267,12 +268,12 @@ export const assessmentMessages: Readonly<Record<Language, typeof en>> = {
   en,
   zh: {
     title: (cluster) => `集群 ${cluster} 评估报告`,
-    scope: '通过 SSH 读取，未更改任何主机。结论依据配置和运行状态得出：未注入故障，也未检查应用、存储和 Pod 之间的通信。',
+    scope: '评估只通过 SSH 读取主机。结论依据配置和运行状态得出：未注入故障，也未检查应用、存储和 Pod 之间的通信。',
     summary: '概要',
     summaryHead: ['项目', '结果'],
     assessedAt: '评估时间',
     verdict: '健康状况',
-    verdicts: { healthy: '健康', 'at-risk': '有风险', failing: '故障', unknown: '未知' },
+    verdicts: { healthy: '健康', 'at-risk': '存在风险', failing: '异常', unknown: '未知' },
     questions: { works: '集群是否工作正常？', redundancy: '能否承受一台 master 故障？', reboot: '主机重启后能否恢复？' },
     answers: { yes: '是', no: '否', unknown: '未知' },
     installer: '安装工具',

@@ -5,7 +5,7 @@ import type { Call } from '../program/program.ts';
 import { clusterInfo, etcdDatabase, isForeign } from './install.ts';
 
 /** Exists while the Node is cordoned, and holds the label that was set with the cordon. */
-const cordonFile = '/var/lib/kubelet/cordon';
+export const cordonFile = '/var/lib/kubelet/cordon';
 const clusterInfoPatch = z.object({ data: z.object({ kubeconfig: z.string() }) });
 const named = z.object({ metadata: z.object({ name: z.string() }) });
 

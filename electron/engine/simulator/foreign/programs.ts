@@ -8,7 +8,7 @@ import { schedulePowerCycle } from '../host/power.ts';
 import type { Machine } from '../machine/machine.ts';
 import { type Call, type Program, type Programs, simulateDelay } from '../program/program.ts';
 import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, pki, stoppedFile } from './install.ts';
-import { runKubectl, readData } from './kubectl.ts';
+import { runKubectl, readData, cordonFile } from './kubectl.ts';
 import { sh } from '../host/shell.ts';
 
 // The scripts of shared/adopt/scripts.ts and a few programs, on the hosts of install.ts. A component works if its certificates are
@@ -130,7 +130,8 @@ function listObjects(call: Call): number {
   return printLines(call, [
     `uid|${call.machine.files.text(etcdDatabase)?.split('\n')[0] ?? ''}`,
     ...machines.map(
-      (one) => `node|${one.hostname}|${one.config.address}|${isReady(one)}|v${foreignVersions.kubernetes}|containerd://1.7.24`,
+      (one) =>
+        `node|${one.hostname}|${one.config.address}|${isReady(one)}|v${foreignVersions.kubernetes}|containerd://1.7.24|${one.files.at(cordonFile) ? 'true' : ''}`,
     ),
     ...machines.filter(isMaster).map(({ hostname }) => `pod|kube-apiserver-${hostname}|${hostname}|True|Running|`),
     ...machines.slice(-2).map((one, index) => `pod|coredns-${index}|${one.hostname}|${isReady(one)}|Running|kube-dns`),
