@@ -11,7 +11,8 @@ import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { certificateTools, day } from './certificates.ts';
 import { type AdoptedSite, awaitReady, buildForeignCluster, type ForeignCluster, kubectl, pkiOf } from './clusters.ts';
-import { checkDefrag, checkDrill, checkReboot } from './maintenance.ts';
+import { checkDefrag, checkDrill, checkReboot, checkRelease } from './maintenance.ts';
+import { checkKilledRuns, checkLostMasters } from './interruptions.ts';
 
 const scenario = (cluster: ForeignCluster, shows: string): Scenario => ({
   name: `adopt-${cluster.layout}`,
@@ -20,6 +21,17 @@ const scenario = (cluster: ForeignCluster, shows: string): Scenario => ({
   expectedSeconds: 480,
   ...(cluster.layout === 'docker' && { lacks: findMissingConda }),
   run: async (stage) => careFor(stage, cluster, await buildForeignCluster(stage, cluster)),
+});
+
+const withVip: ForeignCluster = { layout: 'packages', masters: 3, workers: 1, hasVip: true };
+const interruption = (
+  name: string,
+  shows: string,
+  expectedSeconds: number,
+  test: (site: AdoptedSite) => Promise<void>,
+): Scenario => ({
+  ...{ name: `adopt-${name}`, shows: `three masters behind a Keepalived unit: ${shows}`, minutes: 40, expectedSeconds },
+  run: async (stage) => test(await openSite(stage, withVip, await buildForeignCluster(stage, withVip))),
 });
 
 export const adoptScenarios = [
@@ -32,25 +44,25 @@ export const adoptScenarios = [
     'three masters with the paths of KubeKey and Kubespray, external etcd, a CA extension and a drill',
   ),
   scenario({ layout: 'docker', masters: 2, workers: 1 }, 'two masters with Kubernetes 1.23 on Docker, and etcd 3.4'),
+  interruption('killed', 'a restore and a renewal are killed and resumed; release', 360, checkKilledRuns),
+  interruption('master-lost', 'a master is lost during a restore and during a rolling reboot', 720, checkLostMasters),
 ];
 
 /** What the cluster itself changes all the time. */
 const runtimeData = [...runtimePaths, ...['containerd', 'docker', 'dockershim'].map((name) => `/var/lib/${name}`)];
 
-export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: readonly LabNode[]): Promise<void> {
-  const { lab, step, check, say, signal } = stage;
-  const names = nodes.map(({ name }) => name);
-  const masters = names.slice(0, cluster.masters);
+async function openSite(stage: Stage, cluster: ForeignCluster, nodes: readonly LabNode[]): Promise<AdoptedSite> {
+  const { lab, signal } = stage;
   const directory = await stage.directory();
   const secrets = join(directory, 'secrets.json');
   await writeFile(secrets, JSON.stringify({ 'ssh.password': password }), { mode: 0o600 });
-  const barque: AdoptedSite['barque'] = (args, expected = 0, workspace = 'shop.barque') => {
-    const options = ['-w', join(directory, workspace), '--secrets', secrets, '--yes', '--json'];
-    const [command, ...argv] = argvInLab(lab, [process.execPath, program, ...args, ...options]);
-    const { status, stdout, stderr } = spawnSync(command, argv, { encoding: 'utf8', timeout: 600_000 });
+  const options = (workspace = 'shop.barque') => ['-w', join(directory, workspace), '--secrets', secrets, '--yes'];
+  const barque: AdoptedSite['barque'] = (args, expected = 0, workspace?: string) => {
+    const [command, ...argv] = argvInLab(lab, [process.execPath, program, ...args, ...options(workspace), '--json']);
+    const { status, stdout, stderr } = spawnSync(command, argv, { encoding: 'utf8', timeout: 900_000, maxBuffer: 2 ** 26 });
     assert.ok(
       [expected].flat().includes(status ?? -1),
-      `barque ${args.join(' ')}: exit status ${String(status)}\n${stderr.slice(-4000)}`,
+      `barque ${args.join(' ')}: exit status ${String(status)}\n${stdout.slice(-4000)}${stderr.slice(-4000)}`,
     );
     return stdout;
   };
@@ -63,7 +75,15 @@ export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: read
   const onEach = (hosts: readonly string[], script: string) =>
     Promise.all(hosts.map((host) => onNode(lab, host, script, { signal })));
   const onFirst = (script: string) => onNode(lab, 'm1', script, { signal });
-  const site: AdoptedSite = { stage, cluster, nodes, barque, onEach, onFirst };
+  return { stage, cluster, nodes, barque, options, adopt, directory, onEach, onFirst };
+}
+
+export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: readonly LabNode[]): Promise<void> {
+  const { lab, step, check, say, signal } = stage;
+  const names = nodes.map(({ name }) => name);
+  const masters = names.slice(0, cluster.masters);
+  const site = await openSite(stage, cluster, nodes);
+  const { barque, adopt, directory, onEach, onFirst } = site;
   const codesOf = ({ findings }: Assessment) => findings.map(({ code }) => code);
 
   // sudo writes a marker into the user's home at its first use
@@ -163,16 +183,5 @@ export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: read
       3000,
     );
   });
-
-  await step('release leaves nothing of Barque on any host', async () => {
-    barque(['adopt', '--release']);
-    const traces = await onEach(
-      names,
-      "find / /var /run -xdev -iname '*barque*' -not -path '/var/lib/containerd/*' -not -path '/var/lib/docker/*'",
-    );
-    assert.equal(traces.join(''), '');
-    assert.doesNotMatch(await onFirst(`${kubectl} get nodes -o yaml`), /barque-/);
-    assert.match(barque(['status'], 2), /"adopt\.not-adopted"/);
-    await awaitReady(stage, nodes);
-  });
+  await checkRelease(site);
 }

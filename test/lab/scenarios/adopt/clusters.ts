@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import { condaPrograms } from '../../kit/kit.ts';
-import { allButForwarding, bundle, kit, type LabNode, labSpec, onNode, programPath, up } from '../../lab.ts';
+import { allButForwarding, bundle, kit, type LabNode, labSpec, onNode, programPath, up, vipAddress } from '../../lab.ts';
 import { packOfflineFiles } from '../../offline-files.ts';
 import { layerTar } from '../../rootfs.ts';
 import { copyDirectoryToNode } from '../copy-to-node.ts';
@@ -18,7 +18,9 @@ import {
   installerScript,
   localEndpointScript,
   podNetworkScript,
+  keepalivedScript,
 } from './scripts.ts';
+import type { Assessment } from '../../../../shared/adopt/assessment.ts';
 
 /** A cluster that is built with kubeadm and shell scripts, without Barque. */
 export interface ForeignCluster {
@@ -29,6 +31,8 @@ export interface ForeignCluster {
   readonly layout: 'packages' | 'installer' | 'docker';
   readonly masters: number;
   readonly workers: number;
+  /** Whether the endpoint is a VIP that a Keepalived unit on the masters holds. */
+  readonly hasVip?: true;
 }
 
 /** An adopted cluster in a scenario. */
@@ -38,6 +42,11 @@ export interface AdoptedSite {
   readonly nodes: readonly LabNode[];
   /** Runs Barque with `--json`, checks its exit status, and returns its output. */
   readonly barque: (args: readonly string[], expected?: number | readonly number[], workspace?: string) => string;
+  /** The options that every command needs. */
+  readonly options: (workspace?: string) => string[];
+  /** Adopts the cluster, or assesses it again. */
+  readonly adopt: (workspace?: string) => Assessment;
+  readonly directory: string;
   readonly onEach: (hosts: readonly string[], script: string) => Promise<string[]>;
   readonly onFirst: (script: string) => Promise<string>;
 }
@@ -79,6 +88,10 @@ export async function buildForeignCluster(stage: Stage, cluster: ForeignCluster)
       await share('etc/ssl/etcd');
       await Promise.all(members.map((member) => onNode(lab, member.name, etcdUnitScript(member, members), { signal })));
     });
+  if (cluster.hasVip)
+    await step('start Keepalived', () =>
+      Promise.all(masters.map((node, index) => on(node, keepalivedScript(vipAddress(1), masters.map(addressOf), index)))),
+    );
   // the lab uses cgroups v1 (see the lab's README)
   const ignored = '--ignore-preflight-errors=all';
   await step('kubeadm init', () =>
@@ -144,7 +157,7 @@ function kubeadmConfig(cluster: ForeignCluster, masters: readonly LabNode[]): st
       certificatesDir: pkiOf(cluster),
       networking: { podSubnet: '10.244.0.0/16' },
       apiServer: { certSANs: ['api.example.internal'] },
-      ...(masters.length > 1 && { controlPlaneEndpoint: `${first}:6443` }),
+      ...(masters.length > 1 && { controlPlaneEndpoint: `${cluster.hasVip ? vipAddress(1) : first}:6443` }),
       ...(cluster.layout === 'installer' && { controlPlaneEndpoint: 'lb.example.internal:6443', etcd: { external } }),
       ...(isDocker && { etcd: { local: { imageTag: '3.4.23-0' } } }),
     },

@@ -72,3 +72,18 @@ export const checkDrill = ({ stage, nodes, barque, onEach, onFirst }: AdoptedSit
     assert.doesNotMatch(await onFirst(`${kubectl} get namespaces --field-selector status.phase=Active -o name`), /barque/);
     await awaitReady(stage, nodes);
   });
+
+export async function checkRelease({ stage, nodes, barque, onEach, onFirst }: AdoptedSite): Promise<void> {
+  const names = nodes.map(({ name }) => name);
+  await stage.step('release leaves nothing of Barque on any host', async () => {
+    barque(['adopt', '--release']);
+    const traces = await onEach(
+      names,
+      "find / /var /run -xdev -iname '*barque*' -not -path '/var/lib/containerd/*' -not -path '/var/lib/docker/*'",
+    );
+    assert.equal(traces.join(''), '');
+    assert.doesNotMatch(await onFirst(`${kubectl} get nodes -o yaml`), /barque-/);
+    assert.match(barque(['status'], 2), /"adopt\.not-adopted"/);
+    await awaitReady(stage, nodes);
+  });
+}

@@ -54,6 +54,36 @@ fi
 hosts=$(sed 's/.* lb.example.internal/127.0.0.1 lb.example.internal/' /etc/hosts)
 echo "$hosts" >/etc/hosts`;
 
+/** Starts Keepalived on a master. The VIP is on the first master whose API server is ready, or else on the first. */
+export const keepalivedScript = (vip: string, masters: readonly string[], index: number): string => `set -e
+cat >/etc/keepalived/keepalived.conf <<X
+global_defs {
+  script_user root
+  enable_script_security
+}
+vrrp_script api {
+  script "/usr/bin/curl -ksfm 2 -o /dev/null https://127.0.0.1:6443/readyz"
+  interval 2
+  weight -50
+}
+vrrp_instance api {
+  interface $(ip -o -4 address show to ${masters[index] ?? ''} | cut -d' ' -f2 | cut -d@ -f1)
+  virtual_router_id 61
+  priority ${150 - 10 * index}
+  unicast_src_ip ${masters[index] ?? ''}
+  unicast_peer {
+${masters.filter((_, other) => other !== index).join('\n')}
+  }
+  virtual_ipaddress {
+    ${vip}
+  }
+  track_script {
+    api
+  }
+}
+X
+systemctl enable -q --now keepalived`;
+
 const etcdPki = '/etc/ssl/etcd/ssl';
 
 /** Creates etcd's CA, and a certificate of ten years for each member and client. */

@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { off, on } from '../../lab.ts';
+import { type Barque, type BarqueResult, startBarque } from '../barque.ts';
+import { until } from '../until.ts';
+import { certificateTools, day } from './certificates.ts';
+import { type AdoptedSite, awaitReady, kubectl } from './clusters.ts';
+import { checkRelease } from './maintenance.ts';
+
+/** Runs Barque, and calls `act` once, when a step with this prefix starts. */
+async function interrupt(
+  { stage: { lab, signal }, options }: AdoptedSite,
+  args: readonly string[],
+  step: string,
+  act: (barque: Barque) => unknown,
+): Promise<BarqueResult> {
+  const acted: unknown[] = [];
+  const barque: Barque = startBarque(lab, [...args, ...options()], {
+    signal,
+    onEvent: (event) => {
+      if (acted.length === 0 && event.type === 'step-started' && event.step.startsWith(step)) acted.push(act(barque));
+    },
+  });
+  const result = await barque.ended;
+  assert.equal((await Promise.all(acted)).length, 1, `${step} did not start: ${JSON.stringify(result.problems)}${result.stderr}`);
+  return result;
+}
+
+/** Adopts the cluster, starts a workload with a disruption budget, and returns the command that restores a backup of that. */
+async function prepare({ stage, barque, adopt, directory, onFirst }: AdoptedSite): Promise<string[]> {
+  await stage.step('adopt, and back up', async () => {
+    const image = await onFirst(`${kubectl} -n kube-system get daemonset kube-proxy -o 'jsonpath={..image}'`);
+    const tolerations = [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }];
+    const patch = JSON.stringify({ spec: { template: { spec: { tolerations, terminationGracePeriodSeconds: 1 } } } });
+    await onFirst(`set -e; ${kubectl} create deployment shop --replicas 2 --image ${image} -- sleep 86400
+${kubectl} patch deployment shop -p '${patch}'
+${kubectl} create poddisruptionbudget shop --selector app=shop --min-available 1`);
+    assert.equal(adopt().works, 'yes');
+    barque(['backup']);
+    await onFirst(`${kubectl} create configmap after`);
+  });
+  const [backup = ''] = await readdir(join(directory, 'shop.barque/backups'));
+  await stage.check('the backup holds the CAs and the service account key', () => {
+    const archive = join(directory, 'keys.tar');
+    barque(['adopt', '--keys-of', backup, '--to', archive]);
+    const names = execFileSync('tar', ['-tf', archive], { encoding: 'utf8' }).split('\n');
+    for (const name of ['ca.key', 'etcd/ca.key', 'front-proxy-ca.key', 'sa.key'])
+      assert.ok(names.includes(`m2/etc/kubernetes/pki/${name}`), name);
+    return Promise.resolve();
+  });
+  return ['restore', backup, '--confirm', 'shop'];
+}
+
+const isUnfinished = ({ adopt }: AdoptedSite): boolean => adopt().findings.some(({ code }) => code === 'operation-unfinished');
+const hasLaterData = async ({ onFirst }: AdoptedSite): Promise<boolean> =>
+  (await onFirst(`${kubectl} get configmap after --ignore-not-found -o name`)).trim() !== '';
+
+export async function checkKilledRuns(site: AdoptedSite): Promise<void> {
+  const { stage, nodes, barque } = site;
+  const restore = await prepare(site);
+  await stage.check('a restore that is killed while it replaces the data is reported, and resumed', async () => {
+    await interrupt(site, restore, 'swap-data/', ({ kill }) => kill());
+    assert.ok(isUnfinished(site));
+    assert.match(barque(['etcd', 'defrag'], 2), /"adopt\.unfinished"/);
+    barque(['resume', '--confirm', 'shop']);
+    await awaitReady(stage, nodes);
+    assert.deepEqual([await hasLaterData(site), isUnfinished(site)], [false, false]);
+  });
+  await stage.check('a renewal that is killed after the first restart is resumed', async () => {
+    await certificateTools(site).age(Date.now() + 20 * day);
+    await interrupt(site, ['certs', 'renew'], 'await-ready/', ({ kill }) => kill());
+    assert.ok(isUnfinished(site));
+    // while the first master restarts, the quorum allows no other to
+    const works = () => Promise.resolve(site.adopt().works === 'yes' || undefined);
+    await until('the restarted master is back', 180, works, stage.signal, 3000);
+    barque(['resume']);
+    const codes = site.adopt().findings.map(({ code }) => code);
+    assert.deepEqual(
+      codes.filter((code) => /^(certificates|operation)-/.test(code)),
+      [],
+    );
+  });
+  await checkRelease(site);
+}
+
+export async function checkLostMasters(site: AdoptedSite): Promise<void> {
+  const { stage, nodes, barque, onEach, onFirst } = site;
+  const { lab, signal } = stage;
+  const restore = await prepare(site);
+  await stage.check('after a restore has lost a master, the others serve their data, and the restore is undone', async () => {
+    await onEach(['m3'], 'sync');
+    const { status, problems } = await interrupt(site, restore, 'stop-control-plane/', () => off(lab, 'm3'));
+    assert.deepEqual([status, problems.some(({ code }) => code === 'adopt.unfinished')], [1, true]);
+    await until(
+      'the API has the data from before the restore',
+      180,
+      () => onFirst(`${kubectl} get configmap after`),
+      signal,
+      2000,
+    );
+    await on(lab, 'm3', { signal });
+    barque(['restore', '--undo']);
+    await awaitReady(stage, nodes);
+    assert.deepEqual([await hasLaterData(site), isUnfinished(site)], [true, false]);
+  });
+  await stage.check('a rolling reboot takes no master down while another is lost, and is resumed', async () => {
+    await onEach(['m1', 'm2', 'm3'], 'touch /run/not-rebooted; sync');
+    const { status } = await interrupt(site, ['reboot', '--node', 'w1', '--node', 'm2'], 'reboot/w1', () => off(lab, 'm3'));
+    assert.equal(status, 1);
+    await onEach(['m2'], 'test -e /run/not-rebooted');
+    await on(lab, 'm3', { signal });
+    await awaitReady(stage, nodes);
+    barque(['resume']);
+    await onEach(['m2'], 'test ! -e /run/not-rebooted');
+    await onFirst(`${kubectl} rollout status deployment shop --timeout 60s`);
+  });
+}
