@@ -3,12 +3,12 @@ import { type EtcdMember, podFile } from '../../../shared/adopt/layout.ts';
 import type { EtcdStatus, HostSetup, Outcome } from '../../../shared/adopt/observed.ts';
 import { podEtcdctlScript } from '../../../shared/adopt/scripts.ts';
 import { parseEtcdctlJson, uint64Text } from '../../../shared/cluster/health/etcd-json.ts';
-import { parseEtcdAlarms } from '../../../shared/cluster/health/etcd-space.ts';
 import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import { etcdctlAccess } from '../../../shared/cluster/health/etcd.ts';
 import type { EtcdClientPki } from '../../../shared/plan/resources/health-check.ts';
+import { parseEtcdStatus } from '../../../shared/cluster/health/etcd-status.ts';
 
 /** How the cluster's own etcdctl reaches this host's member. Undefined for a container that is not running: its image has the program. */
 export function etcdClient({ layout, pods }: HostSetup, member: EtcdMember): Required<EtcdClientPki> | undefined {
@@ -38,17 +38,6 @@ export const failureOf = ({ errors, output, status }: CommandResult) =>
     isUnknown: status === 126 || status === 127,
   }) as const;
 
-const endpointStatus = z.tuple([
-  z.object({
-    Status: z.object({
-      header: z.object({ cluster_id: uint64Text.default('0'), member_id: uint64Text, revision: uint64Text.default('0') }),
-      version: z.string(),
-      dbSize: z.coerce.number().int().min(0).default(0),
-      leader: uint64Text.default('0'),
-      errors: z.array(z.string()).default([]),
-    }),
-  }),
-]);
 const listedMember = z.object({ ID: uint64Text, isLearner: z.boolean().default(false), peerURLs: z.array(z.string().max(300)) });
 const memberList = z.object({ members: z.array(listedMember).max(50) });
 
@@ -66,21 +55,15 @@ export async function queryEtcd(
   const answer = await ask('endpoint', 'status');
   // an active unit may run etcd where the probe does not look, as in a network namespace of its own
   if (answer === undefined) return { status: { ok: false, reason: '', isUnknown: member.unit?.isActive === true } };
-  const [endpoint] = endpointStatus.safeParse(parseEtcdctlJson(answer.output)).data ?? [];
+  const [endpoint] = parseEtcdStatus(answer.output) ?? [];
   if (endpoint === undefined) return { status: failureOf(answer) };
-  const { header, version, dbSize, leader, errors } = endpoint.Status;
-  const listed = leader === '0' ? undefined : await ask('member', 'list');
+  const { version, hasLeader, leads, revision, dbSize, alarms, clusterId } = endpoint;
+  const listed = hasLeader ? await ask('member', 'list') : undefined;
   const members = memberList.safeParse(parseEtcdctlJson(listed?.output ?? '')).data?.members;
   return {
     status: {
       ok: true,
-      version,
-      hasLeader: leader !== '0',
-      isLeader: leader === header.member_id,
-      revision: header.revision,
-      sizeBytes: dbSize,
-      alarms: parseEtcdAlarms(errors),
-      clusterId: header.cluster_id,
+      ...{ version, hasLeader, isLeader: leads, revision, sizeBytes: dbSize, alarms, clusterId },
       members: members?.map(({ ID, isLearner }) => ({ id: ID, learner: isLearner })),
     },
     members: members?.map(({ peerURLs }) => peerURLs.join(',')),

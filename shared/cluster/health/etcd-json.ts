@@ -3,6 +3,10 @@ import { z } from 'zod';
 /** A 64-bit number from etcdctl, as exact decimal text: `JSON.parse` would round it. */
 export const uint64Text = z.union([z.string().regex(/^\d{1,20}$/), z.number().int().min(0)]).transform(String);
 
+/** A schema for untrusted text from a host: keeps only printable ASCII, and truncates to `maxLength`. */
+export const printable = (maxLength: number) =>
+  z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, maxLength));
+
 /** A member's id in hexadecimal, as etcdctl shows and accepts it. */
 export const formatMemberId = (decimal: string): string => BigInt(decimal).toString(16);
 

@@ -3,16 +3,12 @@ import { type EtcdMemberName, etcdPeerUrl } from '../../model/etcd-member.ts';
 import type { EtcdMember } from '../../model/observed.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
-import { parseEtcdctlJson, formatMemberId, uint64Text } from './etcd-json.ts';
+import { parseEtcdctlJson, formatMemberId, uint64Text, printable } from './etcd-json.ts';
 
 // `etcdctl -w json` prints the messages in etcd's rpc.proto.
 
 /** Queries the member on this host for the list of members, which requires a quorum. */
 export const etcdMembersQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'member', 'list', '-w', 'json'];
-
-/** A schema for untrusted text from a host: keeps only printable ASCII, and truncates to `maxLength`. */
-export const printable = (maxLength: number) =>
-  z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, maxLength));
 
 const memberListSchema = z.object({
   header: z.object({ member_id: uint64Text.default('0') }).default({ member_id: '0' }),

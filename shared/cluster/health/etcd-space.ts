@@ -1,24 +1,7 @@
 import { z } from 'zod';
-import { type EtcdAlarm, etcdAlarm } from '../../model/observed.ts';
+import type { EtcdAlarm } from '../../model/observed.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
-import { parseEtcdctlJson, uint64Text } from './etcd-json.ts';
-
-// Source: https://etcd.io/docs/v3.6/op-guide/maintenance/. Under an alarm `endpoint status` succeeds and lists it among its
-// errors, as `memberID:13668033151171901709 alarm:NOSPACE`; `endpoint health` fails.
-
-/** The alarms named in etcd's error messages. */
-export const parseEtcdAlarms = (errors: readonly string[]): EtcdAlarm[] =>
-  etcdAlarm.options.filter((alarm) => errors.some((error) => error.includes(alarm)));
-
-const status = z.object({
-  Endpoint: z.string().regex(/^https?:\/\/[A-Za-z0-9.:[\]-]{1,261}$/),
-  Status: z.object({
-    header: z.object({ revision: uint64Text.default('0') }),
-    dbSize: z.coerce.number().int().min(0).default(0),
-    errors: z.array(z.string()).default([]),
-  }),
-});
-const statuses = z.array(status).min(1).max(50);
+import { parseEtcdStatus } from './etcd-status.ts';
 
 /** The database of a member. */
 export interface EtcdDatabase {
@@ -30,13 +13,13 @@ export interface EtcdDatabase {
 }
 
 /** Parses the databases from the output of `endpoint status`; undefined if no member answered. */
-export const parseEtcdDatabases = (output: string): EtcdDatabase[] | undefined =>
-  statuses.safeParse(parseEtcdctlJson(output)).data?.map(({ Endpoint, Status: { header, dbSize, errors } }) => ({
-    endpoint: Endpoint,
-    revision: header.revision,
-    size: dbSize,
-    alarms: parseEtcdAlarms(errors),
-  }));
+export function parseEtcdDatabases(output: string): EtcdDatabase[] | undefined {
+  const members = parseEtcdStatus(output);
+  // an endpoint becomes an argument of etcdctl
+  return members?.length && members.every(({ endpoint }) => /^https?:\/\/[A-Za-z0-9.:[\]-]{1,261}$/.test(endpoint))
+    ? members.map(({ endpoint, revision, dbSize: size, alarms }) => ({ endpoint, revision, size, alarms }))
+    : undefined;
+}
 
 /** Where a member serves its metrics, in either topology. */
 export const etcdMetricsUrl = 'http://127.0.0.1:2381';

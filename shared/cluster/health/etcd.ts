@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { unmet, truncateReasons } from '../../problems/unmet.ts';
 import { tryParseJson } from '../../model/text/json.ts';
-import { parseEtcdAlarms } from './etcd-space.ts';
+import { parseEtcdAlarms } from './etcd-status.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 
 /** The command that runs etcdctl on a host. */
