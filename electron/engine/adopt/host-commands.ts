@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { isMemberUnknown } from '../../../shared/adopt/etcd.ts';
 import { controlPlanePods, type PodName } from '../../../shared/adopt/layout.ts';
 import {
@@ -11,7 +10,7 @@ import {
 } from '../../../shared/adopt/observed.ts';
 import { stopProcessesScript, workDirectoryScript } from '../../../shared/adopt/scripts.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { Deadline } from '../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../node/deadline.ts';
 import type { Node } from '../node/node.ts';
 import { run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
@@ -92,15 +91,15 @@ export async function pollUntilReady(
   signal: AbortSignal,
 ): Promise<void> {
   const deadline = new Deadline(readySeconds, node);
-  for (;;) {
+  await pollUntil({ node, signal }, 3000, async () => {
     const [component, outcome] = (await findUnready()) ?? [];
-    if (component === undefined) return;
+    if (component === undefined) return undefined;
     if (deadline.passed) {
       const evidence = outcome?.ok === false ? extractEvidence(outcome.reason) : [];
       throw new ProblemError(problem('adopt.not-ready', { component, seconds: deadline.seconds }, { host: node.host, evidence }));
     }
-    await sleep(node.speed.pauseMs(3000), undefined, { signal });
-  }
+    return new Waiting();
+  });
 }
 
 /**

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
 import { baselineEntries } from '../../../shared/health/drift.ts';
 import { healthPreflight, type PendingOperation } from '../../../shared/operations/health-preflight.ts';
@@ -7,7 +6,7 @@ import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { checkCluster, type ClusterCheckResult } from '../cluster/status.ts';
-import { Deadline } from '../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../node/deadline.ts';
 import type { ResourceContext } from '../resources/context.ts';
 import { lineDiff } from '../resources/line-diff.ts';
 import { printable } from '../../runtime/printable.ts';
@@ -74,10 +73,10 @@ export function withHealthGate(
     { node, emit, signal }: ResourceContext,
   ): Promise<void> => {
     const deadline = new Deadline(seconds, node);
-    for (let lastMessage = ''; ;) {
+    await pollUntil({ node, emit, signal }, workspace.cluster.practice ? pauseMs / 10 : pauseMs, async () => {
       const { health } = await checkCluster(workspace, record.spec, fleet, signal, { record });
       const faults = (health?.diagnoses ?? []).filter(({ severity }) => severity !== 'advice');
-      if (faults.length === 0) return;
+      if (faults.length === 0) return undefined;
       // a transient fault on a host that also has a permanent one will not clear
       const brokenHosts = faults.flatMap(
         ({ severity, mayBeTransient, problem: { host } }) => (severity === 'critical' && !mayBeTransient && host) || [],
@@ -91,13 +90,9 @@ export function withHealthGate(
           problem('health.not-healthy', { count: faults.length }),
           ...faults.slice(0, maxProblems).map((fault) => fault.problem),
         );
-      const message = waitingFor([
-        ...new Set(transient.map(({ problem: { host = record.spec.name } }) => unmet('not-healthy', host))),
-      ]);
-      if (message !== lastMessage) emit({ type: 'step-waiting', what: message });
-      lastMessage = message;
-      await sleep(node.speed.pauseMs(workspace.cluster.practice ? pauseMs / 10 : pauseMs), undefined, { signal });
-    }
+      const hosts = new Set(transient.map(({ problem: { host = record.spec.name } }) => unmet('not-healthy', host)));
+      return new Waiting(waitingFor([...hosts]));
+    });
   };
   return (host, emit, signal) => {
     const context = contextOf(host, emit, signal);

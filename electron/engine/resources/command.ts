@@ -9,7 +9,7 @@ import {
   waitForCommand,
   type CommandState,
 } from '../node/command-verbs.ts';
-import { Deadline } from '../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../node/deadline.ts';
 import { put, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { classifyOwnership, render } from './documents.ts';
@@ -262,11 +262,10 @@ async function runDiagnostics(
 }
 
 /** Polls until the command's result is visible, or the timeout has passed. */
-async function waitUntilVisible(resource: CommandResource, context: ResourceContext): Promise<DiffInput> {
+function waitUntilVisible(resource: CommandResource, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(VISIBLE_TIMEOUT_SECONDS, context.node);
-  for (;;) {
+  return pollUntil(context, 1000, async () => {
     const current = await observe([command.probes(resource, context.node.layout)], new Map(), context);
-    if (isDone(resource, current) || deadline.passed) return current;
-    await sleep(context.node.speed.pauseMs(1000), undefined, { signal: context.signal });
-  }
+    return isDone(resource, current) || deadline.passed ? current : new Waiting();
+  });
 }

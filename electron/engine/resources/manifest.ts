@@ -1,11 +1,10 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { findOwnershipConflicts } from '../../../shared/cluster/ownership.ts';
 import { digestAnnotation, fieldManager, type ManifestResource } from '../../../shared/plan/resources/manifest.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { parseKubernetesObjects } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
-import { Deadline } from '../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../node/deadline.ts';
 import { put, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
@@ -74,7 +73,7 @@ const TIMEOUT_EXIT_STATUS = 124;
  * @throws {ProblemError} `manifest.refused`, with what kubectl printed; as `assertNoConflicts`
  */
 async function reconcile(resource: ManifestResource, context: ResourceContext, { current }: ReconcileState): Promise<DiffInput> {
-  const { node, emit, signal } = context;
+  const { node, signal } = context;
   const { path, content } = resource;
   // check before writing the file, because an operator might use the file to delete its objects
   await assertNoConflicts(resource, context);
@@ -91,22 +90,22 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
     path,
   );
   const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
-  for (;;) {
+  return pollUntil(context, 1000, async () => {
     const [{ status, output, errors }] = await node.request([run(50, apply)], signal);
     if (status === 0) return await observeWithRetry(resource, current, context);
     const evidence = extractEvidence(`${output}\n${errors}`, 30);
     if (!transientError.test(errors) || deadline.passed)
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));
-    emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
-    await sleep(context.node.speed.pauseMs(1000), undefined, { signal });
-  }
+    return new Waiting(evidence.at(-1) ?? path);
+  });
 }
 
 /** @throws {ProblemError} `manifest.not-owned`, `manifest.second-default`; `manifest.unchecked` if the query fails */
-async function assertNoConflicts({ path, content }: ManifestResource, { node, emit, signal }: ResourceContext): Promise<void> {
+async function assertNoConflicts({ path, content }: ManifestResource, context: ResourceContext): Promise<void> {
+  const { node, signal } = context;
   const wanted = parseKubernetesObjects(content);
   const deadline = new Deadline(API_TIMEOUT_SECONDS, node);
-  for (;;) {
+  await pollUntil(context, 1000, async () => {
     const existing = await queryExistingObjects(node, wanted, signal);
     if (!('failed' in existing)) {
       // skip Barque's other StorageClasses and IngressClasses: they may stop being the default later in this run, and the
@@ -115,7 +114,7 @@ async function assertNoConflicts({ path, content }: ManifestResource, { node, em
         ({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name),
       );
       throwAll(findOwnershipConflicts(wanted, { ...existing, classes }));
-      return;
+      return undefined;
     }
     const { status, errors } = existing.failed;
     const evidence = extractEvidence(errors, 10);
@@ -125,22 +124,17 @@ async function assertNoConflicts({ path, content }: ManifestResource, { node, em
       !(status === TIMEOUT_EXIT_STATUS || transientError.test(errors) || discoveryError.test(errors))
     )
       throw new ProblemError(problem('manifest.unchecked', {}, { host: node.host, evidence }));
-    emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
-    await sleep(node.speed.pauseMs(1000), undefined, { signal });
-  }
+    return new Waiting(evidence.at(-1) ?? path);
+  });
 }
 
 /** Observes the objects with retries: a busy master may fail a request right after it accepted another. */
-async function observeWithRetry(
-  resource: ManifestResource,
-  { contents }: DiffInput,
-  context: ResourceContext,
-): Promise<DiffInput> {
+function observeWithRetry(resource: ManifestResource, { contents }: DiffInput, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
-  for (;;) {
+  return pollUntil(context, 1000, async () => {
     const latest = await observeBatch([manifest.probes(resource, context.node.layout)], contents, context);
     if (latest.observed.runs.get(queryKey(digestQuery(resource, latest.layout).argv))?.status === 0 || deadline.passed)
       return latest;
-    await sleep(context.node.speed.pauseMs(1000), undefined, { signal: context.signal });
-  }
+    return new Waiting();
+  });
 }

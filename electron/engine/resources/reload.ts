@@ -1,9 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReloadResource } from '../../../shared/plan/resources/reload.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
-import { Deadline } from '../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../node/deadline.ts';
 import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SequentialHandler } from './kind.ts';
@@ -62,7 +61,7 @@ const pollIntervalMs = 500;
  * @throws {ProblemError} `resource.not-in-place` after the resource's time limit
  */
 async function reconcile(resource: ReloadResource, context: ResourceContext): Promise<undefined> {
-  const { node, signal, emit } = context;
+  const { node, signal } = context;
   const deadline = new Deadline(resource.timeoutSeconds, node);
   const running = await listRunningIds(resource, context);
   if (running.length === 0) {
@@ -74,15 +73,13 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
     running.map((id) => run(10, ctr(node.layout, 'tasks', 'kill', '--signal', 'SIGHUP', id))),
     signal,
   );
-  for (;;) {
+  await pollUntil(context, pollIntervalMs, async () => {
     const [content] = await node.request([read(revisionFileOf(resource), maxRevisionBytes)], signal);
     const [difference] = diffRevision(resource, parseRevision(content));
-    if (!difference) return;
+    if (!difference) return undefined;
     if (deadline.passed) throw notAppliedError(resource, node.host, difference);
-    const staleConfiguration = unmet('older-files', resource.container);
-    emit({ type: 'step-waiting', what: waitingFor([staleConfiguration]) });
-    await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
-  }
+    return new Waiting(waitingFor([unmet('older-files', resource.container)]));
+  });
 }
 
 const notAppliedError = (resource: ReloadResource, host: string, difference: Difference): ProblemError =>

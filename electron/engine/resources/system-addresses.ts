@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ZodError } from 'zod';
 import * as objects from '../../../shared/cluster/system-addresses.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
@@ -7,7 +6,7 @@ import type { SystemAddressesResource } from '../../../shared/plan/resources/sys
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
 import { waitingFor } from '../../../shared/operations/run/waiting.ts';
-import { Deadline } from '../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../node/deadline.ts';
 import { put, run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -53,11 +52,11 @@ async function reconcile(resource: SystemAddressesResource, { node, signal, emit
     return results.map(({ output }) => output);
   };
   const deadline = new Deadline(TIMEOUT_SECONDS, node);
-  for (let lastReported = ''; ;) {
+  await pollUntil({ node, signal, emit }, 1000, async () => {
     try {
       await (resource.stage === 'update' ? update : finish)(resource, runKubectl);
       await node.request([put(resource.marker, 0o600, Buffer.from(`${resource.id}\n`), 'own')], signal);
-      return;
+      return undefined;
     } catch (error) {
       if (!(error instanceof RetryableError || error instanceof ZodError)) throw error;
       const { reason, evidence } =
@@ -66,12 +65,9 @@ async function reconcile(resource: SystemAddressesResource, { node, signal, emit
         const params = { resource: nameOf(resource), aspect: 'done', found: 'no', wanted: 'yes' };
         throw new ProblemError(problem('resource.not-in-place', params, { host: node.host, evidence: [reason, ...evidence] }));
       }
-      const what = evidence.at(-1) ?? waitingFor([reason]);
-      if (what !== lastReported) emit({ type: 'step-waiting', what });
-      lastReported = what;
+      return new Waiting(evidence.at(-1) ?? waitingFor([reason]));
     }
-    await sleep(node.speed.pauseMs(1000), undefined, { signal });
-  }
+  });
 }
 
 async function update(resource: SystemAddressesResource, runKubectl: Kubectl): Promise<void> {

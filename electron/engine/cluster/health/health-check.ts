@@ -1,9 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { type HealthCheck, type HealthCheckResource, releasedCheckName } from '../../../../shared/plan/resources/health-check.ts';
 import type { LayerFailure } from '../../../../shared/cluster/health/pod-network-layers.ts';
 import { waitingFor } from '../../../../shared/operations/run/waiting.ts';
-import { Deadline } from '../../node/deadline.ts';
+import { Deadline, pollUntil, Waiting } from '../../node/deadline.ts';
 import type { Node } from '../../node/node.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { podsStopped } from './pods-stopped.ts';
@@ -108,17 +107,14 @@ export async function runHealthCheck(
   const { probe, progress, diagnose, findLayer, cleanUp } = createHealthCheckRunner(check, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
   try {
-    for (let lastReported = ''; ;) {
+    await pollUntil(context, pollIntervalMs, async () => {
       const observations: string[] = [];
       const unmet = await probe(signal, (line) => observations.push(line));
       if (unmet.length === 0) {
         for (const line of observations) emit({ type: 'step-output', line });
-        return;
+        return undefined;
       }
-      if (unlessNospace && (await hasNospace(node, unlessNospace, signal))) return;
-      const what = waitingFor(unmet);
-      if (what !== lastReported) emit({ type: 'step-waiting', what });
-      lastReported = what;
+      if (unlessNospace && (await hasNospace(node, unlessNospace, signal))) return undefined;
       deadline.recordState(progress?.() ?? [...unmet, ...observations].join());
       if (deadline.passed) {
         // failing diagnostics must not hide the original failure
@@ -133,8 +129,8 @@ export async function runHealthCheck(
         const params = { proof: releasedCheckName(check), ...timeoutParams, ...layerParams(check, failure) };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
-      await sleep(node.speed.pauseMs(pollIntervalMs), undefined, { signal });
-    }
+      return new Waiting(waitingFor(unmet));
+    });
   } finally {
     // clean up after a failure too, but do not delay a cancellation
     if (!signal.aborted) await cleanUp?.(signal);
