@@ -16,6 +16,7 @@ import { ownServerFlag } from './inspect-host.ts';
 import { type AdoptedContext, type AdoptedPlan, inStages, stepsOn, unreachableProblems } from './planning.ts';
 import { scheduleFiles } from './schedule.ts';
 import { forgetAdopted } from './store.ts';
+import { run } from '../node/verbs.ts';
 
 /** The arguments of kubectl that remove what Barque has added to the API. A cordoned node stays cordoned. */
 const objectRemovals = [
@@ -24,8 +25,10 @@ const objectRemovals = [
   ['delete', 'namespace', '-l', drillLabel, '--wait=false'],
 ];
 
-/** Barque's state on a host, and where an earlier release kept a snapshot until it had been copied. */
-const ownDirectories = [barqueFiles.state, '/var/lib/barque-snapshot'];
+/** What runs leave in Barque's state directory. It may also hold the operator's files, such as a workspace. */
+const ownState = ['backups', 'before', 'blobs', 'ca-published', 'cluster-info.yaml', 'commands', 'defrag', 'operations.json', 'reboot', 'snapshots'];
+// an earlier release kept a snapshot in the second place until it had been copied
+const ownPaths = [...ownState.map((name) => `${barqueFiles.state}/${name}`), '/var/lib/barque-snapshot'];
 
 /** Plans the removal of all that Barque has left in the cluster and on its hosts. The certificates stay as they are now. */
 export function planRelease(context: AdoptedContext): AdoptedPlan {
@@ -50,9 +53,10 @@ export function planRelease(context: AdoptedContext): AdoptedPlan {
     for (const argv of [
       removeScheduleScript(),
       removeRestoreDataScript(...(host.etcd ? [host.etcd.dataDirectory] : [])),
-      ['rm', '-rf', ...ownDirectories, ...staged],
+      ['rm', '-rf', ...ownPaths, ...staged],
     ])
       await mustRun(node, 'rm', 300, argv, signal);
+    await node.request([run(30, ['rmdir', barqueFiles.state])], signal);
   };
   return {
     steps: inStages(

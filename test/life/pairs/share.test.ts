@@ -38,6 +38,9 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'external:add-worker:kill@verify:relocate:same',
     'external:move-master:kill@etcd:replace-master:copy',
     'external:rotate-ca-switch:finished:remove-master:copy',
+    'adopted:restore:lose@control-plane:undo-restore:same',
+    'adopted:restore:kill@etcd:renew:copy',
+    'adopted:renew:kill@certificates:release:same',
   ];
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });

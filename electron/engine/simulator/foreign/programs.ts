@@ -243,6 +243,8 @@ const programs: Readonly<Record<string, Program>> = {
   },
   mkdir: ({ machine, argv }) => (machine.files.makeDirectories(argv.at(-1) ?? '', 0o755), 0),
   rm: ({ machine, argv }) => (argv.slice(2).forEach((path) => machine.files.removeTree(path)), 0),
+  rmdir: ({ machine: { files }, argv: [, path = ''] }) =>
+    files.at(path) && files.list(path).length === 0 ? (files.removeTree(path), 0) : 1,
   kubectl: (call) => {
     const server = peersOf(call).find(({ config }) => call.argv.includes(`https://${config.address}:6443`)) ?? call.machine;
     if (!apiWorks(call, server)) return fail(call, 'The connection to the server was refused');
