@@ -1,18 +1,18 @@
 // Translates between runs and what release 0.4.0 had for adopted clusters: `adopt.care`, and the JSON lines `care-*`.
 import { type CareRequest, type CareStep, careStep, type StepName } from '../../../shared/adopt/care.ts';
 import { formatBackupName, isScheduled } from '../../../shared/cluster/backups/backup.ts';
-import { type CareMeasurement, careMeasurement, type CareSummary } from '../../../shared/contract/adopt.ts';
-import { formatFaultResult } from '../../../shared/operations/drill/verdict.ts';
+import type { CareMeasurement, CareSummary } from '../../../shared/contract/adopt.ts';
 import { everythingKept, type Impact } from '../../../shared/operations/impact.ts';
 import { backupNamesInStep } from '../../../shared/operations/planner/snapshot/steps.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { stepTarget } from '../../../shared/operations/summary.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
-import { type Problem, problem } from '../../../shared/problems/problem.ts';
+import type { Problem } from '../../../shared/problems/problem.ts';
 import type { AnyRun } from '../operations/deployment.ts';
 import type { PreparedRun } from '../operations/prepared-run.ts';
 import { type AdoptedRun, detailsOf } from './prepare.ts';
+import { toMeasurement } from './drill.ts';
 
 export function toRequest(care: CareRequest): AnyRequest {
   const now = formatBackupName(new Date());
@@ -103,9 +103,8 @@ export function toCare({ deployment, start }: PreparedRun<AnyRun>, impact: Impac
     leftOut,
     translate: (event) => {
       const step = event.type === 'step-started' ? steps.get(event.step) : undefined;
-      if (event.type !== 'fault-measured') return step ? { step } : {};
-      const summary = { en: formatFaultResult(event.result, 'en'), zh: formatFaultResult(event.result, 'zh') };
-      return { measured: careMeasurement.parse({ summary, result: event.result }) };
+      if (event.type === 'fault-measured') return { measured: toMeasurement(event) };
+      return step ? { step } : {};
     },
   };
 }

@@ -22,7 +22,9 @@ import { connectAdopted } from './discover.ts';
 import { planDrill } from './drill.ts';
 import { examineAdopted, requireRecord } from './examine.ts';
 import { planExtension } from './extend-ca.ts';
-import { planDefragmentation, planNodeMaintenance, planRollingReboot } from './maintenance.ts';
+import { planDefragmentation } from './defrag.ts';
+import { planNodeMaintenance } from './node-maintenance.ts';
+import { planRollingReboot } from './reboot.ts';
 import type { AdoptedContext, AdoptedPlan, AdoptedStep } from './planning.ts';
 import { planRelease } from './release.ts';
 import { planRenewal } from './renew.ts';
@@ -86,7 +88,12 @@ export async function prepareAdopted(
 
   stage('plan');
   const tasks = new Map<TaskResource, (signal: AbortSignal) => Promise<unknown>>();
-  const handlers: ResourceHandlers = { task: async (resource, { signal: abort }) => void (await tasks.get(resource)?.(abort)) };
+  const handlers: ResourceHandlers = {
+    task: async (resource, { signal: abort }) => {
+      await tasks.get(resource)?.(abort);
+      return undefined;
+    },
+  };
   const foundLater: Problem[] = [];
   const [startedAt, isResumed] = [Date.now(), continuesAny(request, unfinished)];
   const context: AdoptedContext = {

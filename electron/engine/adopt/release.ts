@@ -5,7 +5,6 @@ import * as kinds from '../../../shared/adopt/steps.ts';
 import { evictedAnnotation } from '../../../shared/cluster/health/workloads.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
-import { drillLabel } from '../../../shared/operations/drill/probes.ts';
 import { everythingKept, sentences } from '../../../shared/operations/impact.ts';
 import { cordonLabels } from '../../../shared/operations/planner/drain.ts';
 import { problem } from '../../../shared/problems/problem.ts';
@@ -17,16 +16,28 @@ import { type AdoptedContext, type AdoptedPlan, inStages, stepsOn, unreachablePr
 import { scheduleFiles } from './schedule.ts';
 import { forgetAdopted } from './store.ts';
 import { run } from '../node/verbs.ts';
+import { deleteDrillNamespaces } from './drill.ts';
 
 /** The arguments of kubectl that remove what Barque has added to the API. A cordoned node stays cordoned. */
 const objectRemovals = [
   ['label', 'nodes', '--all', ...Object.values(cordonLabels).map((label) => `${label}-`)],
   ['annotate', 'nodes', '--all', `${evictedAnnotation}-`],
-  ['delete', 'namespace', '-l', drillLabel, '--wait=false'],
+  deleteDrillNamespaces,
 ];
 
 /** What runs leave in Barque's state directory. It may also hold the operator's files, such as a workspace. */
-const ownState = ['backups', 'before', 'blobs', 'ca-published', 'cluster-info.yaml', 'commands', 'defrag', 'operations.json', 'reboot', 'snapshots'];
+const ownState = [
+  'backups',
+  'before',
+  'blobs',
+  'ca-published',
+  'cluster-info.yaml',
+  'commands',
+  'defrag',
+  'operations.json',
+  'reboot',
+  'snapshots',
+];
 // an earlier release kept a snapshot in the second place until it had been copied
 const ownPaths = [...ownState.map((name) => `${barqueFiles.state}/${name}`), '/var/lib/barque-snapshot'];
 

@@ -7,7 +7,7 @@ import type { AdoptedBackup } from '../../../shared/adopt/stored.ts';
 import { formatBackupName, parseBackupTime, snapshotTimeoutSeconds } from '../../../shared/cluster/backups/backup.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import type { Node } from '../node/node.ts';
-import { run, uploadBlob, put, read, statPaths } from '../node/verbs.ts';
+import { uploadBlob, put, read, statPaths } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { readBackupKey, snapshotFile } from '../workspace/backups/backups.ts';
 import { verifyBackupFile } from '../workspace/backups/save-snapshot.ts';
