@@ -85,24 +85,36 @@ test('the workspace does not open as that of a deployed cluster, and has a forma
   expect(JSON.parse(await readFile(join(dir, 'cluster.json'), 'utf8'))).toMatchObject({ schema: 'barque-workspace/v2' });
 });
 
-test('`status` of an adopted cluster has its hosts only on request, after the findings', { timeout: 120_000 }, async () => {
-  const { signal } = new AbortController();
-  const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters: 1, workers: 0, speed: 1000 }, signal);
-  onTestFinished(() => hosts.close());
-  await hosts.installForeignCluster(360);
-  const { user, password } = hosts.credentials;
-  const secrets = join(folder, 'secrets.json');
-  await writeFile(secrets, JSON.stringify({ 'ssh.password': password }), { mode: 0o600 });
-  const output = async (...argv: string[]) => {
-    let printed = '';
-    const access = ['-w', join(folder, 'old'), '--secrets', secrets, '--yes'];
-    const result = await refusalOf([...argv, ...access], { ...silent, print: (text) => void (printed += text) });
-    return `${printed}${result}`;
-  };
-  const address = hosts.all.map((host) => `${host.address}:${host.port}`).join();
-  expect(await output('adopt', address, '--user', user)).toMatch(/exit status 0$/);
-  const [short, long] = [await output('status'), await output('status', '--details')];
-  expect(short).toMatch(/need renewal[^]*--details\.\nexit status 1$/);
-  expect(short).not.toMatch(/^master-1 /m);
-  expect(long).toMatch(/need renewal[^]*^master-1 .*\nexit status 1$/m);
-});
+test(
+  '`status` of an adopted cluster has its hosts only on request; its metrics, snapshots and keys',
+  { timeout: 120_000 },
+  async () => {
+    const { signal } = new AbortController();
+    const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters: 1, workers: 0, speed: 1000 }, signal);
+    onTestFinished(() => hosts.close());
+    await hosts.installForeignCluster(360);
+    const { user, password } = hosts.credentials;
+    const secrets = join(folder, 'secrets.json');
+    await writeFile(secrets, JSON.stringify({ 'ssh.password': password }), { mode: 0o600 });
+    const output = async (...argv: string[]) => {
+      let printed = '';
+      const access = ['-w', join(folder, 'old'), '--secrets', secrets, '--yes'];
+      const result = await refusalOf([...argv, ...access], { ...silent, print: (text) => void (printed += text) });
+      return `${printed}${result}`;
+    };
+    const address = hosts.all.map((host) => `${host.address}:${host.port}`).join();
+    expect(await output('adopt', address, '--user', user)).toMatch(/exit status 0$/);
+    const [short, long] = [await output('status'), await output('status', '--details')];
+    expect(short).toMatch(/need renewal[^]*--details\.\nexit status 1$/);
+    expect(short).not.toMatch(/^master-1 /m);
+    expect(long).toMatch(/need renewal[^]*^master-1 .*\nexit status 1$/m);
+
+    expect(await output('status', '--metrics', '-')).toContain('barque_finding{cluster="old",code="certificates-expiring"');
+    expect(await output('certs', 'list', '--notify')).toMatch(/secrets\.missing$/);
+    await output('adopt', '--schedule-backup', '6h');
+    const [name = ''] = /^\d{8}-\d{6}/m.exec(await output('backup', 'list', '--scheduled')) ?? [];
+    expect(await output('backup', '--snapshot', name)).toMatch(/exit status 0$/);
+    await output('adopt', '--keys-of', name, '--to', join(folder, 'keys.tar'));
+    expect(await readFile(join(folder, 'keys.tar'), 'latin1')).toMatch(/master-1\/etc\/kubernetes\/\w+\/ca\.key/);
+  },
+);
