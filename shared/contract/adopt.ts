@@ -28,7 +28,17 @@ const secret = z.string().max(65_536);
 /** Calls for kubeadm clusters that another tool installed. */
 export const adopt = {
   /** The adopted clusters among the recent ones. `clusters.list` has the others. */
-  'adopt.list': call(nothing, z.array(cluster.extend({ latest: assessment.pick({ at: true, verdict: true }).optional() }))),
+  'adopt.list': call(
+    nothing,
+    z.array(
+      cluster.extend({
+        latest: assessment
+          .pick({ at: true, verdict: true, kubernetes: true })
+          .extend({ firstExpiry: z.string().optional() })
+          .optional(),
+      }),
+    ),
+  ),
   /**
    * Adopts the cluster of a master in a new workspace, and assesses it. With `dir`, gives an adopted cluster a new login or more
    * hosts. Changes nothing on the hosts.

@@ -6,6 +6,7 @@ import { startPracticeHosts } from '../../electron/engine/simulator/practice-hos
 import { captureDownload, captureScreen, findSeriousA11yViolations, openUi } from './browser.ts';
 import { countClicks } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
+import { handoverMessages } from '../../renderer/locales/handover.ts';
 
 const browser = await provideBrowser();
 
@@ -83,6 +84,11 @@ test.skipIf(browser === undefined)(
       await button('Reboot…').click();
       await page.getByRole('dialog').getByText('cordon and drain the node (worker-2)').waitFor();
       await finishDialog('Reboot');
+      await page
+        .getByRole('table', { name: handoverMessages.en.runs })
+        .getByText(handoverMessages.en.outcomes.success)
+        .first()
+        .waitFor();
     } finally {
       await close();
     }

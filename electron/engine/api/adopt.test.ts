@@ -422,6 +422,7 @@ test('a backup holds the CAs and keys, encrypted; one that cannot be restored is
     await site.write(host, manifest, (await site.text(host, manifest))?.replace('--peer-client-cert-auth=', '--wal-dir=') ?? '');
   await expect(site.backUp()).rejects.toThrow(/adopt\.cannot-restore.*backup\.untested/s);
   expect(await readdir(join(site.dir, 'backups'))).toHaveLength(2);
+  expect((await site.api['runs.list']({ dir: site.dir }, signal)).map(({ outcome }) => outcome)).toEqual(['failed', 'success']);
 });
 
 test('etcd is defragmented one member at a time, and not without a member or without disk space', async () => {

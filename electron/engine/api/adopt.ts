@@ -40,7 +40,10 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
       const workspaces = await Promise.all((await file.recent()).map((dir) => clusters.reopenAny(dir).catch(() => undefined)));
       const summarise = async (workspace: Workspace) => {
         const latest = await readAssessment(workspace).catch(() => undefined);
-        return { ...describe(workspace), latest: latest && { at: latest.at, verdict: latest.verdict } };
+        if (latest === undefined) return describe(workspace);
+        const { at, verdict, kubernetes, certificates } = latest;
+        const firstExpiry = certificates.find(({ use }) => use !== 'other')?.notAfter;
+        return { ...describe(workspace), latest: { at, verdict, kubernetes, firstExpiry } };
       };
       return Promise.all(workspaces.flatMap((workspace) => (workspace && isAdopted(workspace) ? [summarise(workspace)] : [])));
     },
@@ -101,9 +104,9 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
         const access = { workspace, ...(await prepareConnections(engine, workspace, emit, abort)) };
         const announce = (care: Care) => emit({ type: 'planned', ...care.summary, warnings: [...care.warnings] });
         if (dryRun) {
-announce(await previewAdopted(access, toRequest(request), abort, toCare));
-return;
-}
+          announce(await previewAdopted(access, toRequest(request), abort, toCare));
+          return;
+        }
         const beforeStart = new AbortController();
         const cancel = () => beforeStart.abort();
         abort.throwIfAborted();

@@ -104,7 +104,7 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
           ? { ...item, events: item.events.flatMap((event) => addFinishedSteps(event, earlier)) }
           : item;
     },
-    'runs.list': async ({ dir }) => runHistory(await clusters.get(dir), live),
+    'runs.list': async ({ dir }) => runHistory(await clusters.getAny(dir), live),
     'runs.pause': async ({ dir, run }) => {
       (await findControllableRun(dir, run))?.pause();
       return {};

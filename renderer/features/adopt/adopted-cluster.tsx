@@ -23,6 +23,7 @@ import { useLoginForm } from './login-form.tsx';
 import { adoptMessages, chipOf, labelOf } from './messages.ts';
 import { OperationsPanel } from './operations-panel.tsx';
 import './adopt.css';
+import { AdoptedHistory } from './history.tsx';
 
 /** An adopted cluster: its stored assessment until a new one is ready, its backups, and its operations. */
 export function AdoptedCluster({ dir }: { readonly dir: string }) {
@@ -119,6 +120,7 @@ export function AdoptedCluster({ dir }: { readonly dir: string }) {
                 )}
               </TablePanel>
             )}
+            <AdoptedHistory dir={dir} round={round} />
           </>
         )}
       </QueryResult>

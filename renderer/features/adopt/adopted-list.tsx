@@ -27,6 +27,8 @@ export function AdoptedList({
           <tr>
             <th>{messages.adopted}</th>
             <th>{report.verdict}</th>
+            <th>Kubernetes</th>
+            <th>{report.firstExpiry}</th>
             <th>{report.assessedAt}</th>
             <th className="right">{filter}</th>
           </tr>
@@ -38,6 +40,8 @@ export function AdoptedList({
                 <a href={routeToHash({ page: 'adopt', adopted: dir })}>{name}</a>
               </td>
               <td>{latest && <span className={chipOf(latest.verdict)}>{report.verdicts[latest.verdict]}</span>}</td>
+              <td>{latest?.kubernetes.join(', ')}</td>
+              <td>{latest?.firstExpiry?.slice(0, 10)}</td>
               <td>{latest && formatDayAndTime(latest.at, language)}</td>
               <RemoveFromListCell name={name} forget={() => forget(dir)} />
             </tr>
