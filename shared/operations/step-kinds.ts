@@ -29,6 +29,8 @@ export const stepKinds: readonly StepKind[] = [
 ];
 const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));
 
+export const findStepKind = (title: string): StepKind | undefined => byTitle.get(title);
+
 /** The localised label of a step, by its title. Titles from other versions of Barque are shown unchanged. */
 export const stepLabel = (title: string, language: Language): string => byTitle.get(title)?.label[language] ?? title;
 

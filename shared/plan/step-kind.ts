@@ -7,6 +7,10 @@ export interface StepKind {
   /** The kind's id, as stored in plans and journals. Later versions of Barque read it too, so it must not change. */
   readonly title: string;
   readonly label: LocalizedText;
+  /** The heading of its column in the progress matrix of a rolling update. */
+  readonly heading?: LocalizedText;
+  /** It changes one host after the other. A run with such a step is shown by its steps, instead of its phases. */
+  readonly isRolling?: true;
   /**
    * The typical duration in ms: the median of six lab deployments of three masters and a worker (all nodes on one machine with
    * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `estimateTimeLeft`

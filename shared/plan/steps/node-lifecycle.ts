@@ -7,12 +7,14 @@ export const uncordon: StepKind = { title: 'uncordon', label: { en: 'uncordon th
 
 export const returnToService: StepKind = {
   title: 'return-to-service',
+  heading: { en: 'Return to service', zh: '恢复服务' },
   label: { en: 'check the node and return it to service', zh: '健康检查并恢复服务' },
   typicalMs: 10_000,
 };
 
 export const drain: StepKind = {
   title: 'drain',
+  heading: { en: 'Drain', zh: '排空' },
   label: { en: 'drain the node', zh: '排空节点' },
   typicalMs: 3_300,
   skipWarning: {
@@ -23,6 +25,7 @@ export const drain: StepKind = {
 
 export const awaitWorkloads: StepKind = {
   title: 'await-workloads',
+  heading: { en: 'Workloads recover', zh: '业务恢复' },
   label: { en: 'wait until the evicted workloads are available', zh: '等待被驱逐的工作负载恢复可用' },
   typicalMs: 2_000,
   skipWarning: {
@@ -34,6 +37,7 @@ export const awaitWorkloads: StepKind = {
 export const awaitSharedWorkloads: StepKind = {
   ...awaitWorkloads,
   title: 'await-shared-workloads',
+  heading: { en: 'Replicas recover', zh: '副本恢复' },
   label: {
     en: 'wait for evicted workloads to recover before draining nodes that run their other replicas',
     zh: '等待后续节点上也有副本的工作负载恢复可用',

@@ -4,17 +4,21 @@ import type { StepKind } from '../step-kind.ts';
 
 export const renew: StepKind = {
   title: 'renew',
+  heading: { en: 'Control plane', zh: '控制平面' },
+  isRolling: true,
   label: { en: 'renew the control plane’s certificates', zh: '控制平面证书续期' },
 };
 
 /** After its restart, the master receives API requests again. */
 export const returnMasterToService: StepKind = {
   title: 'take-part',
+  heading: { en: 'Return to service', zh: '恢复服务' },
   label: { en: 'return the master to service', zh: '恢复转发 API 请求' },
 };
 
 export const renewKubelet: StepKind = {
   title: 'renew-kubelet',
+  heading: { en: 'kubelet', zh: 'kubelet' },
   label: { en: 'renew the kubelet’s certificates', zh: 'kubelet 证书续期' },
 };
 
