@@ -2,19 +2,20 @@ import { Button, CloseButton } from '@mantine/core';
 import { useEffect, useRef, useState } from 'react';
 import { findProblemCauses } from '../../../shared/problems/find-causes.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
-import { elapsed, stepsOf } from '../../../shared/operations/run/selectors.ts';
+import { gridOf, positionOf, stepsAt } from '../../../shared/operations/run/grid.ts';
+import { concernedHost, elapsed } from '../../../shared/operations/run/selectors.ts';
 import type { StepState } from '../../../shared/operations/run/state.ts';
-import { phaseLabels } from '../../../shared/plan/phases.ts';
 import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { runPageMessages } from '../../locales/run.ts';
 import { formatTimeSpan } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
+import { columnLabel } from './column-label.ts';
 import { useThrottledRun, type SelectedCell, type RunStore } from './use-run.ts';
 import { stepTones, StepProgress } from './step-activity.tsx';
 import { StepLog } from './step-log.tsx';
 
-/** The details of a cell in a run's host-by-phase matrix: its steps, and the output of the selected step. */
+/** The details of a cell in a run's matrix: its steps, and the output of the selected step. */
 export function CellPanel({
   dir,
   store,
@@ -35,10 +36,13 @@ export function CellPanel({
   const common = useMessages(commonMessages);
   const language = useLanguage();
   const state = useThrottledRun(store);
-  const steps = stepsOf(state, cell.phase, cell.host);
-  const [selectedId, setSelectedId] = useState(cell.id);
+  const position = positionOf(state, cell.step);
+  const steps = position ? stepsAt(state, position) : [];
+  const label = columnLabel(gridOf(state).columns[position?.column ?? -1], language);
+  const [selectedId, setSelectedId] = useState(cell.isExact && cell.step);
   const [maximised, setMaximised] = useState(false);
   const selectedStep = steps.find(({ id }) => id === selectedId) ?? defaultStep(steps);
+  const host = (selectedStep && concernedHost(selectedStep)) ?? state.cluster;
   const panelRef = useRef<HTMLElement>(null);
   useEffect(() => {
     if (reveal) panelRef.current?.scrollIntoView({ block: 'nearest' });
@@ -47,11 +51,11 @@ export function CellPanel({
     <section
       ref={panelRef}
       className={maximised ? 'panel cell-panel maximised' : 'panel cell-panel'}
-      aria-label={`${cell.host} ${phaseLabels[cell.phase][language]}`}
+      aria-label={`${host} ${label}`}
     >
       <div className="title">
         <h2>
-          <span className="mono">{cell.host}</span> · {phaseLabels[cell.phase][language]}
+          <span className="mono">{host}</span> · {label}
         </h2>
         <span className="buttons">
           <Button size="compact-xs" variant="subtle" onClick={() => setMaximised(!maximised)}>

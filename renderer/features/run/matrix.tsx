@@ -1,29 +1,26 @@
 import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { cellAt } from '../../../shared/operations/run/selectors.ts';
-import { phaseLabels } from '../../../shared/plan/phases.ts';
+import { gridOf, type GridPosition as Position, positionOf, stepsAt } from '../../../shared/operations/run/grid.ts';
 import { runPageMessages } from '../../locales/run.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
+import type { HostVersions } from '../operations/extensions.ts';
 import type { SelectedCell, RunStore } from './use-run.ts';
 import { CellDetail } from './cell-detail.tsx';
+import { columnLabel } from './column-label.ts';
 import { MatrixRow } from './matrix-row.tsx';
 import { useVirtualRows } from './use-virtual-rows.ts';
 
 const rowHeight = 28;
-const headHeight = 30;
 /** Space for borders and a scroll bar. */
 const scrollbar = 18;
 const nameWidth = 116;
-const cellWidth = 46;
-
-interface Position {
-  readonly row: number;
-  readonly column: number;
-}
+const versionWidth = 146;
+/** The headings of steps take several lines. */
+const sizes = { phases: { headHeight: 30, cellWidth: 46 }, steps: { headHeight: 54, cellWidth: 68 } };
 
 /**
- * The matrix of hosts and phases. Only visible rows are rendered, and only if they have changed. The Tab key reaches one cell,
+ * The matrix of hosts and phases, or of hosts and the steps of a rolling update. Only visible rows are rendered, and only if they have changed. The Tab key reaches one cell,
  * and arrow keys move from there. The line below describes the cell under the pointer or with the focus.
  */
 export const Matrix = memo(function Matrix({
@@ -32,12 +29,14 @@ export const Matrix = memo(function Matrix({
   now,
   selected,
   select,
+  versions,
 }: {
   readonly store: RunStore;
   readonly filter: string;
   readonly now: number;
   readonly selected: SelectedCell | undefined;
   readonly select: (cell: SelectedCell) => void;
+  readonly versions: HostVersions | undefined;
 }) {
   const messages = useMessages(runPageMessages);
   const language = useLanguage();
@@ -45,32 +44,39 @@ export const Matrix = memo(function Matrix({
   const [focusedCell, setFocus] = useState<Position | undefined>(undefined);
   const [hovered, setHovered] = useState<Position | undefined>(undefined);
   const state = useStore(store);
-  const { phases, hosts } = state;
+  const { columns, hosts, isRolling } = gridOf(state);
+  const { headHeight, cellWidth } = isRolling ? sizes.steps : sizes.phases;
+  const selectedPosition = selected && positionOf(state, selected.step);
   // For each row that passes the filter, its index in `hosts`.
   const hostIndexes = useMemo(
     () => hosts.map((_, index) => index).filter((index) => filter === '' || hosts[index]?.includes(filter)),
     [hosts, filter],
   );
   // Until the user moves the focus, the detail line describes the selected cell; a failed cell is selected automatically.
-  const position = focusedCell ?? findPosition(selected);
+  const position = focusedCell ?? toVisible(selectedPosition);
   // the filter may have hidden the row
   const focus = { ...position, row: Math.max(0, Math.min(position.row, hostIndexes.length - 1)) };
   const { rows, updateRows } = useVirtualRows(scroller, rowHeight);
-  const cellAtPosition = (position: Position | undefined): SelectedCell | undefined => {
-    const host = position && hosts[hostIndexes[position.row] ?? -1];
-    const phase = position && phases[position.column];
-    return host === undefined || phase === undefined ? undefined : { host, phase };
+  // a visible position counts only the rows that pass the filter
+  const toGrid = (visible: Position | undefined): Position | undefined => {
+    const row = hostIndexes[visible?.row ?? -1];
+    return visible && row !== undefined ? { row, column: visible.column } : undefined;
   };
 
-  function findPosition(cell: SelectedCell | undefined): Position {
-    const row = cell === undefined ? -1 : hostIndexes.findIndex((index) => hosts[index] === cell.host);
-    return cell === undefined || row < 0 ? { row: 0, column: 0 } : { row, column: phases.indexOf(cell.phase) };
+  function toVisible(cell: Position | undefined): Position {
+    const row = hostIndexes.indexOf(cell?.row ?? -1);
+    return cell === undefined || row < 0 ? { row: 0, column: 0 } : { row, column: cell.column };
   }
 
+  const selectTarget = (event: SyntheticEvent) => {
+    const cell = toGrid(eventPosition(event));
+    const [first] = cell ? stepsAt(state, cell) : [];
+    if (first) select({ step: first.id });
+  };
   const move = (row: number, column: number) => {
     const to = {
       row: Math.min(Math.max(0, row), hostIndexes.length - 1),
-      column: Math.min(Math.max(0, column), phases.length - 1),
+      column: Math.min(Math.max(0, column), columns.length - 1),
     };
     const element = scroller.current;
     if (element === null) return;
@@ -95,17 +101,16 @@ export const Matrix = memo(function Matrix({
       PageUp: [row - page, column],
       PageDown: [row + page, column],
       Home: [row, 0],
-      End: [row, phases.length - 1],
+      End: [row, columns.length - 1],
     };
     const target = to[event.key];
-    const cell = event.key === 'Enter' || event.key === ' ' ? cellAtPosition(eventPosition(event)) : undefined;
-    if (target === undefined && cell === undefined) return;
+    if (target === undefined && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
     if (target !== undefined) move(...target);
-    else if (cell !== undefined && hasSteps(event)) select(cell);
+    else selectTarget(event);
   };
-  const columns = `${nameWidth}px repeat(${phases.length}, minmax(${cellWidth}px, 1fr))`;
-  const minWidth = nameWidth + phases.length * cellWidth;
+  const template = `${nameWidth}px ${versions ? `${versionWidth}px` : ''} repeat(${columns.length}, minmax(${cellWidth}px, 1fr))`;
+  const minWidth = nameWidth + (versions ? versionWidth : 0) + columns.length * cellWidth;
   const height = headHeight + hostIndexes.length * rowHeight + scrollbar;
   const last = Math.min(hostIndexes.length, rows.from + rows.count);
   // Elements of rows that leave the visible area are used again for new rows.
@@ -121,19 +126,16 @@ export const Matrix = memo(function Matrix({
   return (
     <div className="matrix-frame">
       <div
-        className="matrix"
+        className={isRolling ? 'matrix rolling' : 'matrix'}
         ref={scroller}
         role="grid"
         style={{ maxHeight: height, flexBasis: height }}
-        aria-label={messages.matrix}
+        aria-label={isRolling ? messages.rollingMatrix : messages.matrix}
         aria-rowcount={hostIndexes.length + 1}
         aria-describedby="cell-detail"
         tabIndex={-1}
         onKeyDown={handleKeyDown}
-        onClick={(event) => {
-          const cell = cellAtPosition(eventPosition(event));
-          if (cell !== undefined && hasSteps(event)) select(cell);
-        }}
+        onClick={selectTarget}
         onFocus={(event) => {
           const position = eventPosition(event);
           if (position !== undefined) setFocus(position);
@@ -141,22 +143,31 @@ export const Matrix = memo(function Matrix({
         onPointerOver={(event) => setHovered(eventPosition(event))}
         onPointerLeave={() => setHovered(undefined)}
       >
-        <div className="row head" role="row" style={{ gridTemplateColumns: columns, minWidth }}>
+        <div className="row head" role="row" style={{ gridTemplateColumns: template, minWidth }}>
           <span role="columnheader" className="name">
             {messages.hosts}
           </span>
-          {phases.map((phase) => (
-            <span key={phase} role="columnheader" title={phaseLabels[phase][language]} aria-label={phaseLabels[phase][language]}>
-              {phaseLabels[phase].headings[language].map((head, i) => (
-                <i key={i}>{head}</i>
-              ))}
+          {versions && (
+            <span role="columnheader" className="version">
+              {messages.kubeletVersion}
+            </span>
+          )}
+          {columns.map((column) => (
+            <span
+              key={column.key}
+              role="columnheader"
+              title={columnLabel(column, language)}
+              aria-label={columnLabel(column, language)}
+            >
+              {column.headings?.[language].map((head, i) => <i key={i}>{head}</i>) ?? column.label[language]}
+              {column.version !== undefined && <small>{column.version}</small>}
             </span>
           ))}
         </div>
         <div className="rows" role="presentation" style={{ height: hostIndexes.length * rowHeight, minWidth }}>
           {hostIndexes.slice(rows.from, last).map((host, offset) => {
             const index = rows.from + offset;
-            const cells = phases.map((_, column) => cellAt(state, column, host));
+            const cells = columns.map((_, column) => stepsAt(state, { row: host, column }));
             const name = hosts[host] ?? '';
             return (
               <MatrixRow
@@ -165,17 +176,18 @@ export const Matrix = memo(function Matrix({
                 index={index}
                 top={index * rowHeight}
                 columns={columns}
-                phases={phases}
+                template={template}
+                version={versions?.(cells.flat())}
                 cells={cells}
                 tabStopColumn={focus.row === index ? focus.column : undefined}
-                selectedPhase={selected?.host === name ? selected.phase : undefined}
-                now={cells.some((cell) => cell !== undefined && cell.counts.running > 0) ? now : undefined}
+                selectedColumn={selectedPosition?.row === host ? selectedPosition.column : undefined}
+                now={cells.flat().some(({ status }) => status === 'running') ? now : undefined}
               />
             );
           })}
         </div>
       </div>
-      <CellDetail store={store} cell={cellAtPosition(hovered ?? focus)} now={now} />
+      <CellDetail store={store} cell={toGrid(hovered ?? focus)} now={now} />
     </div>
   );
 });
@@ -184,5 +196,3 @@ const eventPosition = ({ target }: SyntheticEvent): Position | undefined => {
   const [row, column] = (target instanceof HTMLElement ? (target.dataset['at'] ?? '') : '').split(',');
   return row === undefined || column === undefined ? undefined : { row: Number(row), column: Number(column) };
 };
-
-const hasSteps = ({ target }: SyntheticEvent): boolean => target instanceof HTMLElement && !target.classList.contains('none');

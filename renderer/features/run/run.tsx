@@ -52,7 +52,7 @@ const maxHostsForStackedLayout = 12;
 const maxStepsForList = 20;
 
 /**
- * The page of a run (one execution of a plan): its progress, the host-by-phase matrix, running steps and what they wait for,
+ * The page of a run (one execution of a plan): its progress, the matrix of hosts, running steps and what they wait for,
  * problems and how to continue. A run that is not the latest is shown as it was recorded, without actions.
  */
 export function Run({ dir, run }: { readonly dir: string; readonly run: string }) {
@@ -77,7 +77,15 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const hostCount = useStore(runStore, (state) => state.hosts.length);
   const skipped = useStore(runStore, (state) => state.counts.skipped);
   const availability = useStore(runStore, (state) => state.availability);
-  const { Result, measurements, SuccessActions, FailureActions, restart } = runExtensions[operation] ?? {};
+  const { Result, measurements, hostVersions, SuccessActions, FailureActions, restart } = runExtensions[operation] ?? {};
+  const stepIndex = useStore(runStore, (state) => state.stepIndex);
+  const recordedVersion = useCluster(({ record }) => (isLatest ? record?.spec.kubernetes.version : undefined));
+  const versions = useMemo(
+    () => hostVersions?.(runStore.getState(), recordedVersion),
+    [hostVersions, runStore, stepIndex, recordedVersion],
+  );
+  const [info] = useCall('info', (engine, signal) => engine['application.info']({}, signal));
+  const isInBrowser = info.state === 'answered' && info.answer.host === 'web';
   const measurementLines = [
     ...availabilityLines(availability ?? [], language),
     ...useStore(
@@ -143,7 +151,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const statusTitle = paused && isActive ? messages.pausedTitle(name) : titles[isRunInfoLoaded ? status : 'not-started'];
   const title = isEngineDisconnected ? disconnectedTitle : interrupted ? messages.interrupted(name) : statusTitle;
   const leads = [
-    isActive && !paused ? (problems.length > 0 ? messages.failingLead : messages.lead) : '',
+    isActive && !paused ? (problems.length > 0 ? messages.failingLead : isInBrowser ? messages.browserLead : messages.lead) : '',
     canResume && interrupted ? messages.interruptedLead : '',
     canResume && status === 'cancelled' ? messages.cancelledLead : '',
     hasChangedSettings ? messages.changedLead : '',
@@ -166,7 +174,7 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
   const panel =
     selected !== undefined ? (
       <CellPanel
-        key={`${selected.host} ${selected.phase} ${selected.id ?? ''}`}
+        key={`${selected.step} ${String(selected.isExact)}`}
         dir={dir}
         store={runStore}
         cell={selected}
@@ -254,7 +262,14 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
               />
             </div>
             {view === 'matrix' && (
-              <Matrix store={runStore} filter={filter} now={now} selected={selected} select={setUserSelection} />
+              <Matrix
+                store={runStore}
+                filter={filter}
+                now={now}
+                selected={selected}
+                select={setUserSelection}
+                versions={versions}
+              />
             )}
             {view === 'list' && <StepList store={runStore} now={now} isOver={!isActive} select={setUserSelection} />}
             {view === 'drawing' && <RunTopology store={runStore} />}
@@ -312,7 +327,8 @@ type ResumeOptions = Pick<Input<'runs.resume'>, 'skip' | 'confirm' | 'skipBackup
 /** The cell of the first failed step. */
 function findFailedCell(store: RunStore): SelectedCell | undefined {
   const { counts, steps } = store.getState();
-  return counts.failed === 0 ? undefined : [...steps].find(({ status }) => status === 'failed');
+  const failed = counts.failed === 0 ? undefined : [...steps].find(({ status }) => status === 'failed');
+  return failed && { step: failed.id, isExact: true };
 }
 
 const formatSkippedSteps = (store: RunStore, language: 'en' | 'zh'): string =>

@@ -25,13 +25,7 @@ export function RunningNow({
     <Panel title={messages.runningNow} headerExtra={<span className="chip run number">{steps.length}</span>} flush>
       <ul className="activities">
         {steps.slice(0, maxVisibleSteps).map((step) => (
-          <StepActivity
-            key={step.id}
-            step={step}
-            speed={state.speed}
-            now={now}
-            open={() => select({ host: step.host, phase: step.phase })}
-          />
+          <StepActivity key={step.id} step={step} speed={state.speed} now={now} open={() => select({ step: step.id })} />
         ))}
         {steps.length === 0 && <li className="blank">{messages.noRunningSteps}</li>}
         {steps.length > maxVisibleSteps && <li className="blank">{messages.more(steps.length - maxVisibleSteps)}</li>}

@@ -2,7 +2,7 @@ import { translateResourceName } from '../../../shared/plan/resources/translate.
 import type { StepState, StepStatus } from '../../../shared/operations/run/state.ts';
 import { stepLabel, typicalStepMs } from '../../../shared/operations/step-kinds.ts';
 import { describeWaiting } from '../../../shared/operations/run/waiting.ts';
-import { elapsed } from '../../../shared/operations/run/selectors.ts';
+import { concernedHost, elapsed } from '../../../shared/operations/run/selectors.ts';
 import { runPageMessages } from '../../locales/run.ts';
 import { formatByteSize, formatTimeSpan } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
@@ -28,7 +28,7 @@ export function StepActivity({
   return (
     <li>
       <button type="button" onClick={open}>
-        <span className="mono host">{step.host}</span>
+        <span className="mono host">{concernedHost(step)}</span>
         <span className="what">{stepLabel(step.title, language)}</span>
         <span className="number quiet">{formatTimeSpan(elapsed(step, now), language)}</span>
         <StepProgress step={step} speed={speed} now={now} />

@@ -1,4 +1,4 @@
-import { elapsed } from '../../../shared/operations/run/selectors.ts';
+import { concernedHost, elapsed } from '../../../shared/operations/run/selectors.ts';
 import { stepLabel } from '../../../shared/operations/step-kinds.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { formatTimeSpan } from '../../locales/format.ts';
@@ -23,7 +23,7 @@ export function StepList({
   const language = useLanguage();
   const { visibleRows, filter, showMore } = useLongList([...useThrottledRun(store).steps], {
     limit: 20,
-    getSearchText: ({ title, host, status }) => `${stepLabel(title, language)} ${host} ${messages.status[status]}`,
+    getSearchText: (step) => `${stepLabel(step.title, language)} ${concernedHost(step) ?? ''} ${messages.status[step.status]}`,
   });
   const { step: stepHeading, node, status: statusHeading, time } = messages.stepColumns;
   return (
@@ -40,18 +40,19 @@ export function StepList({
         </thead>
         <tbody>
           {visibleRows.map((step) => {
-            const { id, title, host, runsOn, phase, status, startedAt } = step;
+            const { id, title, runsOn, status, startedAt } = step;
+            const host = concernedHost(step);
             const wasInterrupted = isOver && status === 'running';
             return (
               <tr key={id}>
                 <td>
-                  <button type="button" className="step" onClick={() => select({ id, host, phase })}>
+                  <button type="button" className="step" onClick={() => select({ step: id, isExact: true })}>
                     {stepLabel(title, language)}
                   </button>
                 </td>
                 <td>
-                  <span className="mono">{host}</span>{' '}
-                  {runsOn !== undefined && <small className="quiet">{messages.runsOn(runsOn)}</small>}
+                  <span className="mono">{host ?? '–'}</span>{' '}
+                  {runsOn !== undefined && host === step.host && <small className="quiet">{messages.runsOn(runsOn)}</small>}
                 </td>
                 <td>
                   <span className={`chip ${wasInterrupted ? 'warn' : stepTones[status]}`}>

@@ -6,7 +6,7 @@ import { reduce } from '../../../shared/operations/run/reduce.ts';
 import { initialRunState, type RunState } from '../../../shared/operations/run/state.ts';
 import { useStream, type StreamState } from '../../api/use-stream.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
-import type { Phase } from '../../../shared/plan/phases.ts';
+import type { StepId } from '../../../shared/plan/plan.ts';
 
 export type RunStore = StoreApi<RunState>;
 
@@ -141,10 +141,9 @@ class EventQueue {
   }
 }
 
-/** The selected cell of the matrix: a host and a phase. */
+/** The selected cell of the matrix, by one of its steps. */
 export interface SelectedCell {
-  readonly host: string;
-  readonly phase: Phase;
-  /** The step to show, if one was chosen. */
-  readonly id?: string;
+  readonly step: StepId;
+  /** Whether that very step was chosen, and not only its cell. */
+  readonly isExact?: true;
 }

@@ -22,40 +22,11 @@ const finish = (at: number, id: string, outcome: Outcome = 'changed'): RunEvent 
   problems: [],
 });
 
-/** The matrix, a row for each phase. */
-const matrixRows = ({ phases, hosts, cells }: RunState) =>
-  phases.map((phase, row) => ({ phase, cells: [...cells].slice(row * hosts.length, (row + 1) * hosts.length) }));
-
 describe("reducing run events to a run's state", () => {
-  it('arranges steps in a matrix of phases and hosts', () => {
+  it('lists the hosts and the phases of the plan', () => {
     const state = stateAfter();
     expect(state).toMatchObject({ status: 'running', run: 'r1', cluster: 'c1', startedAt: 1000, hosts: ['m1', 'w1'] });
-    expect(matrixRows(state).map(({ phase, cells }) => [phase, cells.map(({ host, counts }) => [host, counts.waiting])])).toEqual(
-      [
-        [
-          'prepare',
-          [
-            ['m1', 1],
-            ['w1', 1],
-          ],
-        ],
-        [
-          'etcd',
-          [
-            ['m1', 1],
-            ['w1', 0],
-          ],
-        ],
-        [
-          'workers',
-          [
-            ['m1', 0],
-            ['w1', 1],
-          ],
-        ],
-      ],
-    );
-    expect(counts(state)).toEqual({ ...noCounts, waiting: 4, done: 0, total: 4 });
+    expect(state.phases.slice(0, 2)).toEqual(['prepare', 'etcd']);
   });
 
   it('follows a step from start to end', () => {
@@ -89,12 +60,6 @@ describe("reducing run events to a run's state", () => {
     expect(stepOf(done, id)).toMatchObject({ status: 'changed', finishedAt: 1700, changed: 1, changing: undefined });
     expect(running(done)).toEqual([]);
     expect(elapsed(stepOf(done, id) ?? {}, 9999)).toBe(600);
-    expect(matrixRows(done)[0]).toMatchObject({
-      cells: [
-        { host: 'm1', startedAt: 1100, finishedAt: 1700 },
-        { host: 'w1', counts: { waiting: 1 } },
-      ],
-    });
   });
 
   it('records who decided to skip a step, and counts it neither as done nor as failed', () => {
@@ -140,7 +105,6 @@ describe("reducing run events to a run's state", () => {
     );
     expect(stepOf(state, id)).toMatchObject({ status: 'failed', changing: 'service etcd', problems: [failure] });
     expect(state).toMatchObject({ status: 'failed', finishedAt: 1400, problems: [failure, other] });
-    expect(matrixRows(state)[1]?.cells[0]?.counts.failed).toBe(1);
     expect(elapsed(state, 9999)).toBe(400);
   });
 
@@ -151,7 +115,7 @@ describe("reducing run events to a run's state", () => {
 
   it('does not change earlier states', () => {
     const before = stateAfter(start(1100, 'prepare/m1'));
-    const serialize = () => JSON.stringify([before, [...before.steps], [...before.cells]]);
+    const serialize = () => JSON.stringify([before, [...before.steps]]);
     const copy = serialize();
     reduce(before, finish(1200, 'prepare/m1'));
     expect(serialize()).toBe(copy);
@@ -168,8 +132,6 @@ describe("reducing run events to a run's state", () => {
         const expected = { ...noCounts };
         for (const { status } of state.steps) expected[status] += 1;
         expect(state.counts).toEqual(expected);
-        for (const status of ['waiting', 'running', 'satisfied', 'changed', 'failed', 'cancelled'] as const)
-          expect([...state.cells].reduce((sum, cell) => sum + cell.counts[status], 0)).toBe(expected[status]);
         expect(state.running.toSorted()).toEqual(
           [...state.steps]
             .filter((s) => s.status === 'running')
@@ -233,7 +195,7 @@ it('adds clean-up steps to a run without changing the state of its other steps',
   const late: RunEvent[] = [start([work]), ...stepEvents, { at: 2, type: 'cleanup-started', steps: added }];
   const [joined, planned] = [late, [start([work, ...added]), ...stepEvents]].map((events) => {
     const state = events.reduce(reduce, initialRunState);
-    return { ...state, steps: [...state.steps], cells: [...state.cells] };
+    return { ...state, steps: [...state.steps] };
   });
   expect(joined).toEqual(planned);
 });

@@ -2,7 +2,7 @@ import type { StepId } from '../../plan/plan.ts';
 import { phases } from '../../plan/phases.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { RunEvent, StepSummary } from './event.ts';
-import { type Cell, type Counts, initialRunState, noCounts, type RunState, type StepState, type StepStatus } from './state.ts';
+import { type Counts, initialRunState, noCounts, type RunState, type StepState, type StepStatus } from './state.ts';
 import { Vector } from './vector.ts';
 
 /**
@@ -59,7 +59,7 @@ export function reduce(state: RunState, event: RunEvent): RunState {
         since: step.waitingFor === event.what ? step.since : lastEventAt,
       }));
     case 'fault-injected':
-      return updateStep(state, lastEventAt, event.step, (step) => step);
+      return updateStep(state, lastEventAt, event.step, (step) => ({ ...step, faultHost: event.host }));
     case 'fault-measured':
       return { ...state, at: lastEventAt, faults: [...(state.faults ?? []), event.result] };
     case 'step-skipped': {
@@ -104,49 +104,26 @@ function attributeToTargetNode(step: StepSummary): StepSummary & Pick<StepState,
 function buildInitialState(summaries: readonly StepSummary[]): RunState {
   const hosts = [...new Set(summaries.map((step) => step.host))];
   const present = new Set(summaries.map((step) => step.phase));
-  const usedPhases = phases.filter((phase) => present.has(phase));
-  const hostIndex = new Map(hosts.map((host, index) => [host, index]));
-  const waiting = usedPhases.map(() => hosts.map(() => 0));
-  for (const { phase, host } of summaries) {
-    const row = waiting[usedPhases.indexOf(phase)];
-    const column = hostIndex.get(host) ?? 0;
-    if (row !== undefined) row[column] = (row[column] ?? 0) + 1;
-  }
-  const cells = usedPhases.flatMap((phase, p) =>
-    hosts.map((host, h): Cell => ({ phase, host, counts: { ...noCounts, waiting: waiting[p]?.[h] ?? 0 } })),
-  );
   return {
     ...initialRunState,
     steps: Vector.from(summaries.map((step): StepState => ({ ...step, status: 'waiting', changed: 0, problems: [] }))),
     stepIndex: new Map(summaries.map((step, index) => [step.id, index])),
-    cellIndex: new Map(cells.map(({ phase, host }, index) => [cellKey(phase, host), index])),
-    phases: usedPhases,
+    phases: phases.filter((phase) => present.has(phase)),
     hosts,
-    cells: Vector.from(cells),
     counts: { ...noCounts, waiting: summaries.length },
   };
 }
 
 /** Adds waiting steps to a run. */
 function withSteps(state: RunState, added: readonly StepSummary[]): RunState {
-  const { steps, stepIndex, cells, cellIndex, phases, hosts } = buildInitialState([...state.steps, ...added]);
-  const merged = [...cells].map((cell): Cell => {
-    const index = state.cellIndex.get(cellKey(cell.phase, cell.host));
-    const before = index === undefined ? undefined : state.cells.get(index);
-    const addedCount = added.filter(({ phase, host }) => phase === cell.phase && host === cell.host).length;
-    if (before === undefined || addedCount === 0) return before ?? cell;
-    return { ...before, counts: { ...before.counts, waiting: before.counts.waiting + addedCount }, finishedAt: undefined };
-  });
+  const { steps, stepIndex, phases, hosts } = buildInitialState([...state.steps, ...added]);
   return {
     ...state,
-    ...{ stepIndex, cellIndex, phases, hosts },
+    ...{ stepIndex, phases, hosts },
     steps: Vector.from([...steps].map((step, index) => state.steps.get(index) ?? step)),
-    cells: Vector.from(merged),
     counts: { ...state.counts, waiting: state.counts.waiting + added.length },
   };
 }
-
-const cellKey = (phase: string, host: string) => `${phase}/${host}`;
 
 function updateStep(state: RunState, lastEventAt: number, id: StepId, change: (step: StepState) => StepState): RunState {
   const index = state.stepIndex.get(id);
@@ -157,19 +134,12 @@ function updateStep(state: RunState, lastEventAt: number, id: StepId, change: (s
   return before.status === after.status ? next : applyStatusChange(next, before, after);
 }
 
-/** Updates the counts, the matrix and the list of running steps after a step's status changed. */
+/** Updates the counts and the list of running steps after a step's status changed. */
 function applyStatusChange(state: RunState, before: StepState, after: StepState): RunState {
-  const { at: lastEventAt, cells } = state;
   const counts = moveCount(state.counts, before.status, after.status);
   const others = before.status === 'running' ? state.running.filter((id) => id !== after.id) : state.running;
   const running = after.status === 'running' ? [...others, after.id] : others;
-  const cellIndex = state.cellIndex.get(cellKey(after.phase, after.host));
-  const cell = cellIndex === undefined ? undefined : cells.get(cellIndex);
-  if (cellIndex === undefined || cell === undefined) return { ...state, counts, running };
-  const cellCounts = moveCount(cell.counts, before.status, after.status);
-  const finishedAt = cellCounts.waiting === 0 && cellCounts.running === 0 ? lastEventAt : undefined;
-  const changed = { ...cell, counts: cellCounts, startedAt: cell.startedAt ?? lastEventAt, finishedAt };
-  return { ...state, counts, running, cells: cells.with(cellIndex, changed) };
+  return { ...state, counts, running };
 }
 
 const moveCount = (counts: Counts, from: StepStatus, to: StepStatus): Counts => ({

@@ -1,6 +1,5 @@
-import type { Phase } from '../../plan/phases.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { type Cell, type Counts, type RunState, type StepState, type StepStatus } from './state.ts';
+import { type Counts, type RunState, type StepState, type StepStatus } from './state.ts';
 
 /** The running steps, in the order in which they started. */
 export const running = (state: RunState): StepState[] =>
@@ -12,31 +11,9 @@ export function stepOf(state: RunState, id: string): StepState | undefined {
   return index === undefined ? undefined : state.steps.get(index);
 }
 
-/** The cell of the run's phase-by-host progress matrix at these indexes, in constant time. */
-export const cellAt = ({ cells, hosts }: Pick<RunState, 'cells' | 'hosts'>, phase: number, host: number): Cell | undefined =>
-  cells.get(phase * hosts.length + host);
-
-const cellStepIndexes = new WeakMap<RunState['stepIndex'], ReadonlyMap<string, readonly number[]>>();
-
-/** The steps of a phase on a host, in the order of the plan. The index is built once for each run. */
-export function stepsOf(state: Pick<RunState, 'steps' | 'stepIndex'>, phase: Phase, host: string): StepState[] {
-  const { steps, stepIndex } = state;
-  const byCell = cellStepIndexes.get(stepIndex) ?? indexStepsByCell(steps);
-  cellStepIndexes.set(stepIndex, byCell);
-  return (byCell.get(`${phase}/${host}`) ?? []).flatMap((index) => steps.get(index) ?? []);
-}
-
-function indexStepsByCell(steps: RunState['steps']): ReadonlyMap<string, readonly number[]> {
-  const byCell = new Map<string, number[]>();
-  let index = 0;
-  for (const { phase, host } of steps) {
-    const indexes = byCell.get(`${phase}/${host}`);
-    if (indexes) indexes.push(index);
-    else byCell.set(`${phase}/${host}`, [index]);
-    index += 1;
-  }
-  return byCell;
-}
+/** The host that a step concerns. A fault's step is named after the cluster, and has no host until it has chosen one. */
+export const concernedHost = ({ title, host, faultHost }: StepState): string | undefined =>
+  faultHost ?? (title.startsWith('fault-') ? undefined : host);
 
 /** The number of steps with each status, the number of finished steps, and the total. */
 export const counts = (state: RunState): Counts & { readonly done: number; readonly total: number } => ({
@@ -45,7 +22,7 @@ export const counts = (state: RunState): Counts & { readonly done: number; reado
   total: state.steps.length,
 });
 
-/** How long a run, a step or a cell has taken until `at` or until it ended, in ms; 0 if it has not started. */
+/** How long a run or a step has taken until `at` or until it ended, in ms; 0 if it has not started. */
 export const elapsed = (span: { startedAt?: number | undefined; finishedAt?: number | undefined }, at: number): number =>
   span.startedAt === undefined ? 0 : Math.max(0, (span.finishedAt ?? at) - span.startedAt);
 

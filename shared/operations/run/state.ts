@@ -14,6 +14,8 @@ export interface StepState extends StepSummary {
   readonly host: string;
   /** The master that runs the step, if that is not `host`. */
   readonly runsOn?: string | undefined;
+  /** The host on which the step has injected a fault. */
+  readonly faultHost?: string | undefined;
   readonly status: StepStatus;
   readonly startedAt?: number | undefined;
   readonly finishedAt?: number | undefined;
@@ -45,15 +47,6 @@ export const noCounts: Counts = {
   cancelled: 0,
 };
 
-/** One phase on one host: a cell of the run's progress matrix. */
-export interface Cell {
-  readonly phase: Phase;
-  readonly host: string;
-  readonly counts: Counts;
-  readonly startedAt?: number | undefined;
-  readonly finishedAt?: number | undefined;
-}
-
 /** The state of a run; created only by `reduce`. */
 export interface RunState {
   readonly status: 'not-started' | 'running' | RunOutcome;
@@ -73,10 +66,6 @@ export interface RunState {
   /** The phases of the plan in their order, and its hosts in the order in which they first occur. */
   readonly phases: readonly Phase[];
   readonly hosts: readonly string[];
-  /** The matrix of phases and hosts, row by row. */
-  readonly cells: Vector<Cell>;
-  /** The index of each cell; keys are `phase/host`. */
-  readonly cellIndex: ReadonlyMap<string, number>;
   readonly counts: Counts;
   /** The running steps, in the order in which they started. */
   readonly running: readonly StepId[];
@@ -98,8 +87,6 @@ export const initialRunState: RunState = {
   stepIndex: new Map(),
   phases: [],
   hosts: [],
-  cells: Vector.from<Cell>([]),
-  cellIndex: new Map(),
   counts: noCounts,
   running: [],
   problems: [],
