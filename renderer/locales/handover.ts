@@ -28,6 +28,7 @@ const en = {
   needsPassphrase: 'A passphrase is required to export private keys',
   exportButton: 'Export',
   document: 'Delivery document',
+  toDocuments: 'Documents for the owner',
   documentLead:
     'A .docx file with the deployment record, asset list, test results, expiry dates and signature fields. Barque runs a health check first and shows the result on the first page.',
   createDocument: 'Create the document',
@@ -102,6 +103,7 @@ export const handoverMessages = dictionary({
     needsPassphrase: '包含私钥时必须设置口令',
     exportButton: '导出',
     document: '交付文档',
+    toDocuments: '交付材料',
     documentLead: '部署记录、资产清单、验收结果、证书到期日期和签字栏，格式为 .docx。生成前先检查集群，结果写在首页。',
     createDocument: '生成文档',
     template: '模板：',

@@ -4,10 +4,11 @@ import { supportedFaults } from '../../../shared/operations/drill/faults.ts';
 import { faultLabels, type TimedFault } from '../../../shared/plan/resources/fault.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { useCall } from '../../api/use-call.ts';
+import { JumpButton, JumpTarget } from '../../components/jump-button.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { areValidServiceNames, ServicesInput } from '../../components/services-input.tsx';
-import { QueryResult, EmptyState } from '../../components/states.tsx';
+import { QueryResult } from '../../components/states.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { operationButtonLabel } from '../../locales/operations.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
@@ -17,7 +18,7 @@ import { drillPage } from './page.ts';
 import { drillPageMessages } from './words.ts';
 import { simulatedNote } from '../../../shared/operations/drill/example.ts';
 
-/** The failover drill page: the faults to inject, and the results of the latest drill. */
+/** The failover drill page: the results of the latest drill, and the faults of the next one. */
 export function Drill() {
   const title = useMessages(drillPage.title);
   const messages = useMessages(drillPageMessages);
@@ -25,19 +26,22 @@ export function Drill() {
   const { dir, run, practice } = useCluster(({ summary }) => summary);
   const spec = useCluster(({ record }) => record?.spec);
   const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
+  const latest = runs.state === 'answered' ? runs.answer.find(({ operation }) => operation === 'drill') : undefined;
   return (
-    <Screen title={title} lead={messages.lead}>
-      {practice && (
+    <Screen title={title} lead={messages.lead} headerExtra={latest && <JumpButton to="faults">{messages.again}</JumpButton>}>
+      {/* simulated results say so themselves */}
+      {practice && latest === undefined && (
         <p className="banner" role="status">
           {simulatedNote[language]}
         </p>
       )}
-      {spec && <FaultForm spec={spec} />}
       <QueryResult query={runs} onRetry={refetch}>
-        {(list) => {
-          const latest = list.find(({ operation }) => operation === 'drill');
-          return latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <EmptyState title={messages.none} />;
-        }}
+        {() => (
+          <>
+            {latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <p className="quiet">{messages.none}</p>}
+            <JumpTarget id="faults">{spec && <FaultForm spec={spec} />}</JumpTarget>
+          </>
+        )}
       </QueryResult>
     </Screen>
   );

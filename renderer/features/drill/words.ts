@@ -3,6 +3,7 @@ import { dictionary } from '../../locales/dictionary.ts';
 export const drillPageMessages = dictionary({
   en: {
     lead: 'Tests that the cluster tolerates the loss of a master, by injecting one fault at a time and measuring each outage.',
+    again: 'New drill',
     faults: 'Faults',
     wholeHost: 'Finally, take down a whole host',
     hostFaults: { none: 'No', reboot: 'Reboot it', unplug: 'I will cut its power' },
@@ -16,6 +17,7 @@ export const drillPageMessages = dictionary({
   },
   zh: {
     lead: '验证集群能够承受 master 故障：逐个注入故障，并测量每次中断。',
+    again: '再测一次',
     faults: '故障',
     wholeHost: '最后停掉整台主机',
     hostFaults: { none: '不需要', reboot: '重启', unplug: '由我切断电源' },

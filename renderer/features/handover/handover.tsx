@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import { useAction } from '../../api/use-action.ts';
 import { useCall } from '../../api/use-call.ts';
 import { FilesTable, ClusterOverview } from '../../components/handover-tables.tsx';
+import { JumpButton, JumpTarget } from '../../components/jump-button.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { BrowseButton } from '../../components/path-picker.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
@@ -25,7 +26,7 @@ import { useEngine } from '../../api/engine.tsx';
 import { toProblems } from '../../api/to-problems.ts';
 import { localUtcOffset } from '../../locales/format.ts';
 
-/** The handover page: the kubeconfig, the export, the documents and the report. */
+/** The handover page: the kubeconfig and the report, then the export, the documents and the files. */
 export function HandOver() {
   const messages = useMessages(handoverMessages);
   const titles = useMessages(shellMessages).steps;
@@ -36,6 +37,7 @@ export function HandOver() {
     <Screen
       title={titles['hand-over']}
       lead={messages.lead}
+      headerExtra={<JumpButton to="documents">{messages.toDocuments}</JumpButton>}
       actions={
         <Button variant="default" component="a" href={overviewHref}>
           {messages.finish}
@@ -79,12 +81,12 @@ function Summary({ dir }: { readonly dir: string }) {
             ]}
           />
           <ConnectNow endpoint={endpoint} files={files} />
-          <div className="halves">
+          <ReportPanel cacheKey={JSON.stringify([owner, project])} onWritten={refetch} />
+          <JumpTarget id="documents" className="halves">
             <ExportForm dir={dir} onExported={refetch} />
             <DeliveryDocument dir={dir} savedOwner={owner} savedProject={project} onSaved={refetch} />
-          </div>
+          </JumpTarget>
           <FilesTable files={files} />
-          <ReportPanel cacheKey={JSON.stringify([owner, project])} onWritten={refetch} />
         </>
       )}
     </QueryResult>
