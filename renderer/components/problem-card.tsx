@@ -10,7 +10,7 @@ import { KnownCause } from './known-cause.tsx';
 import { useLongList } from './long-list.tsx';
 import { Prose } from './prose.tsx';
 import { groupByKey } from './group-by-key.ts';
-import { SettingLinkContext, SyncContext, UnlockContext } from './remedy-contexts.ts';
+import { RemedyContext, SettingLinkContext, SyncContext, UnlockContext } from './remedy-contexts.ts';
 import { useCauses } from './use-causes.ts';
 import { useProblemTexts } from './use-problem-texts.ts';
 
@@ -70,6 +70,7 @@ export function ProblemCard({
     <Sync onSynced={() => retry?.()} />
   );
   const SettingName = useContext(SettingLinkContext);
+  const Remedy = useContext(RemedyContext) ?? Prose;
   const renderName = SettingName && ((name: string) => <SettingName name={name} host={problem.host} />);
   return (
     <article className={`problem ${severity}`} aria-labelledby={titleId}>
@@ -78,7 +79,7 @@ export function ProblemCard({
         <h3 id={titleId}>{text.what}</h3>
         {!hidesCode && <code>{problem.code}</code>}
       </header>
-      {cause !== undefined && <KnownCause recognised={cause} renderName={renderName} />}
+      {cause !== undefined && <KnownCause recognised={cause} host={problem.host} renderName={renderName} />}
       {isNotice(problem) && hosts.length > 1 && (
         <dl>
           <dt>{messages.hosts(hosts.length)}</dt>
@@ -111,7 +112,7 @@ export function ProblemCard({
         <ul className="remedies" aria-label={messages.remedies}>
           {text.remedies.map((remedy) => (
             <li key={remedy}>
-              <Prose text={remedy} renderName={renderName} />
+              <Remedy text={remedy} host={problem.host} />
             </li>
           ))}
         </ul>

@@ -29,3 +29,11 @@ export interface SettingLinkProps {
  * are too large for the initial load.
  */
 export const SettingLinkContext = createContext<((props: SettingLinkProps) => ReactNode) | undefined>(undefined);
+
+export interface RemedyProps {
+  readonly text: string;
+  readonly host: string | undefined;
+}
+
+/** Provides the component that turns the pages and operations in a remedy into buttons. Only an open cluster has those. */
+export const RemedyContext = createContext<((props: RemedyProps) => ReactNode) | undefined>(undefined);

@@ -6,7 +6,8 @@ import { Screen } from '../components/screen.tsx';
 import { Loading } from '../components/states.tsx';
 import { UnlockButton } from '../components/unlock-button.tsx';
 import { SettingOrCode } from '../components/setting-link.tsx';
-import { SettingLinkContext, SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
+import { Remedy } from '../components/remedy.tsx';
+import { RemedyContext, SettingLinkContext, SyncContext, UnlockContext } from '../components/remedy-contexts.ts';
 import { useMessages } from '../locales/language.tsx';
 import { shellMessages } from '../locales/shell.ts';
 import { consolePages, isConsolePage } from '../router/console-pages.ts';
@@ -83,7 +84,9 @@ export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
         <UnlockContext value={UnlockButton}>
           <SyncContext value={SyncButton}>
             <SettingLinkContext value={SettingOrCode}>
-              <ClusterScreen dir={dir} step={step} run={run} />
+              <RemedyContext value={Remedy}>
+                <ClusterScreen dir={dir} step={step} run={run} />
+              </RemedyContext>
             </SettingLinkContext>
           </SyncContext>
         </UnlockContext>

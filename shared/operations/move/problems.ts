@@ -90,7 +90,7 @@ const unsupported = {
 
 const moveAgain = {
   en: { cli: 'run barque move again', ui: 'click “Change addresses…” on the “Overview” page again' },
-  zh: { cli: '再次执行 barque move', ui: '在概览中再次点击“更换 IP…”' },
+  zh: { cli: '再次执行 barque move', ui: '在“概览”页面再次点击“更换 IP…”' },
 };
 
 /** The problems of `barque move`. */
