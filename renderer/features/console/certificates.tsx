@@ -13,6 +13,11 @@ import { certificatePanels } from '../operations/registry.ts';
 
 /** The certificates page: expiry dates, the certificates found on the nodes, and renewal. */
 export function Certificates() {
+  // a run that ends while the page is open may change all that it shows
+  return <CertificatesPage key={useCluster(({ summary }) => summary.stage)} />;
+}
+
+function CertificatesPage() {
   const title = useMessages(consolePages.certificates.title);
   const messages = useMessages(clusterMessages);
   const dir = useCluster(({ summary }) => summary.dir);
