@@ -11,8 +11,20 @@ import { saveExportByPath } from './use-save-export.ts';
 /** A button and dialog that create a support bundle. */
 export function SupportButton() {
   const messages = useMessages(commonMessages);
-  const store = useClusterStore();
   const [opened, setOpened] = useState(false);
+  return (
+    <>
+      <Button size="xs" variant="default" onClick={() => setOpened(true)}>
+        {messages.support}
+      </Button>
+      <SupportDialog opened={opened} close={() => setOpened(false)} />
+    </>
+  );
+}
+
+export function SupportDialog({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
+  const messages = useMessages(commonMessages);
+  const store = useClusterStore();
   const [hideAddresses, setHideAddresses] = useState(false);
   // the logs of unreachable hosts are not in the support bundle
   const [created, setCreated] = useState<{ readonly path: string; readonly unreachableCount: number } | undefined>(undefined);
@@ -28,40 +40,35 @@ export function SupportButton() {
     }
   });
   return (
-    <>
-      <Button size="xs" variant="default" onClick={() => setOpened(true)}>
-        {messages.support}
-      </Button>
-      <Modal
-        opened={opened}
-        onClose={() => setOpened(false)}
-        title={messages.supportTitle}
-        size="lg"
-        closeButtonProps={{ 'aria-label': messages.close }}
-      >
-        <div className="stack">
-          <p>{messages.supportLead}</p>
-          <Checkbox
-            label={messages.hideAddresses}
-            description={messages.hideAddressesHint}
-            checked={hideAddresses}
-            onChange={(event) => setHideAddresses(event.currentTarget.checked)}
-          />
-          <ProblemList problems={create.problems} />
-          {created !== undefined && <SavedPath path={created.path} />}
-          {created !== undefined && created.unreachableCount > 0 && (
-            <p className="quiet">{messages.supportMissingHosts(created.unreachableCount)}</p>
-          )}
-          <div className="dialog-actions">
-            <Button variant="default" onClick={() => setOpened(false)}>
-              {messages.close}
-            </Button>
-            <Button loading={create.busy} onClick={() => create.run()}>
-              {messages.createSupportBundle}
-            </Button>
-          </div>
+    <Modal
+      opened={opened}
+      onClose={close}
+      title={messages.supportTitle}
+      size="lg"
+      closeButtonProps={{ 'aria-label': messages.close }}
+    >
+      <div className="stack">
+        <p>{messages.supportLead}</p>
+        <Checkbox
+          label={messages.hideAddresses}
+          description={messages.hideAddressesHint}
+          checked={hideAddresses}
+          onChange={(event) => setHideAddresses(event.currentTarget.checked)}
+        />
+        <ProblemList problems={create.problems} />
+        {created !== undefined && <SavedPath path={created.path} />}
+        {created !== undefined && created.unreachableCount > 0 && (
+          <p className="quiet">{messages.supportMissingHosts(created.unreachableCount)}</p>
+        )}
+        <div className="dialog-actions">
+          <Button variant="default" onClick={close}>
+            {messages.close}
+          </Button>
+          <Button loading={create.busy} onClick={() => create.run()}>
+            {messages.createSupportBundle}
+          </Button>
         </div>
-      </Modal>
-    </>
+      </div>
+    </Modal>
   );
 }

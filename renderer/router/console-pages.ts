@@ -1,14 +1,22 @@
 import type { LocalizedText } from '../../shared/model/language.ts';
+import type { IconName } from '../theme/icons.ts';
 import { drillPage } from '../features/drill/page.ts';
 import { upgradePage } from '../features/upgrade/page.ts';
 
 /** A chapter of the handbook, and the anchor of a section's English title. */
 export type HelpTopic = readonly [chapter: string, section: string];
 
+/** The sidebar's groups, by task. */
+export const pageGroups = ['monitor', 'maintain', 'audit'] as const;
+export type PageGroup = (typeof pageGroups)[number];
+
 /** A page of a deployed cluster. */
 export interface ConsolePage {
   /** Its heading, and its entry in the sidebar. */
   readonly title: LocalizedText;
+  /** Its group in the sidebar. */
+  readonly group: PageGroup;
+  readonly icon: IconName;
   readonly help: HelpTopic;
   /** Search terms for the page's topic that the handbook's search treats as equivalent; in both languages and in lower case. */
   readonly synonyms?: readonly string[];
@@ -17,15 +25,38 @@ export interface ConsolePage {
 }
 
 const pages = {
-  'node-status': { title: { en: 'Nodes', zh: '节点' }, help: ['tasks', 'add-a-node'], showsStatus: true },
-  diagnostics: { title: { en: 'Diagnostics', zh: '诊断' }, help: ['tasks', 'find-out-why-a-pod-fails'], showsStatus: true },
-  logs: { title: { en: 'Logs', zh: '日志' }, help: ['tasks', 'read-logs'], showsStatus: true },
-  backups: { title: { en: 'Backups', zh: '备份' }, help: ['tasks', 'back-up-and-restore-etcd'], showsStatus: true },
-  certificates: { title: { en: 'Certificates', zh: '证书' }, help: ['tasks', 'renew-certificates-also-expired-ones'] },
+  'node-status': {
+    title: { en: 'Nodes', zh: '节点' },
+    group: 'monitor',
+    icon: 'server',
+    help: ['tasks', 'add-a-node'],
+    showsStatus: true,
+  },
+  diagnostics: {
+    title: { en: 'Diagnostics', zh: '诊断' },
+    group: 'monitor',
+    icon: 'pulse',
+    help: ['tasks', 'find-out-why-a-pod-fails'],
+    showsStatus: true,
+  },
+  logs: { title: { en: 'Logs', zh: '日志' }, group: 'monitor', icon: 'lines', help: ['tasks', 'read-logs'], showsStatus: true },
+  backups: {
+    title: { en: 'Backups', zh: '备份' },
+    group: 'maintain',
+    icon: 'database',
+    help: ['tasks', 'back-up-and-restore-etcd'],
+    showsStatus: true,
+  },
+  certificates: {
+    title: { en: 'Certificates', zh: '证书' },
+    group: 'maintain',
+    icon: 'seal',
+    help: ['tasks', 'renew-certificates-also-expired-ones'],
+  },
   upgrade: upgradePage,
   drill: drillPage,
-  security: { title: { en: 'Security', zh: '安全' }, help: ['security', 'hardening'] },
-  history: { title: { en: 'History', zh: '操作记录' }, help: ['operations', 'all-operations'] },
+  security: { title: { en: 'Security', zh: '安全' }, group: 'audit', icon: 'shield', help: ['security', 'hardening'] },
+  history: { title: { en: 'History', zh: '操作记录' }, group: 'audit', icon: 'clock', help: ['operations', 'all-operations'] },
 } satisfies Record<string, ConsolePage>;
 
 /** A page's name is its step in the route. */

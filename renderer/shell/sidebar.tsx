@@ -1,11 +1,18 @@
+import { useMemo } from 'react';
 import { runTitles } from '../../shared/operations/requests.ts';
+import { Icon } from '../components/icon.tsx';
 import { consoleMessages } from '../locales/console.ts';
 import { useLanguage, useMessages } from '../locales/language.tsx';
+import { overviewMessages } from '../locales/overview.ts';
 import { shellMessages } from '../locales/shell.ts';
-import { consolePageNames, consolePages, isConsolePage } from '../router/console-pages.ts';
+import { consolePageNames, consolePages, isConsolePage, pageGroups } from '../router/console-pages.ts';
 import { bundleStep, routeToHash, type ScreenName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 import { isClusterDeployed, hasDeploymentStarted } from '../store/cluster.ts';
+import { listUnappliedChanges } from '../store/pending.ts';
+import { useIsOutdated, useLiveStatus } from '../store/use-live-status.ts';
+import type { IconName } from '../theme/icons.ts';
+import { countProblems, type ProblemCount } from './problem-counts.ts';
 import { runState } from './step-state.ts';
 import { WizardSteps } from './wizard-steps.tsx';
 
@@ -50,19 +57,53 @@ function ConsolePages(props: Props) {
   const summary = useCluster((state) => state.summary);
   const isDisconnected = useCluster((state) => state.isDisconnected);
   const state = runState({ summary, isDisconnected });
+  const { groups } = useMessages(overviewMessages);
+  const status = useLiveStatus().snapshot?.status;
+  const isStale = useIsOutdated();
+  const failingWorkloads = useCluster((cluster) => cluster.failingWorkloads ?? 0);
+  const pendingCount = useCluster((cluster) => listUnappliedChanges(cluster).length);
+  const counts = useMemo(
+    () => (status && !isStale ? countProblems(status, failingWorkloads) : {}),
+    [status, isStale, failingWorkloads],
+  );
   const inSettings = settingsSteps.some((step) => step === current);
   return (
     <nav className="rail" aria-label={messages.sidebarLabel}>
-      {[undefined, ...consolePageNames.filter((name) => name !== 'history')].map((step) => (
-        <Page key={step ?? ''} {...props} step={step} />
+      <Page {...props} step={undefined} problems={counts.overview} />
+      {pageGroups.map((group) => (
+        <div key={group} role="group" aria-label={groups[group]}>
+          <p className="group" aria-hidden>
+            {groups[group]}
+          </p>
+          {consolePageNames
+            .filter((name) => consolePages[name].group === group)
+            .map((step) => (
+              <Page key={step} {...props} step={step} problems={counts[step]} />
+            ))}
+          {group === 'maintain' && (
+            <>
+              <Entry
+                href={routeToHash({ page: 'cluster', dir, step: 'network' })}
+                icon="sliders"
+                title={messages.settings}
+                problems={{ count: pendingCount, tone: 'warn' }}
+              />
+              {inSettings &&
+                settingsSteps.map((step) => (
+                  <a
+                    key={step}
+                    className="page below"
+                    href={routeToHash({ page: 'cluster', dir, step })}
+                    aria-current={current === step ? 'page' : undefined}
+                  >
+                    {messages.settingsPages[step]}
+                  </a>
+                ))}
+            </>
+          )}
+          {group === 'audit' && <Page {...props} step="hand-over" />}
+        </div>
       ))}
-      <a className="page" href={routeToHash({ page: 'cluster', dir, step: 'network' })}>
-        {messages.settings}
-      </a>
-      {inSettings &&
-        settingsSteps.map((step) => <Page key={step} {...props} step={step} subLabel={messages.settingsPages[step]} />)}
-      <Page {...props} step="history" />
-      <Page {...props} step="hand-over" />
       {summary.run !== undefined && (
         <a
           className="page latest-run"
@@ -70,6 +111,7 @@ function ConsolePages(props: Props) {
           aria-current={current === 'deploy' ? 'page' : undefined}
           data-state={state}
         >
+          <Icon name="play" />
           <span>
             {messages.latestRun}
             <small>
@@ -82,19 +124,44 @@ function ConsolePages(props: Props) {
   );
 }
 
-/** A sidebar link. `subLabel` is its label as an entry under Settings. */
-function Page({ dir, current, step, subLabel }: Props & { readonly step: ScreenName | undefined; readonly subLabel?: string }) {
+function Page({
+  dir,
+  current,
+  step,
+  problems,
+}: Props & { readonly step: ScreenName | undefined } & Pick<EntryProps, 'problems'>) {
   const messages = useMessages(shellMessages);
   const language = useLanguage();
-  const title =
-    step === undefined ? messages.overview : isConsolePage(step) ? consolePages[step].title[language] : messages.steps[step];
+  const [title, icon]: [string, IconName] =
+    step === undefined
+      ? [messages.overview, 'overview']
+      : isConsolePage(step)
+        ? [consolePages[step].title[language], consolePages[step].icon]
+        : [messages.steps[step], 'document'];
+  return <Entry href={routeToHash({ page: 'cluster', dir, step })} isCurrent={current === step} {...{ title, icon, problems }} />;
+}
+
+interface EntryProps {
+  readonly href: string;
+  readonly title: string;
+  readonly icon: IconName;
+  readonly isCurrent?: boolean;
+  readonly problems?: ProblemCount | undefined;
+}
+
+/** A link of the sidebar. Its count is a description, so that its name does not change. */
+function Entry({ href, title, icon, isCurrent = false, problems: { count, tone } = { count: 0, tone: '' } }: EntryProps) {
+  const { openItems } = useMessages(overviewMessages);
+  const description = count > 0 ? openItems(count) : undefined;
   return (
-    <a
-      className={subLabel === undefined ? 'page' : 'page below'}
-      href={routeToHash({ page: 'cluster', dir, step })}
-      aria-current={current === step ? 'page' : undefined}
-    >
-      {subLabel ?? title}
+    <a className="page" href={href} aria-current={isCurrent ? 'page' : undefined} aria-description={description}>
+      <Icon name={icon} />
+      <span>{title}</span>
+      {count > 0 && (
+        <span className={`count number ${tone}`} title={description} aria-hidden>
+          {count}
+        </span>
+      )}
     </a>
   );
 }

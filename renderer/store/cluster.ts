@@ -66,6 +66,8 @@ export interface ClusterState {
   readonly saving: Saving;
   /** The saved draft's pending changes, as computed by the engine; undefined until loaded. */
   readonly pending: Output<'clusters.pending'> | undefined;
+  /** How many pods, controllers and volume claims were failing when a page last asked. */
+  readonly failingWorkloads?: number;
   /** The open operation dialog. */
   readonly dialogRequest: OperationDialogRequest | undefined;
   /** The screens that were shown since the cluster was opened. */

@@ -102,8 +102,16 @@ export function useLiveStatus(): LiveStatus {
 const staleMs = 120_000;
 
 /** Whether the status may be stale. */
-export const isOutdated = ({ snapshot, problems }: LiveStatus, now: number): boolean =>
-  problems.length > 0 || snapshot === undefined || now - snapshot.receivedAt > staleMs;
+export function useIsOutdated(): boolean {
+  const { snapshot, problems } = useLiveStatus();
+  // a clock that ticks would render hundreds of nodes every second
+  const [expired, setExpired] = useState<StatusSnapshot | undefined>(undefined);
+  useEffect(() => {
+    const timer = snapshot && setTimeout(() => setExpired(snapshot), snapshot.receivedAt + staleMs - Date.now());
+    return () => clearTimeout(timer);
+  }, [snapshot]);
+  return problems.length > 0 || snapshot === undefined || snapshot === expired || Date.now() - snapshot.receivedAt > staleMs;
+}
 
 const subscribeToVisibility = (listener: () => void): (() => void) => {
   document.addEventListener('visibilitychange', listener);

@@ -85,7 +85,7 @@ export async function measureClusterPages(page: Page, url: string, measure: Meas
   const dir = '/srv/barque/demo';
   await page.goto(`${url}?nodes=${nodeCount}&steps=1&rate=10000&begin`);
   await open(page, dir, 'deploy', '.rail a[href$="/deploy"][data-state=done]');
-  await measure('Overview: opened', page, () => open(page, dir, undefined, '.topology'));
+  await measure('Overview: opened', page, () => open(page, dir, undefined, '.cluster-map'));
   await measure('Overview: followed, scrolled', page, () => scroll(page, body, 5000));
   await measure('live Nodes: opened', page, () => open(page, dir, 'node-status', '.panel > .more'));
   await measure('live Nodes: followed, scrolled, filtered', page, () => browseTable(page));

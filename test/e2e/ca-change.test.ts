@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { overviewMessages } from '../../renderer/locales/overview.ts';
+import { runPageMessages } from '../../renderer/locales/run.ts';
 import { captureScreen, findSeriousA11yViolations, openUi } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
-import { openPage, plannedSteps } from './page-actions.ts';
+import { nextStep, openOverview, openPage, plannedSteps } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
@@ -16,7 +18,7 @@ describe.skipIf(browser === undefined)('changing the CAs of a simulated cluster 
       const dialog = page.getByRole('dialog');
       const expectButtons = async (...names: string[]) => {
         await openPage(page, 'Certificates');
-        await expect.poll(() => panel.getByRole('button').allInnerTexts()).toEqual(names);
+        await expect.poll(() => panel.getByRole('button').allInnerTexts(), { timeout: 180_000 }).toEqual(names);
       };
       const preview = async (name: string) => {
         await panel.getByRole('button', { name }).click();
@@ -30,8 +32,14 @@ describe.skipIf(browser === undefined)('changing the CAs of a simulated cluster 
         await openStep(page, await deployPracticeCluster(api, 1, 1));
         await expectButtons('Extend the CAs…', 'Rotate the CAs…');
         await preview('Rotate the CAs…');
-        await confirm('Trust new CAs', 'Old and new CAs are trusted');
+        await dialog.getByRole('button', { name: 'Trust new CAs', exact: true }).click();
+        await page.getByText(runPageMessages.en.browserLead).waitFor();
+        // the page is opened during the run, and follows its end
         await expectButtons('Switch to the new CAs…', 'Undo the rotation…');
+        await openOverview(page);
+        await nextStep(page).getByText(overviewMessages.en.steps.rotationAt(1)).waitFor();
+        await captureScreen(page, 'status-rotation', '.to-do');
+        await nextStep(page).getByRole('link', { name: overviewMessages.en.buttons.rotation }).click();
         await captureScreen(page, 'ca-paused', '.banner.warn');
         expect(await findSeriousA11yViolations(page)).toEqual([]);
         await preview('Switch to the new CAs…');

@@ -1,11 +1,13 @@
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { overviewMessages } from '../../renderer/locales/overview.ts';
 import { formatBackupName } from '../../shared/cluster/backups/backup.ts';
+import { healthLabels } from '../../shared/health/problems/labels.ts';
 import type { OperationRequest } from '../../shared/operations/requests.ts';
 import { followToEnd } from '../contract/engine-contract.ts';
 import { captureDownload, captureLaptopScreen, findSeriousA11yViolations, openUi, type UiSession } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
-import { selectOption } from './page-actions.ts';
+import { nextStep, selectOption, verdict } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
@@ -42,8 +44,9 @@ describe.skipIf(browser === undefined)('the console of a simulated cluster (need
     await button('Add failing workloads').click();
     await page.getByText('has no StorageClass').nth(1).waitFor();
     await openStep(page, dir);
-    await page.getByText(/3 of \d+ pods not ready · 1 volume claim not bound/).waitFor();
-    await checkScreen('overview-workloads', '.workloads.warn');
+    await page.locator('.gauge', { hasText: /3 of \d+ pods not ready.*1 volume claim not bound/ }).waitFor();
+    await nextStep(page).getByText(overviewMessages.en.steps.workloads).waitFor();
+    await checkScreen('overview-workloads', '.gauge.warn');
     await page.getByRole('link', { name: 'Open Diagnostics' }).click();
     await checkScreen('diagnostics', '.failing');
     await page
@@ -134,7 +137,8 @@ describe.skipIf(browser === undefined)('the console of a simulated cluster (need
   test('the start page begins with the clusters, and shows a lost master with the age of the check', async () => {
     await ui.api['practice.inject']({ dir, host: 'master-3', fault: 'power-off' }, signal);
     await openStep(page, dir);
-    await page.locator('.seen-state .said .chip.bad').waitFor();
+    await verdict(page).getByText(healthLabels.en.degraded).waitFor();
+    await page.getByText(`${healthLabels.en.states.degraded} without master-3`).waitFor();
     await page.getByRole('link', { name: /^Barque/ }).click();
     await page.locator('.clusters .chip.bad').waitFor();
     await expect

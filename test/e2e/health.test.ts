@@ -1,10 +1,12 @@
 import PizZip from 'pizzip';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { handoverMessages } from '../../renderer/locales/handover.ts';
+import { healthLabels } from '../../shared/health/problems/labels.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
 import { openUi, type UiSession, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
 import { provideBrowser } from './prerequisites.ts';
-import { startExercise, openPage, plannedSteps } from './page-actions.ts';
+import { mapPart, startExercise, openPage, plannedSteps } from './page-actions.ts';
 
 const browser = await provideBrowser();
 const { signal } = new AbortController();
@@ -49,7 +51,9 @@ describe.skipIf(browser === undefined)(
       await expect.poll(() => finding('keepalived.yaml').getByRole('link').allInnerTexts()).toEqual(['master-2', 'master-3']);
       await checkScreen('health-at-risk', '.health-findings');
 
-      await page.locator('.to-do').getByRole('button', { name: 'Repair…' }).click();
+      await page.locator('.to-do').getByRole('button', { name: 'Repair…' }).waitFor();
+      // a finding's remedy is a button too
+      await finding('keepalived.yaml').getByRole('button').click();
       const steps = page.locator(plannedSteps);
       await steps.locator('summary').click();
       await steps.getByText('worker-2').first().waitFor();
@@ -58,7 +62,7 @@ describe.skipIf(browser === undefined)(
       await page.getByLabel('Discard manual edits').uncheck();
       await steps.waitFor();
       await checkScreen('operation-repair', plannedSteps);
-      await button('Repair').click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Repair', exact: true }).click();
       await page.getByRole('heading', { level: 1, name: 'The cluster is healthy' }).waitFor();
       await page.getByRole('link', { name: 'Go to the overview' }).click();
       await waitForVerdict('.ok', 'healthy');
@@ -69,8 +73,8 @@ describe.skipIf(browser === undefined)(
       await waitForChip('.clusters', '.ok', 'healthy');
       await openStep(page, dir);
       await startExercise(page, 'Full disk');
-      await waitForVerdict('.bad', 'unhealthy');
-      await page.locator('.topology').getByText('unhealthy', { exact: true }).waitFor();
+      await waitForVerdict('.warn', healthLabels.en.degraded);
+      await mapPart(page, 'worker-2').locator('.fault.bad').first().waitFor();
       await openPage(page, 'Nodes');
       await page.getByRole('row').filter({ hasText: 'worker-2' }).locator('.chip.bad').waitFor();
       await checkScreen('health-nodes', '.node-row');
@@ -90,11 +94,14 @@ describe.skipIf(browser === undefined)(
       await openStep(page, dir, 'hand-over');
       await page
         .locator('.report')
-        .getByText(/^Health check at .*: unhealthy\.$/)
+        .getByText(/^Health check at .*: degraded\.$/)
         .waitFor();
+      const titles = await page.locator('main .panel > .title h2').allInnerTexts();
+      const { connect, report, files } = handoverMessages.en;
+      expect([...titles.slice(0, 2), titles.at(-1)]).toEqual([connect, report, files]);
       const { content } = await captureDownload(page, () => button('Create the document').click());
       const [cover = '', rest = ''] = new PizZip(content).file('word/document.xml')?.asText().split('w:type="page"') ?? [];
-      expect(cover).toMatch(/: unhealthy\..*Is the cluster working\? No\./);
+      expect(cover).toMatch(/: degraded\..*Is the cluster working\? Yes, but degraded/);
       expect(rest.replace(/<[^>]*>/g, '')).toMatch(/Open issues.*worker-2.*Renewal dates/);
 
       await ui.api['practice.mend']({ dir, host: 'worker-2', fault: 'disk-full' }, signal);

@@ -1,9 +1,14 @@
 import type { Page } from 'playwright';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { drillPageMessages } from '../../renderer/features/drill/words.ts';
+import { operationButtonLabel } from '../../renderer/locales/operations.ts';
+import { healthLabels } from '../../shared/health/problems/labels.ts';
+import { drain } from '../../shared/plan/steps/node-lifecycle.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
 import { openUi, type UiSession, captureScreen, captureDownload, findSeriousA11yViolations } from './browser.ts';
 import { provideBrowser } from './prerequisites.ts';
 import {
+  chooseAction,
   selectOption,
   countClicks,
   startExercise,
@@ -99,6 +104,8 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await confirmOperation(page, 'Start the drill');
     await page.getByRole('link', { name: /report$/ }).click();
     await page.locator('.note', { hasText: /^Simulated: .* passed/ }).scrollIntoViewIfNeeded();
+    const { latest, faults } = drillPageMessages.en;
+    await expect.poll(() => page.locator('main h2').allInnerTexts()).toEqual([latest, faults]);
     await checkScreen(page, 'drill-simulated', '.drill-timelines svg');
     await openOverview(page);
     const clicksToBackup = await countClicks(page, async () => {
@@ -134,7 +141,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await click(page, 'Verify now');
     await expectSuccess(page, 'Cluster verified', 'Verification', 'healthy');
 
-    await click(page, 'Shut down…');
+    await chooseAction(page, operationButtonLabel('shut-down', 'en'));
     await confirmOperation(page, 'Shut down', 'practice');
     await expectSuccess(page, 'Cluster shut down', 'Shutdown', 'shut down');
     await checkScreen(page, 'status-shut-down', '.to-do');
@@ -151,7 +158,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await waitForHeading(page, 'Cluster shut down');
 
     await openOverview(page);
-    await click(page, 'Delete this cluster…');
+    await chooseAction(page, operationButtonLabel('reset', 'en'));
     await confirmOperation(page, 'Delete cluster', 'practice');
     await waitForHeading(page, 'Cluster deleted');
     await page.getByRole('link', { name: 'Go to the backups' }).click();
@@ -221,6 +228,9 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await waitForHeading(page, 'Cluster upgraded');
     await page.getByText('Kubernetes is at 1.37.3 on all masters.').waitFor();
     await checkScreen(page, 'result-upgrade', '.matrix');
+    await expect.poll(() => page.getByRole('rowheader').allInnerTexts()).toEqual(['master-1', 'worker-1']);
+    await expect.poll(() => page.locator('.matrix .rows .version').allInnerTexts()).toEqual(['1.37.3', '1.37.3']);
+    await page.getByRole('columnheader', { name: drain.heading?.en ?? '', exact: true }).waitFor();
     await expectSuccess(page, 'Cluster upgraded', 'Upgrade', 'healthy');
     await page.locator('.gauges').getByText('Kubernetes 1.37.3').waitFor();
 
@@ -297,7 +307,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await expectSuccess(page, 'Nodes added: worker-2', 'Scale-out: worker-2', 'healthy');
 
     await startExercise(page, 'Full disk');
-    await waitForState(page, 'unhealthy');
+    await waitForState(page, healthLabels.en.degraded);
     await click(page, 'Repair the simulated fault');
     await waitForState(page, 'healthy');
 

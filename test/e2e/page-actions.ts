@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
+import { overviewMessages } from '../../renderer/locales/overview.ts';
 import { parseInventory } from '../../shared/needs/inventory.ts';
 
 /** Called for each screen; `readySelector` matches once the screen is complete. */
@@ -190,6 +191,22 @@ export async function openOverview(page: Page): Promise<void> {
   await openPage(page, 'Overview');
   await page.locator('.seen-state').waitFor();
 }
+
+/** Chooses an operation from the overview's menu. */
+export async function chooseAction(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: overviewMessages.en.actions.open, exact: true }).click();
+  await page.getByRole('menuitem', { name, exact: true }).click();
+}
+
+/** The overview's next step, with the page's primary button. */
+export const nextStep = (page: Page): Locator => page.locator('.to-do.first');
+
+/** The cluster's health in a word, at the top of the overview. */
+export const verdict = (page: Page): Locator => page.locator('.seen-state .said .chip');
+
+/** A host or another part of the overview's map. */
+export const mapPart = (page: Page, name: string): Locator =>
+  page.getByRole('region', { name: overviewMessages.en.map.title }).getByRole('group', { name, exact: true });
 
 /** Starts one of the exercises of practice. */
 export async function startExercise(page: Page, name: string): Promise<void> {

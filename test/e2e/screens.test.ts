@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addOnIds } from '../../shared/components/chosen.ts';
 import { listSettings } from '../../renderer/components/settings.ts';
 import { gridColumns } from '../../renderer/features/nodes/grid-model.ts';
+import { consoleMessages } from '../../renderer/locales/console.ts';
 import { routeToHash, type Route } from '../../renderer/router/route.ts';
 import {
   collectPageErrors,
@@ -12,6 +13,7 @@ import {
   captureDownload,
   findSeriousA11yViolations,
 } from './browser.ts';
+import { chooseAction } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 import { findA11yTreeProblems } from './screen-reader.ts';
 import { serveMockUi, type MockUiServer } from './mock-ui-server.ts';
@@ -81,7 +83,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
     'a repair shows a manual edit once, as a diff, and undoes it only on request',
     async () => {
       await open({ page: 'cluster', dir });
-      await page.getByRole('button', { name: 'Repair…' }).click();
+      await chooseAction(page, consoleMessages.en.repair);
       const dialog = page.getByRole('dialog');
       const keptEdits = dialog.getByRole('list', { name: 'Manual edits that are kept' }).getByRole('listitem');
       await expect.poll(() => keptEdits.locator('.added').innerText()).toContain('--profiling=<b>true</b>');

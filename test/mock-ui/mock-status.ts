@@ -12,6 +12,8 @@ import type { SavedBackup } from '../../shared/contract/clusters.ts';
 export function mockClusterStatus(nodes: readonly NodeDraft[]): ClusterStatus {
   const masters = nodes.filter(({ roles }) => roles !== 'worker').map(({ name }) => name);
   const unreachable = masters.at(-1) ?? '';
+  // only a large cluster has these faults
+  const notReady = nodes.filter((_, index) => index % 90 === 89).map(({ name }) => name);
   return {
     at: Date.now(),
     state: { kind: 'degraded', away: [{ host: unreachable, how: 'unreached' }] },
@@ -30,6 +32,17 @@ export function mockClusterStatus(nodes: readonly NodeDraft[]): ClusterStatus {
           severity: 'critical',
           problem: problem('health.host-unreachable', { node: 'other' }, { host: unreachable }),
         },
+        ...notReady.map((host): HealthFinding => ({
+          question: 'works',
+          severity: 'critical',
+          problem: problem('health.node-not-ready', { node: host, reason: 'Kubelet stopped posting node status.' }, { host }),
+        })),
+        ...notReady.slice(0, 1).map((): HealthFinding => ({
+          question: 'works',
+          severity: 'critical',
+          path: { from: ['w7'], to: masters, traffic: 'TCP 6443' },
+          problem: problem('health.endpoint-down', { address: '10.0.0.5:6443' }),
+        })),
         // a distinct finding for each worker, so that a large cluster has hundreds
         ...nodes.slice(masters.length).map(({ name: host }, index): HealthFinding => ({
           question: 'works',
@@ -44,7 +57,13 @@ export function mockClusterStatus(nodes: readonly NodeDraft[]): ClusterStatus {
       const base = { name, hostname: name, address, reached, roles: [roles === 'worker' ? roles : ('master' as const)] };
       return reached ? { ...base, belongs: 'here', usage } : { ...base, belongs: 'unknown' };
     }),
-    nodes: nodes.map(({ name, address }) => ({ name, uid: name, ready: name !== unreachable, address, version: 'v1.34.4' })),
+    nodes: nodes.map(({ name, address }) => ({
+      name,
+      uid: name,
+      ready: name !== unreachable && !notReady.includes(name),
+      address,
+      version: 'v1.34.4',
+    })),
     etcd: masters.map((host, index) =>
       host === unreachable
         ? { host, state: 'unknown' }

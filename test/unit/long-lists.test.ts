@@ -9,7 +9,7 @@ const shortLists: Readonly<Record<string, string>> = {
   'renderer/features/adopt/care-dialog.tsx': 'a few steps for each master',
   'renderer/features/adopt/operations-panel.tsx': 'six operations',
   'renderer/features/console/health-answers.tsx': 'a line for each master',
-  'renderer/features/console/advice-list.tsx': 'one line for each kind of advice',
+  'renderer/features/console/overview.tsx': 'one line for each kind of next step',
   'renderer/features/renew/renew-dialog.tsx': 'one line for each kind of host',
   'renderer/features/cluster/certificate-expiry.tsx': 'three dates',
   'renderer/features/cluster/vault-panel.tsx': 'the unlock methods of one vault',

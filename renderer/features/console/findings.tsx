@@ -3,8 +3,10 @@ import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
 import { healthLabels } from '../../../shared/health/problems/labels.ts';
 import { explainForUi } from '../../../shared/problems/problem.ts';
 import { selectMessages } from '../../../shared/model/front-end-message.ts';
+import { JumpTarget, jumpTo } from '../../components/jump-button.tsx';
 import { useLongList } from '../../components/long-list.tsx';
 import { Prose } from '../../components/prose.tsx';
+import { Remedy } from '../../components/remedy.tsx';
 import { groupByKey, type NonEmptyGroup } from '../../components/group-by-key.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { useCauses } from '../../components/use-causes.ts';
@@ -17,7 +19,13 @@ import { severityTones } from './tones.ts';
 import { endpointHostStatuses } from '../../../shared/cluster/status.ts';
 
 const findingKey = ({ severity, problem: { code, params, evidence } }: HealthFinding) => [severity, code, params, evidence];
-const affectedHosts = (group: readonly HealthFinding[]): string[] => group.flatMap(({ problem }) => problem.host ?? []);
+const affectedHosts = (group: readonly HealthFinding[]): string[] => [
+  ...new Set(group.flatMap(({ problem, hosts = [] }) => problem.host ?? hosts)),
+];
+
+const elementId = 'findings';
+
+export const showFindings = (): void => jumpTo(elementId);
 
 /** The findings of the health check, the most severe first, with one row for identical findings on several hosts. */
 export function Findings({ findings }: { readonly findings: readonly HealthFinding[] }) {
@@ -31,7 +39,7 @@ export function Findings({ findings }: { readonly findings: readonly HealthFindi
     return [healthLabels[language].severities[severity], ...affectedHosts(group), what, found, problem.code].join(' ');
   };
   return (
-    <div className="health-findings">
+    <JumpTarget className="health-findings" id={elementId}>
       <TablePanel
         title={messages.findings}
         headerExtra={<span className="chip number">{findings.length}</span>}
@@ -41,7 +49,7 @@ export function Findings({ findings }: { readonly findings: readonly HealthFindi
       >
         {(group) => <Row key={JSON.stringify(findingKey(group[0]))} group={group} />}
       </TablePanel>
-    </div>
+    </JumpTarget>
   );
 }
 
@@ -74,7 +82,7 @@ function Row({ group }: { readonly group: NonEmptyGroup<HealthFinding> }) {
       <td>
         {[...new Set([...remedies, ...causeRemedies])].map((remedy) => (
           <div key={remedy}>
-            <Prose text={remedy} />
+            <Remedy text={remedy} host={group.length === 1 ? problem.host : undefined} />
           </div>
         ))}
       </td>

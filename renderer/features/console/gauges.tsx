@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { latestBackupTime, type ClusterStatus, findUpstreamSupport } from '../../../shared/cluster/status.ts';
 import { findCertificatePurpose } from '../../../shared/cluster/certificates/purpose.ts';
+import { Icon } from '../../components/icon.tsx';
 import { DiskMeter, Meter, usedPercent } from '../../components/meter.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
 import { expiryWarningDays } from '../../components/handover-tables.tsx';
@@ -9,15 +10,27 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { purposeMessages } from '../../locales/purposes.ts';
 import { commonMessages } from '../../locales/shared.ts';
 import { statusPageMessages } from '../../locales/status.ts';
+import { routeToHash, type ScreenName } from '../../router/route.ts';
+import { useCluster } from '../../store/use-cluster.tsx';
+import type { IconName } from '../../theme/icons.ts';
+import { diagnosticsMessages } from '../diagnostics/words.ts';
+import type { WorkloadSummary } from '../diagnostics/workload-summary.ts';
 
-/** Summary cards: Ready nodes, the latest backup, the next certificate to expire, and the fullest etcd disk. */
-export function Gauges({ status }: { readonly status: ClusterStatus }) {
+/** Summary cards: Ready nodes, workloads, the latest backup, the next certificate to expire, and the fullest etcd disk. */
+export function Gauges({
+  status,
+  workloads,
+}: {
+  readonly status: ClusterStatus;
+  readonly workloads: WorkloadSummary | undefined;
+}) {
   const { at: checkedAt, expires: nextExpiry, etcdDisks, hosts, nodes, scheduled: scheduledBackups } = status;
   const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduledBackups?.latest?.at ?? 0);
   const messages = useMessages(statusPageMessages);
   const common = useMessages(commonMessages);
   const handoverLabels = useMessages(handoverMessages);
   const purposeLabels = useMessages(purposeMessages);
+  const workloadsTitle = useMessages(diagnosticsMessages).banner.title;
   const language = useLanguage();
   const purposeLabel = (certificate: string) => {
     const purpose = findCertificatePurpose(certificate);
@@ -30,19 +43,34 @@ export function Gauges({ status }: { readonly status: ClusterStatus }) {
   return (
     <div className="gauges">
       <Gauge
+        icon="server"
+        step="node-status"
         name={messages.nodesReady}
         value={nodes ? messages.nodesOf(nodes.filter(({ ready }) => ready).length, hosts.length) : messages.unknown}
       >
         {support && <small className="quiet">Kubernetes {support.version}</small>}
       </Gauge>
+      {workloads && (
+        <Gauge
+          icon="pulse"
+          step="diagnostics"
+          name={workloadsTitle}
+          value={workloads.lines[0] ?? ''}
+          isWarning={workloads.state === 'failing' || workloads.state === 'unknown'}
+        >
+          <small className="quiet">{workloads.lines.slice(1).join(' · ')}</small>
+        </Gauge>
+      )}
       <Gauge
+        icon="clock"
+        step="backups"
         name={messages.latestBackup}
         value={lastBackupAt === 0 ? messages.none : formatTimeAgo(checkedAt - lastBackupAt, language)}
       >
         {lastBackupAt > 0 && <small className="quiet">{formatDayAndTime(lastBackupAt, language)}</small>}
       </Gauge>
       {nextExpiry !== undefined && (
-        <Gauge name={messages.certificates} value={handoverLabels.days(days)}>
+        <Gauge icon="seal" step="certificates" name={messages.certificates} value={handoverLabels.days(days)}>
           <Meter
             share={
               (Date.parse(nextExpiry.until) - checkedAt) / Math.max(1, Date.parse(nextExpiry.until) - Date.parse(nextExpiry.from))
@@ -60,7 +88,7 @@ export function Gauges({ status }: { readonly status: ClusterStatus }) {
         </Gauge>
       )}
       {fullest !== undefined && (
-        <Gauge name={messages.etcdDisk} value={space}>
+        <Gauge icon="database" step="node-status" node={fullest.host} name={messages.etcdDisk} value={space}>
           <DiskMeter free={fullest.free} size={fullest.size} label={`${messages.etcdDisk}: ${space}`} />
           <small className="quiet">{messages.fullest(fullest.host)}</small>
         </Gauge>
@@ -69,10 +97,27 @@ export function Gauges({ status }: { readonly status: ClusterStatus }) {
   );
 }
 
-const Gauge = ({ name, value, children }: { readonly name: string; readonly value: string; readonly children: ReactNode }) => (
-  <div className="gauge panel">
-    <span className="quiet">{name}</span>
-    <strong className="number">{value}</strong>
-    {children}
-  </div>
-);
+interface GaugeProps {
+  readonly icon: IconName;
+  readonly name: string;
+  readonly value: string;
+  /** The page with the details. */
+  readonly step: ScreenName;
+  readonly node?: string;
+  readonly isWarning?: boolean;
+  readonly children: ReactNode;
+}
+
+function Gauge({ icon, name, value, step, node, isWarning = false, children }: GaugeProps) {
+  const dir = useCluster(({ summary }) => summary.dir);
+  return (
+    <div className={isWarning ? 'gauge panel warn' : 'gauge panel'}>
+      <a href={routeToHash({ page: 'cluster', dir, step, node })}>
+        <Icon name={icon} />
+        {name}
+      </a>
+      <strong>{value}</strong>
+      {children}
+    </div>
+  );
+}

@@ -3,18 +3,20 @@ import { lostHosts } from '../../../shared/cluster/advice.ts';
 import { type ClusterStatus, isWorking } from '../../../shared/cluster/status.ts';
 import { allOf, type Answer, type HealthReport } from '../../../shared/cluster/health-report.ts';
 import { formatMissingComponents, formatFailureTolerance } from '../../../shared/cluster/problems/labels.ts';
-import { healthLabels } from '../../../shared/health/problems/labels.ts';
+import { formatLacking, healthLabels } from '../../../shared/health/problems/labels.ts';
 import { formatNameList } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { statusPageMessages } from '../../locales/status.ts';
 import { StatusLabel } from './status-label.tsx';
+
+const availabilityTones = { working: '', degraded: 'warn', down: 'bad', unknown: 'warn' } as const;
 
 /**
  * The three health questions (does it work, is it redundant, does it survive a reboot) and their answers, as description list
  * rows.
  */
 export function HealthAnswers({ health, status }: { readonly health: HealthReport; readonly status: ClusterStatus }) {
-  const { works, masters, tolerates: toleratedFailures, reboots } = health;
+  const { availability, masters, tolerates: toleratedFailures, reboots } = health;
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
   const questions = healthLabels[language];
@@ -30,12 +32,18 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
   const hostsWith = (answer: Answer) => reboots.filter((one) => one.comesBack === answer).map(({ host }) => host);
   return (
     <>
-      <HealthAnswer question={questions.works} answer={works} failureTone="bad" />
+      <dt>{questions.works}</dt>
+      <dd>
+        <strong className="answer">
+          <StatusLabel tone={availabilityTones[availability.state]}>{questions.states[availability.state]}</StatusLabel>
+        </strong>{' '}
+        {formatLacking(availability, language)}
+      </dd>
       <HealthAnswer question={questions.redundancy} answer={survivesMasterLoss}>
         {isWorking(status.state) &&
           (toleratedFailures > 0 || isEveryMasterRequired) &&
           formatFailureTolerance(toleratedFailures, language)}
-        {survivesMasterLoss !== 'yes' && (
+        {survivesMasterLoss !== 'yes' && !isEveryMasterRequired && (
           <ul>
             {remainingMasters.map(({ host, survives: answer, lacks: missingParts }) => (
               <li key={host}>
@@ -59,13 +67,10 @@ export function HealthAnswers({ health, status }: { readonly health: HealthRepor
 function HealthAnswer({
   question,
   answer,
-  failureTone = 'warn',
   children,
 }: {
   readonly question: string;
   readonly answer: Answer;
-  /** The colour of the answer "no". */
-  readonly failureTone?: 'warn' | 'bad';
   readonly children?: ReactNode;
 }) {
   const { answers } = healthLabels[useLanguage()];
@@ -74,7 +79,7 @@ function HealthAnswer({
       <dt>{question}</dt>
       <dd>
         <strong className="answer">
-          <StatusLabel tone={answer === 'yes' ? '' : answer === 'no' ? failureTone : 'warn'}>{answers[answer]}</StatusLabel>
+          <StatusLabel tone={answer === 'yes' ? '' : 'warn'}>{answers[answer]}</StatusLabel>
         </strong>{' '}
         {children}
       </dd>

@@ -1,40 +1,40 @@
 import { Button } from '@mantine/core';
-import { type ClusterStatus, isHealthy, isWorking, deriveDisplayState } from '../../../shared/cluster/status.ts';
-import { clusterOperations, isAllowedInState, operationOf, runTitles } from '../../../shared/operations/requests.ts';
-import { topologyFromStatus } from '../../../shared/reports/topology/cluster.ts';
-import { normalizeInput } from '../../../shared/spec/draft/normalize.ts';
+import { type ClusterStatus, deriveDisplayState } from '../../../shared/cluster/status.ts';
 import { ClusterOverview } from '../../components/handover-tables.tsx';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { StageChips } from '../../components/stage-chips.tsx';
-import { SupportButton } from '../../components/support-button.tsx';
-import { Topology } from '../../components/topology.tsx';
+import { EmptyState, Loading } from '../../components/states.tsx';
 import { UnreachableHosts } from '../../components/unreachable-hosts.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
 import { consoleMessages } from '../../locales/console.ts';
-import { runPageMessages } from '../../locales/run.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
-import { operationButtonLabel } from '../../locales/operations.ts';
+import { overviewMessages } from '../../locales/overview.ts';
 import { shellMessages } from '../../locales/shell.ts';
 import { statusPageMessages } from '../../locales/status.ts';
 import { bundleStep, routeToHash } from '../../router/route.ts';
+import { hasPending } from '../../store/pending.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import { useLiveStatus } from '../../store/use-live-status.ts';
+import { useIsOutdated, useLiveStatus } from '../../store/use-live-status.ts';
 import { hasDeploymentStarted } from '../../store/cluster.ts';
 import { TerminalButton } from '../diagnostics/terminal-button.tsx';
-import { WorkloadBanner } from '../diagnostics/workload-banner.tsx';
+import { useWorkloadSummary } from '../diagnostics/workload-summary.ts';
 import { overviewPanels } from '../operations/registry.ts';
 import { runResultDisplay } from '../operations/run-display.ts';
+import { ActionsMenu } from './actions-menu.tsx';
+import { ClusterMap } from './cluster-map.tsx';
 import { ControlPlane } from './control-plane.tsx';
 import { Findings } from './findings.tsx';
-import { OperationButton } from './operation-button.tsx';
 import { Gauges } from './gauges.tsx';
+import { StepButton, StepReason } from './next-step.tsx';
+import { chooseNextSteps, type NextStep } from './next-steps.ts';
 import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
 import { isExpectedToRun } from './tones.ts';
+import { RefreshButton, Verdict } from './verdict.tsx';
 
-/** The overview page: the cluster's health and the recommended actions. The status is polled while the page is visible. */
+/** The overview page: a picture of the cluster, its health and the next thing to do. The status is polled while the page is visible. */
 export function Overview() {
   const { overview } = useMessages(shellMessages);
   const messages = useMessages(handoverMessages);
@@ -68,130 +68,112 @@ export function Overview() {
         {facts}
       </Screen>
     );
-  const isDown = status !== undefined && !isWorking(status.state);
   return (
     <Screen
       title={overview}
       headerExtra={
         <span className="buttons">
-          {isDeployed && (
-            <>
-              <OperationButton
-                disabled={status !== undefined && !mayRepair(status)}
-                buildRequest={() => ({ operation: 'repair' })}
-              >
-                {consoleLabels.repair}
-              </OperationButton>
-              <OperationButton
-                disabled={status !== undefined && !isAllowedInState(status.state.kind, 'back-up')}
-                buildRequest={(name) => ({ operation: 'back-up', name })}
-              >
-                {operationButtonLabel('back-up', language)}
-              </OperationButton>
-              <OperationButton disabled={isDown} buildRequest={() => ({ operation: 'add-nodes' })}>
-                {consoleLabels.add.openDialogButton}
-              </OperationButton>
-              <TerminalButton />
-              {/* address change: hidden if healthy, but shown before the first status, which unreachable hosts delay */}
-              {(status === undefined || !isHealthy(status)) && (
-                <OperationButton buildRequest={() => ({ operation: 'move' })}>{consoleLabels.move}</OperationButton>
-              )}
-            </>
-          )}
-          <SupportButton />
+          <RefreshButton />
+          {isDeployed && <TerminalButton />}
+          <ActionsMenu status={status} />
         </span>
       }
     >
-      <LatestRun status={status} />
       <ProblemList problems={live.problems} retry={live.refresh} />
-      <StatePanel live={live} />
-      {status !== undefined && <StatusPanels status={status} />}
+      <FirstScreen status={status} />
+      {status !== undefined && <Details status={status} />}
       {facts}
     </Screen>
   );
 }
 
-const mayRepair = (status: ClusterStatus): boolean =>
-  isAllowedInState(status.state.kind, 'repair') && deriveDisplayState(status) !== 'shut-down';
-
-/** A banner for a run that is in progress or did not finish. */
-function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
+/** The verdict with the next step, the map, the state and the figures. */
+function FirstScreen({ status }: { readonly status: ClusterStatus | undefined }) {
   const messages = useMessages(statusPageMessages);
-  const runLabels = useMessages(runPageMessages);
-  const language = useLanguage();
-  const { dir, stage, run } = useCluster(({ summary }) => summary);
-  if (run === undefined || stage === 'finished') return null;
-  const { operation } = run;
-  const restoresHealth = operation !== undefined && operationOf({ operation }).display?.restoresHealth;
-  // hide the failure of a run that was to restore health, if the cluster is healthy by now
-  if (restoresHealth && stage !== 'running' && status && isHealthy(status)) return null;
-  const { name, running, failed } = runTitles(run, language);
-  const stoppedTitle = run.outcome === 'cancelled' ? runLabels.cancelled(name) : runLabels.interrupted(name);
-  const runningTitle = run.paused === true ? runLabels.pausedTitle(name) : running;
+  const { checkingWorkloads, workloadsUnknown } = useMessages(overviewMessages);
+  const { isLoading, problems } = useLiveStatus();
+  const isStale = useIsOutdated();
+  const { stage, run } = useCluster(({ summary }) => summary);
+  const shouldRun = status !== undefined && isExpectedToRun(status);
+  const workloads = useWorkloadSummary(shouldRun ? status : undefined);
+  const [first, ...later] = chooseNextSteps({
+    ...{ stage, run, status: isStale ? undefined : status },
+    hasPendingChanges: useCluster(hasPending),
+    hasFailingWorkloads: workloads.state === 'failing',
+  });
+  const hasFailed = problems.length > 0;
+  // what is said if there is no step
+  const chooseHint = (): string => {
+    if (isStale || status === undefined) return hasFailed ? messages.fixFirst : messages.stale;
+    const state = deriveDisplayState(status);
+    if (state !== 'standing' || workloads.state === 'ready') return messages.stateExplanations[state][1];
+    return workloads.state === 'loading' ? checkingWorkloads : workloadsUnknown;
+  };
+  const verdict = <Verdict step={first} isStale={isStale} hint={chooseHint()} />;
+  if (status === undefined)
+    return (
+      <>
+        {verdict}
+        <Panel>
+          {isLoading ? (
+            <Loading label={messages.loading} />
+          ) : (
+            <EmptyState title={messages.notChecked} lead={messages.notCheckedLead} />
+          )}
+        </Panel>
+      </>
+    );
   return (
-    <div className={`banner ${stage === 'running' ? 'run' : 'warn'}`} role="status">
-      <span>{stage === 'running' ? runningTitle : stage === 'failed' ? failed : stoppedTitle}</span>
-      <Button size="xs" variant="default" component="a" href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>
-        {messages.toRun}
-      </Button>
+    <div className="overview seen-state">
+      {isStale && (hasFailed || first) && <p className="banner warn">{hasFailed ? messages.lastSeen : messages.stale}</p>}
+      {verdict}
+      <ClusterMap status={status} isStale={isStale} />
+      <div className="beside">
+        <StatePanel status={status} />
+        <LaterSteps steps={later} />
+      </div>
+      {/* 'absent' means that no host has any part of the cluster */}
+      {status.state.kind !== 'absent' && <Gauges status={status} workloads={shouldRun ? workloads : undefined} />}
     </div>
   );
 }
 
-function StatusPanels({ status }: { readonly status: ClusterStatus }) {
-  const messages = useMessages(statusPageMessages);
-  const language = useLanguage();
-  const { refresh, isLoading } = useLiveStatus();
-  const { name, stage } = useCluster(({ summary }) => summary);
-  // prefer the last applied spec: the draft may have unapplied edits
-  const endpoint = useCluster(({ record, draft }) =>
-    record
-      ? `${record.spec.endpoint.address}:${record.spec.endpoint.port}`
-      : `${normalizeInput(draft.endpoint.address)}:${normalizeInput(draft.endpoint.port) || '6443'}`,
+function LaterSteps({ steps }: { readonly steps: readonly NextStep[] }) {
+  const { later } = useMessages(overviewMessages);
+  if (steps.length === 0) return null;
+  return (
+    <Panel title={later}>
+      <ul className="to-do">
+        {steps.map((step, index) => (
+          <li key={`${step.kind} ${index}`}>
+            <StepReason step={step} />{' '}
+            <span className="buttons">
+              <StepButton step={step} variant="default" />
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Panel>
   );
-  // 'absent' means that no host has any part of the cluster
-  const { kind } = status.state;
+}
+
+function Details({ status }: { readonly status: ClusterStatus }) {
+  const { refresh, isLoading } = useLiveStatus();
+  const stage = useCluster(({ summary }) => summary.stage);
   const isShutDown = deriveDisplayState(status) === 'shut-down';
   // the first finding of a cluster that is shut down only says so; any others say why it does not start
-  const healthFindings = (status.health?.findings ?? []).filter(
+  const findings = (status.health?.findings ?? []).filter(
     ({ problem }) => !isShutDown || problem.code !== 'health.cluster-state',
   );
-  const findingsPanel = (!isShutDown || healthFindings.length > 0) && <Findings findings={healthFindings} />;
   return (
     <>
-      {isExpectedToRun(status) && <WorkloadBanner status={status} />}
-      {!isHealthy(status) && findingsPanel}
-      {kind !== 'absent' && <Gauges status={status} />}
-      {isHealthy(status) && findingsPanel}
+      <Findings findings={findings} />
       {!isShutDown && <UnreachableHosts problems={status.problems} onRetry={refresh} isRetrying={isLoading} />}
-      {!isShutDown && kind !== 'absent' && <ControlPlane status={status} />}
-      {!isShutDown && (
-        <Panel title={messages.topology}>
-          <Topology cluster={topologyFromStatus(status, endpoint)} />
-        </Panel>
-      )}
+      {!isShutDown && status.state.kind !== 'absent' && <ControlPlane status={status} />}
       <SkippedSteps steps={status.skipped} />
       {isExpectedToRun(status) &&
         stage !== 'running' &&
         overviewPanels.map((OperationPanel, index) => <OperationPanel key={index} />)}
-      {kind !== 'absent' && (
-        <div className="buttons">
-          {clusterOperations.map(
-            ({ button, allowedIn }) =>
-              button &&
-              (button.shownIn ?? allowedIn).includes(kind) && (
-                <OperationButton key={button.request.operation} buildRequest={() => button.request}>
-                  {operationButtonLabel(button.request.operation, language)}
-                </OperationButton>
-              ),
-          )}
-          {isAllowedInState(kind, 'reset') && (
-            <OperationButton variant="outline" buildRequest={() => ({ operation: 'reset', cluster: name })}>
-              {operationButtonLabel('reset', language)}
-            </OperationButton>
-          )}
-        </div>
-      )}
     </>
   );
 }

@@ -1,110 +1,29 @@
-import { Button } from '@mantine/core';
-import { listFaults } from '../../../shared/cluster/health-report.ts';
 import { type ClusterStatus, deriveDisplayState } from '../../../shared/cluster/status.ts';
 import { useLongList } from '../../components/long-list.tsx';
 import { Panel } from '../../components/panel.tsx';
-import { EmptyState, Loading } from '../../components/states.tsx';
-import { useNow } from '../../components/use-now.ts';
-import { formatTimeAgo, formatClockTime, formatDay, formatDayAndTime } from '../../locales/format.ts';
+import { formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { statusPageMessages } from '../../locales/status.ts';
-import { routeToHash } from '../../router/route.ts';
-import { useCluster } from '../../store/use-cluster.tsx';
 import { HealthAnswers } from './health-answers.tsx';
-import { isRunningNormally, isUndeployed, statusHeadline, isCoveredByVerdict } from './tones.ts';
-import { isOutdated, type LiveStatus, type StatusSnapshot } from '../../store/use-live-status.ts';
-import { hasPending } from '../../store/pending.ts';
-import { type Advice, recommendActions } from '../../../shared/cluster/advice.ts';
-import { AdviceList } from './advice-list.tsx';
+import { isCoveredByVerdict } from './tones.ts';
 
-/** The cluster's health, the recommended actions, the time of the last check, and a refresh button. */
-export function StatePanel({ live }: { readonly live: LiveStatus }) {
-  const messages = useMessages(statusPageMessages);
-  const { snapshot, isLoading, refresh, cancel } = live;
-  return (
-    <Panel
-      title={messages.state}
-      headerExtra={
-        <span className="buttons">
-          {isLoading && snapshot !== undefined && (
-            <span className="quiet" role="status">
-              {messages.loading}
-            </span>
-          )}
-          {/* one button, so that it keeps the focus */}
-          <Button size="xs" variant="default" onClick={isLoading ? cancel : refresh}>
-            {isLoading ? messages.cancel : messages.refresh}
-          </Button>
-        </span>
-      }
-    >
-      {snapshot !== undefined ? (
-        <ObservedState snapshot={snapshot} live={live} />
-      ) : isLoading ? (
-        <Loading label={messages.loading} />
-      ) : (
-        <EmptyState title={messages.notChecked} lead={messages.notCheckedLead} />
-      )}
-    </Panel>
-  );
-}
-
-/** Routine maintenance advice, which does not address a failure. */
-const routineAdvice: readonly Advice['kind'][] = ['uncordon', 'back-up', 'upgrade'];
-
-function ObservedState({
-  snapshot: { status, receivedAt },
-  live,
-}: {
-  readonly snapshot: StatusSnapshot;
-  readonly live: LiveStatus;
-}) {
+/** What the cluster's state means, and the answers of the health check. */
+export function StatePanel({ status }: { readonly status: ClusterStatus }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
   const displayState = deriveDisplayState(status);
   const [explanation, nextAction] = messages.stateExplanations[displayState];
-  const { health } = status;
-  const { label, tone } = statusHeadline(status, language);
-  const now = useNow(true);
-  const running = useCluster(({ summary }) => summary.stage === 'running');
-  const dir = useCluster(({ summary }) => summary.dir);
-  const isPending = useCluster(hasPending);
-  const hasFailed = live.problems.length > 0;
-  const isStale = isOutdated(live, now);
-  const advice = isStale || running ? [] : recommendActions(status);
-  // in these states the advice replaces the generic hint
-  const hasSpecificAdvice =
-    advice.some(({ kind }) => isRunningNormally(displayState) || !routineAdvice.includes(kind)) &&
-    (isCoveredByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(displayState));
-  const hasFaults = health !== undefined && listFaults(health).length > 0;
-  const genericHint =
-    hasFaults && isCoveredByVerdict(status)
-      ? messages.resolve
-      : isRunningNormally(displayState) && isPending
-        ? messages.applyFirst
-        : nextAction;
+  const { health, condition } = status;
   return (
-    <div className="seen-state">
-      <div className="said">
-        {/* a stale status is not shown in green */}
-        <strong className={`chip ${isStale && tone === 'ok' ? '' : tone}`} role="status">
-          {label}
-        </strong>
-        <span className="quiet">
-          {messages.checkedAt(
-            `${formatDay(status.at, language)} ${formatClockTime(status.at, language)}`,
-            formatTimeAgo(now - receivedAt, language),
-          )}
-        </span>
-      </div>
-      {isStale && <p className="old">{hasFailed ? messages.lastSeen : messages.stale}</p>}
-      <dl>
+    <Panel title={messages.state}>
+      <dl className="state-answers">
         {!isCoveredByVerdict(status) && (
           <>
             <dt>{messages.meaning}</dt>
             <dd>
-              {explanation}{' '}
-              {status.condition?.kind === 'shut-down' && messages.shutDownAt(formatDayAndTime(status.condition.at, language))}
+              {explanation} {condition?.kind === 'shut-down' && messages.shutDownAt(formatDayAndTime(condition.at, language))}
+              {/* these states need more than the next step's button */}
+              {(displayState === 'silent' || displayState === 'locked-out') && nextAction}
             </dd>
           </>
         )}
@@ -114,16 +33,8 @@ function ObservedState({
             <StateDetails status={status} />
           </>
         )}
-        <dt>{messages.next}</dt>
-        <dd>
-          {!hasSpecificAdvice && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : genericHint)}{' '}
-          {!isStale && !running && isUndeployed(displayState) && (
-            <a href={routeToHash({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
-          )}
-          {advice.length > 0 && <AdviceList advice={advice} />}
-        </dd>
       </dl>
-    </div>
+    </Panel>
   );
 }
 

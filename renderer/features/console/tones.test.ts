@@ -4,8 +4,8 @@ import { type ClusterStatus, deriveDisplayState } from '../../../shared/cluster/
 import type { HealthFinding, HealthReport } from '../../../shared/cluster/health-report.ts';
 import { problem } from '../../../shared/problems/problem.ts';
 import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
-import { topologyFromStatus } from '../../../shared/reports/topology/cluster.ts';
 import { statusPageMessages } from '../../locales/status.ts';
+import { buildMapModel } from './map-model.ts';
 import { buildNodeRows } from './node-rows.ts';
 import { statusHeadline, isExpectedToRun } from './tones.ts';
 
@@ -55,6 +55,13 @@ test('the cluster status is green only if the health check reports healthy', () 
   expect(statusHeadline({ ...healthyStatus, health: undefined }, 'en').tone).toBe('warn');
 });
 
+test('a cluster that serves without a master is degraded and amber, in any condition', () => {
+  const availability: HealthReport['availability'] = { state: 'degraded', without: [{ what: 'node', hosts: ['m3'] }] };
+  const status: ClusterStatus = { ...healthyStatus, health: { ...health, verdict: 'failing', works: 'no', availability } };
+  expect(statusHeadline(status, 'en')).toEqual({ label: 'degraded', tone: 'warn' });
+  expect(statusHeadline({ ...status, condition: { kind: 'replacement-unfinished', nodes: ['m3'] } }, 'en').tone).toBe('warn');
+});
+
 test('an unresponsive cluster is shown as unavailable only if the health check saw it fail', () => {
   const unresponsive = inState({ kind: 'silent', said: [] });
   expect(statusHeadline({ ...unresponsive, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({
@@ -72,10 +79,10 @@ const withFinding = (severity: HealthFinding['severity'], findingProblem: Health
   health: { ...health, findings: [{ question: 'works', severity, problem: { ...findingProblem, host: 'm1' } }] },
 });
 
-test('a Ready node with a full disk is flagged in the table and in the topology diagram', () => {
+test('a Ready node with a full disk is flagged in the table and on the map', () => {
   const status = withFinding('critical', problem('health.disk-low', { path: '/', free: 0, size: 80e9 }));
   expect(buildNodeRows(status)).toMatchObject([{ state: 'ready', findings: { severity: 'critical', count: 1 } }]);
-  expect(topologyFromStatus(status, '').nodes).toMatchObject([{ state: 'bad' }]);
+  expect(buildMapModel(status, false).masters).toMatchObject([{ tone: 'bad' }]);
 });
 
 test.each(['login', 'host-key'] as const)('a Ready node does not count as lost when SSH fails because of its %s', (reason) => {
@@ -100,9 +107,7 @@ test('unresponsive components are errors only in a fully deployed cluster', () =
   expect(states.map((state) => isExpectedToRun(inState(state)))).toEqual([false, false, true, true]);
 });
 
-test('the topology diagram shows hosts as planned until the deployment has finished', () => {
-  const nodeStates = (status: ClusterStatus) => topologyFromStatus(status, '').nodes.map(({ state }) => state);
-  expect(nodeStates(healthyStatus)).toEqual(['good']);
-  expect(nodeStates({ ...healthyStatus, etcd: [{ host: 'm1', state: 'unknown' }] })).toEqual(['bad']);
-  expect(nodeStates(inState({ kind: 'begun', founded: false }))).toEqual(['planned']);
+test('the map gives hosts no colour until the deployment has finished', () => {
+  const tones = (status: ClusterStatus) => buildMapModel(status, false).masters.map(({ tone }) => tone);
+  expect([tones(healthyStatus), tones(inState({ kind: 'begun', founded: true }))]).toEqual([['ok'], ['']]);
 });

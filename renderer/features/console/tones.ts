@@ -1,11 +1,11 @@
 import type { HealthFinding } from '../../../shared/cluster/health-report.ts';
 import type { Language } from '../../../shared/model/language.ts';
 import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
-import { healthLabels } from '../../../shared/health/problems/labels.ts';
+import { formatVerdict } from '../../../shared/health/problems/labels.ts';
 import { verdictTones } from '../../components/last-health.ts';
 import { type ClusterStatus, type DisplayState, deriveDisplayState } from '../../../shared/cluster/status.ts';
 
-type Tone = '' | 'ok' | 'warn' | 'bad';
+export type Tone = '' | 'ok' | 'warn' | 'bad';
 
 /**
  * The colour for each state, unless the health check has a worse verdict. `standing` means running, and `silent` unresponsive.
@@ -38,9 +38,6 @@ export const severityTones: Readonly<Record<HealthFinding['severity'], '' | 'war
   advice: '',
 };
 
-/** Whether the cluster is running, with all nodes available and no faults. */
-export const isRunningNormally = (state: DisplayState): boolean => state === 'standing';
-
 /** Whether the deployment has not started or not finished. */
 export const isUndeployed = (state: DisplayState): boolean => state === 'absent' || state === 'begun' || state === 'founded';
 
@@ -48,18 +45,22 @@ export const isUndeployed = (state: DisplayState): boolean => state === 'absent'
 export function isCoveredByVerdict(status: ClusterStatus): boolean {
   const displayState = deriveDisplayState(status);
   if (status.health === undefined) return false;
-  const isRunning = isRunningNormally(displayState) || displayState === 'unhealthy' || displayState === 'degraded';
+  const isRunning = displayState === 'standing' || displayState === 'unhealthy' || displayState === 'degraded';
   const isUnresponsive = displayState === 'silent';
   return isRunning || (isUnresponsive && status.health.verdict === 'unknown');
 }
 
-/** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green. */
+/** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green, and a cluster that serves is not red. */
 export function statusHeadline(status: ClusterStatus, language: Language): { readonly label: string; readonly tone: Tone } {
   const displayState = deriveDisplayState(status);
-  const { verdict } = status.health ?? {};
-  if (verdict && isCoveredByVerdict(status))
-    return { label: healthLabels[language].verdicts[verdict], tone: verdictTones[verdict] };
-  const tone = verdict === 'failing' && displayState !== 'shut-down' ? 'bad' : tones[displayState];
+  const { health } = status;
+  if (health && isCoveredByVerdict(status))
+    return {
+      label: formatVerdict(health, language),
+      tone: health.availability.state === 'degraded' ? 'warn' : verdictTones[health.verdict],
+    };
+  const isServing = health?.availability.state === 'degraded';
+  const tone = !isServing && health?.verdict === 'failing' && displayState !== 'shut-down' ? 'bad' : tones[displayState];
   return { label: clusterStateLabels[language][displayState] ?? displayState, tone };
 }
 

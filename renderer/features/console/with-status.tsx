@@ -2,10 +2,9 @@ import type { ReactNode } from 'react';
 import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { Loading } from '../../components/states.tsx';
-import { useNow } from '../../components/use-now.ts';
 import { useMessages } from '../../locales/language.tsx';
 import { statusPageMessages } from '../../locales/status.ts';
-import { isOutdated, useLiveStatus } from '../../store/use-live-status.ts';
+import { useIsOutdated, useLiveStatus } from '../../store/use-live-status.ts';
 
 /** Renders content that needs the cluster's status, or else a loading indicator or the error. */
 export function WithStatus({ children }: { readonly children: (status: ClusterStatus) => ReactNode }) {
@@ -22,5 +21,5 @@ export function WithStatus({ children }: { readonly children: (status: ClusterSt
 
 function Outdated() {
   const messages = useMessages(statusPageMessages);
-  return isOutdated(useLiveStatus(), useNow(true)) && <p className="banner warn">{messages.lastSeen}</p>;
+  return useIsOutdated() && <p className="banner warn">{messages.lastSeen}</p>;
 }

@@ -32,6 +32,12 @@ export function useFailures(status: ClusterStatus | undefined): LiveFailures {
   );
   const problems = stream.state === 'failed' ? stream.problems : undefined;
   if ((apiMaster === '' || problems !== undefined) && failures !== undefined) setFailures(undefined);
+  const isUnknown = status !== undefined && (apiMaster === '' || problems !== undefined);
+  useEffect(() => {
+    // for the sidebar
+    const { workloads = 0, pods = 0, claims = 0 } = failures?.counts ?? {};
+    if (failures || isUnknown) store.setState({ failingWorkloads: workloads + pods + claims });
+  }, [store, failures, isUnknown]);
   const refresh = () => setAttempt((previous) => previous + 1);
   useEffect(() => {
     if (problems?.every(mayRetry) !== true) return undefined;

@@ -1,6 +1,3 @@
-import { faultsByHost } from '../../cluster/advice.ts';
-import { type ClusterStatus, endpointHostStatuses, type MemberStatus } from '../../cluster/status.ts';
-import { endpointHostTypeOfHost } from '../../spec/endpoint-hosts.ts';
 import type { ExtraHosts } from '../../components/endpoint/extra-hosts.ts';
 
 /** `planned`: not deployed yet. `busy`: a step is running on the host. */
@@ -13,7 +10,6 @@ export interface DrawnNode {
   readonly addressV6?: string | undefined;
   readonly master: boolean;
   readonly state: DrawnState;
-  readonly extraRoles?: readonly ('etcdLeader' | 'vipHolder')[];
 }
 
 /** What a drawing of a cluster shows. */
@@ -34,55 +30,3 @@ export const drawnEndpointHost = ({ labels }: ExtraHosts, address: string, state
   master: false,
   state,
 });
-
-/**
- * Builds the drawing's model from a cluster's status. A host is `good` only if everything on it is healthy. Until the deployment
- * has finished, no host is `good` or `bad`.
- * @param endpoint the API endpoint
- */
-export function topologyFromStatus(status: ClusterStatus, endpoint: string): DrawnCluster {
-  const { state, hosts, nodes, etcd, apiServers, vip } = status;
-  const members = new Map(etcd.map((member) => [member.host, member]));
-  const apis = new Map(apiServers.map(({ host, state }) => [host, state]));
-  const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
-  const faults = faultsByHost(status);
-  // `begun` is a deployment that has started but not finished
-  const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
-  const toDrawnState = (isReached: boolean, isGood: boolean): DrawnState =>
-    !isReached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad';
-  const vipRole = (host: string): 'vipHolder'[] => (vip?.holders.includes(host) ? ['vipHolder'] : []);
-  return {
-    endpoint,
-    endpointHosts: endpointHostStatuses(status).map(({ host, address, state: balancerState, pool: backends }) => ({
-      ...drawnEndpointHost(
-        endpointHostTypeOfHost(host),
-        address,
-        toDrawnState(balancerState !== 'unknown', backends.length === apiServers.length),
-      ),
-      extraRoles: vipRole(host),
-    })),
-    nodes: hosts.map(
-      ({ name, address, nodeAddress = address, nodeAddressV6, reached: isReachable, belongs: membership }): DrawnNode => {
-        const member = members.get(name);
-        const isInThisCluster = membership === 'here';
-        const isApiHealthy = (apis.get(name) ?? 'answers') === 'answers';
-        const isGood =
-          isInThisCluster &&
-          !faults.has(name) &&
-          ready.get(name) !== false &&
-          (member === undefined || member.state === 'healthy') &&
-          isApiHealthy;
-        return {
-          name,
-          address: nodeAddress,
-          ...(nodeAddressV6 !== undefined && { addressV6: nodeAddressV6 }),
-          master: apis.has(name),
-          state: toDrawnState(isReachable, isGood),
-          extraRoles: [...(isLeader(member) ? (['etcdLeader'] as const) : []), ...vipRole(name)],
-        };
-      },
-    ),
-  };
-}
-
-const isLeader = (member: MemberStatus | undefined): boolean => member !== undefined && 'leads' in member && member.leads;

@@ -1,11 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { buildObservedHosts, buildTestRecord } from '../../../test/fixtures/cluster.ts';
-import { lvsSpec, runningDirector } from '../../../test/fixtures/directors.ts';
-import { clusterUid } from '../../../test/fixtures/site.ts';
-import { buildClusterStatus } from '../../cluster/status.ts';
 import { emptyDraft, emptyNode } from '../../spec/draft/draft.ts';
-import { type DrawnNode, type DrawnState, topologyFromStatus } from './cluster.ts';
+import type { DrawnNode, DrawnState } from './cluster.ts';
 import { topologyFromDraft } from './draft.ts';
 import { drawTopology } from './drawing.ts';
 import { svgText } from './svg.ts';
@@ -15,33 +11,18 @@ const nodes = (count: number, state: DrawnState = 'good'): DrawnNode[] =>
 const render = (all: readonly DrawnNode[], endpoint = '10.0.0.5:6443') =>
   svgText(drawTopology({ endpoint, nodes: all, pods: '10.244.0.0/16' }, 'en'));
 
-test('draws the endpoint, every node, the VIP holder and the etcd leader', () => {
-  const [first, ...others] = nodes(5);
-  if (first === undefined) throw new Error('there is one');
-  const text = render([{ ...first, extraRoles: ['etcdLeader', 'vipHolder'] }, ...others]);
-  for (const part of ['10.0.0.5:6443', '10.244.0.0/16', ...others.map(({ name }) => `>${name}<`)]) expect(text).toContain(part);
-  expect(text).toContain('etcd leader, VIP');
+test('draws the endpoint and every node', () => {
+  const all = nodes(5);
+  const text = render(all);
+  for (const part of ['10.0.0.5:6443', '10.244.0.0/16', ...all.map(({ name }) => `>${name}<`)]) expect(text).toContain(part);
   expect(text).toContain('<title>3 masters and 2 workers; the API is reached at 10.0.0.5:6443</title>');
 });
 
-test('with LVS, the API is reached through the director that has the VIP, and each director shows its state', () => {
-  const spec = lvsSpec(3, 4);
-  const status = buildClusterStatus(spec, clusterUid, {
-    ...{ record: buildTestRecord(spec), observed: buildObservedHosts(spec), vipHolders: ['lvs-10-0-0-3'] },
-    ...{
-      endpointHosts: [runningDirector(3), runningDirector(4, [11])],
-      problems: [],
-      skipped: [],
-      backups: [],
-      mounts: new Map(),
-    },
-  });
-  const text = svgText(drawTopology(topologyFromStatus(status, '10.0.0.5:6443'), 'en'));
-  expect(text).toContain('<title>LVS · 10.0.0.3 · healthy · VIP</title>');
-  expect(text).toContain('<title>LVS · 10.0.0.4 · unhealthy</title>');
+test('with LVS, the API is reached through the directors', () => {
+  const endpointHosts = [3, 4].map((n): DrawnNode => ({ name: 'LVS', address: `10.0.0.${n}`, master: false, state: 'good' }));
+  const text = svgText(drawTopology({ endpoint: '10.0.0.5:6443', nodes: nodes(4), endpointHosts }, 'en'));
+  expect(text).toContain('<title>LVS · 10.0.0.3 · healthy</title>');
   expect(text).toContain('3 masters and 1 worker');
-  // from the VIP to that director, and on to each master
-  expect(text.match(/wire held/g)).toHaveLength(4);
 });
 
 test('draws the unhealthy nodes of a large cluster in preference to healthy nodes', () => {

@@ -44,9 +44,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
   const drawnEndpointHosts = layOutNodes(endpointHosts, hostsTop);
   const firstRow = (boxes: readonly PlacedBox[]): PlacedBox[] => boxes.filter(({ y }) => y === boxes[0]?.y);
   const toMasters = drawnEndpointHosts.flatMap((host) =>
-    firstRow(drawnMasters).map(({ x, y }) =>
-      connector(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y, holdsVip(host)),
-    ),
+    firstRow(drawnMasters).map(({ x, y }) => connector(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y)),
   );
   return svg(
     'svg',
@@ -74,7 +72,7 @@ export function drawTopology(cluster: DrawnCluster, language: Language): Svg {
     label(middle, 16, msg.clients, 'middle'),
     connector(middle, 22, middle, endpointBox.top),
     ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((placed) =>
-      connector(middle, endpointBox.top + endpointBox.height, placed.x + box.width / 2, placed.y, holdsVip(placed)),
+      connector(middle, endpointBox.top + endpointBox.height, placed.x + box.width / 2, placed.y),
     ),
     ...toMasters,
     svg(
@@ -107,8 +105,6 @@ interface PlacedBox {
   readonly y: number;
 }
 
-const holdsVip = ({ node }: PlacedBox): boolean => node?.extraRoles?.includes('vipHolder') === true;
-
 const rowsHeight = (nodes: number): number => Math.ceil(Math.min(nodes, maxBoxes) / perRow) * (box.height + box.gap);
 
 /** Lays out the nodes. If there are too many, those that need attention come first. */
@@ -135,8 +131,8 @@ function drawNode({ node, omittedCount, x, y }: PlacedBox, language: Language): 
   const msg = topologyMessages[language];
   const state = node?.state ?? 'planned';
   const [fill, stroke] = fills[state];
-  const { extraRoles = [], addressV6 = '' } = node ?? {};
-  const caption = extraRoles.length > 0 ? extraRoles.map((one) => msg[one]).join(', ') : msg.states[state];
+  const { addressV6 = '' } = node ?? {};
+  const caption = msg.states[state];
   const frame = { x, y, width: box.width, height: box.height, rx: 5, fill, stroke, 'stroke-width': node?.master ? 1.5 : 1 };
   const line = (dy: number, className: string, text: string, attributes: Svg['attributes'] = {}) =>
     svg('text', { class: className, x: x + 10, y: y + dy, fill: palette.muted, ...attributes }, text);
@@ -152,13 +148,7 @@ function drawNode({ node, omittedCount, x, y }: PlacedBox, language: Language): 
           ...(caption === '' ? [] : [line(50, captionClass, caption, { 'font-size': 11 })]),
           // the last line is the caption's if there is one; the tooltip always has the whole address
           ...(caption !== '' || addressV6 === '' ? [] : [line(50, 'address', truncateStart(addressV6, 18), { 'font-size': 11 })]),
-          svg(
-            'title',
-            {},
-            [node.name, node.address, addressV6, msg.states[state], ...extraRoles.map((one) => msg[one])]
-              .filter(Boolean)
-              .join(' · '),
-          ),
+          svg('title', {}, [node.name, node.address, addressV6, msg.states[state]].filter(Boolean).join(' · ')),
         ]),
   );
 }
@@ -171,13 +161,13 @@ const truncateStart = (text: string, length: number): string => (text.length > l
 const label = (x: number, y: number, text: string, anchor = 'start'): Svg =>
   svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: palette.muted }, text);
 
-const connector = (x1: number, y1: number, x2: number, y2: number, leadsToVipHolder = false): Svg =>
+const connector = (x1: number, y1: number, x2: number, y2: number): Svg =>
   svg('line', {
-    class: leadsToVipHolder ? 'wire held' : 'wire',
+    class: 'wire',
     x1,
     y1,
     x2,
     y2,
-    stroke: leadsToVipHolder ? palette.accent : palette.line,
-    'stroke-width': leadsToVipHolder ? 2 : 1,
+    stroke: palette.line,
+    'stroke-width': 1,
   });

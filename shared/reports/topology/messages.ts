@@ -9,8 +9,6 @@ interface TopologyMessages {
   readonly services: string;
   readonly others: (n: number) => string;
   readonly states: Readonly<Record<DrawnState, string>>;
-  readonly etcdLeader: string;
-  readonly vipHolder: string;
 }
 
 /** The labels of the cluster topology diagram. */
@@ -24,8 +22,6 @@ export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
     services: 'Services',
     others: (n) => `and ${n} more`,
     states: { good: 'healthy', busy: 'in progress', bad: 'unhealthy', unknown: 'unreachable', planned: '' },
-    etcdLeader: 'etcd leader',
-    vipHolder: 'VIP',
   },
   zh: {
     title: (masters, workers, endpoint) =>
@@ -36,7 +32,5 @@ export const topologyMessages: Readonly<Record<Language, TopologyMessages>> = {
     services: 'Service',
     others: (n) => `另有 ${n} 个`,
     states: { good: '健康', busy: '进行中', bad: '异常', unknown: '无法连接', planned: '' },
-    etcdLeader: 'etcd leader',
-    vipHolder: 'VIP',
   },
 };

@@ -1,17 +1,15 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright';
 import { serviceLogs } from '../../../../shared/cluster/node-details.ts';
-import { selectOption } from '../../../e2e/page-actions.ts';
+import { openPage, selectOption, verdict } from '../../../e2e/page-actions.ts';
 import { waitForHeadline } from './screens.ts';
 
 const timeout = 3 * 60_000;
 
-const open = (page: Page, name: string): Promise<void> =>
-  page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
-
-/** Opens the overview, which refreshes itself, and waits until it shows all these texts. */
-export async function waitForOverviewTexts(page: Page, ...texts: readonly string[]): Promise<void> {
-  await open(page, 'Overview');
+/** Opens the overview, which refreshes itself, and waits until it shows this verdict and all these texts. */
+export async function waitForOverviewTexts(page: Page, health: string, ...texts: readonly string[]): Promise<void> {
+  await openPage(page, 'Overview');
+  await verdict(page).getByText(health, { exact: true }).waitFor({ timeout });
   // a sentence shares its element with the answer that it explains
   for (const text of texts)
     await page
@@ -23,7 +21,7 @@ export async function waitForOverviewTexts(page: Page, ...texts: readonly string
 
 /** Every node is Ready, with its version, and its use of memory and disk. */
 export async function checkNodesScreen(page: Page, count: number, version: string): Promise<void> {
-  await open(page, 'Nodes');
+  await openPage(page, 'Nodes');
   const rows = page.locator('.node-row').filter({ hasText: `v${version}` });
   await rows.nth(count - 1).waitFor();
   for (const text of await rows.allInnerTexts()) assert.match(text, /\sReady\s.*%.*%/s);
@@ -59,8 +57,7 @@ export async function runReplacement(page: Page, node: string): Promise<void> {
 
 /** The names of the latest runs, newest first. */
 export async function readRunHistory(page: Page): Promise<string[]> {
-  await open(page, 'History');
-  await page.getByRole('heading', { name: 'History' }).waitFor();
+  await openPage(page, 'History');
   await page.locator('tbody tr a').first().waitFor();
   return page.locator('tbody tr td:first-child').allInnerTexts();
 }

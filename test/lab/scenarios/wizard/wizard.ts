@@ -4,6 +4,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import PizZip from 'pizzip';
 import { defaultVersion } from '../../../../shared/catalog/releases.ts';
+import { healthLabels } from '../../../../shared/health/problems/labels.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { provideBrowser } from '../../../e2e/prerequisites.ts';
 import { labSpec, off, onNode, up, type LabNode } from '../../lab.ts';
@@ -114,13 +115,18 @@ export const wizard: Scenario = {
         say(`        ${before.size} certificates`);
       });
       const waitForHealthyOverview = () =>
-        waitForOverviewTexts(page, 'healthy', '4 of 4', 'The cluster can tolerate the loss of 1 master.');
+        waitForOverviewTexts(page, healthLabels.en.verdicts.healthy, '4 of 4', 'The cluster can tolerate the loss of 1 master.');
       await screen('the overview shows a healthy cluster', '13-overview', waitForHealthyOverview);
       await screen('the node list shows memory and disk usage', '14-nodes', () => checkNodesScreen(page, nodes.length, version));
       await screen('a master’s page shows its conditions, pods, events and logs', '15-node', () => checkMasterScreen(page, 'm1'));
       await screen('m1 loses power: the overview shows that no further master may fail', '16-lost', async () => {
         await off(lab, 'm1');
-        await waitForOverviewTexts(page, 'unhealthy', 'The cluster cannot tolerate another master failure.', '3 of 4');
+        await waitForOverviewTexts(
+          page,
+          healthLabels.en.degraded,
+          'The cluster cannot tolerate another master failure.',
+          '3 of 4',
+        );
       });
       const spare = hosts.find((host) => host.name === 'm4')?.addresses[0] ?? '';
       await screen('enter the address of the replacement host', '17-replace', () => beginReplacement(page, 'm1', spare));

@@ -1,0 +1,98 @@
+import { Button, Menu } from '@mantine/core';
+import { useState } from 'react';
+import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
+import { type ClusterStatus, deriveDisplayState, isWorking } from '../../../shared/cluster/status.ts';
+import { clusterOperations, isAllowedInState } from '../../../shared/operations/requests.ts';
+import { Icon } from '../../components/icon.tsx';
+import { SupportDialog } from '../../components/support-button.tsx';
+import { consoleMessages } from '../../locales/console.ts';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
+import { operationButtonLabel } from '../../locales/operations.ts';
+import { overviewMessages } from '../../locales/overview.ts';
+import { commonMessages } from '../../locales/shared.ts';
+import { routeToHash, type ScreenName } from '../../router/route.ts';
+import type { OperationDialogRequest } from '../../store/cluster.ts';
+import { useCluster, useOpenDialog } from '../../store/use-cluster.tsx';
+
+/** The cluster's operations, each always at the same place. Those that the cluster's state refuses are disabled. */
+export function ActionsMenu({ status }: { readonly status: ClusterStatus | undefined }) {
+  const { actions } = useMessages(overviewMessages);
+  const messages = useMessages(consoleMessages);
+  const { support } = useMessages(commonMessages);
+  const language = useLanguage();
+  const { dir, name, stands: isDeployed } = useCluster(({ summary }) => summary);
+  const openDialog = useOpenDialog();
+  const [showsSupport, setShowsSupport] = useState(false);
+  // unreachable hosts delay the first status, so nothing waits for it
+  const allows = (operation: Parameters<typeof isAllowedInState>[1]): boolean =>
+    status === undefined || isAllowedInState(status.state.kind, operation);
+  const isUp = status === undefined || isWorking(status.state);
+  const isShutDown = status !== undefined && deriveDisplayState(status) === 'shut-down';
+  const item = (
+    label: string,
+    isEnabled: boolean,
+    buildRequest: (now: string) => OperationDialogRequest,
+    isDestructive = false,
+  ) => (
+    <Menu.Item
+      key={label}
+      className={isDestructive ? 'destructive' : ''}
+      disabled={!isEnabled || !openDialog}
+      onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}
+    >
+      {label}
+    </Menu.Item>
+  );
+  const link = (label: string, step: ScreenName) => (
+    <Menu.Item component="a" href={routeToHash({ page: 'cluster', dir, step })}>
+      {label}
+    </Menu.Item>
+  );
+  return (
+    <>
+      <Menu position="bottom-end" shadow="md" withInitialFocusPlaceholder={false} classNames={{ dropdown: 'actions-menu' }}>
+        <Menu.Target>
+          <Button size="xs" variant="default" rightSection={<Icon name="chevron" />}>
+            {actions.open}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {isDeployed && (
+            <>
+              <Menu.Label>{actions.nodes}</Menu.Label>
+              {item(messages.add.openDialogButton, isUp, () => ({ operation: 'add-nodes' }))}
+              {/* no nodes means all; `ordered` is the stored name of the request time */}
+              {item(messages.nodes.rebootAll, isUp, (now) => ({ operation: 'reboot', ordered: now, nodes: [] }))}
+              {item(messages.move, true, () => ({ operation: 'move' }))}
+              <Menu.Label>{actions.upkeep}</Menu.Label>
+              {item(operationButtonLabel('back-up', language), allows('back-up'), (now) => ({ operation: 'back-up', name: now }))}
+              {link(actions.restore, 'backups')}
+              {item(actions.renew, !isShutDown, () => ({ operation: 'renew', isResume: false }))}
+              {link(messages.toUpgrade, 'upgrade')}
+            </>
+          )}
+          <Menu.Label>{actions.trouble}</Menu.Label>
+          {isDeployed && item(messages.repair, allows('repair') && !isShutDown, () => ({ operation: 'repair' }))}
+          <Menu.Item onClick={() => setShowsSupport(true)}>{support}</Menu.Item>
+          <Menu.Label>{actions.cluster}</Menu.Label>
+          {clusterOperations.map(
+            ({ button, allowedIn }) =>
+              button &&
+              item(
+                operationButtonLabel(button.request.operation, language),
+                status !== undefined && (button.shownIn ?? allowedIn).includes(status.state.kind),
+                () => button.request,
+              ),
+          )}
+          {item(
+            operationButtonLabel('reset', language),
+            allows('reset') && status?.state.kind !== 'absent',
+            () => ({ operation: 'reset', cluster: name }),
+            true,
+          )}
+        </Menu.Dropdown>
+      </Menu>
+      <SupportDialog opened={showsSupport} close={() => setShowsSupport(false)} />
+    </>
+  );
+}
