@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { buildRenderer } from '../../build/renderer.ts';
 
 /** The limit for the first load, in KB gzipped. The texts of the problems follow after the first paint. */
-export const maxFirstLoadKb = 350;
+export const maxFirstLoadKb = 300;
 
 /** The gzipped size in bytes of the entry and all modules that it imports statically. */
 export async function measureFirstLoad(): Promise<number> {
