@@ -45,7 +45,6 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
   expect(await expectToPass(cases, signal)).toBe(cases.length);
 });
 
-// not the whole round, which has failures (docs/internals/pairs.md)
 test(
   `every operation after a restore or a shutdown, stopped as in round ${round}, ends healthy by Barque’s advice`,
   { timeout },
