@@ -1,12 +1,12 @@
-/** kubectl arguments that print one line for each node: its name, and the kubelet's reason why it is Ready or not. */
+/** kubectl arguments that print one row for each node: its name, and the kubelet's reason why it is Ready or not. */
 export const nodeReasonsQuery = [
   'get',
   'nodes',
   '-o',
-  'jsonpath={range .items[*]}{.metadata.name}{": "}{range .status.conditions[?(@.type=="Ready")]}{.reason}{": "}{.message}{end}{"\\n"}{end}',
+  'jsonpath={range .items[*]}{.metadata.name}{": "}{range .status.conditions[?(@.type=="Ready")]}{.reason}{": "}{.message}{end}{"\\t\\n"}{end}',
 ];
 
-/** kubectl arguments that print one line for each pod: its name, why it is not scheduled, and what its containers wait for. */
+/** kubectl arguments that print one row for each pod: its name, why it is not scheduled, and what its containers wait for. */
 export const podReasonsQuery = (namespace: string) => [
   '-n',
   namespace,
@@ -17,10 +17,10 @@ export const podReasonsQuery = (namespace: string) => [
     ['initContainerStatuses', 'containerStatuses']
       .map((statuses) => `{range .status.${statuses}[*]}{" "}{.state.waiting.reason}{" "}{.state.waiting.message}{end}`)
       .join('') +
-    '{"\\n"}{end}',
+    '{"\\t\\n"}{end}',
 ];
 
-/** kubectl arguments that print one line for each Warning event: its object, its reason and its message. */
+/** kubectl arguments that print one row for each Warning event: its object, its reason and its message. */
 export const warningsQuery = (namespace: string) => [
   '-n',
   namespace,
@@ -28,8 +28,16 @@ export const warningsQuery = (namespace: string) => [
   'events',
   '--field-selector=type=Warning',
   '-o',
-  'jsonpath={range .items[*]}{.involvedObject.name}{": "}{.reason}{": "}{.message}{"\\n"}{end}',
+  'jsonpath={range .items[*]}{.involvedObject.name}{": "}{.reason}{": "}{.message}{"\\t\\n"}{end}',
 ];
+
+/** Splits the output of these queries into lines. Further lines of a message begin like its first: with its object and reason. */
+export const splitReasons = (output: string): string[] =>
+  output.split('\t\n').flatMap((row) => {
+    const [first = '', ...further] = row.split('\n');
+    const head = /^\S+: (\w+: )?/.exec(first)?.[0] ?? '';
+    return [first, ...further.filter((line) => line.trim() !== '').map((line) => `${head}${line.trim()}`)];
+  });
 
 /** The lines about the named nodes or pods that contain a reason, without duplicates. */
 export const filterReasons = (lines: readonly string[], names: readonly string[]): string[] => {

@@ -30,7 +30,8 @@ describe('a failed health check', () => {
     host.node.run = ([binary, ...args]) => {
       const command = args.join(' ');
       if (binary === 'journalctl') return { status: 0, output: 'noise\nrunning with swap on is not supported\n' };
-      if (command.includes('.reason')) return { status: 0, output: 'm1: KubeletReady: fine\nw1: NodeStatusUnknown: silent\n' };
+      if (command.includes('.reason'))
+        return { status: 0, output: 'm1: KubeletReady: fine\t\nw1: NodeStatusUnknown: silent\t\n' };
       return { status: 0, output: 'm1 True\nw1 Unknown\n' };
     };
     const { code, evidence } = await runToFailure({ name: 'nodes-ready', nodes: hosts('m1', 'w1') });
@@ -43,8 +44,8 @@ describe('a failed health check', () => {
       const command = argv.join(' ');
       if (command.includes(' logs pod/dns-1 '))
         return { status: 0, output: command.includes('--previous') ? 'loop detected\n' : '' };
-      if (command.includes(' events ')) return { status: 0, output: 'dns-1: BackOff: Back-off\nother: x\n' };
-      if (command.includes('.waiting.')) return { status: 0, output: 'dns-1:  CrashLoopBackOff back-off 5m0s\nproxy-1: \n' };
+      if (command.includes(' events ')) return { status: 0, output: 'dns-1: BackOff: Back-off\t\nother: x\t\n' };
+      if (command.includes('.waiting.')) return { status: 0, output: 'dns-1:  CrashLoopBackOff back-off 5m0s\t\nproxy-1: \t\n' };
       return { status: 0, output: 'dns-1 Running False m1\nproxy-1 Running True m1\n' };
     };
     const { evidence } = await runToFailure({ name: 'system-pods-ready', namespaces: ['kube-system'] });
@@ -61,13 +62,25 @@ describe('a failed health check', () => {
     host.node.run = (argv) => {
       const command = argv.join(' ');
       if (command.includes(' logs ')) return { status: 0 };
-      if (command.includes(' events ')) return { status: 0, output: events.join('\n') };
+      if (command.includes(' events ')) return { status: 0, output: events.join('\t\n') };
       return { status: 0, output: command.includes('.waiting.') ? state : 'dns-1 Running False m1\n' };
     };
     const healthCheck = { name: 'system-pods-ready', namespaces: ['kube-system'] } as const;
     expect((await runToFailure(healthCheck)).evidence).toEqual([events[2]]);
     state = 'dns-1:  ContainerCreating';
     expect((await runToFailure(healthCheck)).evidence).toEqual([state, events[1], events[2]]);
+  });
+
+  test("reports every line of an event's message", async () => {
+    const event = 'dns-1: FailedMount: mount failed: exit status 32\nOutput: mount: bad option\t\nother: x\t\n';
+    host.node.run = (argv) => {
+      const command = argv.join(' ');
+      if (command.includes(' logs ')) return { status: 0 };
+      if (command.includes(' events ')) return { status: 0, output: event };
+      return { status: 0, output: command.includes('.waiting.') ? 'dns-1:  ContainerCreating' : 'dns-1 Pending False m1\n' };
+    };
+    const { evidence } = await runToFailure({ name: 'system-pods-ready', namespaces: ['kube-system'] });
+    expect(evidence).toContain('dns-1: FailedMount: Output: mount: bad option');
   });
 
   test('omits kubelet errors from before its latest successful start', async () => {

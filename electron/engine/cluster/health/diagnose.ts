@@ -6,6 +6,7 @@ import {
   podReasonsQuery,
   filterReasons,
   sinceKubeletStart,
+  splitReasons,
   warningsQuery,
 } from '../../../../shared/cluster/health/reasons.ts';
 import type { Node } from '../../node/node.ts';
@@ -23,12 +24,15 @@ const SHOWN_LINES = 12;
 /** Collects output from the cluster and its hosts that explains a failed health check, as lines for a problem's evidence. */
 export type Diagnose = (unmet: readonly string[], signal: AbortSignal) => Promise<readonly string[]>;
 
+const readReasons = (output: string, names: readonly string[]): string[] =>
+  filterReasons(extractEvidence(splitReasons(output).join('\n'), SEARCHED_LINES), names);
+
 /** Explains why nodes are not Ready, from their conditions and from known causes in their kubelets' logs. */
 export const diagnoseNodes =
   (master: Node, nodes: Nodes): Diagnose =>
   async (unmet, signal) => {
     const [result] = await master.request([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
-    const conditions = filterReasons(extractEvidence(result.output, SEARCHED_LINES), unmet);
+    const conditions = readReasons(result.output, unmet);
     const journalCommand = ({ layout }: Node): string[] => [
       'journalctl',
       '--unit',
@@ -82,7 +86,7 @@ export const diagnosePods =
         ),
       signal,
     );
-    const reasonLines = (index: number) => filterReasons(extractEvidence(results[index]?.output ?? '', SEARCHED_LINES), names);
+    const reasonLines = (index: number) => readReasons(results[index]?.output ?? '', names);
     const reasons = namespaces.flatMap((_, i) => {
       const states = reasonLines(2 * i);
       return [...states, ...currentWarnings(reasonLines(2 * i + 1), states)];
