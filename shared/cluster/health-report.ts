@@ -14,7 +14,17 @@ export type ControlPlanePart = (typeof controlPlaneParts)[number];
 /** What a cluster can be without. `node` is a whole node, `logs` includes exec, and `extension-api` is an APIService. */
 export const capabilities = [
   ...(['node', ...controlPlaneParts, 'writes', 'new-pods', 'pod-network', 'services', 'logs', 'extension-api'] as const),
-  ...(['etcd-member', 'dns-replica', 'stable-endpoint', 'registry', 'certificates', 'disk', 'clock'] as const),
+  ...([
+    'controller',
+    'etcd-member',
+    'dns-replica',
+    'tokens',
+    'stable-endpoint',
+    'registry',
+    'certificates',
+    'disk',
+    'clock',
+  ] as const),
 ] as const;
 export type Capability = (typeof capabilities)[number];
 

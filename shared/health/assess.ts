@@ -13,7 +13,7 @@ import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
 import { assessAvailability, findAffected } from './availability.ts';
-import { componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
+import { accountKeyFindings, componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
 import { type DeliberateWork, explainByWork, listNodesInMaintenance, listNodesInRemoval } from './deliberate.ts';
 import { advice, critical, type Diagnosis, toHealthFinding, uncover, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
@@ -28,8 +28,13 @@ import {
   onHost,
   unreachableFinding,
 } from './nodes.ts';
+import { type NewPodAnswers, newPodFindings } from './new-pods/cluster.ts';
+import { podStartFindings } from './new-pods/node.ts';
+import { type NotProbed, notProbedFindings } from './not-probed.ts';
+import { hostPathFindings, type PathResults, podPathFindings, unresponsiveFindings } from './paths/findings.ts';
 import {
   type ControlPlane,
+  type Cuts,
   assessMasterLosses,
   type MasterComponentHealth,
   componentsWithout,
@@ -50,6 +55,10 @@ export interface Evidence {
   readonly workloads: Workloads | undefined;
   /** Whether a master reached the API through the endpoint; undefined if none could try. */
   readonly endpointAnswers: boolean | undefined;
+  /** Absent for simulated hosts, which have no network. */
+  readonly paths?: PathResults | undefined;
+  /** Absent if no API server answered. */
+  readonly newPods?: NewPodAnswers | undefined;
   /** The nodes that were found at a new IP address. */
   readonly moved?: readonly MovedHost[];
   /** What is said about each unfinished operation. It is advice, because the run that continues it checks the health too. */
@@ -120,7 +129,9 @@ export function assessHealth(evidence: Evidence): Assessment {
       .filter(preventsReboot)
       .map((one) => one.problem.host),
   );
-  const survivesReboot = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
+  const inDoubt = new Set(sorted.filter(({ doubtsReboot }) => doubtsReboot).map((one) => one.problem.host));
+  const survivesReboot = (host: string): Answer =>
+    wontReboot.has(host) ? 'no' : components.has(host) && !inDoubt.has(host) ? 'yes' : 'unknown';
   const availabilityFindings = sorted.filter(
     ({ question: category, severity }) => category === availability && severity !== 'advice',
   );
@@ -228,8 +239,15 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const dns = dnsHosts(addOns);
   // a master's kubelet talks only to the local API server; if that is down, the node's pods leave their Services in a minute
   const isKubeletOffline = (host: string): boolean => minor(spec) >= 33 && components.get(host)?.get('kube-apiserver') === 'no';
+  const ofNewPods = evidence.newPods ? newPodFindings(addOns, evidence.newPods) : [];
+  const isIdle = (part: Diagnosis['affects']): boolean => ofNewPods.some(({ affects }) => affects === part);
   const controlPlane: ControlPlane = {
-    masters: masters.map(({ name, hostname }) => assessMaster(evidence, name, components.get(name), objects.get(hostname))),
+    masters: masters.map(({ name, hostname }) => ({
+      ...assessMaster(evidence, name, components.get(name), objects.get(hostname)),
+      ...(isIdle('scheduler') && { scheduler: 'no' }),
+      ...(isIdle('controller-manager') && { controllerManager: 'no' }),
+    })),
+    cuts: listCuts(evidence),
     voters: members?.filter(({ learner }) => !learner).length ?? masters.length,
     dns: typeof dns === 'string' ? dns : dns.filter((host) => !isKubeletOffline(host)),
   };
@@ -284,6 +302,10 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ),
     ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)(availability, one)),
     ...addOnFindings(addOns),
+    ...ofNewPods,
+    ...accountKeyFindings(nodes),
+    ...nodes.filter(({ node }) => readyNodes.has(node.hostname)).flatMap((one) => podStartFindings(one, !hasCustomCni)),
+    ...pathFindings(evidence, nodes, readyNodes),
     ...endpointHostFindings(status),
     ...singlePointFindings(evidence, controlPlane),
     ...maintenanceFindings(evidence, nodes),
@@ -292,6 +314,40 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
       : []),
   ];
   return { diagnoses, components, plane: controlPlane };
+}
+
+function listCuts({ record, status, paths }: Evidence): Cuts {
+  const { vip, isNodeLocal } = resolveEndpoint(record.spec.endpoint);
+  const workers = new Set(record.nodes.filter(({ master }) => !master).map(({ name }) => name));
+  const failed = paths?.hosts ?? [];
+  return {
+    peers: failed.filter(({ kind }) => kind === 'etcd-peer'),
+    clients: failed.filter(({ kind, from }) => kind === 'api' && workers.has(from)),
+    endpoint:
+      vip === undefined ? { kind: isNodeLocal ? 'local' : 'balancer' } : { kind: 'vip', holders: status.vip?.holders ?? [] },
+  };
+}
+
+/** The paths that are broken, and the probes of the nodes that could not run. */
+function pathFindings(
+  { record, paths, endpointAnswers }: Evidence,
+  nodes: readonly ExaminedNode[],
+  readyNodes: ReadonlyMap<string, string>,
+): Diagnosis[] {
+  const skipped = nodes.flatMap(({ inspection }) => inspection.notProbed ?? []);
+  if (paths === undefined) return notProbedFindings(skipped);
+  const workers = new Set(record.spec.nodes.filter(({ roles }) => roles.includes('worker')).map(({ name }) => name));
+  const withoutPod = nodes
+    .filter(
+      ({ node, inspection }) => workers.has(node.name) && readyNodes.has(node.hostname) && inspection.sandboxes?.length === 0,
+    )
+    .map(({ node }): NotProbed => ({ probe: 'pod-paths', reason: 'no-pod', host: node.name }));
+  return [
+    ...hostPathFindings(paths.hosts, endpointAnswers === true),
+    ...unresponsiveFindings(paths.hosts),
+    ...podPathFindings(paths, nodes),
+    ...notProbedFindings([...skipped, ...paths.notProbed, ...withoutPod]),
+  ];
 }
 
 function assessMaster(

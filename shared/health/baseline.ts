@@ -28,11 +28,13 @@ export const baseline = z.strictObject({
 });
 export type Baseline = z.infer<typeof baseline>;
 
-/** A file that exists. Only configuration files have a digest and a mode. */
+/** A file that exists. Only configuration files have a digest, a mode and a time. */
 export interface FileState {
   readonly size: number;
   readonly digest?: string;
   readonly mode?: number;
+  /** When it was last changed, in seconds since the epoch. */
+  readonly changed?: number;
 }
 export type FileStates = ReadonlyMap<string, FileState>;
 

@@ -8,7 +8,7 @@ import type { EtcdDamage } from './problems/cluster.ts';
 import type { EtcdMember } from '../model/observed.ts';
 import { problem } from '../problems/problem.ts';
 import { apiPort } from '../spec/resolve.ts';
-import { critical, type Diagnosis, unknown, warning } from './diagnosis.ts';
+import { critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import { logEvidence, isExpected } from './drift.ts';
 import { etcdDatabase, type ExaminedNode, isActive, stateMarkerFiles } from './inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod } from './tracked.ts';
@@ -128,4 +128,17 @@ export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly Etc
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
   return findCauses(sinceLastStart).flatMap(({ cause }) => damageByCause[cause.id] ?? [])[0];
+}
+
+/** The masters that share no key for ServiceAccount tokens with at least half of all masters. */
+export function accountKeyFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
+  const masters = nodes.flatMap(({ node, inspection: { accountKeys = [] } }) =>
+    accountKeys.length > 0 ? [{ host: node.name, keys: accountKeys }] : [],
+  );
+  return masters.flatMap(({ host, keys }) => {
+    const others = masters.filter((other) => !other.keys.some((key) => keys.includes(key))).map((other) => other.host);
+    return when(2 * others.length >= masters.length, () =>
+      critical('works', problem('health.account-key-differs', { others }, { host }), { affects: 'tokens' }),
+    );
+  });
 }

@@ -6,7 +6,13 @@ import type { TrackedFile } from './tracked.ts';
 
 /** What a repair does about a finding. shared/operations/repair turns these into steps. */
 export type Fix =
-  | { readonly kind: 'file'; readonly file: TrackedFile; readonly reason: 'lost' | 'edited' | 'expired' }
+  /** `isCorrupt`: lost configuration that may be a person's failed edit, so a copy is kept. */
+  | {
+      readonly kind: 'file';
+      readonly file: TrackedFile;
+      readonly reason: 'lost' | 'edited' | 'expired';
+      readonly isCorrupt?: boolean;
+    }
   | { readonly kind: 'start' | 'enable'; readonly unit: string }
   /** For a duplicate manifest of a static pod. */
   | { readonly kind: 'manifest-copy'; readonly path: string; readonly pod: string }
@@ -31,6 +37,10 @@ export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
   readonly blocksRestart?: true;
   /** The host would not survive a reboot either, although the finding's `question` is not `reboot`. */
   readonly blocksReboot?: true;
+  /** It is unknown whether the host would survive a reboot. */
+  readonly doubtsReboot?: true;
+  /** It announces a failure on a date, which no repair prevents. */
+  readonly isForecast?: true;
   /** The findings that this one is shown in place of, because a person's work on the node explains them. */
   readonly covers?: readonly Diagnosis[];
 }

@@ -5,8 +5,10 @@ import { unitPath } from '../model/layout.ts';
 import { hostText } from '../model/host-text.ts';
 import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 import { diagnosticLines } from '../causes/diagnostic-lines.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { problem } from '../problems/problem.ts';
-import { type BaselineEntry, updateBaseline } from './baseline.ts';
+import { type BaselineEntry, maxCopyBytes, updateBaseline } from './baseline.ts';
+import { isParsable } from './corruption.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import { type ExaminedNode, type Inspection, isFailing, stateMarkerFiles as markerFiles } from './inspection.ts';
 import type { TrackedResources, TrackedFile } from './tracked.ts';
@@ -56,34 +58,54 @@ export const logEvidence = ({ logs }: Pick<Inspection, 'logs'>, consumer: string
   diagnosticLines(logs.get(consumer) ?? [], 5);
 
 /** Compares a node's files, certificates and units with its baseline. @param now by this machine's clock, in epoch ms */
-export const detectDrift = (examined: ExaminedNode, now: number): Diagnosis[] => [
-  ...lostFileFindings(examined),
-  ...editedFiles(examined).map((file) =>
-    advice('upkeep', problem('drift.file-edited', { path: file.path }), {
-      fix: { kind: 'file', file, reason: 'edited' },
-      revertsManualEdit: true,
-    }),
-  ),
-  ...strayManifestFindings(examined),
-  ...certificateFindings(examined, now),
-  ...unitFindings(examined),
-];
+export function detectDrift(examined: ExaminedNode, now: number): Diagnosis[] {
+  const { texts, files } = examined.inspection;
+  const edited = editedFiles(examined);
+  const unparsable = edited.filter(({ path }) => {
+    const text = texts.get(path);
+    return text !== undefined && (files.get(path)?.size ?? 0) <= maxCopyBytes && !isParsable(path, text);
+  });
+  return [
+    ...lostFileFindings(examined, unparsable),
+    ...edited.filter((file) => !unparsable.includes(file)).map((file) => editFinding(examined, file)),
+    ...strayManifestFindings(examined),
+    ...certificateFindings(examined, now),
+    ...unitFindings(examined),
+  ];
+}
 
-function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
+function editFinding({ inspection }: ExaminedNode, file: TrackedFile): Diagnosis {
+  const { path, consumer = '' } = file;
+  const started = consumer.endsWith('.service') ? inspection.units.get(consumer)?.since : undefined;
+  const isUnloaded = (inspection.files.get(path)?.changed ?? 0) > (started ?? Infinity);
+  return advice('upkeep', problem('drift.file-edited', { path, ...(isUnloaded && { unloadedBy: consumer }) }), {
+    fix: { kind: 'file', file, reason: 'edited' },
+    revertsManualEdit: true,
+    ...(isUnloaded && { doubtsReboot: true }),
+  });
+}
+
+function lostFileFindings(examined: ExaminedNode, unparsable: readonly TrackedFile[]): Diagnosis[] {
   const { tracked, inspection } = examined;
   const entries = baselineEntries(examined);
   return tracked.files.flatMap((file): Diagnosis[] => {
     const { path, consumer = '', required, isMinor } = file;
     const size = inspection.files.get(path)?.size;
     const isInvalid = Number.isNaN(inspection.certificates.get(path));
-    const damage = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
+    const corruption = isInvalid ? 'invalid' : unparsable.includes(file) ? 'corrupt' : inspection.corrupt?.get(path);
+    const damage = size === undefined ? 'missing' : size === 0 ? 'empty' : corruption;
     if (damage === undefined || (damage === 'missing' && !required && !(path in entries))) return [];
     // a paused upgrade has moved the manifest, and restores it
     if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markerFiles.upgrade)) return [];
     const blockedUnitOrPod = isMinor ? '' : consumer;
     // `user`: the unit or static pod that needs the file
     const finding = problem('drift.file-lost', { path, how: damage, user: blockedUnitOrPod });
-    const fix = { kind: 'file', file, reason: 'lost' } as const;
+    const fix = {
+      kind: 'file',
+      file,
+      reason: 'lost',
+      ...(damage === 'corrupt' && file.kind === 'config' && { isCorrupt: true }),
+    } as const;
     return [
       isMinor ? advice('upkeep', finding, { fix }) : warning(consumer.endsWith('.timer') ? 'upkeep' : 'reboot', finding, { fix }),
     ];
@@ -112,22 +134,33 @@ const strayManifestFindings = ({ node, tracked, inspection }: ExaminedNode): Dia
   });
 
 const day = 86_400_000;
+/** A CA may have to be rotated, or signed again by another department. */
+const authorityWarningDays = 90;
 
-function certificateFindings({ tracked, inspection, node }: ExaminedNode, now: number): Diagnosis[] {
+/** How many days before its expiry a leaf certificate fails the health check: the last twelfth of its life, which no renewal waits for. */
+function leafWarningDays({ certificates, merge }: ClusterSpec, { isMinor, certificate }: TrackedFile): number {
+  const isShortLived = certificate === 'with-key' && JSON.stringify(merge.kubeadm).includes('signing-duration');
+  return isMinor || isShortLived ? 0 : Math.min(adviceThresholdDays.renew, certificates.validity.leaves / 12);
+}
+
+function certificateFindings({ spec, tracked, inspection, node }: ExaminedNode, now: number): Diagnosis[] {
   // a wrong clock on either side must not make valid certificates look expired
   const at = Math.min(now, node.facts.clockMs);
   const expiring = tracked.files
     .flatMap((file) => {
       const end = inspection.certificates.get(file.path) ?? NaN;
-      const isDue = end - at < adviceThresholdDays.renew * day;
+      const isDue = end - at < (file.leaf ? adviceThresholdDays.renew : authorityWarningDays) * day;
       return isDue ? [{ file, end, params: { path: file.path, until: new Date(end).toISOString().slice(0, 10) } }] : [];
     })
     .toSorted((a, b) => a.end - b.end);
   const expiringSoon = expiring.filter(({ file, end }) => file.leaf && end >= at);
+  const isUrgent = expiringSoon.some(({ file, end }) => end - at < leafWarningDays(spec, file) * day);
   return [
     ...expiring.flatMap(({ file, end, params }): Diagnosis[] => {
-      if (file.leaf === undefined)
-        return [(end < at ? critical : advice)('reboot', problem('health.authority-expiring', params))];
+      if (file.leaf === undefined) {
+        const found = problem('health.authority-expiring', params);
+        return [end < at ? critical('reboot', found) : warning('upkeep', found, { isForecast: true })];
+      }
       const fix = { kind: 'file', file, reason: 'expired' } as const;
       return when(end < at, () =>
         (file.isMinor ? advice : warning)('reboot', problem('health.certificate-expired', params), { fix }),
@@ -135,7 +168,13 @@ function certificateFindings({ tracked, inspection, node }: ExaminedNode, now: n
     }),
     ...expiringSoon
       .slice(0, 1)
-      .map(({ params }) => advice('upkeep', problem('health.certificate-expiring', { ...params, count: expiringSoon.length }))),
+      .map(({ params }) =>
+        (isUrgent ? warning : advice)(
+          'upkeep',
+          problem('health.certificate-expiring', { ...params, count: expiringSoon.length }),
+          { isForecast: true },
+        ),
+      ),
   ];
 }
 

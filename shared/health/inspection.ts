@@ -4,6 +4,9 @@ import { type HostLayout, containerBundles } from '../model/host-layout.ts';
 import { barqueFiles } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Baseline, FileStates } from './baseline.ts';
+import type { Corruption } from './corruption.ts';
+import type { PodStartState } from './new-pods/node.ts';
+import type { NotProbed } from './not-probed.ts';
 import type { TrackedResources } from './tracked.ts';
 
 export interface UnitStatus {
@@ -11,10 +14,12 @@ export interface UnitStatus {
   readonly active: string;
   readonly sub: string;
   readonly enabled: string;
+  /** When its process started, in seconds since the epoch. */
+  readonly since?: number | undefined;
 }
 
 /** What the health check reads on a node, besides the facts. */
-export interface Inspection {
+export interface Inspection extends Partial<PodStartState> {
   /** The files tracked for drift, and the state marker files, that exist. */
   readonly files: FileStates;
   /** The node's files as Barque and kubeadm left them. */
@@ -26,6 +31,11 @@ export interface Inspection {
   readonly running: ReadonlySet<string>;
   /** The expiry of each certificate in ms since the epoch, by path; NaN if the file holds none. */
   readonly certificates: ReadonlyMap<string, number>;
+  /** The keys and kubeconfigs that are of no use, by path. */
+  readonly corrupt?: ReadonlyMap<string, Corruption>;
+  /** On a master: pieces of the public keys that verify ServiceAccount tokens. */
+  readonly accountKeys?: readonly string[];
+  readonly notProbed?: readonly NotProbed[];
   /** Set if the host's Kubernetes CA file has both an old and a new CA. */
   readonly isRotatingCa?: true;
   /** The contents of small host files, and of files that were read to diagnose a symptom. */

@@ -4,7 +4,7 @@ import { parseContainerLog, parseRunningStaticPods, parseFileSizes } from './ins
 import { findWorkloadPods, parseSystemWorkloads } from './workloads.ts';
 
 const pod = (name: string, { deleted = '', phase = 'Running', trueConditions = 'Ready', waitReasons = ' ' } = {}) =>
-  ['Pod', 'kube-system', name, deleted, '', 'm1', phase, trueConditions, waitReasons, ''].join('\t');
+  ['Pod', 'kube-system', name, deleted, '', 'm1', phase, trueConditions, waitReasons, '', '', ''].join('\t');
 
 it('lists a Deployment’s pods, except terminating or failed ones and those with a similar name', () => {
   const workloads = parseSystemWorkloads(
@@ -17,7 +17,7 @@ it('lists a Deployment’s pods, except terminating or failed ones and those wit
       pod('coredns-5d78c9869d-ccccc', { deleted: '2027-01-01T00:00:00Z' }),
       pod('coredns-5d78c9869d-ddddd', { phase: 'Failed' }),
       pod('coredns-autoscaler-5d78c9869d-eeeee'),
-      ['Deployment', 'kube-system', 'coredns', '', '0', '', '', '', ' ', ''].join('\t'),
+      ['Deployment', 'kube-system', 'coredns', '', '0', '', '', '', ' ', '', '', ''].join('\t'),
     ].join('\n'),
   );
   expect(findWorkloadPods(workloads, 'deployment/coredns').map(({ isReady, reason }) => [isReady, reason])).toEqual([
@@ -50,7 +50,7 @@ it('strips control characters from arbitrary kubectl output', () => {
     fc.string({ unit: 'binary' }),
     fc.constantFrom('Pod', 'Node', 'DaemonSet', 'm1', 'Ready', '', '\u001b[2J'),
   );
-  const line = fc.array(cell, { minLength: 9, maxLength: 11 }).map((cells) => cells.join('\t'));
+  const line = fc.array(cell, { minLength: 11, maxLength: 13 }).map((cells) => cells.join('\t'));
   fc.assert(
     fc.property(fc.array(line, { maxLength: 3 }), (lines) => {
       const answer = lines.join('\n');

@@ -20,6 +20,30 @@ export interface ControlPlane {
   readonly voters: number;
   /** The nodes with a Ready CoreDNS pod, by their names in the spec; `any` (always passes) if the cluster has no CoreDNS. */
   readonly dns: readonly string[] | 'any' | 'unknown';
+  readonly cuts?: Cuts;
+}
+
+type Link = { readonly from: string; readonly to: string };
+
+/** The blocked paths that decide a failover. */
+export interface Cuts {
+  /** Between etcd members. A connection in either direction carries both members' messages. */
+  readonly peers: readonly Link[];
+  /** From workers to API servers. */
+  readonly clients: readonly Link[];
+  /** How workers reach an API server: by a VIP on a master, by their own choice, or by a load balancer that hides them. */
+  readonly endpoint: { readonly kind: 'vip'; readonly holders: readonly string[] } | { readonly kind: 'local' | 'balancer' };
+}
+
+/** Whether all workers would reach the API, if these masters could serve it. */
+function reachesEndpoint({ clients, endpoint }: Cuts, serving: readonly string[]): Answer {
+  const blocked = (worker: string) => serving.filter((host) => clients.some(({ from, to }) => from === worker && to === host));
+  if (endpoint.kind !== 'vip')
+    return endpoint.kind === 'local' && clients.some(({ from }) => blocked(from).length === serving.length) ? 'no' : 'yes';
+  // the VIP stays with its holder; which of the others would take it is open
+  const holders = serving.filter((host) => endpoint.holders.includes(host));
+  const reachable = (holders.length > 0 ? holders : serving).map((host) => !clients.some(({ to }) => to === host));
+  return reachable.every(Boolean) ? 'yes' : reachable.includes(true) ? 'unknown' : 'no';
 }
 
 const anyOf = (answers: readonly Answer[]): Answer =>
@@ -27,22 +51,27 @@ const anyOf = (answers: readonly Answer[]): Answer =>
 
 /** Which components would still work without these masters. */
 export function componentsWithout(
-  { masters, voters, dns }: ControlPlane,
+  { masters, voters, dns, cuts }: ControlPlane,
   lost: readonly string[],
 ): Record<ControlPlanePart, Answer> {
   const remaining = masters.filter(({ host }) => !lost.includes(host));
   const anyMasterHas = (select: (master: MasterComponentHealth) => readonly Answer[]): Answer =>
     anyOf(remaining.map((master) => allOf(select(master))));
-  const hasQuorum = (...answers: Answer[]): boolean =>
-    remaining.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
+  const isCut = (a: string, b: string): boolean => cuts?.peers.some(({ from, to }) => from === a && to === b) === true;
+  const hasQuorum = (...answers: Answer[]): boolean => {
+    const members = remaining.filter(({ votes }) => answers.includes(votes)).map(({ host }) => host);
+    return members.some((leader) => members.filter((one) => !isCut(leader, one) || !isCut(one, leader)).length > voters / 2);
+  };
   const anyApiServer = anyMasterHas(({ apiServer }) => [apiServer]);
+  const servesEndpoint = ({ takesTraffic, apiServer, forwards }: MasterComponentHealth): Answer =>
+    allOf([takesTraffic, anyOf([apiServer, allOf([forwards, anyApiServer])])]);
+  const serving = remaining.filter((master) => servesEndpoint(master) !== 'no').map(({ host }) => host);
+  // a worker that is cut off now is a finding of its own, and no outage of the endpoint
+  const isReached = cuts && lost.length > 0 ? reachesEndpoint(cuts, serving) : 'yes';
   return {
     quorum: hasQuorum('yes') ? 'yes' : hasQuorum('yes', 'unknown') ? 'unknown' : 'no',
     'api-server': anyApiServer,
-    endpoint: anyMasterHas(({ takesTraffic, apiServer, forwards }) => [
-      takesTraffic,
-      anyOf([apiServer, allOf([forwards, anyApiServer])]),
-    ]),
+    endpoint: allOf([anyOf(remaining.map(servesEndpoint)), isReached]),
     // the scheduler and the controller manager talk only to the API server on their own master
     scheduler: anyMasterHas(({ scheduler, apiServer }) => [scheduler, apiServer]),
     'controller-manager': anyMasterHas(({ controllerManager, apiServer }) => [controllerManager, apiServer]),

@@ -18,8 +18,14 @@ export interface Workloads {
   readonly pods: readonly SystemPod[];
   /** Deployments, DaemonSets and Services as `daemonset/kube-proxy`, with the replicas of a Deployment. */
   readonly objects: ReadonlyMap<string, number | undefined>;
-  /** By node name: the conditions that are True, and the message of the Ready condition. */
-  readonly nodes: ReadonlyMap<string, { readonly conditions: readonly string[]; readonly message: string }>;
+  /** By node name: the conditions that are True, the message of the Ready condition, and the taints that keep pods away. */
+  readonly nodes: ReadonlyMap<string, { readonly conditions: string[]; readonly message: string; readonly taints: string[] }>;
+  /** The ServiceAccount of each of the `objects` that has pods. */
+  readonly accounts?: ReadonlyMap<string, string>;
+  /** When each lease was last renewed, in ms since the epoch. */
+  readonly leases?: ReadonlyMap<string, number>;
+  /** The APIServices that are not Available. */
+  readonly unavailableApis?: readonly string[];
 }
 
 const fields = [
@@ -32,6 +38,9 @@ const fields = [
   '{.status.phase}',
   '{.status.conditions[?(@.status=="True")].type}',
   '{.status.initContainerStatuses[*].state.waiting.reason} {.status.containerStatuses[*].state.waiting.reason}',
+  // each kind has only one of these
+  `{.spec.template.spec.serviceAccountName}{.spec.renewTime}{.spec.taints[?(@.effect=="NoSchedule")].key} {.spec.taints[?(@.effect=="NoExecute")].key}`,
+  '{.status.conditions[?(@.status=="False")].type}',
   // last, because it is free text
   '{.status.conditions[?(@.type=="Ready")].message}',
 ];
@@ -42,7 +51,7 @@ export const networkNamespace = ({ network }: ClusterSpec): string =>
 
 /** kubectl's arguments, one list for each namespace. The namespaces of user workloads are never queried. */
 export const workloadQueries = (spec: ClusterSpec): string[][] => [
-  ['--namespace', 'kube-system', 'get', 'pods,deployments,daemonsets,services,nodes', '-o', output],
+  ['--namespace', 'kube-system', 'get', 'pods,deployments,daemonsets,services,leases,nodes,apiservices', '-o', output],
   ...resolveNetwork(spec.network.plugin).namespaces.map((one) => ['--namespace', one, 'get', 'pods,daemonsets', '-o', output]),
 ];
 
@@ -52,7 +61,9 @@ const isName = (text: string): boolean => /^[a-z0-9.-]{1,253}$/.test(text);
 export function parseSystemWorkloads(answer: string): Workloads {
   const pods: SystemPod[] = [];
   const objects = new Map<string, number | undefined>();
-  const nodes = new Map<string, { conditions: string[]; message: string }>();
+  const nodes = new Map<string, { conditions: string[]; message: string; taints: string[] }>();
+  const [accounts, leases] = [new Map<string, string>(), new Map<string, number>()];
+  const unavailableApis: string[] = [];
   for (const line of answer.split('\n')) {
     const [
       kind = '',
@@ -64,18 +75,25 @@ export function parseSystemWorkloads(answer: string): Workloads {
       phase,
       trueConditions = '',
       waitReasons = '',
+      detail = '',
+      falseConditions = '',
       message,
     ] = line.split('\t');
     if (message === undefined || !isName(name)) continue;
     const conditions: string[] = trueConditions.match(/\b[A-Za-z]{1,60}\b/g) ?? [];
     const [reason = ''] = waitReasons.match(/\b(?!PodInitializing)[A-Za-z]{1,60}\b/g) ?? [];
-    if (kind === 'Node') nodes.set(name, { conditions: conditions.slice(0, 20), message: hostText().parse(message) });
-    else if (kind !== 'Pod')
+    const words = detail.match(/[\w./:-]{1,317}/g)?.slice(0, 20) ?? [];
+    if (kind === 'Node')
+      nodes.set(name, { conditions: conditions.slice(0, 20), message: hostText().parse(message), taints: words });
+    else if (kind === 'Lease') leases.set(name, Date.parse(words[0] ?? ''));
+    else if (kind === 'APIService') unavailableApis.push(...(falseConditions.includes('Available') ? [name] : []));
+    else if (kind !== 'Pod') {
       objects.set(`${kind.toLowerCase()}/${name}`, /^\d{1,6}$/.test(replicas) ? Number(replicas) : undefined);
-    else if (deleted === '' && phase !== 'Succeeded' && phase !== 'Failed' && isName(namespace))
+      accounts.set(`${kind.toLowerCase()}/${name}`, words[0] ?? '');
+    } else if (deleted === '' && phase !== 'Succeeded' && phase !== 'Failed' && isName(namespace))
       pods.push({ namespace, name, node: isName(node) ? node : '', isReady: conditions.includes('Ready'), reason });
   }
-  return { pods, objects, nodes };
+  return { pods, objects, nodes, accounts, leases, unavailableApis: unavailableApis.slice(0, 20) };
 }
 
 /** The pods of a DaemonSet or a Deployment, by the names that their controllers give them. */

@@ -13,6 +13,7 @@ import { engineProblems } from './engine.ts';
 import { documentProblems } from './documents.ts';
 import { etcdProblems } from '../cluster/problems/etcd.ts';
 import { clusterHealthProblems } from '../health/problems/cluster.ts';
+import { pathProblems } from '../health/problems/paths.ts';
 import { driftProblems } from '../health/problems/drift.ts';
 import { hostHealthProblems } from '../health/problems/hosts.ts';
 import { importProblems } from '../spec/import/problems.ts';
@@ -51,6 +52,7 @@ import { workspaceProblems } from './workspace.ts';
 export const catalog = {
   ...healthCheckProblems,
   ...clusterHealthProblems,
+  ...pathProblems,
   ...hostHealthProblems,
   ...driftProblems,
   ...accessProblems,

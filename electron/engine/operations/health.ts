@@ -75,7 +75,7 @@ export function withHealthGate(
     const deadline = new Deadline(seconds, node);
     await pollUntil({ node, emit, signal }, workspace.cluster.practice ? pauseMs / 10 : pauseMs, async () => {
       const { health } = await checkCluster(workspace, record.spec, fleet, signal, { record });
-      const faults = (health?.diagnoses ?? []).filter(({ severity }) => severity !== 'advice');
+      const faults = (health?.diagnoses ?? []).filter(({ severity, isForecast }) => severity !== 'advice' && !isForecast);
       if (faults.length === 0) return undefined;
       // a transient fault on a host that also has a permanent one will not clear
       const brokenHosts = faults.flatMap(

@@ -5,6 +5,7 @@ import { kubeadm } from './kubeadm/kubeadm.ts';
 import { helm } from './kubernetes/helm.ts';
 import { kubectl } from './kubernetes/kubectl.ts';
 import { type Program, type Programs, simulateDelay, type SimulatedCommand, type Call } from './program/program.ts';
+import { healthCommands } from './host/health-scripts.ts';
 import { systemPrograms } from './host/system-programs.ts';
 import { applyCommands } from '../operations/apply/simulated.ts';
 import { backupCommands } from '../operations/backup/simulated.ts';
@@ -64,4 +65,6 @@ function unsupported({ argv, printError }: Call): number {
 }
 
 /** The programs of a simulated host in practice mode. */
-export const practicePrograms: Programs = withForeignHosts(addCommands({ system: systemPrograms, installed }, operationCommands));
+export const practicePrograms: Programs = withForeignHosts(
+  addCommands({ system: systemPrograms, installed }, [...healthCommands, ...operationCommands]),
+);

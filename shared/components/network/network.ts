@@ -35,6 +35,12 @@ export interface NetworkPart {
   readonly namespaces: readonly string[];
   /** The DaemonSet that runs it, in its first namespace or in kube-system; absent if that is not known. */
   readonly daemonSet?: string;
+  /** The ServiceAccount of that DaemonSet, if it watches the nodes. */
+  readonly serviceAccount?: string;
+  /** Whether it enforces no network policies. */
+  readonly ignoresPolicies?: true;
+  /** If pods are on a bridge: its name, the file with the node's subnet, and host-local's directory of reserved addresses. */
+  readonly bridge?: { readonly name: string; readonly subnetFile: string; readonly reservations: string };
   /** Its containers in kube-system that watch the API. A restore restarts these, and all in the CNI's own namespaces. */
   readonly apiWatchers?: readonly string[];
   readonly steps: StepPlanner;

@@ -2,8 +2,14 @@ import { kind, list } from '../../problems/define.ts';
 import { discardEditsRemedy, finding, repairRemedy } from './define.ts';
 
 const lossLabels = {
-  en: { missing: 'missing', empty: 'empty', invalid: 'not a certificate' },
-  zh: { missing: '缺失', empty: '为空', invalid: '不是有效的证书' },
+  en: {
+    missing: 'missing',
+    empty: 'empty',
+    invalid: 'not a certificate',
+    corrupt: 'corrupt',
+    mismatched: 'not the key of its certificate',
+  },
+  zh: { missing: '缺失', empty: '为空', invalid: '不是有效的证书', corrupt: '已损坏', mismatched: '与其证书不匹配' },
 } as const;
 
 /** Differences between a node and what Barque and kubeadm put there, and why a repair stops. */
@@ -25,18 +31,18 @@ export const driftProblems = {
       repairRemedy.zh,
     ],
   ),
-  'drift.file-edited': finding<{ path: string }>(
+  'drift.file-edited': finding<{ path: string; unloadedBy?: string }>(
     (p) => [
       'A file was edited manually',
       p.path,
-      'Barque keeps the edit. Any operation that would overwrite it stops before making any change.',
+      `${p.unloadedBy === undefined ? '' : `${p.unloadedBy} has not been restarted since, so it is unknown whether it starts with the edit. `}Barque keeps the edit. Any operation that would overwrite it stops before making any change.`,
       'To preserve the edit across upgrades, move the setting into the spec',
       discardEditsRemedy.en,
     ],
     (p) => [
       '文件被手工修改',
       p.path,
-      '修改会保留。将覆盖该文件的操作会在首次更改前停止。',
+      `${p.unloadedBy === undefined ? '' : `${p.unloadedBy} 此后尚未重启，无法确定它能否以修改后的文件启动。`}修改会保留。将覆盖该文件的操作会在首次更改前停止。`,
       '如需在升级后保留，请将该设置写入集群配置',
       discardEditsRemedy.zh,
     ],

@@ -41,6 +41,8 @@ const capabilityLabels: Readonly<Record<Capability, Readonly<Record<Language, st
   services: { en: 'Services', zh: 'Service 访问' },
   logs: { en: 'logs and exec', zh: '日志和 exec' },
   'extension-api': { en: 'an extension API', zh: '扩展 API' },
+  controller: { en: 'one of the controllers', zh: '某个控制器' },
+  tokens: { en: 'valid ServiceAccount tokens', zh: '有效的 ServiceAccount 令牌' },
   'etcd-member': { en: 'the etcd member', zh: 'etcd 成员' },
   'dns-replica': { en: 'a CoreDNS replica', zh: '一个 CoreDNS 副本' },
   'stable-endpoint': { en: 'a single holder of the VIP', zh: '唯一的虚拟 IP 持有者' },

@@ -1,4 +1,5 @@
 import type { ProblemSamples } from '../../problems/problem.ts';
+import { hostPathKinds, podPathKinds, startObstacles } from './paths.ts';
 
 const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 const certificate = { path: '/etc/kubernetes/pki/apiserver.crt', until: '2027-01-31' };
@@ -9,8 +10,13 @@ export const healthSamples = {
   'drift.file-lost': [
     { path: manifest, how: 'missing', user: 'kube-scheduler' },
     { path: '/etc/barque/crictl.yaml', how: 'empty', user: '' },
+    { path: '/etc/kubernetes/pki/sa.key', how: 'corrupt', user: 'kube-apiserver' },
+    { path: '/etc/kubernetes/pki/apiserver.key', how: 'mismatched', user: 'kube-apiserver' },
   ],
-  'drift.file-edited': [{ path: '/var/lib/kubelet/config.yaml' }],
+  'drift.file-edited': [
+    { path: '/var/lib/kubelet/config.yaml' },
+    { path: '/var/lib/kubelet/config.yaml', unloadedBy: 'kubelet.service' },
+  ],
   'drift.manifest-copy': [{ path: `${manifest}.bak`, pod: 'kube-scheduler' }],
   'drift.manifest-foreign': [{ path: '/etc/kubernetes/manifests/agent.yaml' }],
   'drift.unit-stopped': ['kubelet.service', 'barque-etcd.service', 'barque-backup.timer'].map((unit) => ({
@@ -103,4 +109,23 @@ export const healthSamples = {
   'health.backups-off': [{}],
   'health.backup-overdue': [{}],
   'health.renewal-off': [{ obstacles: [] }, { obstacles: ['strict'] }],
+  'health.path-blocked': hostPathKinds.map((kind) => ({ kind, traffic: 'TCP 6443', from: ['w1', 'w2'], to: ['m2'] })),
+  'health.pod-path-broken': podPathKinds.map((kind) => ({ kind, from: ['w1'], to: kind === 'dns' ? [] : ['m2'] })),
+  'health.kubelet-not-serving': [{}],
+  'health.kubelet-access': [{}],
+  'health.proxy-stalled': [{}],
+  'health.pods-cannot-start': startObstacles.map((reason) => ({ reason, what: '/opt/barque/bin/runc' })),
+  'health.webhook-failing': [{ webhook: 'policy.example.com', kinds: ['Pod'] }],
+  'health.no-default-account': [{}],
+  'health.permission-lost': [{ user: 'system:kube-scheduler', actions: ['create pods/binding'] }],
+  'health.kubelet-renewal-denied': [{}],
+  'health.no-leader': [{ component: 'kube-scheduler', seconds: 95 }],
+  'health.pods-unserved': (['scheduler', 'kubelet'] as const).map((by) => ({ count: 3, seconds: 240, by })),
+  'health.all-tainted': [{ hosts: ['w1'], taints: ['example.com/not-ready'] }],
+  'health.api-service-down': [{ name: 'v1beta1.metrics.k8s.io' }],
+  'health.account-key-differs': [{ others: ['m1', 'm2'] }],
+  'health.not-probed': [
+    { probe: 'pod-paths', reason: 'no-pod', hosts: ['w1'] },
+    { probe: 'admission', reason: 'denied', hosts: [] },
+  ],
 } satisfies Partial<ProblemSamples>;

@@ -169,7 +169,7 @@ function planHostFix(context: RepairContext, fix: Fix): readonly Resource[] {
         lines: hostLines(site.spec, [...site.nodes, ...site.unreachable]),
       },
     ];
-  if (fix.kind !== 'file' || fix.reason !== 'edited') return [];
+  if (fix.kind !== 'file' || (fix.reason !== 'edited' && !fix.isCorrupt)) return [];
   const [from, to] = [fix.file.path, editBackupPath(context, fix.file.path)];
   return [
     directory,

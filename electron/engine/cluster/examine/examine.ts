@@ -5,21 +5,30 @@ import type { Evidence } from '../../../../shared/health/assess.ts';
 import type { ExaminedNode } from '../../../../shared/health/inspection.ts';
 import { listTrackedResources } from '../../../../shared/health/tracked.ts';
 import { workloadQueries, parseSystemWorkloads } from '../../../../shared/health/workloads.ts';
-import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { hasReplacedCni } from '../../../../shared/health/add-ons.ts';
+import { kubeletProxyQuery, pendingPodsQuery } from '../../../../shared/health/new-pods/cluster.ts';
+import { dryRunObjects, dryRunQuery, pipeScript } from '../../../../shared/health/new-pods/dry-run.ts';
+import { mayEnforcePolicies, parsePolicies, policyQueries } from '../../../../shared/health/paths/policies.ts';
+import { adminKubectl } from '../../../../shared/model/host-layout.ts';
+import type { NodeIdentity } from '../../../../shared/model/identity.ts';
+import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { apiPort } from '../../../../shared/spec/resolve.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { run } from '../../node/verbs.ts';
+import type { Node } from '../../node/node.ts';
+import { type CommandResult, run } from '../../node/verbs.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { quickKubectl } from '../health/kubernetes.ts';
 import type { Observation } from '../observe.ts';
+import { ignoreProblems } from './ignore-problems.ts';
 import { inspectNode } from './inspect-node.ts';
+import { probePaths } from './path-probes.ts';
 
-type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers'>;
+type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers' | 'newPods' | 'paths'>;
 
 /**
  * Collects what the health check needs beyond the basic `observation` of the cluster: the details of each node (`inspectNode`),
- * and the system workloads from the API. Skips hosts with an unusable response.
+ * the API's answers about system workloads and new pods, and then the paths between all these. Skips hosts with an unusable response.
  */
 export async function examineCluster(
   { cluster }: Pick<Workspace, 'cluster'>,
@@ -31,41 +40,85 @@ export async function examineCluster(
   const { spec } = record;
   const isSimulated = cluster.practice === true;
   const views = new Map(observation.observed.hosts.map((view) => [view.host, view]));
-  const [masterName = ''] = answeringMasters(observation.observed);
-  const apiQuery = ignoreProblems(queryApi(record, masterName, fleet, signal));
+  const masters = answeringMasters(observation.observed).flatMap((name) => {
+    const [host, identity] = [fleet.nodes.get(name), record.nodes.find((one) => one.name === name)];
+    return host && identity ? [{ name, host, identity }] : [];
+  });
+  // the masters share the questions; concurrent requests to one of them would open a second SSH session
+  const queues = new Map<string, Promise<unknown>>();
+  const ask = <T>(turn: number, question: (master: Master) => Promise<T>): Promise<T | undefined> => {
+    const master = masters[turn % masters.length];
+    if (master === undefined) return Promise.resolve(undefined);
+    const answer = ignoreProblems(Promise.resolve(queues.get(master.name)).then(() => question(master)));
+    queues.set(master.name, answer);
+    return answer;
+  };
+  const at = Date.now();
+  const answers = Promise.all([
+    ask(0, (master) => queryApi(spec, master, signal)),
+    ask(1, (master) => dryRun(spec, master, signal)),
+    ask(2, (master) => queryOwnServer(spec, master, [pendingPodsQuery, kubeletProxyQuery(master.identity.hostname)], signal)),
+  ]);
   const inspections = concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (nodeSpec): Promise<ExaminedNode[]> => {
     const { name } = nodeSpec;
     const [host, facts, view] = [fleet.nodes.get(name), observation.facts.get(name), views.get(name)];
     const node = facts && buildSiteNode(spec, nodeSpec, facts, record);
     if (!host || !view || node?.identity === undefined) return [];
-    // concurrent requests would open a second SSH session on this master
-    if (name === masterName) await apiQuery;
+    await queues.get(name);
     const nodeToInspect = { spec, node, view, tracked: listTrackedResources(record, node) };
     return (await ignoreProblems(inspectNode(nodeToInspect, host, !isSimulated, signal).then((one) => [one]))) ?? [];
   });
-  const [nodes, api] = await Promise.all([inspections, apiQuery]);
-  return { nodes: nodes.flat(), workloads: undefined, endpointAnswers: undefined, ...api };
+  const [inspected, [api, tried, [pending, kubelet] = []]] = await Promise.all([inspections, answers]);
+  const [nodes, workloads] = [inspected.flat(), api?.workloads];
+  const readPolicies = async () => {
+    if (workloads && !hasReplacedCni({ spec, nodes }) && !mayEnforcePolicies(spec, workloads)) return () => false;
+    return parsePolicies((await ask(0, (master) => queryOwnServer(spec, master, policyQueries, signal))) ?? []);
+  };
+  // a wiped host is no node any more
+  const members = nodes.filter(({ view }) => view.signs.length > 0);
+  const withPods = members.filter(({ node }) => workloads?.nodes.get(node.hostname)?.conditions.includes('Ready'));
+  return {
+    ...{ nodes, workloads, endpointAnswers: api?.endpointAnswers },
+    newPods: workloads && { at, dryRun: tried, pending, kubelet },
+    paths: isSimulated ? undefined : await probePaths({ nodes: members, withPods, hosts: fleet.nodes, readPolicies }, signal),
+  };
 }
 
-const ignoreProblems = <T>(promise: Promise<T>): Promise<T | undefined> =>
-  promise.catch((error: unknown) => {
-    if (error instanceof ProblemError) return undefined;
-    throw error;
-  });
+/** A master whose API server answers. */
+interface Master {
+  readonly host: Node;
+  readonly identity: NodeIdentity;
+}
+
+const ownServer = (spec: ClusterSpec, { identity }: Master): string[] => [
+  '--server',
+  `https://${identity.nodeAddress}:${apiPort(spec)}`,
+];
+
+const queryOwnServer = (spec: ClusterSpec, master: Master, queries: readonly (readonly string[])[], signal: AbortSignal) =>
+  master.host.request(
+    queries.map((query) => run(15, quickKubectl(master.host.layout, ...ownServer(spec, master), ...query))),
+    signal,
+  );
+
+/** A request may take longer than a webhook's usual 10 s, because one that fails open admits the object after that. */
+async function dryRun(spec: ClusterSpec, master: Master, signal: AbortSignal): Promise<CommandResult> {
+  const command = adminKubectl(master.host.layout, '--request-timeout=13s', ...ownServer(spec, master), ...dryRunQuery);
+  const [result] = await master.host.request([run(45, ['sh', '-c', pipeScript, dryRunObjects(spec), ...command])], signal);
+  return result;
+}
 
 /** Lists the system workloads through the VIP or load balancer, which tests it too. Falls back to a master's own API server. */
 async function queryApi(
-  { spec, nodes }: ClusterRecord,
-  masterName: string,
-  fleet: Pick<Fleet, 'nodes'>,
+  spec: ClusterSpec,
+  master: Master,
   signal: AbortSignal,
-): Promise<Omit<ClusterExamination, 'nodes'> | undefined> {
-  const [master, identity] = [fleet.nodes.get(masterName), nodes.find(({ name }) => name === masterName)];
-  if (master === undefined || identity === undefined) return undefined;
+): Promise<Pick<Evidence, 'workloads' | 'endpointAnswers'>> {
+  const { host } = master;
   const list = async (...server: readonly string[]) => {
     const outputs: string[] = [];
     for (const query of workloadQueries(spec)) {
-      const [{ status, output }] = await master.request([run(6, quickKubectl(master.layout, ...server, ...query))], signal);
+      const [{ status, output }] = await host.request([run(6, quickKubectl(host.layout, ...server, ...query))], signal);
       if (status !== 0) return undefined;
       outputs.push(output);
     }
@@ -73,7 +126,7 @@ async function queryApi(
   };
   const workloads = await list();
   if (workloads) return { workloads, endpointAnswers: true };
-  const direct = await list('--server', `https://${identity.nodeAddress}:${apiPort(spec)}`);
+  const direct = await list(...ownServer(spec, master));
   // false if only the direct query worked; undefined if neither did
   return { workloads: direct, endpointAnswers: direct && false };
 }

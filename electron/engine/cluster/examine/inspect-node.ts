@@ -1,18 +1,23 @@
 import { isServing } from '../../../../shared/cluster/state.ts';
 import { resolveEndpoint } from '../../../../shared/components/chosen.ts';
 import { maxCopyBytes } from '../../../../shared/health/baseline.ts';
-import { editedFiles, strayManifests } from '../../../../shared/health/drift.ts';
+import { contentQuery, parseCorruption, publicFileOf } from '../../../../shared/health/corruption.ts';
+import { baselineEntries, editedFiles, strayManifests } from '../../../../shared/health/drift.ts';
 import { swapSources } from '../../../../shared/health/host.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
+import { parsePodStart, podStartQuery } from '../../../../shared/health/new-pods/node.ts';
+import type { NotProbed } from '../../../../shared/health/not-probed.ts';
+import type { ProbeName } from '../../../../shared/health/problems/paths.ts';
 import { etcdSettingsPath, etcdUnitOrPod, type TrackedFile } from '../../../../shared/health/tracked.ts';
 import { parseSwapUnits } from '../../../../shared/model/swap.ts';
 import { modules as wantedModules } from '../../../../shared/templates/modules.ts';
 import { laterSysctlFiles, requiredSysctls } from '../../../../shared/templates/sysctl.ts';
 import type { Node } from '../../node/node.ts';
-import { queryModules, read, run, readSysctls, queryUnits } from '../../node/verbs.ts';
+import { type CommandResult, queryModules, read, run, readSysctls, queryUnits } from '../../node/verbs.ts';
 import { swapUnitsQuery } from '../../resources/swap-off.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { certificatesQuery } from '../certificates/inventory.ts';
+import { listPublicPieces } from './public-keys.ts';
 import { probeServices } from './service-probes.ts';
 import { runAllowingMissingFiles, trackedFileRequests, parseTrackedFiles } from './tracked-files.ts';
 import { isRotationBundle, parseCertificatePem } from '../../secrets/pki/inspect.ts';
@@ -21,7 +26,7 @@ import { isRotationBundle, parseCertificatePem } from '../../secrets/pki/inspect
 type NodeToInspect = Omit<inspection.ExaminedNode, 'inspection'>;
 
 /**
- * Reads what the health check needs from a node. This takes one round trip, whatever the cluster's size, and more only if the
+ * Reads what the health check needs from a node. This takes two round trips, whatever the cluster's size, and more only if the
  * node shows a symptom.
  * @param shouldProbeServices false for simulated hosts, which have no network
  * @throws {ProblemError} as `Node.request`
@@ -53,6 +58,8 @@ export async function inspectNode(
   return { ...target, inspection: { ...examined.inspection, ...details } };
 }
 
+const notFoundStatus = 127;
+
 async function readTexts(host: Node, files: readonly string[], signal: AbortSignal): Promise<[string, string][]> {
   // not `read`, which fails for a directory
   const answers = await host.request(
@@ -62,11 +69,9 @@ async function readTexts(host: Node, files: readonly string[], signal: AbortSign
   return files.flatMap((path, index) => (answers[index]?.status === 0 ? [[path, answers[index].output]] : []));
 }
 
-async function readNodeState(
-  { spec, node, tracked }: NodeToInspect,
-  host: Node,
-  signal: AbortSignal,
-): Promise<inspection.Inspection> {
+async function readNodeState(target: NodeToInspect, host: Node, signal: AbortSignal): Promise<inspection.Inspection> {
+  const { spec, node, tracked } = target;
+  const accountKeyFile = `${node.layout.kubernetesPki}/sa.pub`;
   const { facts, nodeAddress, hostname } = node;
   const wantedSysctls = requiredSysctls(spec);
   const mountUnits = inspection.possibleMountUnits(node).map(({ file }) => file);
@@ -102,6 +107,7 @@ async function readNodeState(
     swap,
     mounts,
     address,
+    podStart,
     ...searchOutputs
   ] = await host.request(
     [
@@ -110,13 +116,21 @@ async function readNodeState(
       queryUnits(tracked.units),
       runAllowingMissingFiles(inspection.runningContainersQuery(node.layout)),
       // one grep for all these files, because each request costs the host several processes
-      runAllowingMissingFiles(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
+      runAllowingMissingFiles([
+        'grep',
+        '-H',
+        '.',
+        ...pathsWithCertificate('pem'),
+        ...smallFiles,
+        ...(node.master ? [accountKeyFile] : []),
+      ]),
       runAllowingMissingFiles(certificatesQuery(pemWithKey)),
       queryModules(wantedModules),
       readSysctls(wantedSysctls.map(({ key }) => key)),
       run(swapUnitsQuery.seconds, swapUnitsQuery.argv),
       read('/proc/mounts', 4 * maxCopyBytes),
       run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${nodeAddress}/32`]),
+      run(15, podStartQuery(target)),
       ...searches.map(runAllowingMissingFiles),
     ] as const,
     signal,
@@ -134,8 +148,33 @@ async function readNodeState(
         .map((line) => [path, Buffer.from(line.replace(/^.*: */, '').replaceAll('"', ''), 'base64').toString('latin1')] as const),
     ),
   ];
+  const publicTexts = new Map([...certificates, [accountKeyFile, linesOfFile(texts, accountKeyFile).join('\n')]]);
+  const pieces = new Map(
+    tracked.files
+      .flatMap((file) => publicFileOf(file) ?? [])
+      .map((path) => [path, listPublicPieces(publicTexts.get(path) ?? '')]),
+  );
+  const entries = baselineEntries({ tracked, inspection: stored });
+  // certificates were read, and other configuration is read if it differs from the baseline
+  const unread = tracked.files.filter(({ kind, certificate, path }) =>
+    kind === 'config' ? entries[path]?.digest === undefined : kind === 'credential' && certificate !== 'pem',
+  );
+  const [contents] = await host.request([run(15, contentQuery(unread, pieces))], signal);
+  const [corrupt, start] = [parseCorruption(contents.output), parsePodStart(podStart.output)];
+  const skipped = (probe: ProbeName, { status }: Pick<CommandResult, 'status'>): NotProbed[] => [
+    { probe, reason: status === notFoundStatus ? 'no-tool' : 'failed', host: node.name },
+  ];
   return {
     ...stored,
+    ...(corrupt && { corrupt }),
+    ...(start && { obstacles: start.obstacles }),
+    ...(start?.canEnterPods && { sandboxes: start.sandboxes }),
+    accountKeys: pieces.get(accountKeyFile) ?? [],
+    notProbed: [
+      ...(corrupt ? [] : skipped('keys', contents)),
+      ...(start ? [] : skipped('pod-start', podStart)),
+      ...(start?.canEnterPods === false ? skipped('pod-paths', { status: notFoundStatus }) : []),
+    ],
     manifests: manifests.split('\n').filter((name) => name !== ''),
     units: new Map(tracked.units.flatMap((unit, index) => (unitStates[index] ? [[unit, unitStates[index]]] : []))),
     running: inspection.parseRunningStaticPods(running, hostname),

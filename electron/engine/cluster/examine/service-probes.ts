@@ -23,11 +23,7 @@ export async function probeServices(
   signal: AbortSignal,
 ): Promise<Pick<Inspection, 'resolves' | 'reachesApiService' | 'servicesNotProbed'>> {
   if (!facts.defaultRoute) return { servicesNotProbed: 'no-route' };
-  const dial = await host.openDial(signal).catch((error: unknown) => {
-    signal.throwIfAborted();
-    if (error instanceof ProblemError || error instanceof DOMException) return undefined;
-    throw error;
-  });
+  const dial = await tryOpenDial(host, signal);
   if (!dial) return { servicesNotProbed: 'cannot-connect' };
   const answers = (probe: Probe): Promise<boolean | undefined> => send(probe, dial, timeoutMs * host.speed.factor, signal);
   const name = `kubernetes.default.svc.${dnsDomain}`;
@@ -36,6 +32,14 @@ export async function probeServices(
   const apiService = { id: 'service', kind: 'tcp', address: apiServiceAddress(serviceSubnet), port: 443 } as const;
   return { resolves, reachesApiService: await answers(apiService) };
 }
+
+/** Returns undefined if the host can open no connection. */
+export const tryOpenDial = (host: Pick<Node, 'openDial'>, signal: AbortSignal): Promise<Dial | undefined> =>
+  host.openDial(signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    if (error instanceof ProblemError || error instanceof DOMException) return undefined;
+    throw error;
+  });
 
 /** Returns undefined if the probe could not be sent. */
 async function send(probe: Probe, dial: Dial, limitMs: number, signal: AbortSignal): Promise<boolean | undefined> {

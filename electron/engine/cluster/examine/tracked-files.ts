@@ -50,7 +50,8 @@ export function parseTrackedFiles(
   const found = new Map([...parseFileSizes(sizes)].map(([path, size]): [string, FileState] => [path, { size }]));
   for (const [index, path] of configPaths(files).entries()) {
     const [state, size] = [states[index], found.get(path)?.size];
-    if (state?.type === 'file') found.set(path, { size: state.size, digest: state.digest, mode: state.mode & 0o777 });
+    if (state?.type === 'file')
+      found.set(path, { size: state.size, digest: state.digest, mode: state.mode & 0o777, changed: state.changed });
     // a symlink that replaces a file counts as an edit
     else if (state?.type === 'link' && size !== undefined)
       found.set(path, { size, digest: sha256(`-> ${state.to}`), mode: 0o644 });

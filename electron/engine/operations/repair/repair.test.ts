@@ -306,6 +306,35 @@ it.each([[[m1]], [[m2, m3]]])(
   },
 );
 
+describe('files that are overwritten on all masters', () => {
+  const pki = layout.kubernetesPki;
+  const zeros = () => '\0'.repeat(200);
+
+  it('are damage that prevents a reboot, and a repair restores them', async () => {
+    const { health, faults, operate, refusal, on } = await setUpCluster();
+    const contents = {
+      [`${pki}/sa.key`]: zeros(),
+      [`${pki}/apiserver.key`]: on(m1).readFile(`${pki}/front-proxy-client.key`) ?? '',
+      '/etc/etcd/pki/peer.key': on(m1).readFile('/etc/etcd/pki/peer.key')?.slice(0, 90) ?? '',
+      '/etc/etcd/etcd.env': zeros(),
+      [layout.containerdConfig]: '[plugins',
+      [layout.kubeletConfig]: 'maxPods: [1',
+    };
+    for (const host of [m1, m2, m3]) for (const [path, text] of Object.entries(contents)) on(host).writeFile(path, text);
+    const report = await health();
+    const onFirst = listFaults(report).filter(({ problem }) => problem.host === m1 && problem.code === 'drift.file-lost');
+    expect(Object.fromEntries(onFirst.map(({ problem: { params } }) => [params['path'], params['how']]))).toEqual({
+      ...Object.fromEntries(Object.keys(contents).map((path) => [path, 'corrupt'])),
+      [`${pki}/apiserver.key`]: 'mismatched',
+    });
+    expect(report.reboots.map(({ comesBack }) => comesBack)).toEqual(['no', 'no', 'no', 'yes']);
+    expect(await refusal({ operation: 'reboot', ordered: '20270101-000000', nodes: [m1] })).toContain(`${m1} drift.file-lost`);
+    expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
+    expect(await faults()).toEqual([]);
+    expect(on(m2).listDiskContents()).toContainEqual(expect.stringMatching(/discarded.*maxPods: \[1/s));
+  });
+});
+
 describe('a manual edit of a managed file', () => {
   async function setUpEditedCluster() {
     const testCluster = await setUpCluster();

@@ -86,6 +86,7 @@ export const calico = network({
     configuration: cniConfigFile,
     namespaces: [],
     daemonSet: 'calico-node',
+    serviceAccount: 'calico-node',
     apiWatchers: ['calico-node', 'calico-kube-controllers'],
     changedSysctls: felixSysctls,
     ipv6Devices: ['vxlan-v6.calico'],

@@ -44,6 +44,7 @@ export const canal = network({
     configuration: cniConfigFile,
     namespaces: [],
     daemonSet: 'canal',
+    serviceAccount: 'canal',
     apiWatchers: ['calico-node', 'calico-kube-controllers', 'kube-flannel'],
     changedSysctls: felixSysctls,
     // removed from a host that leaves the cluster: iptables `rules`, NICs (`cards`) and files (`tree`)

@@ -76,6 +76,9 @@ export const flannel = network({
     configuration: cniConfigFile,
     namespaces: ['kube-flannel'],
     daemonSet: 'kube-flannel-ds',
+    serviceAccount: 'flannel',
+    ignoresPolicies: true,
+    bridge: { name: 'cni0', subnetFile: '/run/flannel/subnet.env', reservations: '/var/lib/cni/networks/cbr0' },
     // removed from a host that leaves the cluster
     hostCleanup: [
       removeIptablesRules('FLANNEL-', layout.containerdSocket),

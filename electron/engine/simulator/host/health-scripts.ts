@@ -1,0 +1,33 @@
+// The scripts of the health check. Simulated pods have no sandboxes, admission admits everything, and nobody loses a permission.
+import { z } from 'zod';
+import { contentScriptName } from '../../../../shared/health/corruption.ts';
+import { pipeScript } from '../../../../shared/health/new-pods/dry-run.ts';
+import { podStartScriptName } from '../../../../shared/health/new-pods/node.ts';
+import { withApiServer } from '../kubernetes/kubectl.ts';
+import type { Call, SimulatedCommand } from '../program/program.ts';
+
+export const healthCommands: readonly SimulatedCommand[] = [
+  { program: 'bash', matches: (argv) => argv[4] === podStartScriptName, run: ({ print }) => (print('done\n'), 0) },
+  { program: 'bash', matches: (argv) => argv[4] === contentScriptName, run: checkContents },
+  { program: 'sh', matches: (argv) => argv[2] === pipeScript, run: dryRun },
+];
+
+function checkContents({ argv, machine, print }: Call): number {
+  for (let at = 5; at < argv.length; at += 3) {
+    const [path = '', form = '', piece = ''] = argv.slice(at);
+    const text = machine.files.text(path)?.replace(/[\r\n]/g, '') ?? '';
+    if (text === '') continue;
+    if (text.includes('\0') || !new RegExp(form).test(text)) print(`corrupt ${path}\n`);
+    else if (!new RegExp(piece).test(text)) print(`mismatched ${path}\n`);
+  }
+  print('done\n');
+  return 0;
+}
+
+const objects = z.object({ items: z.array(z.object({ kind: z.string() })) });
+
+function dryRun(call: Call): number | Promise<number> {
+  const { items } = objects.parse(JSON.parse(call.argv[3] ?? ''));
+  const accept = withApiServer(({ print }) => (print(items.map(({ kind }) => `${kind} true\n`).join('')), 0));
+  return accept({ ...call, argv: call.argv.slice(4) });
+}

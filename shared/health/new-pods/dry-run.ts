@@ -1,0 +1,146 @@
+// One `kubectl create --dry-run=server` shows whether a workload is admitted, and whether the controllers may do their work.
+import type { Capability } from '../../cluster/health-report.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
+import { hostText } from '../../model/host-text.ts';
+import { problem } from '../../problems/problem.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
+import { critical, type Diagnosis, warning, when } from '../diagnosis.ts';
+import { type NotProbed, notProbedFindings } from '../not-probed.ts';
+import { networkNamespace, type Workloads } from '../workloads.ts';
+
+interface Permission {
+  readonly user: string;
+  /** As `kubectl auth can-i` takes it: `VERB RESOURCE[.GROUP][/SUBRESOURCE]`. */
+  readonly action: string;
+  /** For a permission on one object of kube-system. */
+  readonly name?: string;
+  /** Absent if nothing fails before a certificate expires. */
+  readonly affects?: Capability;
+  /** The add-on that runs as this user, unless the site has changed that. */
+  readonly workload?: string;
+}
+
+const account = (name: string, namespace = 'kube-system'): string => `system:serviceaccount:${namespace}:${name}`;
+
+function listPermissions(spec: ClusterSpec): Permission[] {
+  const { daemonSet, serviceAccount } = resolveNetwork(spec.network.plugin);
+  const controller = (name: string, action: string, affects: Capability = 'new-pods'): Permission => ({
+    ...{ user: account(`${name}-controller`), action, affects },
+  });
+  const leader = (name: string, affects: Capability, ...actions: readonly string[]): Permission[] => [
+    { user: `system:${name}`, action: 'update leases.coordination.k8s.io', name, affects },
+    ...actions.map((action) => ({ user: `system:${name}`, action, affects })),
+  ];
+  const endpointSlices = 'endpointslices.discovery.k8s.io';
+  return [
+    ...leader('kube-scheduler', 'scheduler', 'watch pods', 'create pods/binding'),
+    ...leader('kube-controller-manager', 'controller-manager', 'watch pods', 'create serviceaccounts/token'),
+    controller('deployment', 'create replicasets.apps'),
+    controller('replicaset', 'create pods'),
+    ...['statefulset', 'daemon-set', 'job'].map((name) => controller(name, 'create pods', 'controller')),
+    controller('service-account', 'create serviceaccounts', 'controller'),
+    controller('node', 'patch nodes', 'controller'),
+    controller('endpointslice', `create ${endpointSlices}`, 'services'),
+    { user: account('kube-proxy'), action: `watch ${endpointSlices}`, affects: 'services', workload: 'daemonset/kube-proxy' },
+    { user: account('coredns'), action: `watch ${endpointSlices}`, affects: 'dns', workload: 'deployment/coredns' },
+    ...when(serviceAccount !== undefined, () => ({
+      ...{ user: account(serviceAccount ?? '', networkNamespace(spec)), action: 'watch nodes' },
+      ...{ affects: 'controller' as const, workload: `daemonset/${daemonSet ?? ''}` },
+    })),
+    { user: 'system:node:any', action: 'create certificatesigningrequests.certificates.k8s.io/selfnodeclient' },
+  ];
+}
+
+function accessReview({ user, action, name }: Permission) {
+  const [, verb, resource, group, subresource] = /^(\w+) (\w+)\.?([\w.]*)\/?(\w*)$/.exec(action) ?? [];
+  const [, type, namespace] = user.split(':');
+  const groups = [
+    'system:authenticated',
+    ...(type === 'node' ? ['system:nodes'] : []),
+    ...(type === 'serviceaccount' ? ['system:serviceaccounts', `system:serviceaccounts:${namespace ?? ''}`] : []),
+  ];
+  const resourceAttributes = {
+    verb,
+    resource,
+    group,
+    subresource,
+    ...(name !== undefined && { name, namespace: 'kube-system' }),
+  };
+  return { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', spec: { user, groups, resourceAttributes } };
+}
+
+/** A pod, and the objects that make one. It satisfies the restricted Pod Security Standard, and a quota that wants limits. */
+function workloadObjects() {
+  const metadata = { generateName: 'barque-dry-run-', namespace: 'default', labels: { app: 'barque-dry-run' } };
+  const amounts = { cpu: '10m', memory: '16Mi' };
+  const container = {
+    ...{ name: 'pause', image: 'registry.k8s.io/pause:3.10', resources: { requests: amounts, limits: amounts } },
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+  };
+  const spec = { containers: [container], securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } } };
+  const owned = { selector: { matchLabels: metadata.labels }, template: { metadata: { labels: metadata.labels }, spec } };
+  return [
+    { apiVersion: 'v1', kind: 'Pod', metadata, spec },
+    ...['Deployment', 'ReplicaSet'].map((kind) => ({ apiVersion: 'apps/v1', kind, metadata, spec: owned })),
+  ];
+}
+
+/** The input of `dryRunQuery`. */
+export const dryRunObjects = (spec: ClusterSpec): string =>
+  JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...listPermissions(spec).map(accessReview), ...workloadObjects()] });
+
+/** Runs its arguments with its `$0` as their input. */
+export const pipeScript = 'printf %s "$0" | "$@"';
+
+/** kubectl's arguments. It prints a line for each object that was accepted, and goes on after an error. */
+export const dryRunQuery = [
+  ...['create', '--dry-run=server', '--validate=false', '-f', '-', '-o'],
+  'jsonpath={.kind}{" "}{.status.allowed}{"\\n"}',
+];
+
+/** What a command printed. */
+export interface CommandOutput {
+  readonly status: number;
+  readonly output: string;
+  readonly errors: string;
+}
+
+function permissionFindings(spec: ClusterSpec, output: string, workloads: Workloads | undefined): Diagnosis[] {
+  const permissions = listPermissions(spec);
+  const answers = [...output.matchAll(/^SubjectAccessReview (\w*)$/gm)].map(([, allowed]) => allowed);
+  if (answers.length !== permissions.length) return notProbedFindings([{ probe: 'permissions', reason: 'failed' }]);
+  const isInUse = ({ user, workload }: Permission): boolean =>
+    workload === undefined || user.endsWith(`:${workloads?.accounts?.get(workload) ?? ''}`);
+  const lost = permissions.filter((one, at) => answers[at] === 'false' && isInUse(one));
+  return [...new Set(lost.map(({ user }) => user))].map((user) => {
+    const own = lost.filter((one) => one.user === user);
+    const [actions, affects] = [own.map(({ action }) => action), own[0]?.affects];
+    return affects === undefined
+      ? warning('upkeep', problem('health.kubelet-renewal-denied', {}))
+      : critical('works', problem('health.permission-lost', { user, actions }), { affects });
+  });
+}
+
+function admissionFindings({ output, errors }: CommandOutput): Diagnosis[] {
+  const kinds = workloadObjects().flatMap(({ kind }) => (new RegExp(`^${kind} `, 'm').test(output) ? [] : [kind]));
+  if (kinds.length === 0) return [];
+  const lines = errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning:'));
+  const shown = (matching: readonly string[]): string[] => matching.slice(0, 1).map((line) => hostText(500).parse(line));
+  const details = { affects: 'new-pods', mayBeTransient: true } as const;
+  const calls = lines.filter((line) => line.includes('failed calling webhook "'));
+  if (calls.length > 0) {
+    const webhook = hostText(253).parse(/failed calling webhook "([^"]*)/.exec(calls[0] ?? '')?.[1] ?? '');
+    return [critical('works', problem('health.webhook-failing', { webhook, kinds }, { evidence: shown(calls) }), details)];
+  }
+  if (errors.includes('serviceaccount "default" not found'))
+    return [critical('works', problem('health.no-default-account', {}), details)];
+  // a policy that answers is the site's decision, and need not apply to its real workloads
+  const denials = lines.filter((line) => /\((Forbidden|Invalid|BadRequest)\)|denied|is invalid/.test(line));
+  const skipped: NotProbed = { probe: 'admission', reason: denials.length > 0 ? 'denied' : 'failed' };
+  return notProbedFindings([{ ...skipped, evidence: shown([...denials, ...lines]) }]);
+}
+
+export const dryRunFindings = (spec: ClusterSpec, result: CommandOutput, workloads: Workloads | undefined): Diagnosis[] => [
+  ...admissionFindings(result),
+  ...permissionFindings(spec, result.output, workloads),
+];
