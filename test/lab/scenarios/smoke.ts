@@ -5,6 +5,7 @@ import { signingKeys } from '../lab.ts';
 import { build, formatBuildResult, startBuild } from './bundle/build.ts';
 import { behindProxy } from './bundle/proxy.ts';
 import { checkReapplyIsNoOp, deploy } from './deploy.ts';
+import { checkHealthy } from './health/status.ts';
 import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 
@@ -17,6 +18,7 @@ export const smoke: Scenario = {
     const cluster = await deploy(stage, { bare: true, bundle: await buildDefaultBundle(stage) });
     stage.say(`        deployed ${cluster.version} in ${cluster.ended.seconds.toFixed(0)} s`);
     await verifyClusterExternally(stage, cluster);
+    await checkHealthy(stage, cluster, 'bare nodes');
     await checkReapplyIsNoOp(stage, cluster.operator);
   },
 };

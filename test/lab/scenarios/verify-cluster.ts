@@ -87,10 +87,7 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
       assert.equal(hasControlPlane, node.role === 'master', `kube-apiserver's image on ${node.name}`);
     }
   });
-  const known = [...(await listImages(stage, names[0] ?? '')).keys()];
-  const image = known.find((name) => name.startsWith('docker.io/library/busybox:'));
-  assert.ok(image, `no busybox among ${known.join(', ')}`);
-  await verifyPodNetwork(stage, kubectl, { nodes: names, image });
+  await verifyPodNetwork(stage, kubectl, { nodes: names, image: await findTestImage(stage, names[0] ?? '') });
   signal.throwIfAborted();
   return kubectl;
 }
@@ -99,6 +96,14 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
 export async function findVipHolders({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], nic: 1 | 2): Promise<string[]> {
   const outputs = nodes.map(async ({ name }) => [name, await onNode(lab, name, 'ip -o -4 address show')] as const);
   return (await Promise.all(outputs)).filter(([, text]) => text.includes(` ${vipAddress(nic)}/`)).map(([name]) => name);
+}
+
+/** The name of busybox on a node. */
+export async function findTestImage(stage: Stage, node: string): Promise<string> {
+  const known = [...(await listImages(stage, node)).keys()];
+  const image = known.find((name) => name.startsWith('docker.io/library/busybox:'));
+  assert.ok(image, `no busybox among ${known.join(', ')}`);
+  return image;
 }
 
 /** The named images in a node's containerd, with their labels. */

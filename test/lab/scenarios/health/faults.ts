@@ -48,6 +48,12 @@ function lostFile(on: string, path: string, how: 'missing' | 'empty', then = 'tr
   };
 }
 
+/** A file that is overwritten with something else. */
+const corruptFile = (on: string, path: string, how: 'corrupt' | 'mismatched', command: string): Fault => ({
+  ...{ what: `${path} ${how}`, on, code: 'drift.file-lost', params: { path, how } },
+  ...{ plant: `${command} >${path} && cp ${path} /var/tmp/corrupt-${on}`, isGone: `! cmp /var/tmp/corrupt-${on} ${path}` },
+});
+
 const unitFault = (on: string, verb: 'stop' | 'disable', name: string): Fault => ({
   ...{ what: `systemctl ${verb} ${name}`, on, plant: `systemctl ${verb} ${name}`, params: { unit: name } },
   code: verb === 'stop' ? 'drift.unit-stopped' : 'drift.unit-disabled',
@@ -180,6 +186,13 @@ export function faultGroups(topology: Topology): FaultGroup[] {
           ' || true',
       },
       lostFile('w1', `${layout.units}/kubelet.service`, 'missing', 'systemctl daemon-reload'),
+    ),
+    repair(
+      'corrupt keys and configuration',
+      corruptFile('m1', `${pki}/sa.key`, 'corrupt', 'head -c 1675 /dev/zero'),
+      corruptFile('m2', `${pki}/apiserver.key`, 'mismatched', `cat ${pki}/front-proxy-client.key`),
+      corruptFile('m3', layout.containerdConfig, 'corrupt', "echo '[plugins'"),
+      corruptFile('w1', layout.kubeletConf, 'corrupt', 'head -c 300 /dev/zero'),
     ),
     { title: 'edits', cure: 'discard-edits', faults: edits },
     { title: 'what only a person can decide', cure: 'by-hand', faults: manualFaults },

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { when } from '../../../../shared/health/diagnosis.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { allButForwarding, onNode } from '../../lab.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
@@ -14,6 +15,7 @@ import { readStartTimes } from '../in-use/cluster-state.ts';
 import { until } from '../until.ts';
 import { type FaultGroup, faultGroups } from './faults.ts';
 import { injectAndRepair } from './inject.ts';
+import { plantBrokenPaths } from './plant-paths.ts';
 import { checkPredictions } from './predict.ts';
 import { waitForHealthyStatus, checkHealthy, readHealth } from './status.ts';
 import { rejoinTwoMembers } from './two-members.ts';
@@ -76,9 +78,10 @@ function faultsScenario(etcd: EtcdTopology): SharingScenario {
   return {
     name,
     shows: `faults of a running cluster, a few at a time, with ${etcd} etcd: each is named with its host, and most are repaired`,
-    minutes: 45,
+    minutes: 75,
     ...onStandardCluster(etcd, 'changed', async (stage, cluster) => {
       await inject(faultGroups(etcd))(stage, cluster);
+      if (etcd === 'external') await plantBrokenPaths(stage, cluster);
       await rejoinTwoMembers(stage, cluster, etcd);
     }),
     parts: [
@@ -92,6 +95,13 @@ function faultsScenario(etcd: EtcdTopology): SharingScenario {
           ...onStandardCluster(etcd, 'healthy', inject(groups)),
         };
       }),
+      ...when(etcd === 'external', () => ({
+        name: `${name}/paths`,
+        shows: 'broken paths between parts that run, one at a time: status names each, and an observer confirms it',
+        minutes: 45,
+        expectedSeconds: 900,
+        ...onStandardCluster(etcd, 'healthy', plantBrokenPaths),
+      })),
       {
         name: `${name}/two-members`,
         shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
@@ -110,7 +120,7 @@ const withPredictions = (first: number, last: number) =>
 
 export const healthPredictions: SharingScenario = {
   name: 'health-predictions',
-  shows: 'ten seeded combinations of lost redundancy: a power cut of a master ends as status predicted',
+  shows: 'ten seeded combinations of lost components and blocked paths: a power cut of a master ends as status predicted',
   minutes: 60,
   ...withPredictions(1, 10),
   // each has both outcomes

@@ -1,21 +1,36 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { layout } from '../../../../shared/model/layout.ts';
-import { off, on, onNode } from '../../lab.ts';
+import { off, on, onNode, vipAddress } from '../../lab.ts';
 import { expectSuccess } from '../deploy.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
+import { type Command, dropping } from './broken-paths.ts';
+import { findRoles, runAll } from './plant-paths.ts';
 import { waitForHealthyStatus, formatFinding, readHealth } from './status.ts';
 
 const masters = ['m1', 'm2', 'm3'];
 const pods = ['keepalived', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'] as const;
 
-/** The components that are removed from masters, and the master that then loses power. */
+type Roles = Awaited<ReturnType<typeof findRoles>>;
+
+/** Paths that nothing uses before a failover. */
+const blockedPaths = {
+  '6443 from w1 to the standbys': ({ standbys, addressOf }: Roles) =>
+    dropping('input', ...standbys.map((host): Command => [host, `ip saddr ${addressOf('w1')} tcp dport 6443`])),
+  "2380 between etcd's followers": ({ followers: [a, b], addressOf }: Roles) =>
+    dropping('input', [a, `ip saddr ${addressOf(b)} tcp dport 2380`], [b, `ip saddr ${addressOf(a)} tcp dport 2380`]),
+  "2380 from one of etcd's followers to the other": ({ followers: [a, b], addressOf }: Roles) =>
+    dropping('input', [b, `ip saddr ${addressOf(a)} tcp dport 2380`]),
+};
+
+/** The components that are removed from masters, a path that is blocked, and the master that then loses power. */
 interface Combination {
   readonly lost: readonly { readonly part: (typeof pods)[number] | 'etcd'; readonly on: string }[];
-  readonly victim: string;
+  readonly blocked?: keyof typeof blockedPaths;
+  readonly victim: string | ((roles: Roles) => string);
 }
 
 /** Whether some master can still hold the VIP, some schedule and some run the controllers. Only such combinations are tested. */
@@ -38,6 +53,30 @@ const combination = fc
   })
   .filter(isFunctional);
 
+const spareParts = fc.array(fc.record({ part: fc.constantFrom(pods[1], pods[2]), on: fc.constantFrom(...masters) }), {
+  ...{ minLength: 1, maxLength: 1 },
+});
+
+/** Each path with the master whose loss needs it, and with another. One seeded component is lost besides. */
+const withBlockedPaths = (
+  [
+    ['6443 from w1 to the standbys', ({ holder }) => holder],
+    ['6443 from w1 to the standbys', ({ standbys }) => standbys[0]],
+    ["2380 between etcd's followers", ({ leader }) => leader],
+    ["2380 between etcd's followers", ({ followers }) => followers[0]],
+    ["2380 from one of etcd's followers to the other", ({ leader }) => leader],
+  ] satisfies [keyof typeof blockedPaths, Combination['victim']][]
+).map(([blocked, victim], at): Combination => ({
+  blocked,
+  victim,
+  lost: fc.sample(spareParts, { seed: 55 + at, numRuns: 1 }).flat(),
+}));
+
+const combinations: readonly Combination[] = [
+  ...fc.sample(fc.noBias(combination), { seed: 55, numRuns: 5 }),
+  ...withBlockedPaths,
+];
+
 /** Twice as long as a scheduler's or controller manager's lease takes to move. */
 const observedSeconds = 45;
 
@@ -56,12 +95,16 @@ export async function checkPredictions(stage: Stage, cluster: Cluster, first: nu
     const dns = () => getObjects(kubectl, '-n', 'kube-system', 'pods', '-l', 'k8s-app=kube-dns');
     await until('DNS on w1', 60, async () => (await dns()).find((pod) => pod.spec?.nodeName === 'w1' && isReady(pod)), signal);
   });
-  for (const [at, { lost, victim }] of fc.sample(fc.noBias(combination), { seed: 55, numRuns: 10 }).entries()) {
+  for (const [at, { lost, blocked, victim: chooseVictim }] of combinations.entries()) {
     if (at + 1 < first || at + 1 > last) continue;
-    const title = `without ${lost.map(({ part, on: host }) => `${part} on ${host}`).join(', ')}`;
+    const title = `without ${[...lost.map(({ part, on: host }) => `${part} on ${host}`), ...(blocked ? [blocked] : [])].join(', ')}`;
+    const roles = await findRoles(stage, cluster);
+    const victim = typeof chooseVictim === 'string' ? chooseVictim : chooseVictim(roles);
+    const { plant = [], undo = [] } = blocked ? blockedPaths[blocked](roles) : {};
     const { survives, lacks: missing } = await step(`${at + 1}. ${title}: the cluster still works`, async () => {
       for (const { part, on: host } of lost) await onNode(lab, host, `rm ${layout.staticPods}/${part}.yaml`);
       for (const { part, on: host } of lost) await onNode(lab, host, `while pgrep -x ${part.slice(0, 15)}; do sleep 0.5; done`);
+      await runAll(stage, plant);
       await assertServes(stage, kubectl, `before-${at}`, 120);
       const { masters: losses, findings } = await readHealth(stage, operator);
       const loss = losses.find(({ host }) => host === victim);
@@ -79,6 +122,11 @@ export async function checkPredictions(stage: Stage, cluster: Cluster, first: nu
       assert.equal(failure === undefined, survives === 'yes');
     });
     await step(`${victim} is on again, and one repair makes the cluster healthy`, async () => {
+      // the power cut has removed the victim's rules
+      await runAll(
+        stage,
+        undo.filter(([host]) => host !== victim),
+      );
       await on(lab, victim, { signal });
       await expectSuccess(operator.operate(['repair']).ended);
       await waitForHealthyStatus(stage, operator);
@@ -90,7 +138,7 @@ export async function checkPredictions(stage: Stage, cluster: Cluster, first: nu
   });
 }
 
-/** Independent of Barque: a Deployment is written through the VIP, gets a pod, and the pod a node; DNS accepts a connection. */
+/** Independent of Barque: a Deployment is written through the VIP, gets a pod, and the pod a node; the worker reaches the VIP and DNS. */
 async function assertServes({ lab, signal }: Stage, kubectl: Kubectl, name: string, seconds: number): Promise<undefined> {
   const deadline = performance.now() + seconds * 1000;
   const within = (what: string, poll: () => Promise<unknown>) =>
@@ -105,6 +153,7 @@ async function assertServes({ lab, signal }: Stage, kubectl: Kubectl, name: stri
   const pod = async () => (await getObjects((args) => fastKubectl(...args), 'pods', '-l', `app=${deploymentName}`))[0];
   await within('pod', pod);
   await within('scheduling', async () => (await pod())?.spec?.nodeName);
+  await within('API for the worker', () => onNode(lab, 'w1', `timeout 1 bash -c '</dev/tcp/${vipAddress(1)}/6443'`));
   await within('DNS', () => onNode(lab, 'w1', "timeout 1 bash -c '</dev/tcp/10.96.0.10/53'"));
   await within('write', () => fastKubectl('delete', 'deployments', '--all', '--wait=false'));
   return undefined;
