@@ -176,8 +176,10 @@ export const testRows = (tests: readonly TestRecord[], health: CurrentHealth, ge
     const when = step.finishedAt === undefined ? '' : formatLocalTime(step.finishedAt, generatedAt);
     const found = passed ? (step.lastOutput ?? msg.asExpected) : formatProblems(step.problems, language);
     const isPast = passed && !isConfirmedHealthy(health);
+    // an upgrade repeats a test for each of its stages, such as kube-proxy
+    const [, stage] = step.id.split('@');
     return {
-      purpose: stepLabel(step.title, language),
+      purpose: `${stepLabel(step.title, language)}${stage === undefined ? '' : ` (${stage})`}`,
       host: step.host,
       when,
       steps,

@@ -174,6 +174,15 @@ test('the acceptance document marks a skipped test as not tested, with who skipp
     expect(text).toContain(expected);
 });
 
+test('tests of one title name their stages', () => {
+  const [record = expect.unreachable()] = sample.testRecords ?? [];
+  const step = (stage: string) => ({ ...record.step, id: `rolled-out/m1@${stage}` as const, title: 'rolled-out' });
+  const testRecords = ['kube-proxy', 'flannel'].map((stage) => ({ ...record, step: step(stage) }));
+  expect(extractText(deliveryDocument({ ...sample, testRecords }, 'en'))).toMatch(
+    /every node \(kube-proxy\)[^]*every node \(flannel\)/,
+  );
+});
+
 test('the change request of an operation has its impact, window, rollback and approvers, and keeps markup as text', () => {
   const same = (text: string) => ({ en: text, zh: text });
   const document = changeRequestDocument(

@@ -26,7 +26,7 @@ import { type AcceptedFinding, type TestRecord, listRunTests } from '../../../..
 import { checksFileOf, readChecks } from '../../workspace/journal/saved-checks.ts';
 import { readOwner } from '../../workspace/owner.ts';
 import { findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
-import { unusedImages } from '../../../../shared/needs/unused-images.ts';
+import { listInstalledParts } from '../../../../shared/needs/installed-parts.ts';
 import { type RunName, buildRunName } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
 import { endpointHostAddress, endpointHostsAsNodes } from '../../../../shared/spec/endpoint-hosts.ts';
@@ -167,15 +167,13 @@ async function readVersions(dir: string | undefined, spec: ClusterSpec, signal: 
   const kubernetes = { name: 'Kubernetes', version: spec.kubernetes.version };
   const bundle = dir === undefined ? undefined : await openBundle(dir, signal).catch(() => undefined);
   await bundle?.close();
-  const unused = unusedImages(spec, bundle?.manifest.parts ?? []);
-  const parts = (bundle?.manifest.parts ?? [])
+  const parts = (bundle ? listInstalledParts(spec, bundle.manifest) : [])
     .filter((part) => part.arch !== 'any')
     .map((part) => {
       if ('version' in part) return { name: part.name, version: part.version };
       const colon = part.name.lastIndexOf(':');
       return { name: part.name.slice(0, colon), version: part.name.slice(colon + 1) };
-    })
-    .filter(({ name }) => !unused.has(name));
+    });
   // once for all architectures
   const distinct = [...new Map(parts.map((part) => [`${part.name} ${part.version}`, part])).values()];
   return [kubernetes, ...distinct.sort((a, b) => (a.name < b.name ? -1 : 1))];
