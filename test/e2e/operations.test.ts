@@ -302,7 +302,7 @@ describe.skipIf(browser === undefined)('operations started from the UI (needs ch
     await checkScreen(page, 'review-add', '.planned');
     await expect.poll(() => page.locator('section:has(> .planned) h2').first().innerText()).toBe('worker-2');
     await page.getByText('the names in kubectl will differ from the spec: worker-2 → spare-1').waitFor();
-    await page.locator('.facts > div', { hasText: /^Preflight checkspassed/ }).waitFor();
+    await page.locator('.facts > div', { hasText: /^Preflight checks\d warnings?$/ }).waitFor();
     await click(page, 'Apply');
     await expectSuccess(page, 'Nodes added: worker-2', 'Scale-out: worker-2', 'healthy');
 

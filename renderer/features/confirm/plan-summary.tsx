@@ -1,6 +1,7 @@
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import type { PlannedStep } from '../../../shared/contract/plans.ts';
 import type { Finding } from '../../../shared/preflight/check.ts';
+import { checkEndOfLife } from '../../../shared/problems/end-of-life.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ClusterOverview } from '../../components/handover-tables.tsx';
 import { handoverMessages } from '../../locales/handover.ts';
@@ -25,9 +26,12 @@ export const PlanSummary = memo(function PlanSummary({
   const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
   const masters = nodes.filter(({ roles }) => roles.includes('master')).length;
   const accepted = warnings.filter(({ severity }) => severity === 'blocker').length;
+  const [now] = useState(() => new Date());
+  // as the checks' page counts them
+  const warningCount = warnings.length - accepted + (checkEndOfLife(kubernetes.version, now) ? 1 : 0);
   const preflight = [
-    messages.preflightPassed,
-    ...(warnings.length > accepted ? [messages.warnings(warnings.length - accepted)] : []),
+    ...(warningCount + accepted === 0 ? [messages.preflightPassed] : []),
+    ...(warningCount > 0 ? [messages.warnings(warningCount)] : []),
     ...(accepted > 0 ? [messages.acceptedCount(accepted)] : []),
   ];
   return (
