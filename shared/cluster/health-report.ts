@@ -1,44 +1,21 @@
 import { z } from 'zod';
+import { availability, capabilities, controlPlaneParts, hostNames } from '../model/capabilities.ts';
 import { limits } from '../model/limits.ts';
 import { hostText } from '../model/host-text.ts';
 import { problem } from '../problems/problem-schema.ts';
+
+export {
+  type Availability,
+  capabilities,
+  type Capability,
+  type ControlPlanePart,
+  controlPlaneParts,
+} from '../model/capabilities.ts';
 
 // The result of the health check (shared/health), as part of a cluster's status.
 
 export const answer = z.enum(['yes', 'no', 'unknown']);
 export type Answer = z.infer<typeof answer>;
-
-export const controlPlaneParts = ['quorum', 'api-server', 'endpoint', 'scheduler', 'controller-manager', 'dns'] as const;
-export type ControlPlanePart = (typeof controlPlaneParts)[number];
-
-/** What a cluster can be without. `node` is a whole node, `logs` includes exec, and `extension-api` is an APIService. */
-export const capabilities = [
-  ...(['node', ...controlPlaneParts, 'writes', 'new-pods', 'pod-network', 'services', 'logs', 'extension-api'] as const),
-  ...([
-    'controller',
-    'etcd-member',
-    'dns-replica',
-    'tokens',
-    'stable-endpoint',
-    'registry',
-    'certificates',
-    'disk',
-    'clock',
-  ] as const),
-] as const;
-export type Capability = (typeof capabilities)[number];
-
-const hostNames = z.array(hostText()).max(limits.nodes);
-
-export const availability = z.strictObject({
-  state: z
-    .enum(['working', 'degraded', 'down', 'unknown'])
-    .describe('`degraded`: it serves and runs new pods, without something. `down`: something essential is lacking everywhere'),
-  without: z
-    .array(z.strictObject({ what: z.enum(capabilities), hosts: hostNames.describe('where; empty for the whole cluster') }))
-    .describe('what is lacking now; with `down`, only what makes it so'),
-});
-export type Availability = z.infer<typeof availability>;
 
 const networkPath = z.strictObject({ from: hostNames, to: hostNames, traffic: hostText().describe('such as `TCP 6443`') });
 export type NetworkPath = z.infer<typeof networkPath>;

@@ -323,8 +323,7 @@ function listCuts({ record, status, paths }: Evidence): Cuts {
   return {
     peers: failed.filter(({ kind }) => kind === 'etcd-peer'),
     clients: failed.filter(({ kind, from }) => kind === 'api' && workers.has(from)),
-    endpoint:
-      vip === undefined ? { kind: isNodeLocal ? 'local' : 'balancer' } : { kind: 'vip', holders: status.vip?.holders ?? [] },
+    through: vip === undefined ? (isNodeLocal ? 'any-master' : 'balancer') : { holders: status.vip?.holders ?? [] },
   };
 }
 

@@ -32,16 +32,16 @@ export interface Cuts {
   /** From workers to API servers. */
   readonly clients: readonly Link[];
   /** How workers reach an API server: by a VIP on a master, by their own choice, or by a load balancer that hides them. */
-  readonly endpoint: { readonly kind: 'vip'; readonly holders: readonly string[] } | { readonly kind: 'local' | 'balancer' };
+  readonly through: { readonly holders: readonly string[] } | 'any-master' | 'balancer';
 }
 
 /** Whether all workers would reach the API, if these masters could serve it. */
-function reachesEndpoint({ clients, endpoint }: Cuts, serving: readonly string[]): Answer {
+function reachesEndpoint({ clients, through }: Cuts, serving: readonly string[]): Answer {
   const blocked = (worker: string) => serving.filter((host) => clients.some(({ from, to }) => from === worker && to === host));
-  if (endpoint.kind !== 'vip')
-    return endpoint.kind === 'local' && clients.some(({ from }) => blocked(from).length === serving.length) ? 'no' : 'yes';
+  if (typeof through === 'string')
+    return through === 'any-master' && clients.some(({ from }) => blocked(from).length === serving.length) ? 'no' : 'yes';
   // the VIP stays with its holder; which of the others would take it is open
-  const holders = serving.filter((host) => endpoint.holders.includes(host));
+  const holders = serving.filter((host) => through.holders.includes(host));
   const reachable = (holders.length > 0 ? holders : serving).map((host) => !clients.some(({ to }) => to === host));
   return reachable.every(Boolean) ? 'yes' : reachable.includes(true) ? 'unknown' : 'no';
 }

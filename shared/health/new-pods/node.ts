@@ -2,7 +2,6 @@
 import { resolveNetwork, resolveRegistry } from '../../components/chosen.ts';
 import { containerBundles, ctr } from '../../model/host-layout.ts';
 import { hostText } from '../../model/host-text.ts';
-import { layout } from '../../model/layout.ts';
 import { problem } from '../../problems/problem.ts';
 import { critical, type Diagnosis } from '../diagnosis.ts';
 import type { ExaminedNode } from '../inspection.ts';
@@ -64,6 +63,7 @@ export function podStartQuery({ spec, node, tracked }: Pick<ExaminedNode, 'spec'
   const programs = tracked.files.filter(
     ({ kind, consumer, path }) => kind === 'program' && (consumer === 'CNI' || /runc/.test(path)),
   );
+  const runtimeConfig = tracked.files.find(({ path }) => path.endsWith('.toml'))?.path ?? '';
   const { logs, kubelet, containerd } = node.storage;
   return [
     ...['bash', '--norc', '-c', script, podStartScriptName],
@@ -72,7 +72,7 @@ export function podStartQuery({ spec, node, tracked }: Pick<ExaminedNode, 'spec'
     ...(bridge ? [`subnet:${bridge.subnetFile}`, `bridge:${bridge.name}`, `reserved:${bridge.reservations}`] : []),
     `pods:${containerBundles(node.layout)}`,
     // a registry may have the image
-    ...(resolveRegistry(spec.registry).mirror ? [] : [`pause:${layout.containerdConfig}`, ...ctr(node.layout)]),
+    ...(resolveRegistry(spec.registry).mirror ? [] : [`pause:${runtimeConfig}`, ...ctr(node.layout)]),
   ];
 }
 
@@ -97,9 +97,16 @@ export function parsePodStart(output: string): (PodStartState & { readonly canEn
 const ofBridge: readonly StartObstacle[] = ['no-subnet', 'bridge-address', 'no-addresses'];
 
 /** @param hasOwnCni false if an administrator has replaced Barque's CNI */
-export const podStartFindings = ({ node, inspection: { obstacles = [] } }: ExaminedNode, hasOwnCni: boolean): Diagnosis[] =>
+export const podStartFindings = (
+  { node, tracked, inspection: { obstacles = [] } }: ExaminedNode,
+  hasOwnCni: boolean,
+): Diagnosis[] =>
   obstacles
-    .filter(({ reason, what }) => hasOwnCni || !(ofBridge.includes(reason) || what.startsWith(layout.cniBin)))
+    .filter(
+      ({ reason, what }) =>
+        hasOwnCni ||
+        !(ofBridge.includes(reason) || tracked.files.some(({ path, consumer }) => path === what && consumer === 'CNI')),
+    )
     .map((params) =>
       critical('works', problem('health.pods-cannot-start', params, { host: node.name }), {
         affects: 'new-pods',

@@ -1,4 +1,4 @@
-import type { Availability, Capability, HealthReport } from '../../cluster/health-report.ts';
+import type { Availability, Capability } from '../../model/capabilities.ts';
 import type { Language } from '../../model/language.ts';
 import { findProblemCauses } from '../../problems/find-causes.ts';
 import { explain, type Problem } from '../../problems/problem.ts';
@@ -79,7 +79,7 @@ export function formatAvailability(availability: Availability, language: Languag
 
 /** The verdict in a word. A cluster that serves in spite of a fault is degraded, not unhealthy. */
 export const formatVerdict = (
-  { verdict, availability }: Pick<HealthReport, 'verdict' | 'availability'>,
+  { verdict, availability }: { readonly verdict: keyof typeof healthLabels.en.verdicts; readonly availability: Availability },
   language: Language,
 ): string => (availability.state === 'degraded' ? healthLabels[language].degraded : healthLabels[language].verdicts[verdict]);
 

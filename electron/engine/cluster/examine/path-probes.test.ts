@@ -42,7 +42,9 @@ async function probe(isLost: (packet: string) => boolean, policies = '') {
   const hosts = nodes.map(({ node: { name } }, index) => {
     const request = (requests: readonly NodeRequest<unknown>[]) =>
       Promise.resolve(
-        requests.map((one) => one.read({ status: 0, output: Buffer.from(respond(name, index, one)), errors: Buffer.alloc(0) })),
+        requests.map((one) =>
+          one.read({ status: 0, output: Buffer.from(respond(name, index, one)), errors: Buffer.alloc(0), at: 0 }),
+        ),
       );
     const dial = ({ address }: { address: string }) =>
       isLost(`${name} tcp:${address}`) ? Promise.reject(new Error('timed out')) : Promise.resolve(new PassThrough());

@@ -50,7 +50,9 @@ export async function probePaths(site: PathSite, signal: AbortSignal): Promise<P
   const hostsAgain = ofHosts.filter((one) => (one.kind === 'vrrp' ? isVrrpOpen : isOpen(one)));
   // a pod may have ended meanwhile
   const involved = new Set(ofPods.filter(isOpen).flatMap(({ from, to }) => [from, to]));
-  const relisted = await Promise.all(site.withPods.map((one) => (involved.has(one.node.name) ? relist(site, one, signal) : one)));
+  const relisted = await Promise.all(
+    site.withPods.map((one) => (involved.has(one.node.name) ? relist(site, one, signal) : Promise.resolve(one))),
+  );
   const podsAgain = (involved.size === 0 ? [] : planPodAttempts(relisted, 1)).filter((one) =>
     isOpen(one.kind === 'ping' ? { ...one, kind: 'large-packets' } : one),
   );

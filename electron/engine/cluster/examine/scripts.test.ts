@@ -56,5 +56,5 @@ it.runIf(process.platform === 'linux')('a refused connection reaches a pod, but 
   );
   const [, program = '', ...args] = request.args;
   const { status, stdout, stderr } = spawnSync(program, args, { env: { ...process.env, LC_ALL: 'C' } });
-  expect(request.read({ status: status ?? 1, output: stdout, errors: stderr })).toEqual(['ok', 'failed']);
+  expect(request.read({ status: status ?? 1, output: stdout, errors: stderr, at: 0 })).toEqual(['ok', 'failed']);
 });
