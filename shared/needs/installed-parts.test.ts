@@ -7,13 +7,14 @@ import { listInstalledParts } from './installed-parts.ts';
 test('the installed software has no intermediate version of an upgrade, and no registry that is not deployed', () => {
   const spec = buildTestSpec();
   const bundle = buildTestBundle(spec);
-  const image = findImage(bundle, repositories.apiServer) ?? expect.unreachable();
+  const apiServer = findImage(bundle, repositories.apiServer) ?? expect.unreachable();
+  const image = { ...apiServer, name: `${repositories.apiServer}:v1.37.3` };
   const binary = findBinary(bundle, 'kubeadm', 'amd64') ?? expect.unreachable();
   const extras = [
     { ...image, name: `${repositories.apiServer}:v1.20.1` },
     ...['kubeadm-1.20.1', 'registry'].map((name) => ({ ...binary, name })),
   ];
-  const parts = [...extras, ...bundle.parts].map((part) => ({ ...part, licence: 'Apache-2.0' }));
+  const parts = [...extras, image, ...bundle.parts].map((part) => ({ ...part, licence: 'Apache-2.0' }));
   const names = listInstalledParts(spec, { ...bundle, parts }).map(({ name }) => name);
   expect([...new Set(names.filter((name) => /kube-apiserver|^kubeadm|^registry$/.test(name)))].sort()).toEqual([
     'kubeadm',

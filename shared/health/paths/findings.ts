@@ -17,7 +17,7 @@ export interface PathResults {
 
 type Link = Pick<HostAttempt, 'from' | 'to'>;
 
-/** Groups broken links by the host that most of them share, and so on with the rest. On a tie that is the receiver. */
+/** Groups broken links by direction and by the host that most of them share, which is the receiver on a tie. */
 function groupByHost(links: readonly Link[]): (Omit<NetworkPath, 'traffic'> & { readonly host: string })[] {
   const groups = [];
   for (let rest = links; rest.length > 0;) {
@@ -25,9 +25,10 @@ function groupByHost(links: readonly Link[]): (Omit<NetworkPath, 'traffic'> & { 
     for (const end of [...rest.map(({ to }) => to), ...rest.flatMap(({ from, to }) => (from === to ? [] : [from]))])
       if (end !== '') counts.set(end, (counts.get(end) ?? 0) + 1);
     const [host] = [...counts].reduce((most, one) => (one[1] > most[1] ? one : most));
-    const own = rest.filter(({ from, to }) => from === host || to === host);
-    const ends = (end: keyof Link): string[] => [...new Set(own.map((one) => one[end]))].filter((name) => name !== '');
-    groups.push({ host, from: ends('from'), to: ends('to') });
+    const from = rest.filter((one) => one.to === host && one.from !== host).map((one) => one.from);
+    const to = rest.filter((one) => one.from === host).map((one) => one.to);
+    if (from.length > 0) groups.push({ host, from, to: [host] });
+    if (to.length > 0) groups.push({ host, from: [host], to: to.filter((name) => name !== '') });
     rest = rest.filter(({ from, to }) => from !== host && to !== host);
   }
   return groups;
@@ -77,7 +78,7 @@ export function podPathFindings({ pods, crossesNodes }: PathResults, nodes: read
   return podPathKinds.flatMap((kind) => {
     const [traffic, affects] = podTraffic[kind];
     const groups = groupByHost(pods.filter((one) => one.kind === kind && !isKnown(one)));
-    const isEverywhere = kind === 'pods' && !crossesNodes && groups.length > 1;
+    const isEverywhere = kind === 'pods' && !crossesNodes && new Set(groups.map(({ host }) => host)).size > 1;
     return groups.map(({ host, from, to }) =>
       critical('works', problem('health.pod-path-broken', { kind, from, to }, { host }), {
         ...{ ...transient, affects, path: { from, to, traffic } },

@@ -48,13 +48,16 @@ export const dropping = (hook: 'input' | 'forward', ...rules: readonly Command[]
 });
 
 /** Takes the subjects out of a binding. */
-const unbound = (binding: string): Pick<BrokenPath, 'plant' | 'undo'> => ({
-  plant: [
-    inApi(`${kubectl} get clusterrolebinding ${binding} -o jsonpath='{"{"}"subjects":{.subjects}{"}"}' >/root/subjects.json &&
-      ${kubectl} patch clusterrolebinding ${binding} -p '{"subjects":null}'`),
-  ],
-  undo: [inApi(`${kubectl} patch clusterrolebinding ${binding} --patch-file /root/subjects.json`)],
-});
+function unbound(name: string, type = 'clusterrolebinding'): Pick<BrokenPath, 'plant' | 'undo'> {
+  const [binding, saved] = [`-n kube-system ${type} ${name}`, `/root/${type}.json`];
+  return {
+    plant: [
+      inApi(`${kubectl} get ${binding} -o jsonpath='{"{"}"subjects":{.subjects}{"}"}' >${saved} &&
+        ${kubectl} patch ${binding} -p '{"subjects":null}'`),
+    ],
+    undo: [inApi(`${kubectl} patch ${binding} --patch-file ${saved}`)],
+  };
+}
 
 function webhook(kind: 'Validating' | 'Mutating', group: string, resource: string, rest: object) {
   const rules = [{ apiGroups: [group], apiVersions: ['v1'], operations: ['CREATE'], resources: [resource] }];
@@ -126,6 +129,10 @@ export function reportedPaths(places: Places): Record<string, BrokenPath> {
   const between = ([a, b]: readonly [string, string], match: string) =>
     dropping('input', [a, `ip saddr ${addressOf(b)} ${match}`], [b, `ip saddr ${addressOf(a)} ${match}`]);
   const accountController = unbound('system:controller:service-account-controller');
+  const managerRoles = [
+    unbound('system:kube-controller-manager'),
+    unbound('system::leader-locking-kube-controller-manager', 'rolebinding'),
+  ];
   const subnetOf = (node: string): string => podOn(node).address.replace(/\d+$/, '0');
   const pause = `$(grep -o '[^"'"'"' ]*/pause:[0-9.]*' ${layout.containerdConfig} | head -1)`;
   const restartApiServer = `pkill -9 -x kube-apiserver; sleep 2; ${eventually(120, `${kubectl} --server https://${addressOf(standbys[0])}:6443 get --raw /readyz`)}`;
@@ -163,7 +170,9 @@ export function reportedPaths(places: Places): Record<string, BrokenPath> {
     'controller-manager-lease': {
       what: 'the controller manager may not read its lease',
       report: 'kubernetes/kubernetes#104738',
-      ...unbound('system:kube-controller-manager'),
+      // the leader goes on until its renewal has failed for 10 s
+      plant: [...managerRoles.flatMap(({ plant }) => plant), inApi('sleep 12')],
+      undo: managerRoles.flatMap(({ undo }) => undo),
       observer: deploys,
     },
     'left-taint': {
@@ -288,7 +297,7 @@ export function reportedPaths(places: Places): Record<string, BrokenPath> {
       what: 'the kubelet waits for a serving certificate that nobody approves',
       report: 'kubernetes/kubernetes#73356',
       ...onWorker(
-        `cp -p ${layout.kubeletConfig} /root/config.yaml && sed -i '/^tls[CP]/d; $a serverTLSBootstrap: true' ${layout.kubeletConfig} && systemctl restart kubelet`,
+        `cp -p ${layout.kubeletConfig} /root/config.yaml && sed -i '/^tls.*File:/d; $a serverTLSBootstrap: true' ${layout.kubeletConfig} && systemctl restart kubelet`,
         `cp -p /root/config.yaml ${layout.kubeletConfig} && systemctl restart kubelet`,
       ),
       observer: readsLog(),

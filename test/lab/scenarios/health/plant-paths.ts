@@ -96,13 +96,16 @@ export async function plantBrokenPaths(stage: Stage, cluster: Cluster): Promise<
   const chosen = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
   const names = Object.keys(expected).filter((name) => chosen.test(name));
   const named: string[] = [];
+  const place = async (name: string): Promise<BrokenPath> => {
+    const places = { ...(await findRoles(stage, cluster)), ...observers };
+    return { ...knownPaths(places), ...reportedPaths(places) }[name] ?? assert.fail(name);
+  };
   for (const name of names) {
     const fault = await step(`${name}: before it, the observer succeeds and status is healthy`, async () => {
       await waitForHealthyStatus(stage, cluster.operator, 120);
-      const places = { ...(await findRoles(stage, cluster)), ...observers };
-      const found = { ...knownPaths(places), ...reportedPaths(places) }[name];
-      assert.ok(found);
-      await until('the observer', 90, () => runAll(stage, [found.observer]).then(() => true), signal);
+      await until('the observer', 90, async () => runAll(stage, [(await place(name)).observer]).then(() => true), signal);
+      // an observer may move the VIP
+      const found = await place(name);
       await runAll(stage, found.plant);
       return found;
     });
