@@ -23,16 +23,13 @@ export function isParsable(path: string, text: string): boolean {
 /** The `$0` of the script. */
 export const contentScriptName = 'contents';
 
-/** For each PATH FORM PIECE: whether the file, without its line ends, matches both expressions. It prints nothing of the file. */
-const script = `while (($#)); do
-  if [[ -s $1 && -f $1 ]]; then
-    IFS= read -rd '' -n 262144 text <"$1" && ((\${#text} < 262144)) && text= form=. || form=$2
-    text=\${text//[$'\\r\\n']/}
-    if [[ ! $text =~ $form ]]; then echo "corrupt $1"; elif [[ ! $text =~ $3 ]]; then echo "mismatched $1"; fi
-  fi
-  shift 3
-done
-echo done`;
+/** For each line `PATH<tab>FORM<tab>PIECE`: whether the file, without its line ends, matches both expressions. It prints nothing of the file. */
+const script = `while IFS=$'\\t' read -r path form piece; do
+  [[ -s $path && -f $path ]] || continue
+  IFS= read -rd '' -n 262144 text <"$path" && ((\${#text} < 262144)) && text= form=.
+  text=\${text//[$'\\r\\n']/}
+  if [[ ! $text =~ $form ]]; then echo "corrupt $path"; elif [[ ! $text =~ $piece ]]; then echo "mismatched $path"; fi
+done <<<"$1" && echo done`;
 
 const pem = (type: string): string => `-----BEGIN [A-Z ]*${type}-----[A-Za-z0-9+/=]+-----END [A-Z ]*${type}-----`;
 
@@ -58,11 +55,12 @@ export function publicFileOf({ path, certificate, leaf }: TrackedFile): string |
  * @param pieces by the file with the public keys: base64 of which a matching private key has one
  */
 export function contentQuery(files: readonly TrackedFile[], pieces: ReadonlyMap<string, readonly string[]>): string[] {
-  const checks = files.flatMap((file) => {
+  const checks = files.map((file) => {
     const wanted = (pieces.get(publicFileOf(file) ?? '') ?? []).map((piece) => piece.replaceAll('+', '[+]')).join('|');
-    return [file.path, formOf(file), wanted === '' ? '^' : `PRIVATE KEY-----[^-]*(${wanted})`];
+    return [file.path, formOf(file), wanted === '' ? '^' : `PRIVATE KEY-----[^-]*(${wanted})`].join('\t');
   });
-  return ['bash', '--norc', '-c', script, contentScriptName, ...checks];
+  // one argument, because the node helper starts a process to decode each
+  return ['bash', '--norc', '-c', script, contentScriptName, checks.join('\n')];
 }
 
 /** Parses the output of `contentQuery`; undefined if the script did not finish. */

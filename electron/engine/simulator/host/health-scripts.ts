@@ -13,8 +13,8 @@ export const healthCommands: readonly SimulatedCommand[] = [
 ];
 
 function checkContents({ argv, machine, print }: Call): number {
-  for (let at = 5; at < argv.length; at += 3) {
-    const [path = '', form = '', piece = ''] = argv.slice(at);
+  for (const line of (argv[5] ?? '').split('\n')) {
+    const [path = '', form = '', piece = ''] = line.split('\t');
     const text = machine.files.text(path)?.replace(/[\r\n]/g, '') ?? '';
     if (text === '') continue;
     if (text.includes('\0') || !new RegExp(form).test(text)) print(`corrupt ${path}\n`);

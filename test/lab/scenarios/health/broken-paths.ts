@@ -205,7 +205,8 @@ export function reportedPaths(places: Places): Record<string, BrokenPath> {
       what: "leaked reservations fill the worker's pod subnet",
       report: 'antrea-io/antrea#2244',
       ...onWorker(
-        `cd /var/lib/cni/networks/cbr0 && for i in $(seq 2 254); do f=${subnetOf('w1').slice(0, -1)}$i; [ -e $f ] || echo leaked >$f; done`,
+        // the observer's last pod may still hold an address
+        `sleep 6; cd /var/lib/cni/networks/cbr0 && for i in $(seq 2 254); do f=${subnetOf('w1').slice(0, -1)}$i; [ -e $f ] || echo leaked >$f; done`,
         'grep -lx leaked /var/lib/cni/networks/cbr0/* | xargs rm',
       ),
       observer: deploys,
