@@ -46,7 +46,7 @@ describe('blocked paths', () => {
     ['a worker reaches neither standby', 'api', ['w1>m2', 'w1>m3'], 'no yes yes'],
     ['a worker reaches one of the standbys', 'api', ['w1>m2'], 'unknown yes yes'],
     ["etcd's followers do not reach each other", 'etcd-peer', ['m2>m3', 'm3>m2'], 'no yes yes'],
-    ['one follower can still connect to the other', 'etcd-peer', ['m2>m3'], 'yes yes yes'],
+    ['only one follower can connect to the other', 'etcd-peer', ['m2>m3'], 'no yes yes'],
   ] as const)('decide the loss of the first master if %s', (_, kind, links, losses) => {
     expect(blocking(kind, ...links)).toMatchObject({ verdict: 'at-risk', answer: 'yes', losses });
   });

@@ -27,7 +27,7 @@ type Link = { readonly from: string; readonly to: string };
 
 /** The blocked paths that decide a failover. */
 export interface Cuts {
-  /** Between etcd members. A connection in either direction carries both members' messages. */
+  /** Between etcd members. One direction is enough: the other member goes on writing to a stream that no longer arrives. */
   readonly peers: readonly Link[];
   /** From workers to API servers. */
   readonly clients: readonly Link[];
@@ -60,7 +60,7 @@ export function componentsWithout(
   const isCut = (a: string, b: string): boolean => cuts?.peers.some(({ from, to }) => from === a && to === b) === true;
   const hasQuorum = (...answers: Answer[]): boolean => {
     const members = remaining.filter(({ votes }) => answers.includes(votes)).map(({ host }) => host);
-    return members.some((leader) => members.filter((one) => !isCut(leader, one) || !isCut(one, leader)).length > voters / 2);
+    return members.some((leader) => members.filter((one) => !isCut(leader, one) && !isCut(one, leader)).length > voters / 2);
   };
   const anyApiServer = anyMasterHas(({ apiServer }) => [apiServer]);
   const servesEndpoint = ({ takesTraffic, apiServer, forwards }: MasterComponentHealth): Answer =>
