@@ -134,8 +134,8 @@ const strayManifestFindings = ({ node, tracked, inspection }: ExaminedNode): Dia
   });
 
 const day = 86_400_000;
-/** A CA may have to be rotated, or signed again by another department. */
-const authorityWarningDays = 90;
+/** Up to 90, because a CA may have to be rotated, or signed again by another department. */
+const authorityWarningDays = ({ certificates }: ClusterSpec): number => Math.min(90, certificates.validity.authorities / 12);
 
 /** How many days before its expiry a leaf certificate fails the health check: the last twelfth of its life, which no renewal waits for. */
 function leafWarningDays({ certificates, merge }: ClusterSpec, { isMinor, certificate }: TrackedFile): number {
@@ -149,7 +149,7 @@ function certificateFindings({ spec, tracked, inspection, node }: ExaminedNode, 
   const expiring = tracked.files
     .flatMap((file) => {
       const end = inspection.certificates.get(file.path) ?? NaN;
-      const isDue = end - at < (file.leaf ? adviceThresholdDays.renew : authorityWarningDays) * day;
+      const isDue = end - at < (file.leaf ? adviceThresholdDays.renew : authorityWarningDays(spec)) * day;
       return isDue ? [{ file, end, params: { path: file.path, until: new Date(end).toISOString().slice(0, 10) } }] : [];
     })
     .toSorted((a, b) => a.end - b.end);

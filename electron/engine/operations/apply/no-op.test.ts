@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { pipeScript } from '../../../../shared/health/new-pods/dry-run.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 import { observeDeployedForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
@@ -37,7 +38,7 @@ class Traffic {
 
   /** Each health check lists the system workloads once. */
   get healthChecks(): number {
-    return this.#count('run', (args) => args.includes('pods,deployments,daemonsets,services,nodes'));
+    return this.#count('run', (args) => args.includes('pods,deployments,daemonsets,services,leases,nodes,apiservices'));
   }
 
   get vipProbes(): number {
@@ -45,7 +46,10 @@ class Traffic {
   }
 
   get totals() {
-    const starts = (name: string) => this.#count('run', ([, program = '']) => program.endsWith(`/${name}`));
+    const starts = (name: string) =>
+      this.#count('run', ([, program = '', ...args]) =>
+        (args[1] === pipeScript ? (args[3] ?? '') : program).endsWith(`/${name}`),
+      );
     const tripsTo = (name: string) => this.#trips.filter(({ host }) => host === name).length;
     return {
       firstMasterTrips: tripsTo('master-1'),
@@ -68,18 +72,18 @@ async function apply(options: OperateOptions = {}): Promise<Traffic> {
   return traffic;
 }
 
-it('a status needs four round trips to a worker', async () => {
+it('a status needs five round trips to a simulated worker, which has no paths to try', async () => {
   const [traffic, fleet] = [new Traffic(), await practice.connect()];
   onTestFinished(fleet.close);
   const status = await queryClusterStatus(practice.workspace, practice.spec, traffic.record(fleet), new AbortController().signal);
   expect(status.health?.verdict).toBe('healthy');
-  expect(traffic.totals).toEqual({ firstMasterTrips: 7, workerTrips: 4, kubectl: 5, etcdctl: 6 });
+  expect(traffic.totals).toEqual({ firstMasterTrips: 8, workerTrips: 5, kubectl: 8, etcdctl: 6 });
 });
 
 it('a no-op apply checks health once, and saves the result as current', async () => {
   const traffic = await apply();
   expect([traffic.healthChecks, traffic.vipProbes]).toEqual([1, 0]);
-  expect(traffic.totals).toEqual({ firstMasterTrips: 16, workerTrips: 5, kubectl: 8, etcdctl: 7 });
+  expect(traffic.totals).toEqual({ firstMasterTrips: 17, workerTrips: 6, kubectl: 11, etcdctl: 7 });
   expect(await readLastCheck(practice.workspace)).toMatchObject({ verdict: 'healthy', isBeforeRun: false });
 });
 

@@ -457,6 +457,13 @@ describe('the health check', () => {
     expect(health.verdict).toBe(verdict);
   });
 
+  it('says that a cluster which has lost one of three masters works without it', async () => {
+    const { health, on } = await setUpCluster();
+    on(m1).cutPower();
+    const degraded = { state: 'degraded', without: [{ what: 'node', hosts: [m1] }] };
+    await vi.waitFor(async () => expect((await health()).availability).toEqual(degraded), { timeout: 20_000 });
+  });
+
   it.each([
     ['wrong-password', 'login'],
     ['host-key-changed', 'host-key'],

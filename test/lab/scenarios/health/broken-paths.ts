@@ -346,17 +346,3 @@ export function reportedPaths(places: Places): Record<string, BrokenPath> {
     },
   };
 }
-
-/** Not planted until the probes are finished: the ten first by the SHA-256 of `2026 NAME`. */
-export const heldBack = [
-  'same-node',
-  'pods-to-api',
-  'hung-proxy',
-  'large-packets',
-  'replicaset-controller',
-  'leaked-addresses',
-  'account-key',
-  'default-account',
-  'bridge-address',
-  'lost-route',
-];
