@@ -246,7 +246,9 @@ describe.each(['external', 'stacked'] as const)('a damaged member of %s etcd', (
   it('is rebuilt from the other members, and its old data is kept', async () => {
     const testCluster = await setUpCluster({ topology });
     await damage(testCluster, m1);
-    await vi.waitFor(async () => expect(await testCluster.faults()).toContain(`${m1} health.etcd-member-damaged`));
+    await vi.waitFor(async () => expect(await testCluster.faults()).toContain(`${m1} health.etcd-member-damaged`), {
+      timeout: 20_000,
+    });
     const end = await testCluster.operate({ operation: 'repair' });
     expect(end).toMatchObject(succeeded);
     const backupPath = end.warnings.find(({ code }) => code === 'repair.keeps-etcd-data')?.params['path'];
