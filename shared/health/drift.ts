@@ -134,8 +134,9 @@ const strayManifestFindings = ({ node, tracked, inspection }: ExaminedNode): Dia
   });
 
 const day = 86_400_000;
-/** Up to 90, because a CA may have to be rotated, or signed again by another department. */
-const authorityWarningDays = ({ certificates }: ClusterSpec): number => Math.min(90, certificates.validity.authorities / 12);
+/** Longer than for a leaf, because a CA may have to be rotated, or signed again by another department. */
+const authorityWarningDays = ({ certificates }: ClusterSpec): number =>
+  Math.min(adviceThresholdDays.extendCa, certificates.validity.authorities / 12);
 
 /** How many days before its expiry a leaf certificate fails the health check: the last twelfth of its life, which no renewal waits for. */
 function leafWarningDays({ certificates, merge }: ClusterSpec, { isMinor, certificate }: TrackedFile): number {
