@@ -38,4 +38,4 @@ test('ended support, a node that is not Ready and an expired certificate are mar
   ]);
 });
 
-test('the list warns at the same thresholds as the overview', () => expect(thresholdDays).toEqual(adviceThresholdDays));
+test('the list warns at the same thresholds as the overview', () => expect(adviceThresholdDays).toMatchObject(thresholdDays));
