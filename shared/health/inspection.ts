@@ -5,8 +5,8 @@ import { barqueFiles } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Baseline, FileStates } from './baseline.ts';
 import type { Corruption } from './corruption.ts';
-import type { PodStartState } from './new-pods/node.ts';
 import type { NotProbed } from './not-probed.ts';
+import type { StartObstacle } from './problems/paths.ts';
 import type { TrackedResources } from './tracked.ts';
 
 export interface UnitStatus {
@@ -16,6 +16,20 @@ export interface UnitStatus {
   readonly enabled: string;
   /** When its process started, in seconds since the epoch. */
   readonly since?: number | undefined;
+}
+
+/** A running pod with a network namespace of its own. */
+export interface PodSandbox {
+  readonly pid: number;
+  readonly namespace: string;
+  readonly address: string;
+  readonly mtu: number;
+}
+
+export interface PodStartState {
+  /** Up to three: those of kube-system first, then the oldest. */
+  readonly sandboxes: readonly PodSandbox[];
+  readonly obstacles: readonly { readonly reason: StartObstacle; readonly what: string }[];
 }
 
 /** What the health check reads on a node, besides the facts. */

@@ -4,22 +4,8 @@ import { containerBundles, ctr } from '../../model/host-layout.ts';
 import { hostText } from '../../model/host-text.ts';
 import { problem } from '../../problems/problem.ts';
 import { critical, type Diagnosis } from '../diagnosis.ts';
-import type { ExaminedNode } from '../inspection.ts';
+import type { ExaminedNode, PodStartState } from '../inspection.ts';
 import { type StartObstacle, startObstacles } from '../problems/paths.ts';
-
-/** A running pod with a network namespace of its own. */
-export interface PodSandbox {
-  readonly pid: number;
-  readonly namespace: string;
-  readonly address: string;
-  readonly mtu: number;
-}
-
-export interface PodStartState {
-  /** Up to three: those of kube-system first, then the oldest. */
-  readonly sandboxes: readonly PodSandbox[];
-  readonly obstacles: readonly { readonly reason: StartObstacle; readonly what: string }[];
-}
 
 /** Each argument is `CHECK:PATH`, but `pause`, which is followed by ctr's command. Sandboxes of Kata and gVisor are left out. */
 const script = `while (($#)); do

@@ -3,8 +3,7 @@ import { resolveEndpoint } from '../../components/chosen.ts';
 import { listeningPorts } from '../../spec/ports.ts';
 import { apiPort } from '../../spec/resolve.ts';
 import { apiServiceAddress, clusterDns } from '../../spec/service-addresses.ts';
-import type { ExaminedNode } from '../inspection.ts';
-import type { PodSandbox } from '../new-pods/node.ts';
+import type { ExaminedNode, PodSandbox } from '../inspection.ts';
 import type { HostPathKind, PodPathKind } from '../problems/paths.ts';
 
 /** A connection from a host. `kubelet-tls` and `kube-proxy` are requests to its own components. */
