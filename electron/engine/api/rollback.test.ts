@@ -60,6 +60,20 @@ it('an upgrade rollback validates before it resets, resumes after each run, and 
   expect((await readRecord(workspace.dir))?.spec.kubernetes.version).toBe('1.34.4');
 });
 
+it('a restore with the running version’s bundle resets no host, even if the masters’ manifests cannot be read', async () => {
+  const saved = await savedCluster(1, 0);
+  practice = saved.practice;
+  const [{ workspace }, { spec }] = [practice, saved];
+  expect(await practice.operate({ operation: 'back-up', name: '20260201-000000' }, { spec })).toMatchObject(success);
+  for (const pod of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
+    expect(await practice.run('master-1', 'rm', `/etc/kubernetes/manifests/${pod}.yaml`)).toMatchObject({ status: 0 });
+  const restore = { operation: 'restore', backup: '20260201-000000', ordered: '20260202-000000', cluster: spec.name } as const;
+  const access = { connectOptions: await practice.connectOptions(), maskSecrets: String, addToMask: () => undefined, who: 'ops' };
+  const options = { ...access, workspace, spec, yaml: await workspace.readSpec() };
+  const { runs } = await planRollback(options, restore, practice.hosts.bundle, signal);
+  expect(runs.map(({ request }) => request)).toEqual([restore]);
+});
+
 it('a damaged backup does not prevent a new deployment', async () => {
   practice = await startPractice(1, 0, 1000, 'memory');
   const folder = join(practice.workspace.dir, 'backups', '20260131-093005');

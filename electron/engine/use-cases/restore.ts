@@ -1,6 +1,5 @@
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
 import { parseControlPlaneVersions } from '../../../shared/cluster/control-plane-versions.ts';
-import { withNewestOperations } from '../../../shared/cluster/generation.ts';
 import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.ts';
 import { assembleSite } from '../../../shared/cluster/site.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
@@ -8,7 +7,6 @@ import { type Backup, inferBackupVersion } from '../../../shared/cluster/backups
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import { versionsQuery } from '../../../shared/operations/restore/guards.ts';
 import type { RestoreRequest } from '../../../shared/operations/restore/request.ts';
-import { changeOf, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import { bundle as bundleCheck } from '../../../shared/preflight/bundle.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
@@ -19,7 +17,6 @@ import { type Bundle, openBundle } from '../bundle/bundle.ts';
 import { signatureFindings, unsignedBundleAcceptances } from '../bundle/signature/trust.ts';
 import { verifyWholeBundle } from '../bundle/verify-contents.ts';
 import { observeCluster } from '../cluster/observe.ts';
-import { readReplicas, recordedMasterNames } from '../cluster/replicas.ts';
 import { type Fleet, withFleet } from '../hosts/fleet.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { run } from '../node/verbs.ts';
@@ -91,11 +88,7 @@ export async function planRollback(
     return await withVault(workspace, options, () =>
       withFleet(currentSpec, connectOptions, signal, async (fleet): Promise<RollbackPlan> => {
         const runningVersions = await readVersions(record, fleet, signal);
-        // without a control plane there is nothing to restore into, as after a rollback that another copy of the workspace began
-        const isInstalled =
-          runningVersions.length > 0 && !isResetting && !(await isResetRecorded(record, options, fleet, signal));
-        const versions = [record.spec.kubernetes.version, ...runningVersions];
-        if (isInstalled && versions.every((one) => minorOf(one) === minorOf(version)))
+        if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };
         await checkBeforeReset({ ...options, spec }, { backup, bundle, allowed }, fleet, signal);
         const reset = {
@@ -128,21 +121,11 @@ function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, ve
   };
 }
 
-async function isResetRecorded(
-  record: ClusterRecord,
-  { workspace }: Options,
-  fleet: Fleet,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const replicas = await readReplicas(workspace.cluster.uid, recordedMasterNames(record), fleet, signal);
-  return listOpenRuns(withNewestOperations(record, replicas)).some((one) => changeOf(one) === 'deletion');
-}
-
-/** The Kubernetes version of each control plane pod: in an unfinished upgrade they differ. */
-async function readVersions({ nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
+/** The recorded Kubernetes version, and that of each control plane pod: in an unfinished upgrade they differ. */
+async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
   const results = await Promise.all(masters.map((master) => master.request([run(15, versionsQuery(master.layout))], signal)));
-  return results.flatMap(([{ output }]) => parseControlPlaneVersions(output));
+  return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => parseControlPlaneVersions(output))];
 }
 
 /** Throws unless all hosts are reachable, the earlier bundle fits them and is trusted, and bundle and snapshot are intact. */

@@ -284,19 +284,13 @@ export const restoreProblems = {
       what: 'The master lacks etcdutl, which is needed to restore etcd',
       found: `${p.path} does not exist: an earlier version of Barque created the cluster, or the host was reset`,
       expected: 'an etcdutl binary that matches the running etcd version',
-      remedies: [
-        'Copy etcdutl to that path, from etcd’s release archive or the etcd image',
-        'If all masters were reset, restore with the bundle of the backup’s version: Barque then deploys the cluster first',
-      ],
+      remedies: ['Copy etcdutl to that path, from etcd’s release archive or the etcd image'],
     }),
     zh: (p) => ({
       what: 'master 上缺少恢复 etcd 的程序',
       found: `没有 ${p.path}：集群由较早版本的 Barque 创建，或该主机已被重置`,
       expected: '与运行中的 etcd 版本一致的 etcdutl；尚未开始任何操作',
-      remedies: [
-        '将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有',
-        '如果所有 master 都已被重置，请在恢复时指定与备份版本相同的离线包，Barque 会先部署集群',
-      ],
+      remedies: ['将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有'],
     }),
   }),
   'restore.no-key': kind<{ name: string }>({
