@@ -12,6 +12,7 @@ import { clusterInfo, etcdDatabase, pki } from '../simulator/foreign/install.ts'
 import { startPracticeHosts } from '../simulator/practice-hosts.ts';
 import { openEngine } from './engine.ts';
 import { defaultReconnectPolicy } from '../hosts/reconnect.ts';
+import { bootWaitPolicy } from '../hosts/wait-for-boot.ts';
 import { Deadline } from '../node/deadline.ts';
 import { readKeyFiles } from '../adopt/backup-contents.ts';
 import { openAnyWorkspace } from '../workspace/workspace.ts';
@@ -25,7 +26,10 @@ async function startSite(ageDays: number | undefined) {
   const engine = openEngine({ host: 'web', version: '0.0.0', home, config: join(folder, 'config') });
   const hosts = await startPracticeHosts({ dir: join(folder, 'hosts'), masters: 3, workers: 1, speed: 1000 }, signal);
   const nodes = new Map(hosts.all.map(({ name }) => [name, openNode(hosts.transport(name))]));
+  // these hosts boot in 20 ms
+  const bootPause = vi.spyOn(bootWaitPolicy, 'firstPause', 'get').mockReturnValue(200);
   onTestFinished(async () => {
+    bootPause.mockRestore();
     for (const node of nodes.values()) node.close();
     await Promise.all([engine.close(), hosts.close()]);
     await rm(folder, { recursive: true, force: true });
@@ -289,14 +293,14 @@ test.each(['undo-restore', 'restore'] as const)(
     await site.adopt();
     const restore = await site.backUp();
     giveUpSooner();
-    const loseMaster = () => site.hosts.injectFault('master-3', 'power-off');
+    const { cutPower: loseMaster, start: bootMaster } = site.hosts.onHost('master-3');
     await expect(site.careUntil(restore, 'stop-control-plane', loseMaster)).rejects.toThrow('adopt.unfinished');
     const { codes } = await site.assess();
     expect([codes.includes('operation-unfinished'), codes.includes('api-down')]).toEqual([true, false]);
     for (const request of [{ action: 'defrag' }, { action: 'release' }] as const)
       await expect(site.care(request)).rejects.toThrow('adopt.unfinished');
 
-    site.hosts.clearFault('master-3', 'power-off');
+    await bootMaster();
     await site.care(action === 'restore' ? restore : { action });
     const after = await site.assess();
     expect([after.works, after.codes.includes('operation-unfinished')]).toEqual(['yes', false]);
