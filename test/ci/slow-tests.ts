@@ -56,12 +56,15 @@ interface Run {
   readonly tests: { passed: number; failed: number; skipped: number };
   /** The files that ended in time. */
   readonly outcomes: Map<string, Omit<FileResult, 'commit'>>;
+  /** Each failed test with its error. They are repeated last, because a CI service may show only the end of the output. */
+  readonly failures: string[];
 }
 
 /** Runs test files until the time is over. What ends after that has no result. */
 async function runFiles(files: readonly string[], seconds: number): Promise<Run> {
-  const { tests, outcomes }: Run = { tests: { passed: 0, failed: 0, skipped: 0 }, outcomes: new Map() };
-  if (files.length === 0) return { tests, outcomes };
+  const run: Run = { tests: { passed: 0, failed: 0, skipped: 0 }, outcomes: new Map(), failures: [] };
+  const { tests, outcomes, failures } = run;
+  if (files.length === 0) return run;
   const limit = { isOver: false };
   const counter: Reporter = {
     onInit: (vitest) => {
@@ -75,8 +78,13 @@ async function runFiles(files: readonly string[], seconds: number): Promise<Run>
       setTimeout(stop, Math.max(0, seconds * 1000));
     },
     onTestCaseResult: (test) => {
-      const { state } = test.result();
-      if (!limit.isOver && state !== 'pending') tests[state]++;
+      const { state, errors } = test.result();
+      if (limit.isOver || state === 'pending') return;
+      tests[state]++;
+      if (state === 'failed')
+        failures.push(
+          `FAILED ${inRepository(test.module.moduleId)} > ${test.fullName}\n${errors[0]?.stack?.slice(0, 800) ?? ''}`,
+        );
     },
     onTestModuleEnd: (module) => {
       if (limit.isOver) return;
@@ -92,7 +100,7 @@ async function runFiles(files: readonly string[], seconds: number): Promise<Run>
   await (await startVitest('test', [...files], options)).close();
   // Vitest reports an error of its own start only by the exit code
   if (!limit.isOver && tests.failed === 0 && (outcomes.size < files.length || process.exitCode)) tests.failed++;
-  return { tests, outcomes };
+  return run;
 }
 
 async function main(args: string[]): Promise<number> {
@@ -107,7 +115,7 @@ async function main(args: string[]): Promise<number> {
   say(`Changes can affect ${ranked.length} of ${files.length} slow test files; ${taken.length} fit into the time.\n`);
   if (list) return 0;
 
-  const { tests, outcomes } = await runFiles(
+  const { tests, outcomes, failures } = await runFiles(
     taken.map(({ file }) => file),
     secondsLeft,
   );
@@ -115,6 +123,7 @@ async function main(args: string[]): Promise<number> {
   const unfinished = ranked.filter(({ file }) => !outcomes.has(file));
   for (const { file, reason } of unfinished) say(`did not fit: ${file}  (${reason})`);
   if (unfinished.length > 0) say(`${unfinished.length} files have no result, and count as skipped: npm run test:full runs them.`);
+  for (const failure of failures.slice(0, 5)) say(failure);
   say(formatCounts({ ...tests, skipped: tests.skipped + unfinished.length }));
   return tests.failed > 0 ? 1 : 0;
 }
