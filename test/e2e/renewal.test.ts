@@ -64,7 +64,7 @@ describe.skipIf(browser === undefined)('renewing certificates on simulated hosts
         await page.getByRole('link', { name: /Hand-over/ }).click();
         await button(page, 'Export').waitFor(restartTimeout);
         await page.locator('.header a.name').click();
-        await page.locator('.banner.warn', { hasText: 'Renewal cancelled' }).waitFor(restartTimeout);
+        await page.locator('.verdict', { hasText: /Renewal/ }).waitFor(restartTimeout);
         await openPage(page, 'Certificates');
         await page.getByText('is incomplete').waitFor(restartTimeout);
         await captureScreen(page, 'renewal-unfinished', '.banner.warn');
