@@ -3,6 +3,7 @@ import { down, labSpec } from '../../lab.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
 import { endpointSettings, withBalancer } from '../endpoints/kinds.ts';
 import { enableFirewall } from '../firewall/enable.ts';
+import { checkHealthy } from '../health/status.ts';
 import { withOwnNetwork } from '../own-network.ts';
 import { verifyClusterExternally } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
@@ -50,6 +51,7 @@ async function deployCell(stage: Stage, cell: Cell): Promise<void> {
     const { seconds } = await stage.step('apply', () => expectSuccess(operator.run('apply')));
     stage.say(`        ${cellName(cell)}: deployed in ${seconds.toFixed(0)} s`);
     await verifyClusterExternally(stage, { ...cluster, operator });
+    await checkHealthy(stage, { ...cluster, operator }, cellName(cell));
     await checkReapplyIsNoOp(stage, operator);
   });
 }
