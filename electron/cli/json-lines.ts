@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { assessment } from '../../shared/adopt/assessment.ts';
+import { availability } from '../../shared/model/capabilities.ts';
 import { careMeasurement, careSummary } from '../../shared/contract/adopt.ts';
 import { adoptedBackup } from '../../shared/adopt/stored.ts';
 import { careStep } from '../../shared/adopt/care.ts';
@@ -253,7 +254,7 @@ export const jsonLines = {
     present: bytes.describe('in bytes, that the registry had already'),
   }),
   // for adopted clusters, which another tool deployed: the assessment, and the plan and steps of a maintenance ("care") action
-  assessment: assessment.extend({ type: z.literal('assessment') }),
+  assessment: assessment.extend({ type: z.literal('assessment'), availability }),
   'adopted-backups': z.strictObject({
     type: z.literal('adopted-backups'),
     backups: z.array(adoptedBackup).describe('the newest first'),

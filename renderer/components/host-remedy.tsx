@@ -36,10 +36,11 @@ interface Props {
 
 function Remedy({ problem, onResolved }: Props) {
   const messages = useMessages(commonMessages);
-  const { dir } = useClusterStore().getState().summary;
+  const { dir, adopted } = useClusterStore().getState().summary;
   const keyChange = parseChangedKey(problem);
   if (keyChange !== undefined) return <CompareKeys changed={keyChange} onAccepted={onResolved} />;
-  if (!loginProblemCodes.has(problem.code)) return null;
+  // an adopted cluster's login is changed on its overview
+  if (adopted || !loginProblemCodes.has(problem.code)) return null;
   return (
     <Button
       size="xs"

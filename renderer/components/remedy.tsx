@@ -2,6 +2,7 @@ import { formatBackupName } from '../../shared/cluster/backups/backup.ts';
 import { useLanguage } from '../locales/language.tsx';
 import { routeToHash } from '../router/route.ts';
 import type { OperationDialogRequest } from '../store/cluster.ts';
+import { useUnavailability } from '../store/use-availability.ts';
 import { useCluster, useOpenDialog } from '../store/use-cluster.tsx';
 import { Prose } from './prose.tsx';
 import type { RemedyProps } from './remedy-contexts.ts';
@@ -14,6 +15,7 @@ export function Remedy({ text, host }: RemedyProps) {
   const { dir, name: cluster, stands: isDeployed } = useCluster(({ summary }) => summary);
   const node = useCluster(({ record }) => record?.nodes.find(({ name }) => name === host)?.name);
   const openDialog = useOpenDialog();
+  const whyNot = useUnavailability();
   const renderName = (name: string) => <SettingOrCode name={name} host={host} />;
   // the wizard has other pages of the same names
   if (!isDeployed) return <Prose text={text} renderName={renderName} />;
@@ -32,7 +34,7 @@ export function Remedy({ text, host }: RemedyProps) {
         key={index}
         type="button"
         className="in-text"
-        disabled={!openDialog}
+        disabled={!openDialog || whyNot(part.dialog) !== undefined}
         onClick={() => openDialog?.(buildRequest(part))}
       >
         {part.label}

@@ -1,5 +1,6 @@
 import type { Language } from '../../shared/model/language.ts';
-import { clusterOperationOf, type OperationId, type OperationRequest } from '../../shared/operations/requests.ts';
+import { adoptedOnlyTexts, type DialogRequest, isAdoptedOnly } from '../../shared/operations/adopted/requests.ts';
+import { clusterOperationOf, type OperationId } from '../../shared/operations/requests.ts';
 import { dictionary } from './dictionary.ts';
 import { formatClockTime, formatDay } from './format.ts';
 
@@ -9,9 +10,13 @@ export const operationButtonLabel = (operation: OperationId, language: Language)
 
 /** The title of a request's dialog, what it does in a sentence, and the button that starts it. */
 export function operationDialogText(
-  request: OperationRequest,
+  request: DialogRequest,
   language: Language,
 ): Readonly<Record<'title' | 'lead' | 'confirm', string>> {
+  if (isAdoptedOnly(request)) {
+    const [name, lead] = adoptedOnlyTexts[request.operation][language];
+    return { title: name, lead, confirm: name };
+  }
   const { title, description, buttonLabel, confirm } = clusterOperationOf(request).dialog[language];
   return {
     title: title(request, (at) => `${formatDay(at, language)} ${formatClockTime(at, language)}`),

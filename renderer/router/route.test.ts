@@ -5,7 +5,6 @@ import { routeToHash, pageNames, parseRoute, screenNames, stepNames, welcomeRout
 const route: fc.Arbitrary<Route> = fc.oneof(
   fc.constantFrom<Route>(welcomeRoute, ...pageNames.map((page) => ({ page }))),
   fc.record({ page: fc.constant('welcome' as const), bundle: fc.string({ minLength: 1, unit: 'grapheme' }) }),
-  fc.record({ page: fc.constant('adopt' as const), adopted: fc.string({ minLength: 1, unit: 'grapheme' }) }),
   fc.record({
     page: fc.constant('handbook' as const),
     chapter: fc.stringMatching(/^[a-z-]{1,64}$/),

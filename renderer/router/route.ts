@@ -30,11 +30,6 @@ export type Route =
       readonly section?: number | string | undefined;
     }
   | {
-      readonly page: 'adopt';
-      /** The workspace of an adopted cluster. */
-      readonly adopted: string;
-    }
-  | {
       readonly page: 'welcome';
       /** The path of a bundle that was opened with the application, for a new cluster. */
       readonly bundle?: string;
@@ -60,7 +55,8 @@ export function parseRoute(hash: string): Route {
   const [first = '', dir = '', last, id = '', nodeSegment = ''] = hash.replace(/^#?\/?/, '').split('/');
   const page = pageNames.find((name) => name === first);
   if (page === 'handbook' && /^[a-z-]{1,64}$/.test(dir)) return { page, chapter: dir, section: parseSection(last ?? '') };
-  if (page === 'adopt' && decode(dir) !== '') return { page, adopted: decode(dir) };
+  // a bookmark from release 0.4.0
+  if (page === 'adopt' && decode(dir) !== '') return { page: 'cluster', dir: decode(dir) };
   if (page !== undefined) return { page };
   if (first === 'with' && decode(dir) !== '') return { page: 'welcome', bundle: decode(dir) };
   const decoded = first === 'cluster' ? decode(dir) : '';
@@ -79,7 +75,6 @@ export function parseRoute(hash: string): Route {
 export function routeToHash(route: Route): string {
   if (route.page === 'welcome') return route.bundle === undefined ? '#/' : `#/with/${encodeURIComponent(route.bundle)}`;
   if ('chapter' in route) return `#/handbook/${route.chapter}${route.section === undefined ? '' : `/${route.section}`}`;
-  if ('adopted' in route) return `#/adopt/${encodeURIComponent(route.adopted)}`;
   if (route.page !== 'cluster') return `#/${route.page}`;
   const { dir, step, field, node, pod, run } = route;
   const target = (isNodePage(step) ? [node] : field === undefined ? [pod] : [field, node]).flatMap((part) => part ?? []);

@@ -19,7 +19,7 @@ import { PendingBar } from './pending-bar.tsx';
 import { PracticeExercises } from './practice-exercises.tsx';
 import { PracticeFaults } from './practice-faults.tsx';
 import { Questions } from './questions.tsx';
-import { RequestedOperationDialog, OverviewPage, RunPage, screens } from './screens.ts';
+import { RequestedOperationDialog, OverviewPage, RunPage, screenOf } from './screens.ts';
 import { Sidebar } from './sidebar.tsx';
 import { useRunEnd } from './use-run-end.ts';
 import { VaultLocked } from './vault-locked.tsx';
@@ -119,13 +119,15 @@ function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   const operationDialog = useCluster((state) => state.dialogRequest);
   const markVisited = useCluster((state) => state.markVisited);
   useEffect(() => step && markVisited(step), [step, markVisited]);
-  const showsLiveStatus =
-    run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
+  const isAdopted = summary.adopted === true;
+  // an adopted cluster's certificates are read with its status
+  const isPolled = step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true);
+  const showsLiveStatus = run === undefined && (isPolled || (isAdopted && step === 'certificates'));
   const live = useStatusPolling(dir, showsLiveStatus && hasDeploymentStarted(summary));
-  const Page = step === undefined ? OverviewPage : screens[step];
+  const Page = step === undefined ? OverviewPage : screenOf(step, isAdopted);
   const simulatorControls = (
     <>
-      <PracticeExercises />
+      {!isAdopted && <PracticeExercises />}
       <PracticeFaults />
     </>
   );

@@ -1,5 +1,5 @@
 import { faultsByHost, recommendActions } from '../../shared/cluster/advice.ts';
-import { type HealthFinding, listFaults } from '../../shared/cluster/health-report.ts';
+import { findingCodeOf, type HealthFinding, listFaults } from '../../shared/cluster/health-report.ts';
 import type { ClusterStatus } from '../../shared/cluster/status.ts';
 import { isExpectedToRun } from '../features/console/tones.ts';
 import type { ScreenName } from '../router/route.ts';
@@ -15,7 +15,7 @@ export type ProblemCounts = Readonly<Partial<Record<ScreenName | 'overview', Pro
 const worstTone = (findings: readonly HealthFinding[]): ProblemCount['tone'] =>
   findings.some(({ severity }) => severity === 'critical') ? 'bad' : 'warn';
 
-const certificateCode = /^health\.(certificate-|authority-|renewal-failed)/;
+const certificateCode = /^(health\.(certificate-|authority-|renewal-failed)|certificates-|authority-expiring)/;
 
 /**
  * What each page has to attend to: faults, nodes with faults, failing workloads, and advice. Pure.
@@ -28,7 +28,7 @@ export function countProblems(status: ClusterStatus, failingWorkloads: number): 
   const byNode = status.hosts.flatMap(({ name }) => (byHost.has(name) ? [byHost.get(name) ?? []] : []));
   const advised = new Set(recommendActions(status).map(({ kind }) => kind));
   const certificateCodes = new Set(
-    status.health?.findings.map(({ problem }) => problem.code).filter((code) => certificateCode.test(code)),
+    status.health?.findings.map(({ problem }) => findingCodeOf(problem)).filter((code) => certificateCode.test(code)),
   );
   return {
     overview: { count: faults.length, tone: worstTone(faults) },

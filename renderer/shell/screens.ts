@@ -4,7 +4,7 @@ import { operationPages } from '../features/operations/registry.ts';
 import { bundleStep, type ScreenName } from '../router/route.ts';
 
 /** The lazily loaded screens of a cluster or of a survey (a read-only probe of hosts), by route name. */
-export const screens: Readonly<Record<ScreenName, ComponentType>> = {
+const screens: Readonly<Record<ScreenName, ComponentType>> = {
   [bundleStep]: lazyScreen(async () => (await import('../features/bundle/bundle.tsx')).BundleScreen),
   nodes: lazyScreen(async () => (await import('../features/nodes/nodes.tsx')).Nodes),
   network: lazyScreen(async () => (await import('../features/network/network.tsx')).Network),
@@ -22,6 +22,23 @@ export const screens: Readonly<Record<ScreenName, ComponentType>> = {
   'hand-over': lazyScreen(async () => (await import('../features/handover/handover.tsx')).HandOver),
   ...operationPages,
 };
+
+const NotForAdopted = lazyScreen(async () => (await import('../features/adopt/not-available.tsx')).NotForAdopted);
+
+/** The screens that an adopted cluster has. The others need a spec. */
+const adoptedScreens: Readonly<Partial<Record<ScreenName, ComponentType>>> = {
+  ...Object.fromEntries(
+    (['deploy', 'node-status', 'diagnostics', 'logs', 'backups', 'drill', 'security', 'history'] as const).map((name) => [
+      name,
+      screens[name],
+    ]),
+  ),
+  certificates: lazyScreen(async () => (await import('../features/adopt/panels.tsx')).AdoptedCertificates),
+};
+
+export const hasAdoptedScreen = (name: ScreenName): boolean => name in adoptedScreens;
+export const screenOf = (name: ScreenName, isAdopted: boolean): ComponentType =>
+  isAdopted ? (adoptedScreens[name] ?? NotForAdopted) : screens[name];
 
 export const OverviewPage = lazyScreen(async () => (await import('../features/console/overview.tsx')).Overview);
 

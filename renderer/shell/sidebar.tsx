@@ -7,12 +7,13 @@ import { overviewMessages } from '../locales/overview.ts';
 import { shellMessages } from '../locales/shell.ts';
 import { consolePageNames, consolePages, isConsolePage, pageGroups } from '../router/console-pages.ts';
 import { bundleStep, routeToHash, type ScreenName } from '../router/route.ts';
-import { useCluster } from '../store/use-cluster.tsx';
+import { useCluster, useIsAdopted } from '../store/use-cluster.tsx';
 import { isClusterDeployed, hasDeploymentStarted } from '../store/cluster.ts';
 import { listUnappliedChanges } from '../store/pending.ts';
 import { useIsOutdated, useLiveStatus } from '../store/use-live-status.ts';
 import type { IconName } from '../theme/icons.ts';
 import { countProblems, type ProblemCount } from './problem-counts.ts';
+import { hasAdoptedScreen } from './screens.ts';
 import { runState } from './step-state.ts';
 import { WizardSteps } from './wizard-steps.tsx';
 
@@ -66,7 +67,7 @@ function ConsolePages(props: Props) {
     () => (status && !isStale ? countProblems(status, failingWorkloads) : {}),
     [status, isStale, failingWorkloads],
   );
-  const inSettings = settingsSteps.some((step) => step === current);
+  const inSettings = !summary.adopted && settingsSteps.some((step) => step === current);
   return (
     <nav className="rail" aria-label={messages.sidebarLabel}>
       <Page {...props} step={undefined} problems={counts.overview} />
@@ -85,6 +86,7 @@ function ConsolePages(props: Props) {
               <Entry
                 href={routeToHash({ page: 'cluster', dir, step: 'network' })}
                 icon="sliders"
+                isUnavailable={summary.adopted === true}
                 title={messages.settings}
                 problems={{ count: pendingCount, tone: 'warn' }}
               />
@@ -138,7 +140,14 @@ function Page({
       : isConsolePage(step)
         ? [consolePages[step].title[language], consolePages[step].icon]
         : [messages.steps[step], 'document'];
-  return <Entry href={routeToHash({ page: 'cluster', dir, step })} isCurrent={current === step} {...{ title, icon, problems }} />;
+  const isUnavailable = useIsAdopted() && step !== undefined && !hasAdoptedScreen(step);
+  return (
+    <Entry
+      href={routeToHash({ page: 'cluster', dir, step })}
+      isCurrent={current === step}
+      {...{ title, icon, problems, isUnavailable }}
+    />
+  );
 }
 
 interface EntryProps {
@@ -146,15 +155,31 @@ interface EntryProps {
   readonly title: string;
   readonly icon: IconName;
   readonly isCurrent?: boolean;
+  /** The page then only says why. */
+  readonly isUnavailable?: boolean;
   readonly problems?: ProblemCount | undefined;
 }
 
 /** A link of the sidebar. Its count is a description, so that its name does not change. */
-function Entry({ href, title, icon, isCurrent = false, problems: { count, tone } = { count: 0, tone: '' } }: EntryProps) {
+function Entry({
+  href,
+  title,
+  icon,
+  isCurrent = false,
+  isUnavailable = false,
+  problems: { count, tone } = { count: 0, tone: '' },
+}: EntryProps) {
   const { openItems } = useMessages(overviewMessages);
-  const description = count > 0 ? openItems(count) : undefined;
+  const { notForAdopted } = useMessages(shellMessages);
+  const description = isUnavailable ? notForAdopted : count > 0 ? openItems(count) : undefined;
   return (
-    <a className="page" href={href} aria-current={isCurrent ? 'page' : undefined} aria-description={description}>
+    <a
+      className={isUnavailable ? 'page unavailable' : 'page'}
+      href={href}
+      aria-current={isCurrent ? 'page' : undefined}
+      aria-description={description}
+      title={isUnavailable ? notForAdopted : undefined}
+    >
       <Icon name={icon} />
       <span>{title}</span>
       {count > 0 && (

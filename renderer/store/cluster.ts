@@ -3,7 +3,7 @@ import type { ClusterRecord } from '../../shared/cluster/record.ts';
 import type { ClusterSummary } from '../../shared/contract/clusters.ts';
 import type { Question, SurveyEvent } from '../../shared/contract/hosts.ts';
 import { draft as draftSchema, type Draft } from '../../shared/spec/draft/draft.ts';
-import { withoutImpossibleRenewal } from '../../shared/spec/draft/new-draft.ts';
+import { newDraft, withoutImpossibleRenewal } from '../../shared/spec/draft/new-draft.ts';
 import type { BundleManifest } from '../../shared/model/bundle.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 import type { Engine } from '../api/engine.tsx';
@@ -11,6 +11,7 @@ import { toProblems } from '../api/to-problems.ts';
 import { restoreSurveyedHosts, settledHosts, applySurveyEvents, type Hosts, withoutRegistryResults } from './hosts.ts';
 import { Saver, type Saving } from './saver.ts';
 import type { Output } from '../../shared/contract/engine-api.ts';
+import type { AdoptedOnlyRequest } from '../../shared/operations/adopted/requests.ts';
 import type { OperationRequest } from '../../shared/operations/requests.ts';
 import type { ScreenName } from '../router/route.ts';
 
@@ -44,6 +45,7 @@ export interface ChangedKey {
 /** A request to open the dialog that starts an operation, with its initial values. */
 export type OperationDialogRequest =
   | OperationRequest
+  | Exclude<AdoptedOnlyRequest, { operation: 'renew' }>
   | { readonly operation: 'add-nodes' }
   | { readonly operation: 'discard' }
   // changes the cluster's addresses; `list` prefills the new ones
@@ -128,8 +130,8 @@ export type ClusterStore = StoreApi<ClusterState>;
 
 /** Opens a cluster's workspace. `signal` aborts everything except saving the latest changes. */
 export async function openCluster(engine: Engine, dir: string, signal: AbortSignal): Promise<ClusterStore> {
-  const summary = await engine['clusters.open']({ dir }, signal);
-  const draft = await engine['clusters.draft']({ dir }, signal);
+  const summary = await engine['clusters.open']({ dir, withAdopted: true }, signal);
+  const draft = summary.adopted ? newDraft(summary.name) : await engine['clusters.draft']({ dir }, signal);
   const store = createClusterStore(engine, summary, draft, signal);
   store.setState({ record: await loadRecord(engine, summary, signal) });
   if (draft.purpose === 'survey')
@@ -166,8 +168,8 @@ type StoreEngine = Pick<
 >;
 
 /** Loads the record of a deployed cluster. If it cannot be read, planning reports why. */
-const loadRecord = async (engine: StoreEngine, { dir, stands: isDeployed }: ClusterSummary, signal: AbortSignal) =>
-  isDeployed ? (await engine['clusters.record']({ dir }, signal).catch(() => undefined))?.record : undefined;
+const loadRecord = async (engine: StoreEngine, { dir, stands: isDeployed, adopted }: ClusterSummary, signal: AbortSignal) =>
+  isDeployed && !adopted ? (await engine['clusters.record']({ dir }, signal).catch(() => undefined))?.record : undefined;
 
 const joinedNodesKey = (record: ClusterRecord | undefined): string =>
   record?.nodes.flatMap(({ name, joined }) => (joined ? name : [])).join() ?? '';
@@ -204,6 +206,7 @@ export function createClusterStore(
   return createStore<ClusterState>((set, get) => {
     let lastRequestId = 0;
     const loadPendingChanges = async (): Promise<void> => {
+      if (summary.adopted) return;
       const requestId = ++lastRequestId;
       // if the workspace cannot be read, planning reports why
       const pending = await engine['clusters.pending']({ dir }, signal).catch(() => undefined);
@@ -376,7 +379,7 @@ export function createClusterStore(
       markDisconnected: () => set({ isDisconnected: true }),
 
       refresh: async () => {
-        const latest = await engine['clusters.open']({ dir }, signal);
+        const latest = await engine['clusters.open']({ dir, withAdopted: true }, signal);
         const record = await loadRecord(engine, latest, signal);
         if (isClusterDeployed(latest)) await loadPendingChanges();
         if (signal.aborted) return;
@@ -388,7 +391,7 @@ export function createClusterStore(
       reload: async () => {
         await get().refresh();
         const previous = get().draft;
-        if (get().saving.state !== 'saved') return;
+        if (summary.adopted || get().saving.state !== 'saved') return;
         const saved = await engine['clusters.draft']({ dir }, signal);
         if (signal.aborted || get().draft !== previous || serialiseDraft(saved) === serialiseDraft(previous)) return;
         set({ draft: saved });

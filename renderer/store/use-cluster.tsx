@@ -18,6 +18,9 @@ export const useCluster = <T,>(selector: (state: ClusterState) => T): T => useSt
 /** Whether the open cluster has been deployed. */
 export const useIsDeployed = (): boolean => useCluster(({ summary: { stands: isDeployed } }) => isDeployed);
 
+/** Whether another tool installed the open cluster. */
+export const useIsAdopted = (): boolean => useCluster(({ summary }) => summary.adopted === true);
+
 /** A part of the draft, the wizard's input. */
 export const useDraft = <T,>(selector: (draft: Draft) => T): T => useCluster((state) => selector(state.draft));
 

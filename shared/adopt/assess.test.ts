@@ -10,7 +10,7 @@ function judge(cluster: ObservedCluster): string[] {
     name: 'shop',
     now,
     lastBackup: undefined,
-  });
+  }).assessment;
   return [`${works} ${redundancy} ${reboot}`, ...findings.map(({ code, hosts }) => [code, ...hosts].join(' '))];
 }
 const healthy = observedCluster();
@@ -132,7 +132,7 @@ test('what could not be observed is unknown', () => {
 
 test('a local load balancer leaves the cluster healthy', () => {
   const cluster = observedCluster(observedHost('w1', server('127.0.0.1')));
-  expect(assess(cluster, { name: 'shop', now, lastBackup: undefined }).verdict).toBe('healthy');
+  expect(assess(cluster, { name: 'shop', now, lastBackup: undefined }).assessment.verdict).toBe('healthy');
 });
 
 test('only what is certain to fail stands against a reboot', () => {
@@ -178,6 +178,6 @@ test('an API with another kube-system has lost its data', () => {
 test('text from a host is bounded and has no control characters', () => {
   const reason = `\u001b[2J${'x'.repeat(5000)}`;
   const cluster = observedCluster(observedHost('m1', { apiServer: { ok: false, reason } }));
-  const [finding] = assess(cluster, { name: 'shop', now, lastBackup: undefined }).findings;
+  const [finding] = assess(cluster, { name: 'shop', now, lastBackup: undefined }).assessment.findings;
   expect(finding?.details[0]).toMatch(/^ \[2Jx{296}$/);
 });

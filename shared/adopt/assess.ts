@@ -1,9 +1,13 @@
 import { releases } from '../catalog/releases.ts';
 import { parseBackupTime } from '../cluster/backups/backup.ts';
 import { findMount } from '../cluster/facts/find-mount.ts';
-import { allOf, type Answer } from '../cluster/health-report.ts';
-import { type Assessment, assessment, type FindingCode, findingKinds } from './assessment.ts';
+import { allOf, type Answer, type HealthReport } from '../cluster/health-report.ts';
+import { advice, warning } from '../health/diagnosis.ts';
+import { severities } from '../health/report.ts';
+import type { Problem } from '../problems/problem.ts';
+import { type Assessment, assessment, type FindingCode, findingKinds, type Observation, severityOf } from './assessment.ts';
 import { countEtcdMembers, findSplit, isMemberUnknown, isOwnAddress, listUnknownMembers, quorumOf } from './etcd.ts';
+import { reportHealth } from './health.ts';
 import { controlPlanePods, etcdQuotaOf, kubeletUnit } from './layout.ts';
 import {
   findPodsToRestart,
@@ -27,21 +31,13 @@ export interface AssessmentContext {
   readonly now: number;
   readonly lastBackup: number | undefined;
   /** The operations that have begun and not ended. `isBlocking` if others have to wait for it. */
-  readonly unfinished?: readonly { readonly operation: string; readonly isBlocking: boolean }[];
+  readonly unfinished?: readonly { readonly operation: string; readonly isBlocking: boolean; readonly problem: Problem }[];
 }
 
 const day = 86_400_000;
 /** Beyond this, a certificate that is issued by the operator's clock may not be valid yet on a host. */
 export const maxSkewMs = 5 * 60_000;
 
-/** One observation: what was found, on which host, the observed value, and the severity if that is lower than usual. */
-type Observation = readonly [
-  FindingCode,
-  host?: string | undefined,
-  detail?: string,
-  severity?: 'unknown' | 'advice' | undefined,
-];
-const severityOf = ([code, , , severity]: Observation) => severity ?? findingKinds[code][1];
 const when = (condition: boolean, ...observation: Observation): Observation[] => (condition ? [observation] : []);
 const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 const dateOf = (time: number): string => new Date(time).toISOString().slice(0, 10);
@@ -286,11 +282,8 @@ function checkUpkeep({ hosts }: ObservedCluster, { now, lastBackup = 0, unfinish
   ];
 }
 
-const severities = ['critical', 'warning', 'unknown', 'advice'] as const;
-const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', advice: 'healthy' } as const;
-
-/** Judges an observed cluster. The result's texts are bounded and printable. */
-export function assess(cluster: ObservedCluster, context: AssessmentContext): Assessment {
+/** Judges an observed cluster. The assessment is the released form of its health, with its inventory. Its texts are bounded and printable. */
+export function assess(cluster: ObservedCluster, context: AssessmentContext): { assessment: Assessment; health: HealthReport } {
   const { hosts, unreachable, objects } = cluster;
   const observations = [
     ...hosts.flatMap((host) => [...checkCertificates(host, context.now), ...checkHost(cluster, host), ...checkBoot(host)]),
@@ -300,6 +293,11 @@ export function assess(cluster: ObservedCluster, context: AssessmentContext): As
     ...checkUpkeep(cluster, context),
     ...checkBackupTimer(cluster, context.now),
   ];
+  const health = reportHealth(
+    cluster,
+    observations.filter(([code]) => code !== 'operation-unfinished'),
+    (context.unfinished ?? []).map(({ isBlocking, problem }) => (isBlocking ? warning : advice)('upkeep', problem)),
+  );
   const findings = severities.flatMap((severity) =>
     Object.entries(findingKinds).flatMap(([kind, [question]]) => {
       const found = observations.filter((one) => one[0] === kind && severityOf(one) === severity);
@@ -313,22 +311,18 @@ export function assess(cluster: ObservedCluster, context: AssessmentContext): As
   const answers = { critical: 'no', warning: 'no', unknown: 'unknown', advice: 'unknown' } as const;
   const answerTo = (asked: string): Answer =>
     allOf(findings.flatMap(({ question, severity }) => (question === asked ? [answers[severity]] : [])));
-  const works = answerTo('works');
   const coverage: Answer = has('host-unreachable') || has('nodes-unknown') ? 'unknown' : 'yes';
   const masters = hosts.filter(isMaster);
   const [first] = masters;
-  const workingMasters = masters.filter(
-    (host) => host.apiServer?.ok && controlPlanePods.every((pod) => processesOf(host, pod).length > 0),
-  );
   const nodeNamed = (name: string) => objects?.nodes.find((node) => node.name === name);
   const result: Assessment = {
     schema: 'barque-assessment/v1',
     at: new Date(context.now).toISOString(),
     cluster: context.name,
-    verdict: verdicts[findings[0]?.severity ?? 'advice'],
-    works,
-    redundancy: allOf([answerTo('redundancy'), coverage, workingMasters.length + unreachable.length > 1 ? 'yes' : 'no']),
-    reboot: allOf([answerTo('reboot'), coverage, has('certificates-expired') ? 'no' : 'yes']),
+    verdict: health.verdict,
+    works: health.works,
+    redundancy: allOf([answerTo('redundancy'), coverage, ...health.masters.map(({ survives }) => survives)]),
+    reboot: allOf([answerTo('reboot'), coverage, ...health.reboots.map(({ comesBack }) => comesBack)]),
     findings: findings.map(({ code, severity, hosts: names, details }) => ({ code, severity, hosts: names, details })),
     installer: masters.map(({ probe }) => installerOf(probe)).find(Boolean) ?? 'kubeadm',
     kubernetes: unique(masters.map(apiVersionOf)).filter(Boolean),
@@ -365,5 +359,5 @@ export function assess(cluster: ObservedCluster, context: AssessmentContext): As
     jobs: hosts.flatMap(({ entry, probe }) => probe.jobs.map((job) => ({ host: entry.name, ...job }))),
     scan: hosts.flatMap(({ entry, scan }) => scan.map((item) => ({ ...item, host: entry.name }))),
   };
-  return assessment.parse(result);
+  return { assessment: assessment.parse(result), health };
 }

@@ -48,6 +48,15 @@ export const findingKinds = {
 } as const satisfies Record<string, Kind>;
 export type FindingCode = keyof typeof findingKinds;
 
+/** One observation: what was found, on which host, the observed value, and the severity if that is lower than usual. */
+export type Observation = readonly [
+  FindingCode,
+  host?: string | undefined,
+  detail?: string,
+  severity?: 'unknown' | 'advice' | undefined,
+];
+export const severityOf = ([code, , , severity]: Observation): Kind[1] => severity ?? findingKinds[code][1];
+
 const isFindingCode = (code: string): code is FindingCode => Object.hasOwn(findingKinds, code);
 const text = hostText();
 const timestamp = z.iso.datetime();

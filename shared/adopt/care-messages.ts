@@ -1,5 +1,5 @@
 import type { LocalizedText } from '../model/language.ts';
-import type { Notice, StepName } from './care.ts';
+import type { Notice } from './care.ts';
 
 export const stepLabels: Readonly<Record<StepName, LocalizedText>> = {
   sign: {

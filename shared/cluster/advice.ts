@@ -72,13 +72,14 @@ export function recommendActions(status: ClusterStatus): Advice[] {
   const cordoned = new Set(nodes.filter((node) => node.cordoned).map(({ name }) => name));
   const lastBackupAt = Math.max(latestBackupTime(status) ?? 0, scheduledBackups?.latest?.at ?? 0);
   const expiresSoon = nextExpiry !== undefined && Date.parse(nextExpiry.until) - now < adviceThresholdDays.renew * day;
+  const hasExpired = nextExpiry !== undefined && Date.parse(nextExpiry.until) <= now;
   const adviseIf = (applies: boolean, kind: Advice['kind']): Advice[] => (applies ? [{ kind, nodes: [] }] : []);
   const adviseForNodes = (names: readonly string[], kind: Advice['kind']): Advice[] =>
     names.length > 0 ? [{ kind, nodes: names }] : [];
   const isUpgrading = condition?.kind === 'upgrade-paused';
   const joining = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   return [
-    ...adviseIf(areCredentialsRejected, 'renew'),
+    ...adviseIf(areCredentialsRejected || (isUnresponsive && hasExpired && status.adopted !== undefined), 'renew'),
     ...adviseIf(
       etcdWarnings(status).some(({ code }) => code !== 'etcd.corrupt'),
       'defragment',
@@ -86,7 +87,7 @@ export function recommendActions(status: ClusterStatus): Advice[] {
     ...adviseForNodes(joining, 'finish-replacement'),
     ...adviseIf(isUpgrading, 'resume-upgrade'),
     ...adviseIf(isRepairUrgent, 'repair'),
-    ...adviseIf(isUnresponsive && !isUpgrading && !isOnlyLoginRefused, 'start'),
+    ...adviseIf(isUnresponsive && !isUpgrading && !isOnlyLoginRefused && !status.adopted, 'start'),
     // without the API a host that is off cannot be replaced
     ...adviseForNodes(isUp ? hosts.map(({ name }) => name).filter((name) => lost.has(name)) : [], 'replace'),
     ...adviseForNodes(
@@ -101,6 +102,6 @@ export function recommendActions(status: ClusterStatus): Advice[] {
       'uncordon',
     ),
     ...adviseIf(isUp && (scheduledBackups?.overdue === true || now - lastBackupAt > adviceThresholdDays.backUp * day), 'back-up'),
-    ...adviseIf(isUp && !isUpgrading && findUpstreamSupport(status)?.hasEnded === true, 'upgrade'),
+    ...adviseIf(isUp && !isUpgrading && !status.adopted && findUpstreamSupport(status)?.hasEnded === true, 'upgrade'),
   ];
 }

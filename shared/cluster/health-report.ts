@@ -63,6 +63,10 @@ export type HealthReport = z.infer<typeof healthReport>;
 export const listFaults = ({ findings }: Pick<HealthReport, 'findings'>): HealthFinding[] =>
   findings.filter(({ severity }) => severity !== 'advice');
 
+/** What a finding is about: its problem's code, or for an adopted cluster the code that it has in the assessment. */
+export const findingCodeOf = ({ code, params }: HealthFinding['problem']): string =>
+  code === 'adopt.finding' ? String(params['finding']) : code;
+
 /** Three-valued AND: no if any answer is no, and yes only if all are yes. */
 export const allOf = (answers: readonly Answer[]): Answer =>
   answers.includes('no') ? 'no' : answers.includes('unknown') ? 'unknown' : 'yes';

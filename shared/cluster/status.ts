@@ -142,6 +142,8 @@ export const clusterStatus = z.strictObject({
   etcdDisks: z.array(z.strictObject({ host: hostText(), free: z.number().min(0), size: z.number().min(0) })).max(limits.nodes),
   /** The certificate of a component that expires first, among those in the workspace. */
   expires: z.strictObject({ certificate: hostText(), host: hostText().optional(), from: isoTime, until: isoTime }).optional(),
+  /** Only for a cluster that another tool installed. */
+  adopted: z.strictObject({ endpoint: hostText().describe('the server in admin.conf') }).optional(),
 });
 export type ClusterStatus = z.infer<typeof clusterStatus>;
 

@@ -45,6 +45,8 @@ export const clusterSummary = z.strictObject({
   created: z.string(),
   /** Whether its hosts are simulated. */
   practice: z.boolean(),
+  /** Whether another tool installed it. It then has no draft and no record. */
+  adopted: z.literal(true).optional(),
   stage,
   /**
    * Whether the cluster is running: some run has succeeded, so it has an endpoint and a kubeconfig, even if later runs
@@ -86,18 +88,21 @@ export const savedBackup = z.strictObject({
   path: z.string().describe('the directory of the backup'),
   size: z.number().describe('the size of the snapshot, in bytes'),
   kubernetes: z.string(),
-  nodes: z.int(),
-  tested: z.boolean().describe('whether its test restore succeeded'),
+  nodes: z.int().optional().describe('absent for an adopted cluster'),
+  tested: z.boolean().optional().describe('whether its test restore succeeded; absent for an adopted cluster'),
   operation: z.string().optional().describe('the operation whose run saved it; absent if an earlier release did'),
   former: z.boolean().describe('whether it is from an earlier cluster of this workspace, since deleted or re-created'),
 });
 export type SavedBackup = z.infer<typeof savedBackup>;
 
+/** Without it, a call leaves adopted clusters out, or refuses them with `adopt.unsupported`. */
+const withAdopted = z.boolean().optional();
+
 /** Calls about the clusters that this machine manages, and their workspaces (one state directory each). */
 export const clusters = {
   /** Clusters that were created or opened here before; the newest first. */
   'clusters.list': call(
-    nothing,
+    z.strictObject({ withAdopted }),
     z.strictObject({
       clusters: z.array(clusterSummary),
       /** Clusters whose workspace is missing or damaged, with the problems. */
@@ -117,7 +122,7 @@ export const clusters = {
     clusterSummary,
   ),
   /** Opens a workspace, which may come from another machine, and adds it to the list. */
-  'clusters.open': call(z.strictObject({ dir: path }), clusterSummary),
+  'clusters.open': call(z.strictObject({ dir: path, withAdopted }), clusterSummary),
   /** Removes a cluster from the list; its workspace stays on disk. */
   'clusters.forget': call(z.strictObject({ dir: path }), nothing),
   /** The cluster's record of nodes and settings; absent before the first deployment. */
@@ -136,7 +141,7 @@ export const clusters = {
   /** Resets the draft of a deployed cluster to the applied spec, but keeps its logins. */
   'clusters.discard': call(z.strictObject({ dir: path }), draft),
   /** The backups in the workspace, newest first. Contacts no host. */
-  'backups.list': call(z.strictObject({ dir: path }), z.array(savedBackup)),
+  'backups.list': call(z.strictObject({ dir: path, withAdopted }), z.array(savedBackup)),
   /** A backup's folder as a tar archive, in chunks that are each base64. The snapshot stays encrypted. */
   'backups.read': stream(z.strictObject({ dir: path, name: backupName }), z.strictObject({ content: z.string() })),
   /** Deletes a backup from the workspace. Its key stays in the vault. */

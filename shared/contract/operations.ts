@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { operationRequest } from '../operations/requests.ts';
+import { dialogRequest } from '../operations/adopted/requests.ts';
 import { call, stream } from './define.ts';
 import { question } from './hosts.ts';
 import { finding, plannedStep } from './plans.ts';
@@ -10,7 +10,7 @@ import { nodeDraft } from '../spec/draft/draft.ts';
 import { impact } from '../operations/impact.ts';
 
 /** `dir` is the cluster's workspace, `order` the requested operation. */
-const input = z.strictObject({ dir: path, order: operationRequest });
+const input = z.strictObject({ dir: path, order: dialogRequest });
 
 /** The address and port of a replacement host, as typed into the node table. */
 export const newHost = nodeDraft.pick({ address: true, port: true, nodeAddress: true });

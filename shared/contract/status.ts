@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { clusterStatus } from '../cluster/status.ts';
+import { backupName } from '../cluster/backups/backup.ts';
 import { problem } from '../problems/problem-schema.ts';
 import { scannedItem, scannedListener } from '../cluster/scan/scan.ts';
 import { stream } from './define.ts';
@@ -43,6 +44,18 @@ export const status = {
   'status.log': stream(
     z.strictObject({ dir: path, node: host, service: z.enum(serviceLogs) }),
     z.discriminatedUnion('type', [questionEvent, z.strictObject({ type: z.literal('log'), lines: z.array(z.string()) })]),
+  ),
+  /** The scheduled snapshots on the hosts, the newest first. The problems say why the list may be incomplete. */
+  'status.snapshots': stream(
+    z.strictObject({ dir: path }),
+    z.discriminatedUnion('type', [
+      questionEvent,
+      z.strictObject({
+        type: z.literal('snapshots'),
+        snapshots: z.array(z.strictObject({ name: backupName, host: z.string() })),
+        problems: z.array(problem),
+      }),
+    ]),
   ),
   /** Runs the CIS scan on the nodes, and stores the result for the report. Changes nothing on the nodes. */
   'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [questionEvent, scanResultEvent])),

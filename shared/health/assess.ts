@@ -12,10 +12,9 @@ import { type Problem, problem } from '../problems/problem.ts';
 import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { addOnFindings, dnsHosts, hasReplacedCni } from './add-ons.ts';
-import { assessAvailability, findAffected } from './availability.ts';
 import { accountKeyFindings, componentFindings, type Components, assessComponents, diagnoseEtcdDamage } from './control-plane.ts';
 import { type DeliberateWork, explainByWork, listNodesInMaintenance, listNodesInRemoval } from './deliberate.ts';
-import { advice, critical, type Diagnosis, toHealthFinding, uncover, unknown, warning, when } from './diagnosis.ts';
+import { advice, critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
 import { missingAddressFindings, hostFindings } from './host.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
@@ -32,14 +31,8 @@ import { type NewPodAnswers, newPodFindings } from './new-pods/cluster.ts';
 import { podStartFindings } from './new-pods/node.ts';
 import { type NotProbed, notProbedFindings } from './not-probed.ts';
 import { hostPathFindings, type PathResults, podPathFindings, unresponsiveFindings } from './paths/findings.ts';
-import {
-  type ControlPlane,
-  type Cuts,
-  assessMasterLosses,
-  type MasterComponentHealth,
-  componentsWithout,
-  countTolerableLosses,
-} from './redundancy.ts';
+import { type ControlPlane, type Cuts, assessMasterLosses, type MasterComponentHealth, componentsWithout } from './redundancy.ts';
+import { buildHealthReport, sortBySeverity } from './report.ts';
 import type { Workloads } from './workloads.ts';
 
 /** The input of the health check: everything that was just observed of a deployed cluster. */
@@ -79,9 +72,6 @@ export interface Assessment extends DeliberateWork {
 const availability = 'works';
 const maintenance = 'upkeep';
 
-const severities: readonly Diagnosis['severity'][] = ['critical', 'warning', 'unknown', 'advice'];
-const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', advice: 'healthy' } as const;
-
 /**
  * Assesses whether the cluster works, would survive the loss of each master, and whether each host would survive a reboot. Pure.
  */
@@ -118,58 +108,20 @@ export function assessHealth(evidence: Evidence): Assessment {
     inMaintenance: listNodesInMaintenance(record, evidence.observed),
     inRemoval: listNodesInRemoval(evidence.unfinished ?? []),
   };
-  const sorted = withStaleFirst(
-    evidence,
-    [...unfinished, ...explainByWork(diagnoses, work)].toSorted(
-      (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
-    ),
-  );
-  const wontReboot = new Set(
-    uncover(sorted)
-      .filter(preventsReboot)
-      .map((one) => one.problem.host),
-  );
-  const inDoubt = new Set(sorted.filter(({ doubtsReboot }) => doubtsReboot).map((one) => one.problem.host));
-  const survivesReboot = (host: string): Answer =>
-    wontReboot.has(host) ? 'no' : components.has(host) && !inDoubt.has(host) ? 'yes' : 'unknown';
-  const availabilityFindings = sorted.filter(
-    ({ question: category, severity }) => category === availability && severity !== 'advice',
-  );
-  const masters = record.nodes.filter(({ master }) => master);
-  const parts = controlPlane && componentsWithout(controlPlane, []);
-  const joined = record.nodes.filter((node) => node.joined).map(({ name }) => name);
-  return {
-    diagnoses: sorted,
-    ...work,
-    components,
-    report: {
-      verdict: verdicts[sorted[0]?.severity ?? 'advice'],
-      works: allOf([
-        ...availabilityFindings.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')),
-        ...Object.values(parts ?? {}),
-      ]),
-      availability: assessAvailability(sorted, parts, joined),
-      masters: controlPlane
-        ? assessMasterLosses(controlPlane)
-        : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
-      tolerates: controlPlane ? countTolerableLosses(controlPlane) : 0,
-      reboots: status.hosts.map(({ name }) => ({ host: name, comesBack: survivesReboot(name) })),
-      findings: sorted.map((one) => toHealthFinding(one, findAffected(one))),
-    },
-  };
+  const sorted = withStaleFirst(evidence, sortBySeverity([...unfinished, ...explainByWork(diagnoses, work)]));
+  const report = buildHealthReport(sorted, {
+    plane: controlPlane,
+    masters: record.nodes.filter(({ master }) => master).map(({ name }) => name),
+    nodes: record.nodes.filter(({ joined }) => joined).map(({ name }) => name),
+    hosts: status.hosts.map(({ name }) => name),
+    isInspected: (host) => components.has(host),
+  });
+  return { diagnoses: sorted, ...work, components, report };
 }
 
 /** An outdated record may be the cause of any finding, so it leads them. It is no fault of the cluster, and keeps the verdict. */
 const withStaleFirst = ({ stale }: Evidence, sorted: Diagnosis[]): Diagnosis[] =>
   stale ? [{ ...advice(maintenance, stale), severity: sorted[0]?.severity ?? 'advice' }, ...sorted] : sorted;
-
-/** Whether the host of a finding would not come back from a reboot. */
-export const preventsReboot = ({
-  question: category,
-  severity,
-  blocksRestart,
-  blocksReboot: outlastsReboot,
-}: Diagnosis): boolean => (category === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
 
 /** The single master whose etcd data the record shows not to be the cluster's, while the other masters still form the cluster. */
 function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {

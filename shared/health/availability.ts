@@ -44,6 +44,10 @@ const affectedByName: readonly (readonly [RegExp, Capability])[] = [
   [/(^|\/)kube-proxy|service-route/, 'services'],
 ];
 
+/** What is lacking while the component, unit or pod of this name fails. */
+export const findAffectedByName = (name: string): Capability | undefined =>
+  affectedByName.find(([pattern]) => pattern.test(name))?.[1];
+
 /** What is lacking while a finding lasts. A finding about a host that names nothing narrower costs the whole node. */
 export function findAffected({ question, severity, affects, problem }: Diagnosis): Capability | undefined {
   const { code, params } = problem;
@@ -51,12 +55,14 @@ export function findAffected({ question, severity, affects, problem }: Diagnosis
   // whether the lack of these rules breaks a path is observed separately
   if (question === 'upkeep' || params['unit'] === firewallUnit) return undefined;
   const name = String(params['component'] ?? params['unit'] ?? params['pod'] ?? params['daemonSet'] ?? params['object'] ?? '');
-  const named = affectedByName.find(([pattern]) => pattern.test(name))?.[1];
+  const named = findAffectedByName(name);
   if (code === 'health.system-pod' && named === 'dns') return 'dns-replica';
   return affects ?? affectedByCode[code] ?? named ?? affectedByDefault(problem);
 }
 
-function affectedByDefault({ code }: Problem): Capability {
+function affectedByDefault({ code }: Problem): Capability | undefined {
+  // what else runs in kube-system of an adopted cluster is not known
+  if (code === 'adopt.finding') return undefined;
   if (code === 'health.component-down') return 'endpoint';
   return ['health.system-pod', 'health.daemon-absent', 'health.add-on-missing'].includes(code) ? 'pod-network' : 'node';
 }

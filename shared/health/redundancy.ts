@@ -12,12 +12,16 @@ export interface MasterComponentHealth {
   readonly takesTraffic: Answer;
   /** Its load balancer forwards requests to the other API servers. */
   readonly forwards: Answer;
+  /** The other host whose etcd member is the only one that its API server uses. */
+  readonly etcdOn?: string | undefined;
 }
 
 export interface ControlPlane {
   readonly masters: readonly MasterComponentHealth[];
   /** The number of voters in etcd's member list, whether they answer or not. */
   readonly voters: number;
+  /** How many of them are on none of these hosts, so that their state is unknown. */
+  readonly unseenVoters?: number;
   /** The nodes with a Ready CoreDNS pod, by their names in the spec; `any` (always passes) if the cluster has no CoreDNS. */
   readonly dns: readonly string[] | 'any' | 'unknown';
   readonly cuts?: Cuts;
@@ -51,16 +55,21 @@ const anyOf = (answers: readonly Answer[]): Answer =>
 
 /** Which components would still work without these masters. */
 export function componentsWithout(
-  { masters, voters, dns, cuts }: ControlPlane,
+  { masters, voters, unseenVoters = 0, dns, cuts }: ControlPlane,
   lost: readonly string[],
 ): Record<ControlPlanePart, Answer> {
-  const remaining = masters.filter(({ host }) => !lost.includes(host));
+  const remaining = masters
+    .filter(({ host }) => !lost.includes(host))
+    .map((one): MasterComponentHealth =>
+      one.etcdOn !== undefined && lost.includes(one.etcdOn) ? { ...one, apiServer: 'no' } : one,
+    );
   const anyMasterHas = (select: (master: MasterComponentHealth) => readonly Answer[]): Answer =>
     anyOf(remaining.map((master) => allOf(select(master))));
   const isCut = (a: string, b: string): boolean => cuts?.peers.some(({ from, to }) => from === a && to === b) === true;
   const hasQuorum = (...answers: Answer[]): boolean => {
     const members = remaining.filter(({ votes }) => answers.includes(votes)).map(({ host }) => host);
-    return members.some((leader) => members.filter((one) => !isCut(leader, one) && !isCut(one, leader)).length > voters / 2);
+    const followings = members.map((leader) => members.filter((one) => !isCut(leader, one) && !isCut(one, leader)).length);
+    return Math.max(0, ...followings) + (answers.includes('unknown') ? unseenVoters : 0) > voters / 2;
   };
   const anyApiServer = anyMasterHas(({ apiServer }) => [apiServer]);
   const servesEndpoint = ({ takesTraffic, apiServer, forwards }: MasterComponentHealth): Answer =>

@@ -1,5 +1,6 @@
 import { accessProblems } from './access.ts';
-import { adoptProblems, adoptSamples } from '../adopt/problems.ts';
+import { adoptFindings, adoptFindingSamples } from '../adopt/problems/findings.ts';
+import { adoptProblems, adoptSamples } from '../adopt/problems/refusals.ts';
 import { backupProblems, backupSamples } from '../operations/backup/problems.ts';
 import { bundleProblems } from '../bundle/problems/bundle.ts';
 import { caChangeProblems, caChangeSamples } from '../operations/ca-change/problems.ts';
@@ -57,6 +58,7 @@ export const catalog = {
   ...driftProblems,
   ...accessProblems,
   ...adoptProblems,
+  ...adoptFindings,
   ...backupProblems,
   ...restoreProblems,
   ...bundleProblems,
@@ -104,6 +106,7 @@ export const catalog = {
 /** The sample parameters that features declare next to their problems. */
 export const featureSamples = {
   ...adoptSamples,
+  ...adoptFindingSamples,
   ...backupSamples,
   ...caChangeSamples,
   ...diagnosticsSamples,

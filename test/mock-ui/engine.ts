@@ -227,6 +227,9 @@ export function createMockEngine(options: MockEngineOptions): Engine {
         yield { type: 'status', status: mockClusterStatus(getCluster(dir).draft.nodes) };
       }
     },
+    'status.snapshots': async function* () {
+      yield await Promise.resolve({ type: 'snapshots' as const, snapshots: [], problems: [] });
+    },
     'status.scan': async function* (_, signal) {
       await sleep(120, signal);
       yield { type: 'scan', all: 0, recommended: 0, differing: [], listeners: [], unreachable: [] };

@@ -6,8 +6,6 @@ import { expect, test } from 'vitest';
 const shortLists: Readonly<Record<string, string>> = {
   'renderer/shell/practice-faults.tsx': 'the faults of a few practice hosts',
   'renderer/shell/wizard-steps.tsx': 'the steps of the wizard',
-  'renderer/features/adopt/care-dialog.tsx': 'a few steps for each master',
-  'renderer/features/adopt/operations-panel.tsx': 'six operations',
   'renderer/features/console/health-answers.tsx': 'a line for each master',
   'renderer/features/console/overview.tsx': 'one line for each kind of next step',
   'renderer/features/renew/renew-dialog.tsx': 'one line for each kind of host',

@@ -63,8 +63,8 @@ test('an option that has no effect on an adopted cluster is refused', async () =
 
 test('an adopted cluster is listed and found by its name, and its backups are listed without a host', async () => {
   const places = { config: join(folder, 'config'), directory: folder };
-  const { adopted } = await listKnownClusters(places);
-  expect(formatClusters([], 0, 'en', adopted)).toMatch(/^shop \(adopted\) +unknown .*shop\.barque$/m);
+  const { clusters } = await listKnownClusters(places);
+  expect(formatClusters(clusters, 0, 'en')).toMatch(/^shop \(adopted\) +unknown .*shop\.barque$/m);
   expect(await findWorkspacesByName('shop', places)).toEqual([dir]);
   expect(await refusalOf(['backup', 'list', '-w', dir])).toBe('exit status 0');
 });

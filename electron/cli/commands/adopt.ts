@@ -10,6 +10,8 @@ import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { assessmentMarkdown, assessmentPage, assessmentTables, type Table } from '../../../shared/reports/assessment/document.ts';
 import { type Access, backup as backupSchedule } from '../../../shared/spec/cluster-spec.ts';
+import { openDiagnostics } from '../../engine/use-cases/diagnosed-hosts.ts';
+import { printFailures, printLogs } from './diagnose.ts';
 import * as adoption from '../../engine/use-cases/adopt.ts';
 import type { Workspace } from '../../engine/use-cases/workspaces.ts';
 import { type Arguments, invalidValueError, missingArgumentError, UsageError, parseBackupName } from '../arguments.ts';
@@ -97,10 +99,7 @@ export const adoptCommand: Command = async (invocation) => {
   print(invocation, result, ['summary', 'hosts', 'findings']);
   console.note(msg.adopted(dir));
   if (to !== undefined) {
-    await adoption.writeExport(
-      to,
-      (/\.md$/i.test(to) ? assessmentMarkdown : assessmentPage)(result.assessment, console.language),
-    );
+    await adoption.writeExport(to, (/\.md$/i.test(to) ? assessmentMarkdown : assessmentPage)(result, console.language));
     console.note(msg.written(to));
   }
   return exit.success;
@@ -150,10 +149,10 @@ type TableName = keyof ReturnType<typeof assessmentTables>;
 
 function print(
   { arguments: args, console }: Invocation,
-  { assessment, problems }: adoption.AssessmentResult,
+  { assessment, availability, problems }: adoption.AssessmentResult,
   names: readonly TableName[],
 ): void {
-  const tables = assessmentTables(assessment, console.language);
+  const tables = assessmentTables({ assessment, availability }, console.language);
   const format = (name: TableName, { head, rows }: Table): string => {
     if (name === 'summary') return formatTable(rows);
     if (name !== 'findings') return formatTable([head, ...rows]);
@@ -164,7 +163,9 @@ function print(
     return lines.map((line) => `${line}\n`).join('');
   };
   console.print(
-    args.json ? jsonLine({ type: 'assessment', ...assessment }) : names.map((name) => format(name, tables[name])).join('\n'),
+    args.json
+      ? jsonLine({ type: 'assessment', ...assessment, availability })
+      : names.map((name) => format(name, tables[name])).join('\n'),
   );
   console.problems(problems);
 }
@@ -249,6 +250,9 @@ const onNodes = (action: 'cordon' | 'drain' | 'uncordon'): AdoptedCommand =>
     losePods,
   }));
 
+const diagnosticsOf = async (invocation: Invocation, workspace: Workspace) =>
+  openDiagnostics(await openAccess(invocation, workspace));
+
 const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
   status: report(['details', 'metrics'], async (invocation, result) => {
     const { arguments: args, console } = invocation;
@@ -263,6 +267,11 @@ const adoptedCommands: Readonly<Record<string, AdoptedCommand>> = {
     }
     return result.assessment.verdict === 'healthy';
   }),
+  diagnose: { run: (invocation, workspace) => printFailures(invocation, () => diagnosticsOf(invocation, workspace)) },
+  logs: {
+    options: ['node', 'container', 'previous', 'tail', 'follow'],
+    run: (invocation, workspace) => printLogs(invocation, () => diagnosticsOf(invocation, workspace)),
+  },
   scan: report([], (invocation, result) => {
     print(invocation, result, ['scan']);
     return Promise.resolve(true);

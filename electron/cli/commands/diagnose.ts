@@ -2,24 +2,29 @@ import { findWorkloadCause } from '../../../shared/causes/workloads.ts';
 import { hasFailures, objectName } from '../../../shared/cluster/diagnostics/failures.ts';
 import { listServices, logLimits, type LogSource } from '../../../shared/cluster/diagnostics/log-source.ts';
 import { serviceLogs } from '../../../shared/cluster/node-details.ts';
-import {
-  listLoggedContainers,
-  locatePodLog,
-  openDiagnostics,
-  readFailures,
-  readLog,
-} from '../../engine/use-cases/diagnostics.ts';
+import { listLoggedContainers, locatePodLog, readFailures, readLog } from '../../engine/use-cases/diagnostics.ts';
+import { type Diagnostics, openDiagnostics } from '../../engine/use-cases/diagnosed-hosts.ts';
 import { type Arguments, invalidValueError, missingArgumentError, UsageError } from '../arguments.ts';
 import { formatTable } from '../columns.ts';
-import { exit } from '../exit.ts';
+import { type Exit, exit } from '../exit.ts';
 import { formatFailures } from '../failures-text.ts';
 import { jsonLine } from '../json-lines.ts';
 import { openSession } from '../session.ts';
-import type { Command } from './command.ts';
+import type { Command, Invocation } from './command.ts';
+
+/** Opens the cluster, once the arguments are known to be valid. */
+type Open = () => Promise<Diagnostics>;
+const openDeployed =
+  ({ arguments: args, console, signal }: Invocation): Open =>
+  async () =>
+    openDiagnostics(await openSession(args, console, false, signal));
+
+export const diagnose: Command = (invocation) => printFailures(invocation, openDeployed(invocation));
+export const logs: Command = (invocation) => printLogs(invocation, openDeployed(invocation));
 
 /** `barque diagnose`: lists what is failing in all namespaces. Exits with 1 if it lists a workload, a pod or a claim. */
-export const diagnose: Command = async ({ arguments: args, console, signal }) => {
-  const failures = await readFailures(await openDiagnostics(await openSession(args, console, false, signal)), undefined, signal);
+export async function printFailures({ arguments: args, console, signal }: Invocation, open: Open): Promise<Exit> {
+  const failures = await readFailures(await open(), undefined, signal);
   const withCause = <T extends { readonly evidence: readonly string[] }>(object: T) => {
     const cause = findWorkloadCause(object.evidence)?.cause.id;
     return { ...object, ...(cause !== undefined && { cause }) };
@@ -36,7 +41,7 @@ export const diagnose: Command = async ({ arguments: args, console, signal }) =>
     );
   else console.print(formatFailures(failures, console.language));
   return hasFailures(failures) ? exit.failed : exit.success;
-};
+}
 
 const defaultTail = 200;
 
@@ -74,9 +79,9 @@ export function parseLogArguments({ operand, node: nodes, container, previous }:
 }
 
 /** `barque logs [LOG]`: prints a service's or a pod's log from its node; without LOG, lists the logs of a node. */
-export const logs: Command = async ({ arguments: args, console, signal }) => {
+export async function printLogs({ arguments: args, console, signal }: Invocation, open: Open): Promise<Exit> {
   const [target, tail] = [parseLogArguments(args), parseTail(args.tail)];
-  const access = await openDiagnostics(await openSession(args, console, false, signal));
+  const access = await open();
   const print = async (node: string, source: LogSource) => {
     const onLines = (lines: readonly string[]) =>
       console.print(lines.map((line) => (args.json ? jsonLine({ type: 'log', node, line }) : `${line}\n`)).join(''));
@@ -90,7 +95,7 @@ export const logs: Command = async ({ arguments: args, console, signal }) => {
   const { node, service } = target;
   if (service !== undefined) return print(node, { service });
   const containers = await listLoggedContainers(access, node, signal);
-  const isMaster = access.spec.nodes.some(({ name, roles }) => name === node && roles.includes('master'));
+  const isMaster = access.hosts.some((host) => host.name === node && host.isMaster);
   const services = listServices(isMaster);
   const heading = { en: ['LOG', 'CONTAINER'], zh: ['日志', '容器'] }[console.language];
   const rows = [
@@ -99,4 +104,4 @@ export const logs: Command = async ({ arguments: args, console, signal }) => {
   ];
   console.print(args.json ? jsonLine({ type: 'logs', node, services, containers }) : formatTable([heading, ...rows]));
   return exit.success;
-};
+}

@@ -2,7 +2,7 @@ import { clusterStateLabels } from '../../../shared/cluster/problems/labels.ts';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
 import { healthLabels } from '../../../shared/health/problems/labels.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import { type AdoptedSummary, listKnownClusters } from '../../engine/use-cases/known-clusters.ts';
+import { listKnownClusters } from '../../engine/use-cases/known-clusters.ts';
 import { formatTable } from '../columns.ts';
 import { exit } from '../exit.ts';
 import { searchPlaces } from '../find-workspace.ts';
@@ -36,20 +36,15 @@ const messages = {
 };
 
 /** Formats the clusters as a table. A dash is a value that is not known. */
-export function formatClusters(
-  clusters: readonly ClusterSummary[],
-  now: number,
-  language: Language,
-  adopted: readonly AdoptedSummary[] = [],
-): string {
+export function formatClusters(clusters: readonly ClusterSummary[], now: number, language: Language): string {
   const msg = messages[language];
   const daysLeft = (expires: string | undefined): string =>
     expires === undefined ? '-' : msg.daysLeft(Math.floor((Date.parse(expires) - now) / 86_400_000));
-  const rows = clusters.map(({ name, practice, dir, stands: isDeployed, condition, health }) => {
+  const rows = clusters.map(({ name, practice, adopted, dir, stands: isDeployed, condition, health }) => {
     const { version = '-', supportEnds = '-', nodes, backedUp: lastBackupAt, expires: certificateExpiry } = health ?? {};
     const verdict = health ? healthLabels[language].verdicts[health.verdict] : isDeployed ? msg.unknown : msg.notDeployed;
     return [
-      practice ? msg.practice(name) : name,
+      adopted ? msg.adopted(name) : practice ? msg.practice(name) : name,
       (condition && clusterStateLabels[language][condition.kind]) ?? verdict,
       health ? `${msg.ago(formatAge(now - health.at))}${health.isBeforeRun ? msg.beforeRun : ''}` : '-',
       ...[version, supportEnds, nodes ? `${nodes.ready}/${nodes.all}` : '-'],
@@ -58,38 +53,22 @@ export function formatClusters(
       dir,
     ];
   });
-  const adoptedRows = adopted.map(({ name, dir, latest }) => {
-    const expires = latest?.certificates.find(({ use }) => use !== 'other')?.notAfter;
-    const nodes = latest?.hosts.filter(({ kubelet }) => kubelet !== '') ?? [];
-    return [
-      msg.adopted(name),
-      latest ? healthLabels[language].verdicts[latest.verdict] : msg.unknown,
-      latest ? msg.ago(formatAge(now - Date.parse(latest.at))) : '-',
-      ...[latest?.kubernetes.join(', ') || '-', '-'],
-      ...[nodes.length === 0 ? '-' : `${nodes.filter(({ state }) => state === 'ready').length}/${nodes.length}`, '-'],
-      daysLeft(expires),
-      dir,
-    ];
-  });
-  return formatTable([msg.columns, ...rows, ...adoptedRows]);
+  return formatTable([msg.columns, ...rows]);
 }
 
 /** `barque list`: the known clusters with their last known health. Contacts no host. */
 export const list: Command = async ({ arguments: args, console }) => {
-  const { clusters, adopted, unusable } = await listKnownClusters(searchPlaces());
+  const { clusters, unusable } = await listKnownClusters(searchPlaces());
   if (args.json) {
-    const lines = clusters.map(({ name, dir, practice, stands: deployed, condition, health }) => ({
+    const lines = clusters.map(({ name, dir, practice, adopted, stands: deployed, condition, health }) => ({
       ...{ name, workspace: dir, practice, deployed },
+      ...(adopted && { adopted: health ? { at: new Date(health.at).toISOString(), verdict: health.verdict } : {} }),
       ...(condition && { condition: condition.kind }),
       ...(health && { health }),
     }));
-    const adoptedLines = adopted.map(({ name, dir, practice, latest }) => ({
-      ...{ name, workspace: dir, practice, deployed: true },
-      adopted: latest ? { at: latest.at, verdict: latest.verdict } : {},
-    }));
-    console.print(jsonLine({ type: 'clusters', clusters: [...lines, ...adoptedLines] }));
-  } else if (clusters.length + adopted.length === 0) console.note(messages[console.language].none);
-  else console.print(formatClusters(clusters, Date.now(), console.language, adopted));
+    console.print(jsonLine({ type: 'clusters', clusters: lines }));
+  } else if (clusters.length === 0) console.note(messages[console.language].none);
+  else console.print(formatClusters(clusters, Date.now(), console.language));
   console.problems(unusable.flatMap(({ problems }) => problems));
   return exit.success;
 };

@@ -2,7 +2,7 @@ import { apiVersionOf } from '../../../shared/adopt/assess.ts';
 import { kubeletUnit } from '../../../shared/adopt/layout.ts';
 import { isMaster, type ObservedCluster, type ObservedHost, withoutForeignEtcd } from '../../../shared/adopt/observed.ts';
 import { type ApiObjects, installerOf, parseObjects } from '../../../shared/adopt/probe.ts';
-import type { Refusal } from '../../../shared/adopt/problems.ts';
+import type { Refusal } from '../../../shared/adopt/problems/refusals.ts';
 import { objectsScript } from '../../../shared/adopt/scripts.ts';
 import type { AdoptedHost, AdoptedRecord } from '../../../shared/adopt/stored.ts';
 import { limits } from '../../../shared/model/limits.ts';
@@ -21,6 +21,8 @@ export interface AdoptedConnection {
    * @throws {ProblemError} if no master was reached; at the first contact also `adopt.not-kubeadm`, `adopt.own-cluster`
    */
   readonly observe: (signal: AbortSignal) => Promise<ObservedCluster>;
+  /** Connects to one host, and to no other. @throws {ProblemError} `ssh.*`, `root.*` */
+  readonly open: (entry: AdoptedHost, signal: AbortSignal) => Promise<Node>;
   /** The record, with what the latest observation has found. */
   readonly record: () => AdoptedRecord;
   readonly nodeOf: (host: ObservedHost) => Node;
@@ -33,7 +35,12 @@ const parallelHosts = 8;
 const oldestMinor = 20;
 const keyOf = ({ address, port }: AdoptedHost): string => `${address}:${port}`;
 
-export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): AdoptedConnection {
+/** @param failures for one who polls: the hosts that are not to be tried now, with why they failed. A broken connection to any other is opened again. */
+export function connectAdopted(
+  stored: AdoptedRecord,
+  options: ConnectOptions,
+  failures?: ReadonlyMap<string, readonly Problem[]>,
+): AdoptedConnection {
   let record = stored;
   const connector = createHostConnector({ access: record.access, storage: {} }, options);
   const nodes = new Map<string, Node>();
@@ -50,15 +57,21 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
     };
     return { ...node, host: entry.name, layout, request: (requests, signal) => node.request(requests, signal).catch(rename) };
   };
-  const inspect = async (entry: AdoptedHost, signal: AbortSignal): Promise<ObservedHost> => {
+  const open = async (entry: AdoptedHost, signal: AbortSignal): Promise<Node> => {
     const { address, port, access } = entry;
+    throwAll(failures?.get(entry.name) ?? []);
+    const known = nodes.get(keyOf(entry));
+    if (known && failures) await connector.reconnect(known.host, signal);
+    if (known) return known;
     // the connector knows hosts by name, and a cluster may report one name twice
     const name = [...nodes.values()].some(({ host }) => host === entry.name) ? keyOf(entry) : entry.name;
     const spec = { ...nodeSpec.parse({ name: 'host', address, port, roles: ['worker'] }), name, access };
-    const node = nodes.get(keyOf(entry)) ?? (await connector.open(spec, signal));
+    const node = await connector.open(spec, signal);
     nodes.set(keyOf(entry), node);
-    return inspectHost(node, entry, signal);
+    return node;
   };
+  const inspect = async (entry: AdoptedHost, signal: AbortSignal): Promise<ObservedHost> =>
+    inspectHost(await open(entry, signal), entry, signal);
 
   const observe = async (signal: AbortSignal): Promise<ObservedCluster> => {
     const inspected: ObservedHost[] = [];
@@ -140,7 +153,7 @@ export function connectAdopted(stored: AdoptedRecord, options: ConnectOptions): 
     },
     close: connector.close,
   };
-  return { observe, nodeOf, record: () => record, fleet };
+  return { observe, open, nodeOf, record: () => record, fleet };
 }
 
 /** Returns the pin of the cluster's CA. @throws {ProblemError} `adopt.not-kubeadm`, `adopt.own-cluster` */

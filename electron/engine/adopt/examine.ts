@@ -1,13 +1,15 @@
 import { assess } from '../../../shared/adopt/assess.ts';
+import { buildAdoptedStatus } from '../../../shared/adopt/status.ts';
 import type { AdoptedRecord } from '../../../shared/adopt/stored.ts';
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 import { changeOf } from '../../../shared/operations/unfinished/rules.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { saveLastCheck } from '../workspace/last-check.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { AdoptedConnection } from './discover.ts';
-import { isControlPlane } from './planning.ts';
+import { isControlPlane, unreachableProblems } from './planning.ts';
 import { listAdoptedBackups, readAdopted, saveAdopted, saveAssessment } from './store.ts';
-import { findOperations } from './unfinished.ts';
+import { describeUnfinished, findOperations } from './unfinished.ts';
 
 /** @throws {ProblemError} `adopt.not-adopted` */
 export async function requireRecord(workspace: Workspace): Promise<AdoptedRecord> {
@@ -16,20 +18,35 @@ export async function requireRecord(workspace: Workspace): Promise<AdoptedRecord
   return record;
 }
 
-/** Observes and assesses an adopted cluster, and saves the result in its workspace. Changes nothing on the hosts. */
-export async function examineAdopted(workspace: Workspace, connection: AdoptedConnection, signal: AbortSignal) {
+/**
+ * Observes and assesses an adopted cluster, and saves the result in its workspace. Changes nothing on the hosts.
+ * @param maySave asked after the observation
+ */
+export async function examineAdopted(
+  workspace: Workspace,
+  connection: AdoptedConnection,
+  signal: AbortSignal,
+  maySave: () => Promise<boolean> = () => Promise.resolve(true),
+) {
   const cluster = await connection.observe(signal);
   const record = connection.record();
   const { authority = '' } = record;
   const controlPlane = cluster.hosts.filter(isControlPlane).map(connection.nodeOf);
   const operations = await findOperations(workspace, authority, controlPlane, signal);
-  const newest = (await listAdoptedBackups(workspace)).find((backup) => backup.authority === authority);
-  const lastBackup = newest && parseBackupTime(newest.name);
-  const assessment = assess(cluster, {
+  const backups = (await listAdoptedBackups(workspace)).flatMap((one) => (one.authority === authority ? [one.name] : []));
+  const lastBackup = backups[0] === undefined ? undefined : parseBackupTime(backups[0]);
+  const { assessment, health } = assess(cluster, {
     ...{ name: workspace.cluster.name, now: Date.now(), lastBackup },
-    unfinished: operations.unfinished.map((run) => ({ operation: run.operation, isBlocking: changeOf(run) !== 'nothing' })),
+    unfinished: operations.unfinished.map((run) => ({
+      ...{ operation: run.operation, isBlocking: changeOf(run) !== 'nothing' },
+      problem: describeUnfinished(run),
+    })),
   });
-  await saveAdopted(workspace, record);
-  await saveAssessment(workspace, assessment);
-  return { cluster, authority, controlPlane, operations, assessment, lastBackup };
+  const status = buildAdoptedStatus({ cluster, assessment, health, backups, problems: unreachableProblems(cluster) });
+  if (await maySave()) {
+    await saveAdopted(workspace, record);
+    await saveAssessment(workspace, assessment);
+    await saveLastCheck(workspace, status);
+  }
+  return { cluster, authority, controlPlane, operations, assessment, health, status, lastBackup };
 }

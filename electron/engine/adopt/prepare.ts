@@ -2,6 +2,7 @@ import { noticeTexts } from '../../../shared/adopt/care-messages.ts';
 import { isMaster } from '../../../shared/adopt/observed.ts';
 import { sortTopologically } from '../../../shared/operations/planner/topological.ts';
 import type { AnyRequest, RequestOf, RunOperation } from '../../../shared/operations/requests.ts';
+import type { AdoptedOperation } from '../../../shared/operations/adopted/requests.ts';
 import { changeList } from '../../../shared/operations/summary.ts';
 import { continuesAny, listBlockingRuns } from '../../../shared/operations/unfinished/rules.ts';
 import type { Step } from '../../../shared/plan/plan.ts';
@@ -51,7 +52,7 @@ const planners: Planners = {
   restore: planRestore,
   'schedule-backup': planSchedule,
   'undo-restore': planUndo,
-};
+} satisfies { readonly [K in AdoptedOperation]: Planner<K> };
 const findPlanner = <K extends RunOperation>(request: RequestOf<K>): Planner<K> | undefined => planners[request.operation];
 
 export interface AdoptedRun extends RunWithoutSpec, Required<Pick<AdoptedPlan, 'notices' | 'leftOut'>> {}

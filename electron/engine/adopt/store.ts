@@ -14,6 +14,7 @@ import { backupName } from '../../../shared/cluster/backups/backup.ts';
 import { errnoCode, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 import { backupFolder } from '../workspace/backups/backups.ts';
+import { healthFilePath } from '../workspace/last-check.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 // The files that only the workspace of an adopted cluster has.
@@ -33,7 +34,7 @@ export const saveAdopted = (workspace: Folder, record: AdoptedRecord): Promise<v
   save(recordFile(workspace), adoptedRecord.parse(record));
 
 export async function forgetAdopted(workspace: Folder): Promise<void> {
-  for (const path of [recordFile(workspace), assessmentFile(workspace), operationsFile(workspace)])
+  for (const path of [recordFile(workspace), assessmentFile(workspace), operationsFile(workspace), healthFilePath(workspace)])
     await rm(path, { force: true });
 }
 

@@ -1,9 +1,9 @@
 import { defaultAdoptedName, loginFor } from '../../../shared/adopt/stored.ts';
-import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
 import type { adopt as contract } from '../../../shared/contract/adopt.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
-import { listAdoptedBackups, readAssessment, saveAdopted } from '../adopt/store.ts';
+import { readAssessment, saveAdopted } from '../adopt/store.ts';
+import { listAdoptedBackupSummaries } from '../adopt/summary.ts';
 import { openConnectionContext } from '../hosts/connection-context.ts';
 import {
   adopt,
@@ -84,9 +84,9 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
     'adopt.open': async ({ dir }) => {
       const workspace = await open(dir);
       await file.remember(workspace.dir);
-      const backups = (await listAdoptedBackups(workspace)).map(({ name, snapshot: { size }, kubernetes }) => ({
+      const backups = (await listAdoptedBackupSummaries(workspace)).map(({ name, at, size, kubernetes }) => ({
         name,
-        at: parseBackupTime(name),
+        at,
         size,
         kubernetes,
       }));

@@ -1,7 +1,7 @@
 import type { NewRequest } from '../workspace/journal/request-schema.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { admitSpec, parseSpecOrThrow } from '../workspace/spec-text.ts';
-import type { Workspace } from '../workspace/workspace.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRunOptions } from './live-run.ts';
 
@@ -18,7 +18,7 @@ export async function beginRun(
   request: NewRequest,
   options: Pick<LiveRunOptions, 'timeoutFactor' | 'until' | 'followedBy' | 'beforeStart' | 'afterSuccess'> = {},
 ): Promise<{ run: string }> {
-  const spec = await admitSpec(parseSpecOrThrow(request.spec), workspace);
+  const spec = isAdopted(workspace) ? undefined : await admitSpec(parseSpecOrThrow(request.spec), workspace);
   // a run without its secrets would fail at once
   if ((await workspace.vault.state()) === 'locked') throw new ProblemError(problem('vault.locked', { path: workspace.dir }));
   // the simulated hosts of a cluster in practice mode

@@ -6,7 +6,9 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { createDraftWorkspace, currentDraft } from '../use-cases/drafts.ts';
 import { protectVault, secretNames, setSecret } from '../use-cases/vault.ts';
 import { readRecord } from '../workspace/record.ts';
-import type { Workspace } from '../workspace/workspace.ts';
+import { readAdopted } from '../adopt/store.ts';
+import { listAdoptedBackupSummaries } from '../adopt/summary.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from '../use-cases/run-history.ts';
 import type { EngineState } from './engine-state.ts';
 import { discardPending, listPendingChanges } from '../use-cases/pending.ts';
@@ -16,21 +18,18 @@ import { deleteBackup, listBackupSummaries, readBackupArchive } from '../use-cas
 export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof clusters> => {
   const { file: applicationFile, clusters: workspaces, runs } = engine;
   return {
-    'clusters.list': async () => {
+    'clusters.list': async ({ withAdopted = false }) => {
       const entries = await Promise.all((await applicationFile.recent()).map((dir) => summariseRecent(engine, dir)));
-      const clusters = entries.flatMap((entry) => ('problems' in entry ? [] : [entry]));
+      const clusters = entries.flatMap((entry) => ('problems' in entry || (entry.adopted && !withAdopted) ? [] : [entry]));
       clusters.sort((a, b) => b.created.localeCompare(a.created));
-      // adopted clusters (installed by another tool) are listed by `adopt.list` instead
-      const unusable = entries
-        .filter((entry) => 'problems' in entry)
-        .filter(({ problems }) => problems[0]?.code !== 'adopt.unsupported');
-      return { clusters, unusable };
+      return { clusters, unusable: entries.filter((entry) => 'problems' in entry) };
     },
     'clusters.create': async ({ name, dir, purpose, bundle = '' }) =>
       clusterSummary(await createCluster(engine, { ...newDraft(name, purpose), bundle }, dir), runs),
-    'clusters.open': async ({ dir }) => {
-      const workspace = await workspaces.reopen(dir);
-      await applicationFile.remember(workspace.dir);
+    'clusters.open': async ({ dir, withAdopted }) => {
+      const workspace = await (withAdopted ? workspaces.reopenAny(dir) : workspaces.reopen(dir));
+      // a released cluster stays off the list
+      if (!isAdopted(workspace) || (await readAdopted(workspace))) await applicationFile.remember(workspace.dir);
       return clusterSummary(workspace, runs);
     },
     // removes the cluster from the recent list; its workspace stays on disk
@@ -49,7 +48,10 @@ export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
     },
     'clusters.pending': async ({ dir }) => listPendingChanges(await workspaces.get(dir)),
     'clusters.discard': async ({ dir }) => discardPending(await workspaces.get(dir)),
-    'backups.list': async ({ dir }) => listBackupSummaries(await workspaces.get(dir)),
+    'backups.list': async ({ dir, withAdopted }) => {
+      const workspace = await (withAdopted ? workspaces.getAny(dir) : workspaces.get(dir));
+      return isAdopted(workspace) ? listAdoptedBackupSummaries(workspace) : listBackupSummaries(workspace);
+    },
     'backups.read': async function* ({ dir, name }, signal) {
       for await (const bytes of readBackupArchive(await workspaces.get(dir), name, signal))
         yield { content: bytes.toString('base64') };
@@ -58,23 +60,23 @@ export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
       await deleteBackup(await workspaces.get(dir), name);
       return {};
     },
-    'secrets.names': async ({ dir }) => secretNames(await workspaces.get(dir)),
+    'secrets.names': async ({ dir }) => secretNames(await workspaces.getAny(dir)),
     'secrets.set': async ({ dir, name, value }) => {
-      await setSecret(await workspaces.get(dir), name, value);
+      await setSecret(await workspaces.getAny(dir), name, value);
       return {};
     },
-    'vault.state': async ({ dir }) => (await workspaces.get(dir)).vault.state(),
+    'vault.state': async ({ dir }) => (await workspaces.getAny(dir)).vault.state(),
     'vault.unlock': async ({ dir, passphrase }) => {
       await (await workspaces.getAny(dir)).vault.unlock(passphrase);
       return {};
     },
     'vault.lock': async ({ dir }) => {
-      (await workspaces.get(dir)).vault.lock();
+      (await workspaces.getAny(dir)).vault.lock();
       return {};
     },
     // encrypts the vault or changes its passphrase
     'vault.protect': async ({ dir, from: currentPassphrase, passphrase }, signal) => {
-      await protectVault(await workspaces.get(dir), { passphrase, current: currentPassphrase }, signal);
+      await protectVault(await workspaces.getAny(dir), { passphrase, current: currentPassphrase }, signal);
       return {};
     },
   };
@@ -96,7 +98,7 @@ export async function createCluster(
 /** Summarises a workspace of the recent list, or reports why it is unusable. */
 async function summariseRecent({ clusters, runs }: EngineState, dir: string): Promise<ClusterSummary | UnusableCluster> {
   try {
-    return await clusterSummary(await clusters.reopen(dir), runs);
+    return await clusterSummary(await clusters.reopenAny(dir), runs);
   } catch (error) {
     if (error instanceof ProblemError) return { dir, problems: [...error.problems] };
     throw error;

@@ -2,12 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { diagnostics } from '../../../shared/contract/diagnostics.ts';
 import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { pauseAfter } from '../cluster/watch.ts';
-import { listLoggedContainers, openDiagnostics, readFailures, readLog, readPod } from '../use-cases/diagnostics.ts';
+import { openDiagnostics } from '../use-cases/diagnosed-hosts.ts';
+import { listLoggedContainers, readFailures, readLog, readPod } from '../use-cases/diagnostics.ts';
 import { describeTerminal, openTerminal } from '../use-cases/terminal.ts';
 import { currentCluster } from '../use-cases/workspaces.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { openClusterAccess } from './operator.ts';
+import { openAnyAccess } from './operator.ts';
 
 /** The shortest pause between two listings of all pods, in ms. */
 const minPauseMs = 15_000;
@@ -15,17 +16,17 @@ const linesPerItem = 500;
 
 /** The engine's calls for failing workloads, logs and terminals. They reuse the status poller's SSH connections. */
 export function diagnosticsCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof diagnostics> {
-  const open = async (dir: string, emit: Parameters<typeof openClusterAccess>[2], signal: AbortSignal) =>
-    openDiagnostics(await openClusterAccess(engine, dir, emit, signal), (host) => engine.observers.get(dir)?.connectionTo(host));
+  const open = async (dir: string, emit: Parameters<typeof openAnyAccess>[2], signal: AbortSignal) =>
+    openDiagnostics(await openAnyAccess(engine, dir, emit, signal), (host) => engine.observers.get(dir)?.connectionTo(host));
   const cluster = async (dir: string) => currentCluster(await engine.clusters.get(dir));
   return {
     'diagnostics.failures': ({ dir, via }, signal) =>
       progressStream<Output<'diagnostics.failures'>>(async (emit, abort) => {
-        const access = await open(dir, emit, abort);
+        const [access, workspace] = [await open(dir, emit, abort), await engine.clusters.getAny(dir)];
         for (;;) {
           const startedAt = performance.now();
           emit({ type: 'failures', failures: await readFailures(access, via, abort) });
-          const pauseMs = pauseAfter(performance.now() - startedAt, engine.runs.find(access.workspace.dir) !== undefined);
+          const pauseMs = pauseAfter(performance.now() - startedAt, engine.runs.find(workspace.dir) !== undefined);
           await sleep(Math.max(minPauseMs, pauseMs), undefined, { signal: abort });
         }
       }, signal),

@@ -24,15 +24,15 @@ export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
     return Promise.resolve({});
   },
   'hosts.keys': async ({ dir }) => {
-    const workspace = await engine.clusters.get(dir);
+    const workspace = await engine.clusters.getAny(dir);
     return { keys: [...(await listHostKeys(workspace))], lines: [...(await hostKeyLines(workspace))] };
   },
   'hosts.importKeys': async ({ dir, path }) => {
-    const result = await importHostKeys(await engine.clusters.get(dir), path);
+    const result = await importHostKeys(await engine.clusters.getAny(dir), path);
     return { ...result, conflicts: [...result.conflicts] };
   },
   'hosts.forgetKey': async ({ dir, address, port }) => {
-    await removeHostKey(await engine.clusters.get(dir), { address, port });
+    await removeHostKey(await engine.clusters.getAny(dir), { address, port });
     return {};
   },
 });

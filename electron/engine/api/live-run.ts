@@ -14,7 +14,8 @@ import type { AnyRequest } from '../../../shared/operations/requests.ts';
 /** What is needed to start a run. */
 export interface LiveRunOptions {
   readonly workspace: Workspace;
-  readonly spec: ClusterSpec;
+  /** An adopted cluster has none. */
+  readonly spec: ClusterSpec | undefined;
   readonly request: NewRequest;
   /** Connects to simulated practice hosts in this process, without SSH. */
   readonly simulatedTransport: ConnectionInputs['simulatedTransport'];

@@ -9,7 +9,9 @@ import { type RollbackPlan, planRollback } from '../use-cases/restore.ts';
 import { planRun } from '../use-cases/plans.ts';
 import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
-import type { Workspace } from '../workspace/workspace.ts';
+import { type DialogRequest, isAdoptedOnly } from '../../../shared/operations/adopted/requests.ts';
+import { readAdopted } from '../adopt/store.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import { beginRun } from './begin-run.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
@@ -19,10 +21,12 @@ import { readBundleVersion, verifyRequest } from '../use-cases/run-requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
 /**
- * The YAML of the applied spec, plus the draft's nodes that a request concerns. An upgrade also takes the draft's `merge`
+ * The YAML of the applied spec, plus the draft's nodes that a request concerns. An adopted cluster has no spec. An upgrade also takes the draft's `merge`
  * settings (custom overrides for generated configuration files).
  */
-async function buildSpecText(workspace: Workspace, request: OperationRequest): Promise<string> {
+async function buildSpecText(workspace: Workspace, request: DialogRequest): Promise<string> {
+  if (isAdopted(workspace)) return '';
+  if (isAdoptedOnly(request)) throw new ProblemError(problem('adopt.not-adopted', { path: workspace.dir }));
   const text = await readCurrentSpec(workspace, (await clusterOperationOf(request).planner()).targetNodes?.(request));
   const draft = clusterOperationOf(request).usesDraftMerge ? await workspace.readDraft() : undefined;
   const parsedDraft = draft && draftToSpec(draft);
@@ -35,12 +39,12 @@ async function buildSpecText(workspace: Workspace, request: OperationRequest): P
 export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
   'operations.preview': ({ dir, order: request }, signal) =>
     progressStream<OperationPreview>(async (emit, abort) => {
-      const workspace = await engine.clusters.get(dir);
+      const workspace = await engine.clusters.getAny(dir);
       const yaml = await buildSpecText(workspace, request);
       const options = {
         ...(await prepareConnections(engine, workspace, emit, abort)),
         workspace,
-        spec: parseSpecOrThrow(yaml),
+        spec: isAdopted(workspace) ? undefined : parseSpecOrThrow(yaml),
         yaml,
         request,
       };
@@ -52,8 +56,13 @@ export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>
       emit({ type: 'plan', steps, warnings: [...warnings], notes: [...notes], impact });
     }, signal),
   'operations.begin': async ({ dir, order: request, until }) => {
-    const workspace = await engine.clusters.get(dir);
-    return beginRun(engine, workspace, { ...request, spec: await buildSpecText(workspace, request), skipped: [] }, { until });
+    const workspace = await engine.clusters.getAny(dir);
+    const afterSuccess = async () => {
+      // a released cluster leaves the list
+      if (isAdopted(workspace) && (await readAdopted(workspace)) === undefined) await engine.file.forget(workspace.dir);
+    };
+    const spec = await buildSpecText(workspace, request);
+    return beginRun(engine, workspace, { ...request, spec, skipped: [] }, { until, afterSuccess });
   },
   'operations.replace': async ({ dir, node, by: newHost, skipBackup }, signal) => {
     const workspace = await engine.clusters.get(dir);

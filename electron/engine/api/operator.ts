@@ -2,7 +2,8 @@ import type { Question } from '../../../shared/contract/hosts.ts';
 import { openConnectionContext, type ConnectionInputs, type ConnectionContext } from '../hosts/connection-context.ts';
 import type { ClusterAccess } from '../use-cases/session.ts';
 import { currentCluster } from '../use-cases/workspaces.ts';
-import type { Workspace } from '../workspace/workspace.ts';
+import type { AdoptedAccess } from '../use-cases/adopt.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import type { OpenClusters } from './open-clusters.ts';
 import type { PracticeHostsRegistry } from './practice-hosts.ts';
 import type { Questions } from './questions.ts';
@@ -16,6 +17,15 @@ export async function openClusterAccess(
 ): Promise<ClusterAccess> {
   const cluster = await currentCluster(await engine.clusters.get(dir));
   return { ...cluster, ...(await prepareConnections(engine, cluster.workspace, emit, signal)) };
+}
+
+/** Like `openClusterAccess`, but the cluster may be an adopted one, which has no spec. */
+export async function openAnyAccess(...args: Parameters<typeof openClusterAccess>): Promise<ClusterAccess | AdoptedAccess> {
+  const [engine, dir, emit, signal] = args;
+  const workspace = await engine.clusters.getAny(dir);
+  return isAdopted(workspace)
+    ? { workspace, ...(await prepareConnections(engine, workspace, emit, signal)) }
+    : openClusterAccess(...args);
 }
 
 /** Prepares connections to the hosts of a workspace. SSH prompts are passed to `emit` as stream items. */

@@ -9,7 +9,7 @@ import { clusterSummary } from '../use-cases/run-history.ts';
 
 /** The engine calls of practice mode, which runs against simulated hosts. */
 export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof practice> => {
-  const getHosts = async (dir: string) => engine.practiceHosts.get(await engine.clusters.get(dir));
+  const getHosts = async (dir: string) => engine.practiceHosts.get(await engine.clusters.getAny(dir));
   return {
     'practice.start': async ({ purpose, ...size }, signal) => {
       const draft = newDraft('practice', purpose);

@@ -7,7 +7,8 @@ import { isInProgress, refuseIfLocked } from '../workspace/lease.ts';
 import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { hasDeploymentStarted } from '../workspace/record.ts';
 import { runIdPattern } from '../workspace/run-id.ts';
-import { resumeRequest, verifyRequest } from '../use-cases/run-requests.ts';
+import { isAdopted } from '../workspace/workspace.ts';
+import { resumeAdoptedRequest, resumeRequest, verifyRequest } from '../use-cases/run-requests.ts';
 import { StepLog } from '../workspace/journal/step-log.ts';
 import { beginRun } from './begin-run.ts';
 import { requireBundlePath } from './bundle-path.ts';
@@ -53,13 +54,13 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
   cleanups.push(() => logs.close());
 
   const resolveJournal = async (dir: string, run: string): Promise<string> => {
-    const workspace = await clusters.get(dir);
+    const workspace = await clusters.getAny(dir);
     // a value that is not a run's id could be a path to another directory
     if (!runIdPattern.test(run)) throw new ProblemError(problem('engine.not-understood', { call: 'runs', issues: ['run'] }));
     return workspace.journalOf(run);
   };
   const findLiveRun = async (dir: string, run: string): Promise<LiveRun | undefined> =>
-    live.find((await clusters.get(dir)).dir, run);
+    live.find((await clusters.getAny(dir)).dir, run);
   /**
    * Finds a run of this process; undefined if the run has ended.
    * @throws {ProblemError} `workspace.held` if the run belongs to another process
@@ -85,10 +86,11 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
       return beginRun(engine, workspace, { ...request, spec: await readCurrentSpec(workspace), skipped: [] }, { timeoutFactor });
     },
     'runs.resume': async ({ dir, skip = [], confirm = '', skipBackup = false, timeoutFactor }, signal) => {
-      const workspace = await clusters.get(dir);
-      const { request, yaml, skipped } = await resumeRequest(
+      const workspace = await clusters.getAny(dir);
+      const options = { skip, skipBackup, askName: () => Promise.resolve(confirm) };
+      const { request, yaml, skipped } = await (isAdopted(workspace) ? resumeAdoptedRequest : resumeRequest)(
         workspace,
-        { skip, skipBackup, askName: () => Promise.resolve(confirm) },
+        options,
         signal,
       );
       return beginRun(engine, workspace, { ...request, spec: yaml, skipped }, { timeoutFactor });
@@ -97,7 +99,7 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     'runs.follow': async function* ({ dir, run, withEarlier = false }, signal) {
       const journal = await resolveJournal(dir, run);
       const live = await findLiveRun(dir, run);
-      const earlier = withEarlier ? await listPreviouslyFinishedSteps(await clusters.get(dir), run, signal) : [];
+      const earlier = withEarlier ? await listPreviouslyFinishedSteps(await clusters.getAny(dir), run, signal) : [];
       const items = live ? followLiveRun(journal, live, signal) : followJournal(journal, () => isInProgress(dir, run), signal);
       for await (const item of items)
         yield item.type === 'events' && earlier.length > 0

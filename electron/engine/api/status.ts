@@ -7,7 +7,11 @@ import { scanNodes } from '../use-cases/scan.ts';
 import { saveLastCheck } from '../workspace/last-check.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
-import { openClusterAccess } from './operator.ts';
+import { openAnyAccess } from './operator.ts';
+import { createAdoptedObserver } from '../adopt/observer.ts';
+import { listAdoptedSnapshots, scanAdopted } from '../use-cases/adopt.ts';
+import { listScheduledSnapshots } from '../use-cases/backups.ts';
+import { openDiagnostics } from '../use-cases/diagnosed-hosts.ts';
 import { readNodeDetails, readServiceLog } from '../use-cases/node-details.ts';
 
 type StatusItem = Output<'status.look'>;
@@ -18,12 +22,13 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
   const startWatch = (dir: string) =>
     new Watch<StatusItem>(
       async (emit, signal) => {
-        const { workspace, connectOptions } = await openClusterAccess(engine, dir, emit, signal);
-        const observer = await createClusterObserver(
-          workspace,
-          connectOptions,
-          () => engine.runs.find(workspace.dir) !== undefined,
-        );
+        const access = await openAnyAccess(engine, dir, emit, signal);
+        const { workspace, connectOptions } = access;
+        const isBusy = () => engine.runs.find(workspace.dir) !== undefined;
+        const observer =
+          'spec' in access
+            ? await createClusterObserver(workspace, connectOptions, isBusy)
+            : createAdoptedObserver(workspace, access, isBusy);
         engine.observers.set(dir, observer);
         return {
           ...observer,
@@ -33,7 +38,7 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
           },
           poll: async (abort) => {
             const current = await observer.poll(abort);
-            await saveLastCheck(workspace, current);
+            if ('spec' in access) await saveLastCheck(workspace, current);
             return current;
           },
         };
@@ -58,17 +63,26 @@ export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, k
       progressStream<Output<'status.node'>>(async (emit, abort) => {
         emit({
           type: 'details',
-          details: await readNodeDetails(await openClusterAccess(engine, dir, emit, abort), node, via, abort),
+          details: await readNodeDetails(await openDiagnostics(await openAnyAccess(engine, dir, emit, abort)), node, via, abort),
         });
       }, signal),
     'status.log': ({ dir, node, service }, signal) =>
       progressStream<Output<'status.log'>>(async (emit, abort) => {
-        const access = await openClusterAccess(engine, dir, emit, abort);
+        const access = await openDiagnostics(await openAnyAccess(engine, dir, emit, abort));
         emit({ type: 'log', lines: await readServiceLog(access, node, service, abort) });
+      }, signal),
+    'status.snapshots': ({ dir }, signal) =>
+      progressStream<Output<'status.snapshots'>>(async (emit, abort) => {
+        const access = await openAnyAccess(engine, dir, emit, abort);
+        const { snapshots, problems } = await ('spec' in access
+          ? listScheduledSnapshots(access, abort)
+          : listAdoptedSnapshots(access, abort));
+        emit({ type: 'snapshots', snapshots: [...snapshots], problems: [...problems] });
       }, signal),
     'status.scan': ({ dir }, signal) =>
       progressStream<Output<'status.scan'>>(async (emit, abort) => {
-        const { scan, unreachable } = await scanNodes(await openClusterAccess(engine, dir, emit, abort), abort);
+        const access = await openAnyAccess(engine, dir, emit, abort);
+        const { scan, unreachable } = await ('spec' in access ? scanNodes(access, abort) : scanAdopted(access, abort));
         const { items, listeners } = scan;
         emit({
           type: 'scan',

@@ -7,7 +7,7 @@ import type { EngineState } from './engine-state.ts';
 /** API handlers for the vault, the file with a cluster's secrets. `systemProtector` returns the operating system's keyring. */
 export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Calls<AbortSignal>, keyof typeof vault> => ({
   'vault.status': async ({ dir }) => {
-    const { protectors, handedOver, erased, ...status } = await vaultStatus(await clusters.get(dir));
+    const { protectors, handedOver, erased, ...status } = await vaultStatus(await clusters.getAny(dir));
     return {
       ...status,
       protectors: [...protectors],
@@ -18,14 +18,14 @@ export const vaultCalls = ({ clusters, systemProtector }: EngineState): Pick<Cal
   },
   // allows or forbids unlocking the vault with the operating system's keyring
   'vault.trustSystem': async ({ dir, trusted }) => {
-    const { vault } = await clusters.get(dir);
+    const { vault } = await clusters.getAny(dir);
     const system = systemProtector();
     if (system === undefined) throw new ProblemError(problem('vault.no-system', {}));
     await (trusted ? vault.trust(system) : vault.revoke(system.name));
     return {};
   },
   'vault.unlockBySystem': async ({ dir }) => {
-    const { vault } = await clusters.get(dir);
+    const { vault } = await clusters.getAny(dir);
     const system = systemProtector();
     return { opened: system !== undefined && (await vault.unlockWith(system)) };
   },

@@ -1,5 +1,6 @@
 import { formatContainerName, logLimits, type LogSource } from '../../../shared/cluster/diagnostics/log-source.ts';
 import {
+  dockerToCri,
   journalFilter,
   journalQuery,
   type LogFile,
@@ -23,6 +24,8 @@ export interface LogLocation {
   readonly directory: string;
   /** Whether etcd is a static pod. */
   readonly isStacked: boolean;
+  /** The files are then links to Docker's own, in its format. */
+  readonly isDocker?: boolean;
 }
 
 const timeoutSeconds = 20;
@@ -31,8 +34,8 @@ const commandError = ({ host }: Node, target: string, { status, errors }: Comman
   new ProblemError(problem('node.verb-failed', { verb: 'run', target, status }, { host, evidence: extractEvidence(errors, 10) }));
 
 /** The log files of a node's containers, newest first. @throws {ProblemError} `ssh.*`, `node.*` */
-export async function listLogFiles(node: Node, { directory }: LogLocation, signal: AbortSignal): Promise<LogFile[]> {
-  const [result] = await node.request([run(timeoutSeconds, logFilesQuery(directory))], signal);
+export async function listLogFiles(node: Node, { directory, isDocker }: LogLocation, signal: AbortSignal): Promise<LogFile[]> {
+  const [result] = await node.request([run(timeoutSeconds, logFilesQuery(directory, isDocker))], signal);
   // find also fails if the directory does not exist yet, or if the kubelet deletes a file meanwhile
   if (result.status !== 0 && !result.errors.includes('No such file')) throw commandError(node, 'find', result);
   return parseLogFiles(directory, result.output);
@@ -80,7 +83,8 @@ function fileReader(location: LogLocation, { name: log, matches, previous }: Fil
     // only whole lines: the first may have been cut by the limit, and the last may still be written
     const [start, end] = [from > offset ? content.indexOf('\n') + 1 : 0, content.lastIndexOf('\n') + 1];
     position = { path, inode, offset: from + end };
-    return parseContainerLog(content.toString('utf8', start, end));
+    const text = content.toString('utf8', start, end);
+    return parseContainerLog(location.isDocker ? dockerToCri(text) : text);
   }
 
   return async (node, signal) => {

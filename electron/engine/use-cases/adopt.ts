@@ -2,7 +2,7 @@ import { rm, rmdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import type { Assessment } from '../../../shared/adopt/assessment.ts';
+import type { Assessed } from '../../../shared/reports/assessment/document.ts';
 import { type AdoptedHost, type AdoptedRecord, loginFor } from '../../../shared/adopt/stored.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { Access } from '../../../shared/spec/cluster-spec.ts';
@@ -107,8 +107,7 @@ export const writeExport = (path: string, content: string | Uint8Array): Promise
     throw new ProblemError(problem('export.unwritable', { path, reason: fsErrorReason(error) }));
   });
 
-export interface AssessmentResult {
-  readonly assessment: Assessment;
+export interface AssessmentResult extends Assessed {
   /** When the newest backup or scheduled snapshot was made, in ms since the epoch; 0 without one. */
   readonly lastBackupAt: number;
   /** Why hosts could not be inspected, and the unfinished operations that others have to wait for. */
@@ -141,12 +140,12 @@ export const assessAdopted = async (access: AdoptedAccess, signal: AbortSignal):
   assessRecord(access, await requireRecord(access.workspace), signal);
 
 const assessRecord = (access: AdoptedAccess, record: AdoptedRecord, signal: AbortSignal): Promise<AssessmentResult> =>
-  examine(access, record, signal, ({ assessment, cluster, operations, lastBackup = 0 }) => {
+  examine(access, record, signal, ({ assessment, health: { availability }, cluster, operations, lastBackup = 0 }) => {
     const { newest } = findScheduledSnapshots(cluster, Date.now());
     const lastBackupAt = Math.max(lastBackup, newest ? parseBackupTime(newest.name) : 0);
     const blocking = operations.unfinished.filter((run) => changeOf(run) !== 'nothing');
     const problems = [...unreachableProblems(cluster), ...blocking.map(describeUnfinished)];
-    return { assessment, lastBackupAt, problems: problems.map((one) => maskProblem(one, access.maskSecrets)) };
+    return { assessment, availability, lastBackupAt, problems: problems.map((one) => maskProblem(one, access.maskSecrets)) };
   });
 
 const examine = <T>(
@@ -192,6 +191,13 @@ export const listAdoptedSnapshots = async (access: AdoptedAccess, signal: AbortS
   examine(access, await requireRecord(access.workspace), signal, ({ cluster }) => ({
     snapshots: findScheduledSnapshots(cluster, Date.now()).all,
     problems: missingMasterProblems(cluster).map((one) => maskProblem(one, access.maskSecrets)),
+  }));
+
+/** The settings of the CIS benchmark. TLS listeners are not tried. */
+export const scanAdopted = async (access: AdoptedAccess, signal: AbortSignal) =>
+  examine(access, await requireRecord(access.workspace), signal, ({ assessment, cluster }) => ({
+    scan: { items: assessment.scan, listeners: [] },
+    unreachable: unreachableProblems(cluster).map((one) => maskProblem(one, access.maskSecrets)),
   }));
 
 /** Writes a backup's key files, decrypted, as a tar archive with a folder for each host. @throws {ProblemError} `adopt.unknown-backup`, `export.unwritable` */

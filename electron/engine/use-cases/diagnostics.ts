@@ -4,72 +4,12 @@ import { type ContainerName, logLimits, type LogSource } from '../../../shared/c
 import { listContainers } from '../../../shared/cluster/diagnostics/logs.ts';
 import { failureQueries, parseFailures, parsePodDetails, podQueries } from '../../../shared/cluster/diagnostics/queries.ts';
 import { adminKubectl } from '../../../shared/model/host-layout.ts';
-import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
-import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
-import { apiPort, masters, resolveNode } from '../../../shared/spec/resolve.ts';
-import { printable } from '../../runtime/printable.ts';
-import { listLogFiles, type LogLocation, openLog } from '../cluster/logs.ts';
-import { withFleet } from '../hosts/fleet.ts';
-import type { Node } from '../node/node.ts';
+import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
+import { listLogFiles, type LogReader, openLog } from '../cluster/logs.ts';
 import { run } from '../node/verbs.ts';
-import { createKeyLineMask, redactSecretLike } from '../reports/support/redact-patterns.ts';
+import { createKeyLineMask } from '../reports/support/redact-patterns.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
-import { type Mask, maskError } from '../workspace/journal/mask.ts';
-import { readRecord } from '../workspace/record.ts';
-import type { ClusterAccess } from './session.ts';
-
-/** Access to a cluster for reading its objects and logs. */
-export interface Diagnostics extends ClusterAccess {
-  /** Removes control sequences, the vault's secrets, and whatever looks like a secret. */
-  readonly sanitize: Mask;
-  /** An open connection to a host that may be shared. */
-  readonly connectionTo: (host: string) => Node | undefined;
-}
-
-/** @throws {ProblemError} `vault.locked`, because secrets that are not known cannot be masked */
-export async function openDiagnostics(
-  access: ClusterAccess,
-  connectionTo: Diagnostics['connectionTo'] = () => undefined,
-): Promise<Diagnostics> {
-  const { vault } = access.workspace;
-  access.addToMask(Object.values(await vault.getAll(await vault.names())));
-  return { ...access, connectionTo, sanitize: (text) => redactSecretLike(access.maskSecrets(printable(text))) };
-}
-
-/** @throws {ProblemError} `leave.unknown`, as in a node removal */
-export function requireNode({ nodes }: ClusterSpec, name: string): NodeSpec {
-  const found = nodes.find((node) => node.name === name);
-  if (found) return found;
-  throw new ProblemError(problem('leave.unknown', { node: name, nodes: nodes.map((node) => node.name) }));
-}
-
-/** Connects to one host, and to no other. */
-async function withOwnConnection<T>(
-  { spec, connectOptions, sanitize }: Diagnostics,
-  host: string,
-  signal: AbortSignal,
-  work: (node: Node) => Promise<T>,
-): Promise<T> {
-  return withFleet({ ...spec, nodes: [requireNode(spec, host)] }, connectOptions, signal, ({ nodes, unreachable }) => {
-    throwAll(unreachable);
-    const node = nodes.get(host);
-    if (node === undefined) throw new Error(`${host} is neither connected nor unreachable`);
-    return work(node);
-  }).catch((error: unknown) => {
-    throw maskError(error, sanitize);
-  });
-}
-
-/** Prefers a shared connection, which saves a login. The work is repeated if that is closed meanwhile. */
-async function withHost<T>(access: Diagnostics, host: string, signal: AbortSignal, work: (node: Node) => Promise<T>): Promise<T> {
-  const shared = access.connectionTo(host);
-  try {
-    if (shared) return await work(shared);
-  } catch (error) {
-    if (signal.aborted || access.connectionTo(host) === shared) throw maskError(error, access.sanitize);
-  }
-  return withOwnConnection(access, host, signal, work);
-}
+import type { Diagnostics } from './diagnosed-hosts.ts';
 
 /** Runs kubectl on one master after the other, against its own API server, until all queries have succeeded. */
 async function queryApi(
@@ -78,12 +18,13 @@ async function queryApi(
   via: string | undefined,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const { spec, sanitize } = access;
+  const { hosts, sanitize, withHost } = access;
+  const masters = hosts.filter(({ isMaster }) => isMaster);
   const [unreachable, evidence]: [Problem[], string[]] = [[], []];
-  for (const { name, nodeAddress } of masters(spec).toSorted((a, b) => Number(b.name === via) - Number(a.name === via))) {
-    const options = ['--request-timeout=20s', '--server', `https://${nodeAddress}:${apiPort(spec)}`];
+  for (const { name } of masters.toSorted((a, b) => Number(b.name === via) - Number(a.name === via))) {
     try {
-      const outputs = await withHost(access, name, signal, async (node) => {
+      const outputs = await withHost(name, signal, async ({ node, server }) => {
+        const options = ['--request-timeout=20s', '--server', server];
         const answers: string[] = [];
         for (const query of queries) {
           const [{ status, output, errors }] = await node.request(
@@ -122,14 +63,9 @@ export async function readPod(
   return details;
 }
 
-function locateLogs({ spec }: Diagnostics, host: string): LogLocation {
-  const { layout, storage } = resolveNode(spec, requireNode(spec, host));
-  return { layout, directory: storage.logs, isStacked: spec.etcd.topology === 'stacked' };
-}
-
 /** The containers that have a log on a node. @throws {ProblemError} `ssh.*`, `node.*`, `leave.unknown` */
 export const listLoggedContainers = (access: Diagnostics, host: string, signal: AbortSignal): Promise<ContainerName[]> =>
-  withHost(access, host, signal, async (node) => listContainers(await listLogFiles(node, locateLogs(access, host), signal)));
+  access.withHost(host, signal, async ({ node, logs }) => listContainers(await listLogFiles(node, logs, signal)));
 
 /**
  * Completes the name of a pod's log. The API server is asked only if the node is not given.
@@ -143,7 +79,7 @@ export async function locatePodLog(
   const { namespace, pod, container } = wanted;
   const notFound = new ProblemError(problem('logs.not-found', { log: `${namespace}/${pod}` }));
   const hostname = wanted.node === undefined ? (await readPod(access, wanted, undefined, signal)).node : undefined;
-  const node = wanted.node ?? (await readRecord(access.workspace.dir))?.nodes.find((one) => one.hostname === hostname)?.name;
+  const node = wanted.node ?? access.hosts.find((one) => hostname !== undefined && one.hostname === hostname)?.name;
   if (node === undefined) throw notFound;
   if (container !== undefined) return { node, name: { namespace, pod, container } };
   const found = (await listLoggedContainers(access, node, signal)).filter(
@@ -182,10 +118,11 @@ export async function readLog(
     lines
       .slice(-logLimits.lines)
       .map((line) => access.sanitize(maskKeyLines(line)).replaceAll('\n', ' ').slice(0, logLimits.lineLength));
-  const next = openLog(locateLogs(access, host), source, tail);
+  let next: LogReader | undefined;
   let isFirst = true;
   // on another connection, the reader continues where it was
-  await withHost(access, host, signal, async (node) => {
+  await access.withHost(host, signal, async ({ node, logs }) => {
+    next ??= openLog(logs, source, tail);
     for (;;) {
       const lines = await next(node, signal);
       if (isFirst || lines.length > 0) onLines(sanitize(lines));

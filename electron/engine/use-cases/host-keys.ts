@@ -2,7 +2,8 @@ import { parseSpec } from '../../../shared/spec/parse.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import * as knownHosts from '../ssh/exchange-host-keys.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
-import type { Workspace } from './workspaces.ts';
+import { readAdopted } from '../adopt/store.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 interface Endpoint {
@@ -32,8 +33,9 @@ export const exportHostKeys = (workspace: Workspace, to: string): Promise<number
 export const removeHostKey = (workspace: Workspace, host: Endpoint): Promise<boolean> =>
   forgetHostKey(workspace.knownHosts, knownHostsName(host));
 
-/** The SSH addresses of the spec's nodes, dedicated load balancers and bastions; empty without a valid spec. */
+/** The SSH addresses of the spec's nodes, dedicated load balancers and bastions, or an adopted cluster's hosts. */
 async function listSshEndpoints(workspace: Workspace): Promise<Endpoint[]> {
+  if (isAdopted(workspace)) return (await readAdopted(workspace))?.hosts ?? [];
   const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
   if (!('spec' in parsed)) return [];
   const { spec } = parsed;

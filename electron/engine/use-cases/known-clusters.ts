@@ -1,11 +1,9 @@
 import { access, readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Assessment } from '../../../shared/adopt/assessment.ts';
 import type { ClusterSummary, UnusableCluster } from '../../../shared/contract/clusters.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
-import { readAssessment } from '../adopt/store.ts';
 import { errnoCode } from '../util/durable-file.ts';
-import { isAdopted, openAnyWorkspace } from '../workspace/workspace.ts';
+import { openAnyWorkspace } from '../workspace/workspace.ts';
 import { ApplicationFile } from './application-file.ts';
 import { clusterSummary } from './run-history.ts';
 
@@ -14,11 +12,6 @@ export interface SearchPlaces {
   /** The application's directory for settings. */
   readonly config: string;
   readonly directory: string;
-}
-
-/** A cluster that another tool installed, with its latest assessment. */
-export interface AdoptedSummary extends Pick<ClusterSummary, 'dir' | 'name' | 'practice'> {
-  readonly latest: Assessment | undefined;
 }
 
 const exists = (path: string): Promise<boolean> =>
@@ -39,26 +32,23 @@ async function listWorkspaces({ config, directory }: SearchPlaces): Promise<stri
 /** Summarises the known clusters, as the start page does. Contacts no host. */
 export async function listKnownClusters(
   places: SearchPlaces,
-): Promise<{ clusters: ClusterSummary[]; adopted: AdoptedSummary[]; unusable: UnusableCluster[] }> {
-  const [clusters, adopted, unusable]: [ClusterSummary[], AdoptedSummary[], UnusableCluster[]] = [[], [], []];
+): Promise<{ clusters: ClusterSummary[]; unusable: UnusableCluster[] }> {
+  const [clusters, unusable]: [ClusterSummary[], UnusableCluster[]] = [[], []];
   for (const dir of await listWorkspaces(places))
     try {
-      const workspace = await openAnyWorkspace(dir);
-      const { name, practice = false } = workspace.cluster;
-      if (!isAdopted(workspace)) clusters.push(await clusterSummary(workspace, { find: () => undefined }));
-      else adopted.push({ dir, name, practice, latest: await readAssessment(workspace) });
+      clusters.push(await clusterSummary(await openAnyWorkspace(dir), { find: () => undefined }));
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
       unusable.push({ dir, problems: [...error.problems] });
     }
-  return { clusters: clusters.sort((a, b) => a.name.localeCompare(b.name)), adopted, unusable };
+  return { clusters: clusters.sort((a, b) => a.name.localeCompare(b.name)), unusable };
 }
 
 /** The workspaces of the known clusters with this name; none if it is a path, or if a file or folder has that name. */
 export async function findWorkspacesByName(name: string, places: SearchPlaces): Promise<string[]> {
   if (basename(name) !== name || (await exists(join(places.directory, name)))) return [];
-  const { clusters, adopted } = await listKnownClusters(places);
-  return [...clusters, ...adopted].filter((cluster) => cluster.name === name).map(({ dir }) => dir);
+  const { clusters } = await listKnownClusters(places);
+  return clusters.filter((cluster) => cluster.name === name).map(({ dir }) => dir);
 }
 
 /** A workspace that a command may mean. It has no name if it cannot be opened. */

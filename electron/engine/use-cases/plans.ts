@@ -5,9 +5,13 @@ import type { Step } from '../../../shared/plan/plan.ts';
 import { listChangingSteps, type Deployment } from '../operations/deployment.ts';
 import { describePlannedSteps } from '../operations/planned-steps.ts';
 import { type PlanListener, planOperation, type PlanOptions } from '../operations/runner.ts';
+import type { PrepareWithoutSpec } from '../operations/prepared-run.ts';
 import { takeLease } from '../workspace/lease.ts';
 import type { Impact } from '../../../shared/operations/impact.ts';
 import { describeImpact } from '../operations/impact.ts';
+
+export const prepareWithoutSpec: PrepareWithoutSpec = async (...args) =>
+  (await import('../adopt/prepare.ts')).prepareAdopted(...args);
 
 /** A plan, compared with the hosts. */
 export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warnings'> {
@@ -24,20 +28,26 @@ export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warning
 /** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
 export async function planRun(options: PlanOptions, listener: PlanListener, signal: AbortSignal): Promise<PlanResult> {
   // requests such as apply create missing certificates in the workspace even when only planned, so they must lock it
-  const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
+  const lease =
+    isClusterRequest(options.request) || !options.spec ? undefined : await takeLease(options.workspace.dir, 'preview');
   try {
-    return await planOperation(options, listener, signal, async ({ deployment, start, notes = [] }) => {
-      const { plan, diffs, warnings } = deployment;
-      return {
-        plan,
-        diffs,
-        warnings,
-        notes,
-        impact: start === 'if-confirmed' ? describeImpact(options.request, deployment) : undefined,
-        steps: await describePlannedSteps(deployment, signal),
-        changes: listChangingSteps(deployment),
-      };
-    });
+    return await planOperation(
+      { ...options, prepareWithoutSpec },
+      listener,
+      signal,
+      async ({ deployment, start, notes = [] }) => {
+        const { plan, diffs, warnings } = deployment;
+        return {
+          plan,
+          diffs,
+          warnings,
+          notes,
+          impact: start === 'if-confirmed' ? describeImpact(options.request, deployment) : undefined,
+          steps: await describePlannedSteps(deployment, signal),
+          changes: listChangingSteps(deployment),
+        };
+      },
+    );
   } finally {
     await lease?.release();
   }

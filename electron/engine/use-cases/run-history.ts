@@ -8,7 +8,8 @@ import { readRunRequest } from '../workspace/journal/run-request.ts';
 import { hasResetCluster, readRecord } from '../workspace/record.ts';
 import { timeOfRun } from '../workspace/run-id.ts';
 import { isInProgress } from '../workspace/lease.ts';
-import type { Workspace } from '../workspace/workspace.ts';
+import { readAdoptedHealth } from '../adopt/summary.ts';
+import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import { type AnyRequest, buildRunName } from '../../../shared/operations/requests.ts';
 import { readLastCheck } from '../workspace/last-check.ts';
 import { readClusterCondition } from '../workspace/condition.ts';
@@ -65,18 +66,20 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     latest === undefined || latest.live || latest.outcome === 'success'
       ? undefined
       : await readRequestedSettings(workspace, latest.id);
-  const isDeployed = await wasDeployed(workspace);
+  const adopted = isAdopted(workspace);
+  const isDeployed = adopted || (await wasDeployed(workspace));
   const storedCondition = await readClusterCondition(workspace).catch(() => undefined);
   // the condition recorded by earlier runs (shut down, upgrade paused, ...) does not apply while a run is in progress
   const condition = latest?.live === true ? undefined : storedCondition;
   const wasReset = latest !== undefined && (await hasResetCluster(workspace, latest.id));
-  const health = isDeployed ? await readLastCheck(workspace) : undefined;
+  const health = isDeployed ? await (adopted ? readAdoptedHealth : readLastCheck)(workspace) : undefined;
   return {
     dir,
     uid: cluster.uid,
     name: cluster.name,
     created: cluster.created,
     practice: cluster.practice === true,
+    ...(adopted && { adopted }),
     stage: latest !== undefined && !wasReset ? stageOf(latest) : isDeployed ? 'finished' : await stageWithoutRuns(workspace),
     // whether the cluster was ever fully deployed
     stands: isDeployed,

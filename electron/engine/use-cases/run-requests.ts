@@ -87,6 +87,16 @@ export async function resumeRequest(
   return { ...continuation, spec: parseSpecOrThrow(continuation.yaml) };
 }
 
+/** The request that continues an adopted cluster's latest run. Another workspace may have ended a restore, so its name is asked again. */
+export async function resumeAdoptedRequest(
+  workspace: Workspace,
+  options: Omit<ResumeOptions, 'access'>,
+  signal: AbortSignal,
+): Promise<Continuation> {
+  const request = await latestRequest(workspace);
+  return continueRequest(workspace, request && 'cluster' in request ? { ...request, cluster: '' } : request, options, signal);
+}
+
 interface Continuation {
   readonly request: AnyRequest;
   /** The spec's text; empty for an adopted cluster. */

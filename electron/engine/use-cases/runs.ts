@@ -9,7 +9,7 @@ import { executeOperation, type RunEnd, type RunListener, type RunOptions } from
 import { takeLease } from '../workspace/lease.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { withPurpose } from './run-purpose.ts';
-import type { PrepareWithoutSpec } from '../operations/prepared-run.ts';
+import { prepareWithoutSpec } from './plans.ts';
 
 export { listSkippableSteps } from '../workspace/journal/skips.ts';
 export type { RunEnd, RunListener };
@@ -38,8 +38,6 @@ export interface StartedRun {
 
 /** Practice mode gives up on a lost host sooner. */
 const practiceReconnectPolicy: ReconnectPolicy = { ...defaultReconnectPolicy, within: 20_000, longestPause: 2_000 };
-
-const prepareWithoutSpec: PrepareWithoutSpec = async (...args) => (await import('../adopt/prepare.ts')).prepareAdopted(...args);
 
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {

@@ -5,7 +5,7 @@ import { commandLine, localCommandLine } from '../../../shared/model/text/shell-
 import type { Bastion } from '../../../shared/spec/cluster-spec.ts';
 import { type ResolvedNode, resolveNode } from '../../../shared/spec/resolve.ts';
 import { bastionLoginName } from '../ssh/ssh-connect.ts';
-import { requireNode } from './diagnostics.ts';
+import { requireNode } from './diagnosed-hosts.ts';
 import type { Cluster } from './workspaces.ts';
 
 // The operator's own terminal, with ssh or kubectl. No secret is passed to it: ssh asks for the password, or uses its own keys.

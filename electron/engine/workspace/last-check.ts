@@ -13,7 +13,7 @@ import type { Workspace } from './workspace.ts';
 
 const schema = 'barque-health/v1';
 const healthFileSchema = z.strictObject({ schema: z.literal(schema), check: lastCheck });
-const healthFilePath = ({ dir }: Workspace): string => join(dir, 'health.json');
+export const healthFilePath = ({ dir }: Pick<Workspace, 'dir'>): string => join(dir, 'health.json');
 
 /** The minimum time between two writes of the same result, in ms: the UI polls every few seconds. */
 const rewriteAfterMs = 5 * 60_000;
@@ -31,9 +31,9 @@ async function hasRunSince(workspace: Workspace, at: number): Promise<boolean> {
   return false;
 }
 
-/** The result of the last health check; undefined if there was none. Contacts no host. */
-export async function readLastCheck(workspace: Workspace): Promise<ClusterSummary['health']> {
-  const check = await read(workspace);
+/** The result of the last health check, or else `fallback`. Contacts no host. */
+export async function readLastCheck(workspace: Workspace, fallback?: LastCheck): Promise<ClusterSummary['health']> {
+  const check = (await read(workspace)) ?? fallback;
   if (check === undefined) return undefined;
   const isBeforeRun = await hasRunSince(workspace, check.at);
   // that run may have taken a backup; a damaged one must not hide the cluster

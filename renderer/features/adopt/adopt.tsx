@@ -7,22 +7,16 @@ import { Screen } from '../../components/screen.tsx';
 import { useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
 import { routeToHash, welcomeRoute } from '../../router/route.ts';
-import { goTo, useRoute } from '../../router/use-route.tsx';
-import { AdoptedCluster } from './adopted-cluster.tsx';
+import { goTo } from '../../router/use-route.tsx';
 import { useHostKeyDialog } from './host-keys.tsx';
 import { useLoginForm } from './login-form.tsx';
 import { adoptMessages } from './messages.ts';
 import { entryMessages } from './start-entry.tsx';
 
-/** The form that adopts a cluster, or the page of an adopted one. */
+const show = (dir: string): void => goTo({ page: 'cluster', dir });
+
+/** The form that adopts a cluster. */
 export function AdoptPage() {
-  const route = useRoute();
-  return 'adopted' in route ? <AdoptedCluster key={route.adopted} dir={route.adopted} /> : <NewAdoption />;
-}
-
-const show = (dir: string): void => goTo({ page: 'adopt', adopted: dir });
-
-function NewAdoption() {
   const messages = useMessages(adoptMessages);
   const { open } = useMessages(entryMessages);
   const common = useMessages(commonMessages);

@@ -14,11 +14,10 @@ function SavedBackup({ run: { backup } }: { readonly run: RunName }) {
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const [backups] = useCall(`${dir} ${backup ?? ''}`, async (engine, signal) =>
-    backup === undefined ? [] : engine['backups.list']({ dir }, signal),
+    backup === undefined ? [] : engine['backups.list']({ dir, withAdopted: true }, signal),
   );
   const created = backups.state === 'answered' ? backups.answer.find(({ name }) => name === backup) : undefined;
   if (created === undefined) return null;
-  // `tested` means that the backup passed a test restore
   return (
     <p className="banner ok" role="status">
       <span>

@@ -12,6 +12,7 @@ import { formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { EraseKeysDialog, HandOverDialog, PassphraseDialog, type VaultDialogProps } from './vault-dialogs.tsx';
 import { VaultKeyringButton } from './vault-keyring.tsx';
+import { useUnavailability } from '../../store/use-availability.ts';
 
 type Status = Output<'vault.status'>;
 /** 'hand-over' copies the workspace for a new owner; 'forget' erases the keys. */
@@ -54,6 +55,8 @@ function Vault({ dir, status, refetch }: { readonly dir: string; readonly status
     await engine['vault.lock']({ dir }, signal);
     refetch();
   });
+  const reason = useUnavailability()('hand-over');
+  const notForAdopted = { disabled: reason !== undefined, title: reason };
   const isErased = erased !== undefined && secrets === 0;
   const Dialog = dialog === undefined ? undefined : dialogs[dialog];
   const close = () => {
@@ -101,12 +104,12 @@ function Vault({ dir, status, refetch }: { readonly dir: string; readonly status
               {messages.unlock}
             </Button>
           ) : (
-            <Button size="xs" variant="default" onClick={() => setDialog('hand-over')}>
+            <Button size="xs" variant="default" {...notForAdopted} onClick={() => setDialog('hand-over')}>
               {messages.handOver}
             </Button>
           )}
           <VaultKeyringButton dir={dir} status={status} onChanged={refetch} />
-          <Button size="xs" variant="subtle" color="red" onClick={() => setDialog('forget')}>
+          <Button size="xs" variant="subtle" color="red" {...notForAdopted} onClick={() => setDialog('forget')}>
             {messages.eraseKeys}
           </Button>
         </div>

@@ -12,6 +12,7 @@ import { overviewMessages } from '../../locales/overview.ts';
 import { commonMessages } from '../../locales/shared.ts';
 import { routeToHash, type ScreenName } from '../../router/route.ts';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
+import { useUnavailability } from '../../store/use-availability.ts';
 import { useCluster, useOpenDialog } from '../../store/use-cluster.tsx';
 
 /** The cluster's operations, each always at the same place. Those that the cluster's state refuses are disabled. */
@@ -22,6 +23,9 @@ export function ActionsMenu({ status }: { readonly status: ClusterStatus | undef
   const language = useLanguage();
   const { dir, name, stands: isDeployed } = useCluster(({ summary }) => summary);
   const openDialog = useOpenDialog();
+  const whyNot = useUnavailability();
+  // any operation that needs a spec has the same reason
+  const limitation = whyNot('repair');
   const [showsSupport, setShowsSupport] = useState(false);
   // unreachable hosts delay the first status, so nothing waits for it
   const allows = (operation: Parameters<typeof isAllowedInState>[1]): boolean =>
@@ -37,14 +41,14 @@ export function ActionsMenu({ status }: { readonly status: ClusterStatus | undef
     <Menu.Item
       key={label}
       className={isDestructive ? 'destructive' : ''}
-      disabled={!isEnabled || !openDialog}
+      disabled={!isEnabled || !openDialog || whyNot(buildRequest('').operation) !== undefined}
       onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}
     >
       {label}
     </Menu.Item>
   );
-  const link = (label: string, step: ScreenName) => (
-    <Menu.Item component="a" href={routeToHash({ page: 'cluster', dir, step })}>
+  const link = (label: string, step: ScreenName, isEnabled = true) => (
+    <Menu.Item disabled={!isEnabled} component="a" href={routeToHash({ page: 'cluster', dir, step })}>
       {label}
     </Menu.Item>
   );
@@ -68,12 +72,14 @@ export function ActionsMenu({ status }: { readonly status: ClusterStatus | undef
               {item(operationButtonLabel('back-up', language), allows('back-up'), (now) => ({ operation: 'back-up', name: now }))}
               {link(actions.restore, 'backups')}
               {item(actions.renew, !isShutDown, () => ({ operation: 'renew', isResume: false }))}
-              {link(messages.toUpgrade, 'upgrade')}
+              {link(messages.toUpgrade, 'upgrade', whyNot('upgrade') === undefined)}
             </>
           )}
           <Menu.Label>{actions.trouble}</Menu.Label>
           {isDeployed && item(messages.repair, allows('repair') && !isShutDown, () => ({ operation: 'repair' }))}
-          <Menu.Item onClick={() => setShowsSupport(true)}>{support}</Menu.Item>
+          <Menu.Item disabled={limitation !== undefined} onClick={() => setShowsSupport(true)}>
+            {support}
+          </Menu.Item>
           <Menu.Label>{actions.cluster}</Menu.Label>
           {clusterOperations.map(
             ({ button, allowedIn }) =>
@@ -90,6 +96,7 @@ export function ActionsMenu({ status }: { readonly status: ClusterStatus | undef
             () => ({ operation: 'reset', cluster: name }),
             true,
           )}
+          {limitation !== undefined && <Menu.Label maw={280}>{limitation}</Menu.Label>}
         </Menu.Dropdown>
       </Menu>
       <SupportDialog opened={showsSupport} close={() => setShowsSupport(false)} />

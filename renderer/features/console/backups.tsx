@@ -1,7 +1,6 @@
 import { Button } from '@mantine/core';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
-import type { ClusterStatus } from '../../../shared/cluster/status.ts';
 import type { SavedBackup } from '../../../shared/contract/clusters.ts';
 import { describeBackupReason } from '../../../shared/operations/backup-reason.ts';
 import { isAllowedInState } from '../../../shared/operations/requests.ts';
@@ -11,15 +10,17 @@ import { Screen } from '../../components/screen.tsx';
 import { QueryResult, EmptyState } from '../../components/states.tsx';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { consoleMessages } from '../../locales/console.ts';
-import { formatTimeAgo, formatByteSize, formatClockTime, formatDay, formatDayAndTime } from '../../locales/format.ts';
+import { formatTimeAgo, formatByteSize, formatClockTime, formatDay } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { networkMessages } from '../../locales/network.ts';
 import { operationButtonLabel } from '../../locales/operations.ts';
 import { consolePages } from '../../router/console-pages.ts';
-import { statusPageMessages } from '../../locales/status.ts';
 import { routeToHash } from '../../router/route.ts';
+import { useUnavailability } from '../../store/use-availability.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
+import { AdoptedSchedule } from '../adopt/panels.tsx';
+import { useScheduledSnapshots } from './snapshots.tsx';
 import { DeleteBackup, DownloadBackup } from './backup-dialogs.tsx';
 import { pageMessages } from './words.ts';
 import { OperationButton } from './operation-button.tsx';
@@ -30,12 +31,13 @@ export function Backups() {
   const title = useMessages(consolePages.backups.title);
   const messages = useMessages(consoleMessages).backups;
   const language = useLanguage();
-  const { dir, stands: isDeployed, run } = useCluster(({ summary }) => summary);
+  const { dir, stands: isDeployed, run, adopted } = useCluster(({ summary }) => summary);
   const status = useLiveStatus().snapshot?.status;
   const [backups, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
-    engine['backups.list']({ dir }, signal),
+    engine['backups.list']({ dir, withAdopted: true }, signal),
   );
   const clusterExists = isDeployed && status?.state.kind !== 'absent';
+  const snapshots = useScheduledSnapshots(status?.scheduled);
   return (
     <Screen
       title={title}
@@ -52,7 +54,14 @@ export function Backups() {
         )
       }
     >
-      {clusterExists ? <Schedule scheduled={status?.scheduled} /> : <p className="banner">{messages.deployFirst}</p>}
+      {adopted ? (
+        <AdoptedSchedule status={status}>{snapshots.summary}</AdoptedSchedule>
+      ) : clusterExists ? (
+        <Schedule>{snapshots.summary}</Schedule>
+      ) : (
+        <p className="banner">{messages.deployFirst}</p>
+      )}
+      {snapshots.table}
       <QueryResult query={backups} onRetry={refetch}>
         {(saved) =>
           saved.length === 0 ? (
@@ -67,24 +76,16 @@ export function Backups() {
 }
 
 /** The backup schedule as it was applied, regardless of the draft. */
-function Schedule({ scheduled: scheduledBackups }: Pick<ClusterStatus, 'scheduled'>) {
+function Schedule({ children }: { readonly children: ReactNode }) {
   const messages = useMessages(consoleMessages).backups;
-  const statusLabels = useMessages(statusPageMessages);
   const networkLabels = useMessages(networkMessages);
-  const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const appliedSchedule = useCluster(({ record }) => record?.spec.backup);
-  const { latest, unknown: unreadableMasters, overdue } = scheduledBackups ?? {};
   return (
     <Panel
       title={networkLabels.backup}
       headerExtra={
         <span className="buttons">
-          {latest && (
-            <OperationButton buildRequest={(name) => ({ operation: 'back-up', name, fetch: true })}>
-              {statusLabels.fetchBackup}
-            </OperationButton>
-          )}
           <Button
             size="xs"
             variant="default"
@@ -101,15 +102,7 @@ function Schedule({ scheduled: scheduledBackups }: Pick<ClusterStatus, 'schedule
           ? messages.schedule(networkLabels.everyHours(Number.parseInt(appliedSchedule.interval, 10)), appliedSchedule.retention)
           : messages.noSchedule}
       </p>
-      {scheduledBackups && (
-        <p className="quiet">
-          {latest
-            ? statusLabels.scheduled(formatDayAndTime(latest.at, language), latest.host)
-            : unreadableMasters === undefined && statusLabels.noScheduled}{' '}
-          {unreadableMasters && statusLabels.scheduledUnknown(unreadableMasters.join(', '))}{' '}
-          {overdue && <StatusLabel tone="warn">{statusLabels.overdue}</StatusLabel>}
-        </p>
-      )}
+      {children}
     </Panel>
   );
 }
@@ -132,7 +125,8 @@ function BackupTable({
   const restoreLabel = operationButtonLabel('restore', language);
   const currentMinor = minorOf(useDraft((draft) => draft.kubernetes));
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
-  const isOlderMinor = (version: string): boolean => minorOf(version) < currentMinor;
+  const limitation = useUnavailability()('roll-back');
+  const isOlderMinor = (version: string): boolean => limitation === undefined && minorOf(version) < currentMinor;
   return (
     <>
       <TablePanel
@@ -174,12 +168,16 @@ function BackupTable({
                 </div>
               </td>
               <td className="mono">{kubernetes}</td>
-              <td className="right number">{nodes}</td>
+              <td className="right number">{nodes ?? '–'}</td>
               <td className="right number">{formatByteSize(size, language)}</td>
               <td>
-                <StatusLabel tone={passedTestRestore ? '' : 'warn'}>
-                  {passedTestRestore ? messages.passed : messages.untested}
-                </StatusLabel>
+                {passedTestRestore === undefined ? (
+                  '–'
+                ) : (
+                  <StatusLabel tone={passedTestRestore ? '' : 'warn'}>
+                    {passedTestRestore ? messages.passed : messages.untested}
+                  </StatusLabel>
+                )}
               </td>
               <td className="right">
                 {mayRestore && !isOlderMinor(kubernetes) && (
@@ -199,17 +197,18 @@ function BackupTable({
                     {messages.rollBack.openDialogButton}
                   </OperationButton>
                 )}{' '}
-                {(['download', 'delete'] as const).map((action) => (
-                  <Button
-                    key={action}
-                    size="xs"
-                    variant="subtle"
-                    aria-label={`${labels[action].open} ${formatTimestamp(createdAt)}`}
-                    onClick={() => setDialog({ action, backup })}
-                  >
-                    {labels[action].open}
-                  </Button>
-                ))}
+                {limitation === undefined &&
+                  (['download', 'delete'] as const).map((action) => (
+                    <Button
+                      key={action}
+                      size="xs"
+                      variant="subtle"
+                      aria-label={`${labels[action].open} ${formatTimestamp(createdAt)}`}
+                      onClick={() => setDialog({ action, backup })}
+                    >
+                      {labels[action].open}
+                    </Button>
+                  ))}
               </td>
             </tr>
           );

@@ -64,7 +64,10 @@ export const ClusterMap = memo(function ClusterMap({
           </div>
         )}
       </div>
-      <Workers model={model} isCounted={status.nodes !== undefined} />
+      {/* only the API says whether an adopted cluster has workers */}
+      {(!status.adopted || status.nodes || model.workers.length > 0) && (
+        <Workers model={model} isCounted={status.nodes !== undefined} />
+      )}
       {parts.cluster.length > 0 && (
         <div className={`band ${toneOf(parts.cluster)}`} role="group" aria-label={map.cluster}>
           <span className="name">{map.cluster}</span>
@@ -79,11 +82,12 @@ function Endpoint({ status, findings }: { readonly status: ClusterStatus; readon
   const { map } = useMessages(overviewMessages);
   const { heldByNone } = useMessages(statusPageMessages);
   // prefer the last applied spec: the draft may have unapplied edits
-  const address = useCluster(({ record, draft }) =>
+  const applied = useCluster(({ record, draft }) =>
     record
       ? `${record.spec.endpoint.address}:${record.spec.endpoint.port}`
       : `${normalizeInput(draft.endpoint.address)}:${normalizeInput(draft.endpoint.port) || '6443'}`,
   );
+  const address = status.adopted?.endpoint.replace('https://', '') ?? applied;
   return (
     <div className={`card endpoint ${toneOf(findings)}`} role="group" aria-label={map.endpoint}>
       <span className="name">

@@ -28,6 +28,11 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   const { etcd, apiServers, vip, state } = status;
   const { etcdDetails } = useMessages(pageMessages);
   const [showsDetails, setShowsDetails] = useState(false);
+  // an adopted cluster may have etcd on hosts of its own
+  const rows: (MemberStatus | Pick<MemberStatus, 'host'>)[] = [
+    ...apiServers.filter(({ host }) => !etcd.some((one) => one.host === host)).map(({ host }) => ({ host })),
+    ...etcd,
+  ];
   const shouldBeRunning = isExpectedToRun(status);
   const toneFor = (isGood: boolean, reportedState: string) =>
     isGood || !shouldBeRunning ? '' : reportedState === 'unknown' ? 'warn' : 'bad';
@@ -80,21 +85,23 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
             ]
           : []),
       ]}
-      rows={etcd}
+      rows={rows}
     >
       {(member) => {
-        const api = apiServers.find(({ host }) => host === member.host)?.state ?? 'unknown';
+        const api = apiServers.find(({ host }) => host === member.host)?.state;
         const isApiHealthy = api === 'answers';
         return (
           <tr key={member.host}>
             <td className="mono long">{member.host}</td>
+            <td>{api === undefined ? '–' : <StatusLabel tone={toneFor(isApiHealthy, api)}>{messages.apis[api]}</StatusLabel>}</td>
             <td>
-              <StatusLabel tone={toneFor(isApiHealthy, api)}>{messages.apis[api]}</StatusLabel>
-            </td>
-            <td>
-              <StatusLabel tone={toneFor(member.state === 'healthy', member.state)}>
-                {alarmsOf(member).length > 0 ? messages.alarm(alarmsOf(member).join(', ')) : messages.members[member.state]}
-              </StatusLabel>
+              {'state' in member ? (
+                <StatusLabel tone={toneFor(member.state === 'healthy', member.state)}>
+                  {alarmsOf(member).length > 0 ? messages.alarm(alarmsOf(member).join(', ')) : messages.members[member.state]}
+                </StatusLabel>
+              ) : (
+                '–'
+              )}
             </td>
             <td>{'version' in member ? (member.leads ? messages.leader : '') : '–'}</td>
             {showsDetails && <MemberCells member={member} />}
@@ -124,7 +131,7 @@ function VipHolder({
 }
 
 /** The table cells with an etcd member's version, database size, quota and revision. */
-function MemberCells({ member }: { readonly member: MemberStatus }) {
+function MemberCells({ member }: { readonly member: MemberStatus | Pick<MemberStatus, 'host'> }) {
   const messages = useMessages(statusPageMessages);
   const language = useLanguage();
   if (!('version' in member))

@@ -18,12 +18,12 @@ import { NotifyPanel } from '../cluster/notify-panel.tsx';
 export function History() {
   const title = useMessages(consolePages.history.title);
   const messages = useMessages(handoverMessages);
-  const { dir, run, stands: isDeployed } = useCluster(({ summary }) => summary);
+  const { dir, run, stands: isDeployed, adopted } = useCluster(({ summary }) => summary);
   const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
     engine['runs.list']({ dir }, signal),
   );
   return (
-    <Screen title={title} headerExtra={isDeployed && <SyncButton variant="default" onSynced={refetch} />}>
+    <Screen title={title} headerExtra={isDeployed && !adopted && <SyncButton variant="default" onSynced={refetch} />}>
       <QueryResult query={runs} onRetry={refetch}>
         {(list) => (list.length === 0 ? <EmptyState title={messages.noRuns} /> : <Runs dir={dir} runs={list} />)}
       </QueryResult>

@@ -1,5 +1,6 @@
 import { type Advice, recommendActions } from '../../../shared/cluster/advice.ts';
-import { listFaults } from '../../../shared/cluster/health-report.ts';
+import type { FindingCode } from '../../../shared/adopt/assessment.ts';
+import { findingCodeOf, listFaults } from '../../../shared/cluster/health-report.ts';
 import { type ClusterStatus, deriveDisplayState, isHealthy } from '../../../shared/cluster/status.ts';
 import type { ClusterSummary } from '../../../shared/contract/clusters.ts';
 import type { LocalizedText } from '../../../shared/model/language.ts';
@@ -51,7 +52,8 @@ export function chooseNextSteps(situation: Situation): NextStep[] {
 
   const advice = recommendActions(status);
   const problems = status.health?.findings.map(({ problem }) => problem) ?? [];
-  const has = (...codes: readonly Problem['code'][]): boolean => problems.some(({ code }) => codes.includes(code));
+  const has = (...codes: readonly (Problem['code'] | FindingCode)[]): boolean =>
+    problems.some((problem) => codes.some((code) => code === findingCodeOf(problem)));
   const unfinished = listUnfinished(problems, situation, advice);
   const isRotating = has('health.authority-rotating') || unfinished.some(({ change }) => change === 'ca-keys');
   // a rotation that waits between its phases does no harm
@@ -75,7 +77,7 @@ export function chooseNextSteps(situation: Situation): NextStep[] {
     ...stepIf(remedies.length === 0 && faults.some(({ problem }) => problem.code !== 'health.backup-overdue'), 'findings'),
     ...stepIf(isStopped && !interrupted.some(({ isLatestRun }) => isLatestRun), 'run'),
     ...stepIf(isRotating && interrupted.every(({ change }) => change !== 'ca-keys'), 'rotation'),
-    ...stepIf(has('health.authority-expiring') && !isRotating, 'extend-ca'),
+    ...stepIf(has('health.authority-expiring', 'authority-expiring') && !isRotating, 'extend-ca'),
     ...stepIf(hasFailingWorkloads, 'workloads'),
     ...stepIf(hasPendingChanges, 'apply'),
     ...advice.filter(isRoutine),
@@ -99,7 +101,7 @@ const adviceByChange: Readonly<Record<string, Advice['kind']>> = {
 /** Newest first, as they must be finished. */
 function listUnfinished(problems: readonly Problem[], { run, stage }: Situation, advice: readonly Advice[]): UnfinishedStep[] {
   return problems
-    .filter(({ code }) => code === 'operation.unfinished')
+    .filter(({ code }) => code === 'operation.unfinished' || code === 'adopt.unfinished')
     .map(({ params }): UnfinishedStep => ({
       kind: 'unfinished',
       name: { en: String(params['en']), zh: String(params['zh']) },

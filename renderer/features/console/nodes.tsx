@@ -9,6 +9,7 @@ import { useMessages } from '../../locales/language.tsx';
 import { consolePages } from '../../router/console-pages.ts';
 import { routeToHash } from '../../router/route.ts';
 import { useRoute } from '../../router/use-route.tsx';
+import { useUnavailability } from '../../store/use-availability.ts';
 import { useCluster, useOpenDialog } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { OperationButton } from './operation-button.tsx';
@@ -152,6 +153,7 @@ function RowMenu({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isApiUp'
 function RowMenuItems({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isApiUp'>) {
   const { logs } = useMessages(pageMessages);
   const openDialog = useOpenDialog();
+  const whyNot = useUnavailability();
   const actions = [useChangeAddressAction(row), ...useNodeActions(isApiUp ? [row] : [])];
   return (
     <>
@@ -159,7 +161,12 @@ function RowMenuItems({ dir, row, isApiUp }: Pick<RowProps, 'dir' | 'row' | 'isA
         {logs}
       </Menu.Item>
       {actions.map(({ label, buildRequest }) => (
-        <Menu.Item key={label} disabled={!openDialog} onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}>
+        <Menu.Item
+          key={label}
+          title={whyNot(buildRequest('').operation)}
+          disabled={!openDialog || whyNot(buildRequest('').operation) !== undefined}
+          onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}
+        >
           {label}
         </Menu.Item>
       ))}

@@ -2,6 +2,7 @@ import { Button } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
+import { useUnavailability } from '../../store/use-availability.ts';
 import { useOpenDialog } from '../../store/use-cluster.tsx';
 
 /** A button that opens an operation's dialog. `buildRequest` receives the current time, formatted like a backup's name. */
@@ -21,13 +22,15 @@ export function OperationButton({
   readonly children: ReactNode;
 }) {
   const openDialog = useOpenDialog();
+  const reason = useUnavailability()(buildRequest('').operation);
   return (
     <Button
       size="xs"
       variant={variant}
       {...(variant === 'outline' && { color: 'red' })}
       aria-label={label}
-      disabled={disabled || !openDialog}
+      title={reason}
+      disabled={disabled || !openDialog || reason !== undefined}
       onClick={() => openDialog?.(buildRequest(formatBackupName(new Date())))}
     >
       {children}

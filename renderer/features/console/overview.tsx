@@ -18,6 +18,7 @@ import { hasPending } from '../../store/pending.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { useIsOutdated, useLiveStatus } from '../../store/use-live-status.ts';
 import { hasDeploymentStarted } from '../../store/cluster.ts';
+import { AdoptionPanel } from '../adopt/panels.tsx';
 import { TerminalButton } from '../diagnostics/terminal-button.tsx';
 import { useWorkloadSummary } from '../diagnostics/workload-summary.ts';
 import { overviewPanels } from '../operations/registry.ts';
@@ -82,6 +83,7 @@ export function Overview() {
       <ProblemList problems={live.problems} retry={live.refresh} />
       <FirstScreen status={status} />
       {status !== undefined && <Details status={status} />}
+      {summary.adopted && <AdoptionPanel />}
       {facts}
     </Screen>
   );
@@ -172,6 +174,7 @@ function Details({ status }: { readonly status: ClusterStatus }) {
       {!isShutDown && status.state.kind !== 'absent' && <ControlPlane status={status} />}
       <SkippedSteps steps={status.skipped} />
       {isExpectedToRun(status) &&
+        !status.adopted &&
         stage !== 'running' &&
         overviewPanels.map((OperationPanel, index) => <OperationPanel key={index} />)}
     </>

@@ -10,6 +10,7 @@ import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { scanPanelMessages } from '../../locales/scan.ts';
 import { commonMessages } from '../../locales/shared.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
+import { adoptMessages } from '../adopt/messages.ts';
 
 /** A row lists at most this many nodes by name. */
 const maxListedHosts = 3;
@@ -20,6 +21,7 @@ const isWeak = ({ protocol, old: outdated }: ScannedListener): boolean => protoc
 /** Compares the nodes with the CIS benchmark, and lists what differs. */
 export function ScanPanel() {
   const messages = useMessages(scanPanelMessages);
+  const { scanLead } = useMessages(adoptMessages);
   const common = useMessages(commonMessages);
   const language = useLanguage();
   const store = useClusterStore();
@@ -42,16 +44,17 @@ export function ScanPanel() {
           </Button>
         }
       >
-        <p className="quiet">{messages.lead(benchmark)}</p>
+        <p className="quiet">{store.getState().summary.adopted ? scanLead(benchmark) : messages.lead(benchmark)}</p>
         {store.getState().summary.practice && <p className="quiet">{messages.practice}</p>}
         {result && (
           <p role="status">
             {messages.counts(result.recommended, result.all)}{' '}
-            {messages.listenerSummary(
-              result.listeners.length - unreachableCount,
-              result.listeners.length,
-              weak.length - unreachableCount,
-            )}
+            {result.listeners.length > 0 &&
+              messages.listenerSummary(
+                result.listeners.length - unreachableCount,
+                result.listeners.length,
+                weak.length - unreachableCount,
+              )}
           </p>
         )}
         <ProblemList problems={[...scan.problems, ...(result?.unreachable ?? [])]} />

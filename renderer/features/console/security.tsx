@@ -21,13 +21,13 @@ export function Security() {
   const messages = useMessages(consoleMessages);
   const networkLabels = useMessages(networkMessages);
   const language = useLanguage();
-  const { dir, stands: isDeployed } = useCluster(({ summary }) => summary);
+  const { dir, stands: isDeployed, adopted } = useCluster(({ summary }) => summary);
   const hardening = resolveHardening(useCluster(({ record }) => record?.spec.hardening));
   const [vault, refetch] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   return (
     <Screen title={title}>
       <VaultPanel dir={dir} status={vault} refetch={refetch} />
-      {isDeployed && (
+      {isDeployed && !adopted && (
         <>
           <KubeconfigPanel />
           <TokensPanel />
@@ -49,9 +49,9 @@ export function Security() {
               <span className="quiet">{hardening?.about[language]}</span>
             </p>
           </Panel>
-          <ScanPanel />
         </>
       )}
+      {isDeployed && <ScanPanel />}
       <HostKeysPanel />
     </Screen>
   );

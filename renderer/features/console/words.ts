@@ -10,6 +10,7 @@ const en = {
     actions: 'Actions',
     actionsOf: (node: string) => `Actions for ${node}`,
   },
+  snapshots: { list: 'List all snapshots', title: 'Snapshots on the hosts', taken: 'Taken', action: 'Action', fetch: 'Fetch…' },
   backups: {
     reason: 'Reason',
     download: {
@@ -42,6 +43,7 @@ export const pageMessages = dictionary({
       actions: '操作',
       actionsOf: (node) => `${node} 的操作`,
     },
+    snapshots: { list: '列出所有快照', title: '主机上的快照', taken: '时间', action: '操作', fetch: '取回…' },
     backups: {
       reason: '备份原因',
       download: {

@@ -35,7 +35,7 @@ function FailuresPage() {
   const title = useMessages(consolePages.diagnostics.title);
   const messages = useMessages(diagnosticsMessages);
   const language = useLanguage();
-  const { dir, practice: isSimulated } = useCluster(({ summary }) => summary);
+  const { dir, practice: isSimulated, adopted } = useCluster(({ summary }) => summary);
   const { failures, problems, refresh } = useFailures(useLiveStatus().snapshot?.status);
   const hasFailingWorkloads = failures !== undefined && failures.counts.claims > 0;
   // on a simulated cluster, adds or deletes example workloads that fail
@@ -53,7 +53,7 @@ function FailuresPage() {
           <Button size="xs" variant="default" onClick={refresh}>
             {messages.refresh}
           </Button>
-          {isSimulated && failures && (
+          {isSimulated && !adopted && failures && (
             <Button size="xs" variant="default" onClick={() => toggleFailingWorkloads.run()}>
               {hasFailingWorkloads ? messages.practice.remove : messages.practice.add}
             </Button>

@@ -9,7 +9,7 @@ import { QueryResult } from '../../components/states.tsx';
 import { useSaveExport } from '../../components/use-save-export.ts';
 import { useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
-import { useCluster } from '../../store/use-cluster.tsx';
+import { useCluster, useIsAdopted } from '../../store/use-cluster.tsx';
 import { diagnosticsMessages } from './words.ts';
 
 /** A button and dialog with a command for the user's terminal: ssh to `node`, or else kubectl with the cluster's kubeconfig. */
@@ -18,6 +18,8 @@ export function TerminalButton({ node }: { readonly node?: string }) {
   const common = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   const close = () => setOpened(false);
+  // the command is built from the spec and the workspace's kubeconfig
+  if (useIsAdopted()) return null;
   return (
     <>
       <Button size="xs" variant="default" onClick={() => setOpened(true)}>

@@ -12,6 +12,7 @@ import { QueryResult } from '../../components/states.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { operationButtonLabel } from '../../locales/operations.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
+import { AdoptedDrillForm } from '../adopt/panels.tsx';
 import { OperationButton } from '../console/operation-button.tsx';
 import { DrillResults } from './results.tsx';
 import { drillPage } from './page.ts';
@@ -23,7 +24,7 @@ export function Drill() {
   const title = useMessages(drillPage.title);
   const messages = useMessages(drillPageMessages);
   const language = useLanguage();
-  const { dir, run, practice } = useCluster(({ summary }) => summary);
+  const { dir, run, practice, adopted } = useCluster(({ summary }) => summary);
   const spec = useCluster(({ record }) => record?.spec);
   const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
   const latest = runs.state === 'answered' ? runs.answer.find(({ operation }) => operation === 'drill') : undefined;
@@ -39,7 +40,9 @@ export function Drill() {
         {() => (
           <>
             {latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <p className="quiet">{messages.none}</p>}
-            <JumpTarget id="faults">{spec && <FaultForm spec={spec} />}</JumpTarget>
+            <JumpTarget id="faults">
+              {adopted ? <AdoptedDrillForm title={messages.faults} /> : spec && <FaultForm spec={spec} />}
+            </JumpTarget>
           </>
         )}
       </QueryResult>

@@ -1,13 +1,14 @@
 import type { ComponentType } from 'react';
 import type { Input } from '../../../shared/contract/engine-api.ts';
 import type { Language } from '../../../shared/model/language.ts';
-import type { OperationId, RunName } from '../../../shared/operations/requests.ts';
+import type { DialogRequest } from '../../../shared/operations/adopted/requests.ts';
+import type { RunName } from '../../../shared/operations/requests.ts';
 import type { RunState, StepState } from '../../../shared/operations/run/state.ts';
 import type { Engine } from '../../api/engine.tsx';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
 
 /** The operations that need their own dialog. */
-export type CustomDialogOperation = Exclude<OperationDialogRequest['operation'], OperationId>;
+export type CustomDialogOperation = Exclude<OperationDialogRequest['operation'], Exclude<DialogRequest['operation'], 'renew'>>;
 
 export interface DialogProps<K extends CustomDialogOperation> {
   readonly dialogRequest: { [P in K]: Extract<OperationDialogRequest, { operation: P }> & { readonly operation: P } }[K];

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
-import { useCluster } from '../../store/use-cluster.tsx';
+import { useCluster, useIsAdopted } from '../../store/use-cluster.tsx';
 import { AddNodesDialog } from './add-nodes-dialog.tsx';
 import { DiscardDialog } from './discard-dialog.tsx';
 import type { CustomDialogOperation, DialogProps, Dialogs } from './extensions.ts';
@@ -27,6 +27,9 @@ const isCustom = (
 export function RequestedOperationDialog({ dialogRequest }: { readonly dialogRequest: OperationDialogRequest }) {
   const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);
+  // an adopted cluster has one kind of renewal, so there is nothing to choose
+  if (useIsAdopted() && dialogRequest.operation === 'renew')
+    return <OperationDialog request={{ operation: 'renew' }} close={close} />;
   return isCustom(dialogRequest) ? (
     <CustomDialog<CustomDialogOperation> dialogRequest={dialogRequest} close={close} />
   ) : (

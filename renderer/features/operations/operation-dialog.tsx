@@ -5,11 +5,13 @@ import type { OperationPlan } from '../../../shared/contract/operations.ts';
 import { nextTimeOfDay } from '../../../shared/model/time-of-day.ts';
 import { nameGuard } from '../../../shared/operations/impact.ts';
 import {
-  clusterOperationOf,
-  type OperationRequest,
-  operationRequest,
-  withoutBackup,
-} from '../../../shared/operations/requests.ts';
+  adoptedFields,
+  type DialogRequest,
+  dialogRequest,
+  isAdoptedOnly,
+  worksOnAdopted,
+} from '../../../shared/operations/adopted/requests.ts';
+import { clusterOperationOf, operationOf, operationRequest, withoutBackup } from '../../../shared/operations/requests.ts';
 import { renderChangeRequest } from '../../../shared/reports/change-request.ts';
 import type { Engine } from '../../api/engine.tsx';
 import { useAction } from '../../api/use-action.ts';
@@ -32,7 +34,7 @@ export { Steps } from './plan-details.tsx';
 const connectingToHosts = 'reach';
 
 interface Props {
-  readonly request: OperationRequest;
+  readonly request: DialogRequest;
   readonly close: () => void;
   /** Fields above the plan, and whether they prevent the start. */
   readonly children?: ReactNode;
@@ -47,7 +49,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const common = useMessages(commonMessages);
   const language = useLanguage();
   const store = useClusterStore();
-  const { dir, name, practice } = useCluster(({ summary }) => summary);
+  const { dir, name, practice, adopted } = useCluster(({ summary }) => summary);
   const [request, setRequest] = useState(initialRequest);
   const [attempt, setAttempt] = useState(0);
   const [activity, setActivity] = useState<keyof typeof messages.activities>(connectingToHosts);
@@ -55,7 +57,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const [latest, setLatest] = useState<{ readonly key: string; readonly plan: OperationPlan }>();
   const [confirmation, setConfirmation] = useState('');
   const [typedWindowEnd, setWindowEnd] = useState('');
-  const isValid = operationRequest.safeParse(request).success;
+  const isValid = dialogRequest.safeParse(request).success;
   const key = isValid ? `${attempt} ${JSON.stringify(request)}` : '';
   // the engine's calls take the operation's request as `order`
   const preview = useStream(
@@ -69,8 +71,13 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   );
   const isRefused = preview.state === 'failed';
   const plan = latest?.key === key && !isRefused ? latest.plan : undefined;
-  const { dialog, stopsAtWindowEnd } = clusterOperationOf(request);
-  const { fields = [], operationSwitch, foldedWarnings, offersChangeRequest } = dialog;
+  const { stopsAtWindowEnd } = operationOf(request);
+  const clusterRequest = isAdoptedOnly(request) ? undefined : request;
+  const dialog = clusterRequest && clusterOperationOf(clusterRequest).dialog;
+  const { operationSwitch, foldedWarnings, offersChangeRequest } = dialog ?? {};
+  const effective: readonly string[] | undefined =
+    adopted && worksOnAdopted(request.operation) ? adoptedFields[request.operation] : undefined;
+  const fields = dialog?.fields?.filter((field) => effective?.includes(field.name) ?? true) ?? [];
   const windowEnd = stopsAtWindowEnd && typedWindowEnd.trim() !== '' ? typedWindowEnd.trim().replace('：', ':') : undefined;
   const isWindowValid = windowEnd === undefined || nextTimeOfDay(windowEnd, new Date(0)) !== undefined;
   const startOperation = useAction(async (engine, signal) => {
@@ -82,8 +89,9 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const change = { operation: request.operation, cluster: name, practice, windowEnd };
+  const change = clusterRequest && { operation: clusterRequest.operation, cluster: name, practice, windowEnd };
   const saveAsWord = useAction(async (engine, signal, planned: OperationPlan) => {
+    if (change === undefined) return;
     // the document does not show how files differ, which is most of a large plan
     const steps = planned.steps.map((step) => ({ ...step, changes: [] }));
     const document = await engine['documents.changeRequest']({ ...change, plan: { ...planned, steps }, language }, signal);
@@ -173,7 +181,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
               takesFocus={children === undefined}
             />
           )}
-          {plan !== undefined && offersChangeRequest && (
+          {plan !== undefined && change && offersChangeRequest && (
             <Menu>
               <Menu.Target>
                 <Button variant="default" disabled={!isWindowValid} loading={saveAsWord.busy}>

@@ -3,6 +3,7 @@ import type { ComponentType } from 'react';
 import type { CertificateSummary } from '../../../shared/contract/handover.ts';
 import type { RunOperation } from '../../../shared/operations/requests.ts';
 import { lazyScreen } from '../../components/lazy-screen.tsx';
+import { releaseRun } from '../adopt/not-available.tsx';
 import { backUpRun } from '../backup/run.tsx';
 import { drillRun } from '../drill/run.tsx';
 import { repairRun } from '../repair/run.tsx';
@@ -33,6 +34,7 @@ export const certificatePanels: readonly ComponentType<{ readonly certificates: 
 export const runExtensions: Readonly<Partial<Record<RunOperation, RunExtension>>> = {
   'back-up': backUpRun,
   drill: drillRun,
+  release: releaseRun,
   repair: repairRun,
   upgrade: upgradeRun,
   verify: verifyRun,

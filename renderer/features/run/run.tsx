@@ -19,6 +19,7 @@ import { wizardMessages } from '../../locales/wizard.ts';
 import { routeToHash } from '../../router/route.ts';
 import { useCluster, useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 import { hasChangedSinceRun } from '../../store/changed-since-run.ts';
+import { adoptMessages } from '../adopt/messages.ts';
 import { CancelRun } from './cancel-run.tsx';
 import { CellPanel } from './cell-panel.tsx';
 import { Matrix } from './matrix.tsx';
@@ -146,7 +147,10 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
     [canResume, draft, bundle, summary],
   );
   const { name, ...operationTitles } = runTitles({ ...runInfo, operation }, language);
-  const titles = { 'not-started': messages.gettingReady, cancelled: messages.cancelled(name), ...operationTitles };
+  const { incomplete } = useMessages(adoptMessages);
+  // on an adopted cluster, the problems of a successful run name what it has left out
+  const leftOut = summary.adopted && problems.length > 0 && { success: incomplete(name) };
+  const titles = { 'not-started': messages.gettingReady, cancelled: messages.cancelled(name), ...operationTitles, ...leftOut };
   const isRunInfoLoaded = isLatest || history.state === 'answered';
   const statusTitle = paused && isActive ? messages.pausedTitle(name) : titles[isRunInfoLoaded ? status : 'not-started'];
   const title = isEngineDisconnected ? disconnectedTitle : interrupted ? messages.interrupted(name) : statusTitle;
@@ -256,7 +260,8 @@ export function Run({ dir, run }: { readonly dir: string; readonly run: string }
                 data={[
                   { value: 'list', label: messages.stepsView },
                   { value: 'matrix', label: messages.matrixView },
-                  { value: 'drawing', label: messages.topologyView },
+                  // the diagram is drawn from the spec
+                  ...(summary.adopted ? [] : [{ value: 'drawing', label: messages.topologyView } as const]),
                   { value: 'timeline', label: messages.timelineView },
                 ]}
               />

@@ -19,8 +19,7 @@ export function OpenWorkspacePage() {
   const formId = useId();
   const [path, setPath] = useState('');
   const open = useAction(async (engine, signal, dir: string) => {
-    const adopted = await engine['adopt.open']({ dir }, signal).catch(() => undefined);
-    goTo(adopted ? { page: 'adopt', adopted: adopted.dir } : continueRoute(await engine['clusters.open']({ dir }, signal)));
+    goTo(continueRoute(await engine['clusters.open']({ dir, withAdopted: true }, signal)));
   });
   const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();

@@ -11,6 +11,7 @@ import { formatDayAndTime, formatTimeAgo } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { welcomeMessages } from '../../locales/welcome.ts';
 import { bundleStep, routeToHash, type Route } from '../../router/route.ts';
+import { entryMessages } from '../adopt/start-entry.tsx';
 import { type HealthCell, formatHealthCells } from './fleet-figures.ts';
 import { RemoveFromListCell, useRemoveFromList } from './forget-cluster.tsx';
 
@@ -99,6 +100,7 @@ function Unfinished({ cluster, isPrimary }: { readonly cluster: ClusterSummary; 
 function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly onChanged: () => void }) {
   const messages = useMessages(welcomeMessages);
   const language = useLanguage();
+  const { adopted } = useMessages(entryMessages);
   const now = useNow(list.some(({ health }) => health !== undefined));
   const [forget, problems] = useRemoveFromList(onChanged);
   const { visibleRows, filter, showMore } = useLongList(list, {
@@ -127,6 +129,7 @@ function ClusterList({ list, onChanged }: { readonly list: Clusters; readonly on
               <td>
                 <a href={routeToHash(continueRoute(cluster))}>{cluster.name}</a>
                 {cluster.practice && <span className="chip practise">{messages.practice}</span>}
+                {cluster.adopted && <span className="chip">{adopted}</span>}
                 <div className="mono quiet" title={cluster.dir}>
                   {cluster.dir}
                 </div>

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { listContainers, parseContainerLog, parseJournal, parseLogFiles } from './logs.ts';
+import { dockerToCri, listContainers, parseContainerLog, parseJournal, parseLogFiles } from './logs.ts';
 
 test('log files are sorted newest first, and no path leaves the log directory', () => {
   const files = parseLogFiles(
@@ -46,4 +46,12 @@ test('the journal’s cursor is taken only from the last line, and only if it is
   expect(parseJournal('-- cursor: s=1\na\n').cursor).toBeUndefined();
   expect(parseJournal('-- cursor: s=1 --rotate\n').cursor).toBeUndefined();
   expect(parseJournal('-- No entries --\n')).toEqual({ lines: [], cursor: undefined });
+});
+
+test('Docker’s JSON lines are read like the CRI’s, with the parts of a long line joined', () => {
+  const line = (log: string) => JSON.stringify({ log, stream: 'stdout', time: '2026-01-02T03:04:05.123456789Z' });
+  expect(parseContainerLog(dockerToCri([line('first '), line('half\n'), '{"other":1}', ''].join('\n')))).toEqual([
+    '2026-01-02T03:04:05Z first half',
+    '{"other":1}',
+  ]);
 });

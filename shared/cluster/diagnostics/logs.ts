@@ -1,3 +1,5 @@
+import { z } from 'zod';
+import { tryParseJson } from '../../model/text/json.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 import type { ServiceLog } from '../node-details.ts';
 import { type ContainerName, containerName, formatContainerName } from './log-source.ts';
@@ -13,8 +15,20 @@ export interface LogFile extends ContainerName {
 }
 
 /** Lists the log files of all pods of a node. @param directory the kubelet's `podLogsDir` */
-export const logFilesQuery = (directory: string): string[] => [
-  ...['find', `${directory}/`, '-mindepth', '3', '-maxdepth', '3', '-type', 'f', '-name', '*.log'],
+export const logFilesQuery = (directory: string, followsLinks = false): string[] => [
+  ...[
+    'find',
+    ...(followsLinks ? ['-L'] : []),
+    `${directory}/`,
+    '-mindepth',
+    '3',
+    '-maxdepth',
+    '3',
+    '-type',
+    'f',
+    '-name',
+    '*.log',
+  ],
   ...['-printf', '%T@ %i %s %P\\n'],
 ];
 
@@ -59,6 +73,15 @@ export function parseContainerLog(text: string): string[] {
   }
   return lines;
 }
+
+const dockerLine = z.object({ log: z.string(), stream: z.string(), time: z.string() });
+
+/** Turns the lines of Docker's json-file driver into the CRI's format. Other lines stay as they are. */
+export const dockerToCri = (text: string): string =>
+  text.replace(/^\{.*\}$/gm, (line) => {
+    const { log, stream, time } = dockerLine.safeParse(tryParseJson(line)).data ?? {};
+    return log === undefined ? line : `${time} ${stream} ${log.endsWith('\n') ? 'F' : 'P'} ${log.replace(/\r?\n$/, '')}`;
+  });
 
 /** journalctl's filter for a service; undefined if the service is a static pod. */
 export const journalFilter = (layout: HostLayout, service: ServiceLog, isStacked: boolean): string[] | undefined =>

@@ -13,12 +13,13 @@ const scan = [
 const cluster = observedCluster(
   observedHost('m1', { certificates, scan }, 'path /etc/kubekey', 'os <b>Linux</b>', 'job renewal k8s-certs-renew.service'),
 );
-const assessment = assess(cluster, { name: 'shop', now, lastBackup: undefined });
+const { assessment, health } = assess(cluster, { name: 'shop', now, lastBackup: undefined });
+const assessed = { assessment, availability: health.availability };
 
 test.each(['en', 'zh'] as const)('the assessment in %s', async (language) => {
-  await expect(assessmentMarkdown(assessment, language)).toMatchFileSnapshot(`golden/assessment.${language}.md`);
+  await expect(assessmentMarkdown(assessed, language)).toMatchFileSnapshot(`golden/assessment.${language}.md`);
 });
 
 test('a host’s text stays text in the page', () => {
-  expect(assessmentPage(assessment, 'en')).not.toContain('<b>');
+  expect(assessmentPage(assessed, 'en')).not.toContain('<b>');
 });

@@ -1,9 +1,12 @@
 import type { Assessment } from '../../adopt/assessment.ts';
+import { findingTexts } from '../../adopt/problems/findings.ts';
+import type { Availability } from '../../cluster/health-report.ts';
+import { formatAvailability, healthLabels } from '../../health/problems/labels.ts';
 import { benchmark, formatExpectedValue, groupDeviations } from '../../cluster/scan/scan.ts';
 import type { Language } from '../../model/language.ts';
 import { markdownCell, markdownTable, parseMarkdown } from '../../model/text/markdown.ts';
 import { blockHtml, htmlPage } from '../page.ts';
-import { assessmentMessages, findingTexts } from './messages.ts';
+import { assessmentMessages } from './messages.ts';
 
 export interface Table {
   readonly title: string;
@@ -11,12 +14,18 @@ export interface Table {
   readonly rows: readonly (readonly string[])[];
 }
 
-export const questions = ['works', 'redundancy', 'reboot'] as const;
+export interface Assessed {
+  readonly assessment: Assessment;
+  readonly availability: Availability;
+}
+
 /** The number of hosts or details that a cell lists. */
 const listedItems = 12;
 
+const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
 /** The tables of an assessment, for the document, the terminal and the UI. Times are in UTC. */
-export function assessmentTables(assessment: Assessment, language: Language) {
+export function assessmentTables({ assessment, availability }: Assessed, language: Language) {
   const msg = assessmentMessages[language];
   const { at, etcd, certificates, scan } = assessment;
   const list = (items: readonly string[]) =>
@@ -26,9 +35,15 @@ export function assessmentTables(assessment: Assessment, language: Language) {
   const daysLeft = (notAfter: string) =>
     notAfter <= at ? msg.expired : String(Math.floor((Date.parse(notAfter) - Date.parse(at)) / 86_400_000));
   const summary = [
-    [msg.verdict, msg.verdicts[assessment.verdict]],
-    ...questions.map((question) => [msg.questions[question], msg.answers[assessment[question]]]),
+    [
+      msg.verdict,
+      availability.state === 'degraded' ? capitalise(healthLabels[language].degraded) : msg.verdicts[assessment.verdict],
+    ],
+    [msg.questions.works, capitalise(formatAvailability(availability, language))],
+    ...(['redundancy', 'reboot'] as const).map((question) => [msg.questions[question], msg.answers[assessment[question]]]),
     [msg.assessedAt, `${at.slice(0, 16).replace('T', ' ')} UTC`],
+  ];
+  const inventory: readonly (readonly [string, string])[] = [
     [msg.installer, assessment.installer],
     ['Kubernetes', list(assessment.kubernetes)],
     ['etcd', list([...etcd.versions, msg.topologies[etcd.topology], ...(etcd.members > 0 ? [msg.members(etcd.members)] : [])])],
@@ -38,17 +53,19 @@ export function assessmentTables(assessment: Assessment, language: Language) {
     [msg.firstExpiry, certificates.find(({ use }) => use !== 'other')?.notAfter.slice(0, 10) ?? ''],
     [benchmark, msg.scanResult(scan.filter(({ state }) => state === 'recommended').length, scan.length)],
   ];
+  const known = inventory.map(([term, value]) => [term, value || msg.answers.unknown] as const);
   return {
     summary: {
       title: msg.summary,
       head: msg.summaryHead,
-      rows: summary.map((row) => row.map((cell) => cell || msg.answers.unknown)),
+      rows: [...summary, ...known],
+      inventory: known,
     },
     findings: {
       title: msg.findings,
       head: msg.findingsHead,
       rows: assessment.findings.map(({ code, severity, hosts, details }) => {
-        const [what, remedy] = findingTexts[code][language];
+        const [what = '', remedy = ''] = findingTexts[code][language];
         return [msg.severities[severity], what, list(hosts), list(details), remedy];
       }),
     },
@@ -92,21 +109,21 @@ export function assessmentTables(assessment: Assessment, language: Language) {
         list(hosts),
       ]),
     },
-  } satisfies Record<string, Table>;
+  } satisfies Record<string, Table & { inventory?: unknown }>;
 }
 
-export function assessmentMarkdown(assessment: Assessment, language: Language): string {
+export function assessmentMarkdown(assessed: Assessed, language: Language): string {
   const msg = assessmentMessages[language];
-  const sections = Object.values(assessmentTables(assessment, language)).map(
+  const sections = Object.values(assessmentTables(assessed, language)).map(
     ({ title, head, rows }) => `## ${title}\n\n${rows.length === 0 ? msg.none : markdownTable(head, rows)}`,
   );
-  return `${[`# ${msg.title(markdownCell(assessment.cluster))}`, msg.scope, ...sections].join('\n\n')}\n`;
+  return `${[`# ${msg.title(markdownCell(assessed.assessment.cluster))}`, msg.scope, ...sections].join('\n\n')}\n`;
 }
 
 /** The assessment as a standalone, printable HTML page. */
-export const assessmentPage = (assessment: Assessment, language: Language): string =>
+export const assessmentPage = (assessed: Assessed, language: Language): string =>
   htmlPage(
-    assessmentMessages[language].title(assessment.cluster),
+    assessmentMessages[language].title(assessed.assessment.cluster),
     language,
-    parseMarkdown(assessmentMarkdown(assessment, language)).map(blockHtml),
+    parseMarkdown(assessmentMarkdown(assessed, language)).map(blockHtml),
   );

@@ -43,6 +43,10 @@ export function runKubectl({ argv, cluster, machine }: Call, members: readonly M
     for (const { files } of members) files.write(etcdDatabase, 0o600, [uid, ...secrets, `secret/${name}`].join('\n'));
   }
   if (argv.includes('secrets')) return secrets.join('\n');
+  if (node && output === 'json') {
+    const conditions = [{ type: 'Ready', status: node.isPoweredOn ? 'True' : 'Unknown' }];
+    return JSON.stringify({ status: { conditions, nodeInfo: { osImage: 'Debian GNU/Linux 12 (bookworm)' } } });
+  }
   if (node && argv.includes('get')) return describeNode(node, output);
   if (output.includes('.metadata.uid') && argv.includes('namespace')) return uid;
   if (output === 'json') return '{"items":[]}';

@@ -112,6 +112,21 @@ export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: read
     assert.equal(found.jobs.length, cluster.layout === 'installer' ? 2 * cluster.masters : 0);
     assert.deepEqual(changesBetween(untouched, await readFootprints(stage, names, runtimeData)), []);
   });
+  await check('diagnose names a pod that crashes, and logs prints its last words and the kubelet’s journal', async () => {
+    const image = await onFirst(`${kubectl} -n kube-system get daemonset kube-proxy -o 'jsonpath={..image}'`);
+    await onFirst(`${kubectl} run crashing --image ${image} --command -- sh -c 'echo no database; exit 3'`);
+    const hasExited = async () =>
+      /"exitCode":3/.test(await onFirst(`${kubectl} get pod crashing -o 'jsonpath={.status}'`)) || undefined;
+    await until('the pod has exited', 90, hasExited, signal);
+    const isNamed = () => Promise.resolve(barque(['diagnose'], [0, 1]).includes('"name":"crashing"') || undefined);
+    await until('diagnose names the pod', 60, isNamed, signal);
+    const hasLog = () =>
+      Promise.resolve(/"line":"\S+ no database"/.test(barque(['logs', 'default/crashing'], [0, 1, 2])) || undefined);
+    await until('logs prints its output', 60, hasLog, signal);
+    assert.match(barque(['logs', 'kubelet', '--node', 'w1']), /crashing/);
+    assert.match(barque(['logs', 'etcd', '--node', 'm1']), /"type":"log"/);
+    await onFirst(`${kubectl} delete pod crashing --now`);
+  });
   await check('reset and removal are refused', () => {
     for (const args of [
       ['reset', '--all', '--confirm', 'shop'],

@@ -1,6 +1,6 @@
-import { formatSize } from '../model/text/size.ts';
-import { faultName } from '../plan/resources/fault.ts';
-import { kind, list, type SamplesOf } from '../problems/define.ts';
+import { formatSize } from '../../model/text/size.ts';
+import { faultName } from '../../plan/resources/fault.ts';
+import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
 /** Why a host is not a master of a cluster that can be adopted. */
 const refusals = {
@@ -76,8 +76,8 @@ export const adoptProblems = {
       expected: 'a cluster that Barque deployed',
       remedies: [
         {
-          cli: 'With `-w`, these commands are supported: `status`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `resume`, `adopt`',
-          ui: 'Open the cluster from the list of adopted clusters on the start page',
+          cli: 'With `-w`, these commands are supported: `status`, `diagnose`, `logs`, `scan`, `certs list|renew|extend-ca`, `backup`, `restore`, `etcd defrag`, `node cordon|drain|uncordon`, `reboot`, `drill`, `resume`, `adopt`',
+          ui: 'Use the operations that are enabled in the cluster’s “Actions” menu',
         },
         'For everything else, use the tool that installed the cluster',
       ],
@@ -88,8 +88,8 @@ export const adoptProblems = {
       expected: '由 Barque 部署的集群',
       remedies: [
         {
-          cli: '使用 `-w` 时可用的命令：`status`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`resume`、`adopt`',
-          ui: '请从首页的纳管集群列表中打开',
+          cli: '使用 `-w` 时可用的命令：`status`、`diagnose`、`logs`、`scan`、`certs list|renew|extend-ca`、`backup`、`restore`、`etcd defrag`、`node cordon|drain|uncordon`、`reboot`、`drill`、`resume`、`adopt`',
+          ui: '请使用该集群“操作”菜单中可用的操作',
         },
         '其他操作请使用安装该集群的工具',
       ],

@@ -1,0 +1,34 @@
+import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import type { ClusterSummary, SavedBackup } from '../../../shared/contract/clusters.ts';
+import { backupFolder } from '../workspace/backups/backups.ts';
+import { readLastCheck } from '../workspace/last-check.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+import { listAdoptedBackups, readAssessment } from './store.ts';
+
+/** The backups in the workspace, the newest first. @throws {ProblemError} `workspace.*` */
+export const listAdoptedBackupSummaries = async (workspace: Workspace): Promise<SavedBackup[]> =>
+  (await listAdoptedBackups(workspace)).map(({ name, kubernetes, snapshot: { size } }) => ({
+    ...{ name, at: parseBackupTime(name), path: backupFolder(workspace, name), size, kubernetes },
+    former: false,
+  }));
+
+/** The last health check. Release 0.4.0 kept only the assessment. Contacts no host. */
+export async function readAdoptedHealth(workspace: Workspace): Promise<ClusterSummary['health']> {
+  const latest = await readAssessment(workspace).catch(() => undefined);
+  if (latest === undefined) return undefined;
+  const { at, verdict, kubernetes, hosts, certificates } = latest;
+  const nodes = hosts.filter(({ kubelet }) => kubelet !== '');
+  const isCounted = !latest.findings.some(({ code }) => code === 'nodes-unknown');
+  const health = await readLastCheck(workspace, {
+    ...{
+      at: Date.parse(at),
+      verdict,
+      version: kubernetes[0],
+      expires: certificates.find(({ use }) => use !== 'other')?.notAfter,
+    },
+    ...(isCounted && { nodes: { ready: nodes.filter(({ state }) => state === 'ready').length, all: nodes.length } }),
+  });
+  const [newest] = await listAdoptedBackupSummaries(workspace).catch(() => []);
+  // without an API the check knows no node's version
+  return health && { version: kubernetes[0], ...health, ...(newest && { backedUp: Math.max(newest.at, health.backedUp ?? 0) }) };
+}

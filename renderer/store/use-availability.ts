@@ -1,0 +1,11 @@
+import { worksOnAdopted } from '../../shared/operations/adopted/requests.ts';
+import { useMessages } from '../locales/language.tsx';
+import { shellMessages } from '../locales/shell.ts';
+import { useIsAdopted } from './use-cluster.tsx';
+
+/** Returns a function that says why the open cluster cannot have an operation at all; undefined if it can. */
+export function useUnavailability(): (operation: string) => string | undefined {
+  const isAdopted = useIsAdopted();
+  const { notForAdopted } = useMessages(shellMessages);
+  return (operation) => (isAdopted && !worksOnAdopted(operation) ? notForAdopted : undefined);
+}

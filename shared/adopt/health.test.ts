@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest';
+import { recommendActions } from '../cluster/advice.ts';
+import { formatAvailability } from '../health/problems/labels.ts';
+import { problem } from '../problems/problem.ts';
+import { assess } from './assess.ts';
+import { certificate, etcdStatus, now, observedCluster, observedHost } from './observed.fixture.ts';
+import type { ObservedCluster } from './observed.ts';
+import { buildAdoptedStatus } from './status.ts';
+
+const judge = (cluster: ObservedCluster) => assess(cluster, { name: 'shop', now, lastBackup: now });
+const statusOf = (cluster: ObservedCluster) => buildAdoptedStatus({ cluster, ...judge(cluster), backups: [], problems: [] });
+const masters = ['m1', 'm2', 'm3'];
+const down = { ok: false, reason: 'connection refused' } as const;
+const healthy = observedCluster();
+
+function without(name: string, isNodeReady: boolean): ObservedCluster {
+  const { hosts, objects } = healthy;
+  const nodes = objects?.nodes.map((node) => ({ ...node, isReady: node.name !== name || isNodeReady })) ?? [];
+  return {
+    ...healthy,
+    hosts: hosts.filter(({ entry }) => entry.name !== name),
+    unreachable: [{ entry: observedHost(name).entry, problems: [problem('adopt.other-cluster', {})] }],
+    objects: objects && { ...objects, nodes },
+  };
+}
+
+const withPod = (name: string, node: string): ObservedCluster => ({
+  ...healthy,
+  objects: healthy.objects && {
+    ...healthy.objects,
+    pods: [...healthy.objects.pods, { name, node, isReady: false, isDns: false }],
+  },
+});
+
+test.each<[string, ObservedCluster, string, number]>([
+  ['a sound cluster', healthy, 'yes', 1],
+  ['a lost master', without('m3', false), 'yes, but degraded (without m3)', 0],
+  ['a master that only Barque cannot reach', without('m3', true), 'unknown', 0],
+  [
+    'one API server that is down',
+    observedCluster(observedHost('m2', { apiServer: down })),
+    'yes, but degraded (without the API server on m2)',
+    1,
+  ],
+  [
+    'no API server',
+    observedCluster(...masters.map((name) => observedHost(name, { apiServer: down }))),
+    'no (without the API server; the scheduler; the controller manager)',
+    0,
+  ],
+  [
+    'a full etcd',
+    observedCluster(observedHost('m1', { etcdStatus: etcdStatus({ alarms: ['NOSPACE'] }) })),
+    'no (without writes to etcd)',
+    1,
+  ],
+  ['a CNI pod that is not Ready', withPod('calico-node-x', 'w1'), 'yes, but degraded (without the pod network on w1)', 1],
+  ['another pod that is not Ready', withPod('metrics-server-x', 'w1'), 'yes', 1],
+])('%s', (_, cluster, answer, tolerates) => {
+  const { health } = judge(cluster);
+  expect([formatAvailability(health.availability, 'en'), health.tolerates]).toEqual([answer, tolerates]);
+});
+
+test('the master on which a kubelet or another API server depends is named', () => {
+  const losses = (cluster: ObservedCluster) =>
+    judge(cluster).health.masters.flatMap(({ host, survives, lacks }) =>
+      survives === 'yes' ? [] : [[host, ...lacks].join(' ')],
+    );
+  const pinned = observedHost('w1', { kubeletServer: { url: 'https://10.0.0.12:6443', address: '10.0.0.12' } });
+  expect(losses(observedCluster(pinned))).toEqual(['m2 endpoint']);
+  const oneMember = masters.map((name) => observedHost(name, { etcdServers: ['10.0.0.13'] }));
+  expect(losses(observedCluster(...oneMember))).toEqual(['m3 api-server endpoint scheduler controller-manager']);
+});
+
+test('an etcd that was not found works, since the API does, but its redundancy is unknown', () => {
+  const elsewhere = { etcd: undefined, etcdStatus: undefined, etcdServers: ['10.0.1.1', '10.0.1.2', '10.0.1.3'] };
+  const { availability, masters: losses } = judge(
+    observedCluster(...masters.map((name) => observedHost(name, elsewhere))),
+  ).health;
+  expect([availability.state, ...losses.map(({ survives }) => survives)]).toEqual(['working', 'unknown', 'unknown', 'unknown']);
+});
+
+test('a host comes back from a reboot unless a finding says otherwise, or doubts it', () => {
+  const expired = observedHost('m1', { certificates: [certificate('/etc/kubernetes/pki/apiserver.crt', -1)] });
+  const disabled = observedHost('m2', {}, 'unit kubelet.service UnitFileState=disabled');
+  const swap = observedHost('w1', {}, 'fstab /dev/b none swap sw 0 0');
+  expect(judge(observedCluster(expired, disabled, swap)).health.reboots.map(({ comesBack }) => comesBack)).toEqual([
+    'no',
+    'no',
+    'yes',
+    'unknown',
+  ]);
+});
+
+test('the advice names only what an adopted cluster can have', () => {
+  const advise = (cluster: ObservedCluster) => recommendActions(statusOf(cluster)).map(({ kind }) => kind);
+  const silent = masters.map((name) => observedHost(name, { apiServer: down }));
+  expect(advise(observedCluster(...silent))).toEqual(['inspect']);
+  expect(advise(without('m3', false))).toEqual(['inspect', 'back-up']);
+  const certificates = [certificate('/etc/kubernetes/pki/apiserver.crt', -1)];
+  expect(advise(observedCluster(...silent.map((host) => ({ ...host, certificates }))))[0]).toBe('renew');
+});

@@ -1,0 +1,111 @@
+import { parseBackupTime } from '../cluster/backups/backup.ts';
+import type { HealthReport } from '../cluster/health-report.ts';
+import type { ClusterState, UnavailableNode } from '../cluster/state.ts';
+import { type ApiStatus, type ClusterStatus, clusterStatus, type HostStatus, type MemberStatus } from '../cluster/status.ts';
+import { etcdAlarm } from '../model/observed.ts';
+import type { Problem } from '../problems/problem.ts';
+import type { Assessment, FindingCode } from './assessment.ts';
+import { findSplit, isMemberUnknown } from './etcd.ts';
+import { etcdQuotaOf } from './layout.ts';
+import { findScheduledSnapshots, isMaster, type ObservedCluster, type ObservedHost } from './observed.ts';
+import type { AdoptedHost } from './stored.ts';
+
+export interface AdoptedStatusInput {
+  readonly cluster: ObservedCluster;
+  readonly assessment: Assessment;
+  readonly health: HealthReport;
+  /** The names of the cluster's backups in the workspace, the newest first. */
+  readonly backups: readonly string[];
+  /** Why hosts were not reached. */
+  readonly problems: readonly Problem[];
+}
+
+const unavailabilityByCode: Partial<Record<FindingCode, UnavailableNode['how']>> = {
+  'host-unreachable': 'unreached',
+  'nodes-not-ready': 'not-ready',
+  'api-down': 'api-silent',
+  'etcd-down': 'etcd-away',
+};
+
+function deriveState({ hosts }: ObservedCluster, { findings }: Assessment): ClusterState {
+  const has = (wanted: FindingCode) => findings.some(({ code }) => code === wanted);
+  if (has('data-replaced')) return { kind: 'split', said: [] };
+  const isRejected = has('certificates-expired') && hosts.some(({ apiServer }) => apiServer?.ok === false && apiServer.isUnknown);
+  if (!hosts.some(({ apiServer }) => apiServer?.ok)) return { kind: isRejected ? 'locked-out' : 'silent', said: [] };
+  const away = findings.flatMap(({ code, hosts: names }) => {
+    const how = unavailabilityByCode[code];
+    return how ? names.map((host) => [host, { host, how }] as const) : [];
+  });
+  return away.length === 0 ? { kind: 'standing' } : { kind: 'degraded', away: [...new Map(away).values()] };
+}
+
+function describeMember(cluster: ObservedCluster, observed: ObservedHost): MemberStatus {
+  const { entry, etcd, etcdStatus: status } = observed;
+  const host = entry.name;
+  if (!status?.ok) return { host, state: isMemberUnknown(cluster, observed) ? 'unknown' : 'silent' };
+  const alarms = etcdAlarm.options.filter((alarm) => status.alarms.includes(alarm));
+  const isHealthy = status.hasLeader && alarms.length === 0 && findSplit(cluster)?.strays.includes(host) !== true;
+  return {
+    ...{ host, state: isHealthy ? 'healthy' : 'unhealthy', leads: status.isLeader, version: status.version },
+    ...{ revision: status.revision, dbSize: status.sizeBytes, quota: etcdQuotaOf(etcd), ...(alarms.length > 0 && { alarms }) },
+  };
+}
+
+/** An adopted cluster's status, in the form that the console shows. A host that runs only etcd is no node, so it is only under `etcd`. */
+export function buildAdoptedStatus({ cluster, assessment, health, backups, problems }: AdoptedStatusInput): ClusterStatus {
+  const { hosts, unreachable, objects } = cluster;
+  const at = Date.parse(assessment.at);
+  const nodeNames = new Set(objects?.nodes.map(({ name }) => name));
+  const describeHost = (
+    { name, address, addresses: [nodeAddress = address], roles }: AdoptedHost,
+    reached: boolean,
+  ): HostStatus[] =>
+    roles.length === 1 && roles[0] === 'etcd'
+      ? []
+      : [
+          {
+            ...{ name, address, ...(nodeAddress !== address && { nodeAddress }), reached, belongs: reached ? 'here' : 'unknown' },
+            ...{ roles: roles.filter((role) => role !== 'etcd'), ...(nodeNames.has(name) && { hostname: name }) },
+          },
+        ];
+  const awayWith = (role: 'master' | 'etcd') =>
+    unreachable.flatMap(({ entry }) => (entry.roles.includes(role) ? [{ host: entry.name, state: 'unknown' as const }] : []));
+  const describeApi = ({ entry, apiServer }: ObservedHost): ApiStatus => ({
+    host: entry.name,
+    state: apiServer?.ok ? 'answers' : apiServer?.isUnknown ? 'unknown' : 'silent',
+  });
+  const [expiring] = hosts
+    .flatMap(({ entry, certificates }) => certificates.map((one) => ({ ...one, host: entry.name })))
+    .filter(({ users }) => users.length > 0)
+    .sort((a, b) => a.notAfter - b.notAfter);
+  const { newest } = findScheduledSnapshots(cluster, at);
+  const isScheduled = hosts.some(({ probe }) => probe.backupIntervalHours !== undefined);
+  const overdue = assessment.findings.some(({ code }) => code === 'backup-overdue');
+  const isoOf = (time: number) => new Date(time).toISOString();
+  return clusterStatus.parse({
+    ...{ at, state: deriveState(cluster, assessment), health, problems: [...problems], skipped: [], etcdDisks: [] },
+    hosts: [
+      ...hosts.flatMap(({ entry }) => describeHost(entry, true)),
+      ...unreachable.flatMap(({ entry }) => describeHost(entry, false)),
+    ],
+    nodes: objects?.nodes.map(({ name, address = '', isReady, isCordoned, version }) => ({
+      ...{ name, uid: '', ready: isReady, address, version: `v${version}` },
+      ...(isCordoned && { cordoned: true }),
+    })),
+    etcd: [...hosts.flatMap((host) => (host.etcd ? [describeMember(cluster, host)] : [])), ...awayWith('etcd')],
+    apiServers: [...hosts.filter(isMaster).map(describeApi), ...awayWith('master')],
+    backups: backups.slice(0, 100).map((name) => ({ name, at: parseBackupTime(name), former: false })),
+    ...(isScheduled && {
+      scheduled: { overdue, ...(newest && { latest: { host: newest.host, at: parseBackupTime(newest.name) } }) },
+    }),
+    ...(expiring && {
+      expires: {
+        certificate: expiring.path,
+        host: expiring.host,
+        from: isoOf(expiring.notBefore),
+        until: isoOf(expiring.notAfter),
+      },
+    }),
+    adopted: { endpoint: assessment.endpoint },
+  } satisfies ClusterStatus);
+}

@@ -1,0 +1,52 @@
+// The answers of the health check, from the findings of either probe: that of a deployed cluster, or that of an adopted one.
+import { allOf, type Answer, type ControlPlanePart, type HealthReport } from '../cluster/health-report.ts';
+import { assessAvailability, findAffected } from './availability.ts';
+import { type Diagnosis, toHealthFinding, uncover } from './diagnosis.ts';
+import { assessMasterLosses, componentsWithout, type ControlPlane, countTolerableLosses } from './redundancy.ts';
+
+/** The most severe first. */
+export const severities = ['critical', 'warning', 'unknown', 'advice'] as const;
+const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', advice: 'healthy' } as const;
+
+export const sortBySeverity = (diagnoses: readonly Diagnosis[]): Diagnosis[] =>
+  diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
+
+/** Whether the host of a finding would not come back from a reboot. */
+const preventsReboot = ({ question, severity, blocksRestart, blocksReboot }: Diagnosis): boolean =>
+  (question === 'reboot' && severity !== 'advice') || blocksRestart === true || blocksReboot === true;
+
+export interface ReportScope {
+  /** Undefined if the masters are not one cluster. */
+  readonly plane: ControlPlane | undefined;
+  /** What was seen to work now, where the masters' components do not show it. */
+  readonly seen?: Partial<Record<ControlPlanePart, Answer>>;
+  readonly masters: readonly string[];
+  /** The nodes that have joined. */
+  readonly nodes: readonly string[];
+  readonly hosts: readonly string[];
+  readonly isInspected: (host: string) => boolean;
+}
+
+/** @param sorted the findings, the most severe first */
+export function buildHealthReport(sorted: readonly Diagnosis[], scope: ReportScope): HealthReport {
+  const { plane, seen, masters, nodes, hosts, isInspected } = scope;
+  const wontReboot = new Set(
+    uncover(sorted)
+      .filter(preventsReboot)
+      .map((one) => one.problem.host),
+  );
+  const inDoubt = new Set(sorted.filter(({ doubtsReboot }) => doubtsReboot).map((one) => one.problem.host));
+  const survivesReboot = (host: string): Answer =>
+    wontReboot.has(host) ? 'no' : isInspected(host) && !inDoubt.has(host) ? 'yes' : 'unknown';
+  const faults = sorted.filter(({ question, severity }) => question === 'works' && severity !== 'advice');
+  const parts = plane && { ...componentsWithout(plane, []), ...seen };
+  return {
+    verdict: verdicts[sorted[0]?.severity ?? 'advice'],
+    works: allOf([...faults.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')), ...Object.values(parts ?? {})]),
+    availability: assessAvailability(sorted, parts, nodes),
+    masters: plane ? assessMasterLosses(plane) : masters.map((host) => ({ host, survives: 'unknown', lacks: [] })),
+    tolerates: plane ? countTolerableLosses(plane) : 0,
+    reboots: hosts.map((host) => ({ host, comesBack: survivesReboot(host) })),
+    findings: sorted.map((one) => toHealthFinding(one, findAffected(one))),
+  };
+}
