@@ -66,7 +66,9 @@ export const adopt = {
     z.strictObject({ dir: path }),
     cluster.extend({
       latest: assessment.optional(),
-      backups: z.array(z.strictObject({ name: z.string(), at: instant, size: z.number(), kubernetes: z.string() })),
+      backups: z.array(
+        z.strictObject({ name: z.string(), at: instant, path: z.string(), size: z.number(), kubernetes: z.string() }),
+      ),
     }),
   ),
   'adopt.assess': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [asked, assessed])),

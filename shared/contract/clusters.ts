@@ -88,8 +88,8 @@ export const savedBackup = z.strictObject({
   path: z.string().describe('the directory of the backup'),
   size: z.number().describe('the size of the snapshot, in bytes'),
   kubernetes: z.string(),
-  nodes: z.int().optional().describe('absent for an adopted cluster'),
-  tested: z.boolean().optional().describe('whether its test restore succeeded; absent for an adopted cluster'),
+  nodes: z.int(),
+  tested: z.boolean().describe('whether its test restore succeeded'),
   operation: z.string().optional().describe('the operation whose run saved it; absent if an earlier release did'),
   former: z.boolean().describe('whether it is from an earlier cluster of this workspace, since deleted or re-created'),
 });
@@ -141,7 +141,7 @@ export const clusters = {
   /** Resets the draft of a deployed cluster to the applied spec, but keeps its logins. */
   'clusters.discard': call(z.strictObject({ dir: path }), draft),
   /** The backups in the workspace, newest first. Contacts no host. */
-  'backups.list': call(z.strictObject({ dir: path, withAdopted }), z.array(savedBackup)),
+  'backups.list': call(z.strictObject({ dir: path }), z.array(savedBackup)),
   /** A backup's folder as a tar archive, in chunks that are each base64. The snapshot stays encrypted. */
   'backups.read': stream(z.strictObject({ dir: path, name: backupName }), z.strictObject({ content: z.string() })),
   /** Deletes a backup from the workspace. Its key stays in the vault. */

@@ -117,7 +117,7 @@ test.skipIf(browser === undefined)(
       await confirm('Release');
       await page.getByRole('link', { name: adoptMessages.en.toStart }).click();
       await page.getByRole('link', { name: 'cluster-127-0-0-1' }).waitFor();
-      expect(await page.getByRole('link', { name: 'practice-adopted' }).count()).toBe(0);
+      await page.getByRole('link', { name: 'practice-adopted' }).waitFor({ state: 'detached' });
     } finally {
       await close();
     }

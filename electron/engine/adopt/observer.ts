@@ -39,7 +39,10 @@ export function createAdoptedObserver(
     return { ...status, problems: status.problems.map((one) => maskProblem(one, maskSecrets)) };
   };
   return {
-    poll: (signal) => poll(signal).catch((error: unknown) => Promise.reject(maskError(error, maskSecrets))),
+    poll: (signal) =>
+      poll(signal).catch((error: unknown) => {
+        throw maskError(error, maskSecrets);
+      }),
     retryHosts: (hosts) => {
       for (const [name, problems] of failures) {
         if (!problems.some(({ host = '' }) => hosts.includes(host))) continue;

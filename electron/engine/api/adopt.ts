@@ -84,12 +84,7 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
     'adopt.open': async ({ dir }) => {
       const workspace = await open(dir);
       await file.remember(workspace.dir);
-      const backups = (await listAdoptedBackupSummaries(workspace)).map(({ name, at, size, kubernetes }) => ({
-        name,
-        at,
-        size,
-        kubernetes,
-      }));
+      const backups = await listAdoptedBackupSummaries(workspace);
       return { ...describe(workspace), latest: await readAssessment(workspace), backups };
     },
     'adopt.assess': ({ dir }, signal) =>

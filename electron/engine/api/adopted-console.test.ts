@@ -63,7 +63,7 @@ test('its operations are previewed and run like any other, and a release takes i
   for await (const item of api['operations.preview']({ dir, order }, signal)) preview.push(item);
   expect(preview.at(-1)).toMatchObject({ type: 'plan', impact: {} });
   expect(await run(site, order)).toMatchObject({ outcome: 'success' });
-  expect(await api['backups.list']({ dir, withAdopted: true }, signal)).toMatchObject([{ name: order.name }]);
+  expect((await api['adopt.open']({ dir }, signal)).backups).toMatchObject([{ name: order.name }]);
   expect(await run(site, { operation: 'shut-down' })).toMatchObject({
     outcome: 'failed',
     problems: [{ code: 'adopt.unsupported' }],

@@ -7,7 +7,6 @@ import { createDraftWorkspace, currentDraft } from '../use-cases/drafts.ts';
 import { protectVault, secretNames, setSecret } from '../use-cases/vault.ts';
 import { readRecord } from '../workspace/record.ts';
 import { readAdopted } from '../adopt/store.ts';
-import { listAdoptedBackupSummaries } from '../adopt/summary.ts';
 import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import { clusterSummary } from '../use-cases/run-history.ts';
 import type { EngineState } from './engine-state.ts';
@@ -48,10 +47,7 @@ export const clusterCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, 
     },
     'clusters.pending': async ({ dir }) => listPendingChanges(await workspaces.get(dir)),
     'clusters.discard': async ({ dir }) => discardPending(await workspaces.get(dir)),
-    'backups.list': async ({ dir, withAdopted }) => {
-      const workspace = await (withAdopted ? workspaces.getAny(dir) : workspaces.get(dir));
-      return isAdopted(workspace) ? listAdoptedBackupSummaries(workspace) : listBackupSummaries(workspace);
-    },
+    'backups.list': async ({ dir }) => listBackupSummaries(await workspaces.get(dir)),
     'backups.read': async function* ({ dir, name }, signal) {
       for await (const bytes of readBackupArchive(await workspaces.get(dir), name, signal))
         yield { content: bytes.toString('base64') };

@@ -4,6 +4,7 @@ import { formatByteSize } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { RunExtension } from '../operations/extensions.ts';
+import { listBackups } from '../../store/backups.ts';
 import { backupMessages } from './words.ts';
 
 export const backUpRun: RunExtension = { Result: SavedBackup };
@@ -12,9 +13,9 @@ export const backUpRun: RunExtension = { Result: SavedBackup };
 function SavedBackup({ run: { backup } }: { readonly run: RunName }) {
   const messages = useMessages(backupMessages);
   const language = useLanguage();
-  const dir = useCluster(({ summary }) => summary.dir);
-  const [backups] = useCall(`${dir} ${backup ?? ''}`, async (engine, signal) =>
-    backup === undefined ? [] : engine['backups.list']({ dir, withAdopted: true }, signal),
+  const summary = useCluster((state) => state.summary);
+  const [backups] = useCall(`${summary.dir} ${backup ?? ''}`, async (engine, signal) =>
+    backup === undefined ? [] : listBackups(engine, summary, signal),
   );
   const created = backups.state === 'answered' ? backups.answer.find(({ name }) => name === backup) : undefined;
   if (created === undefined) return null;

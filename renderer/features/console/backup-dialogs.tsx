@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { maxDownloadBytes } from '../../../shared/cluster/backups/backup.ts';
-import type { SavedBackup } from '../../../shared/contract/clusters.ts';
 import { type Impact, nameGuard } from '../../../shared/operations/impact.ts';
 import { useAction } from '../../api/use-action.ts';
 import { FormDialog } from '../../components/form-dialog.tsx';
@@ -10,10 +9,11 @@ import { saveBytes } from '../../components/save-file.ts';
 import { formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
+import type { ListedBackup } from '../../store/backups.ts';
 import { pageMessages } from './words.ts';
 
 interface Props {
-  readonly backup: SavedBackup;
+  readonly backup: ListedBackup;
   readonly close: () => void;
 }
 

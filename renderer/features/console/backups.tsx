@@ -1,7 +1,6 @@
 import { Button } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
 import { minorOf } from '../../../shared/catalog/upgrade-path.ts';
-import type { SavedBackup } from '../../../shared/contract/clusters.ts';
 import { describeBackupReason } from '../../../shared/operations/backup-reason.ts';
 import { isAllowedInState } from '../../../shared/operations/requests.ts';
 import { useCall } from '../../api/use-call.ts';
@@ -20,6 +19,7 @@ import { useUnavailability } from '../../store/use-availability.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { AdoptedSchedule } from '../adopt/panels.tsx';
+import { listBackups, type ListedBackup } from '../../store/backups.ts';
 import { useScheduledSnapshots } from './snapshots.tsx';
 import { DeleteBackup, DownloadBackup } from './backup-dialogs.tsx';
 import { pageMessages } from './words.ts';
@@ -31,10 +31,11 @@ export function Backups() {
   const title = useMessages(consolePages.backups.title);
   const messages = useMessages(consoleMessages).backups;
   const language = useLanguage();
-  const { dir, stands: isDeployed, run, adopted } = useCluster(({ summary }) => summary);
+  const summary = useCluster((state) => state.summary);
+  const { dir, stands: isDeployed, run, adopted } = summary;
   const status = useLiveStatus().snapshot?.status;
   const [backups, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
-    engine['backups.list']({ dir, withAdopted: true }, signal),
+    listBackups(engine, summary, signal),
   );
   const clusterExists = isDeployed && status?.state.kind !== 'absent';
   const snapshots = useScheduledSnapshots(status?.scheduled);
@@ -112,12 +113,12 @@ function BackupTable({
   mayRestore,
   onDeleted,
 }: {
-  readonly backups: readonly SavedBackup[];
+  readonly backups: readonly ListedBackup[];
   readonly mayRestore: boolean;
   readonly onDeleted: () => void;
 }) {
   const labels = useMessages(pageMessages).backups;
-  const [dialog, setDialog] = useState<{ readonly action: 'download' | 'delete'; readonly backup: SavedBackup }>();
+  const [dialog, setDialog] = useState<{ readonly action: 'download' | 'delete'; readonly backup: ListedBackup }>();
   const messages = useMessages(consoleMessages).backups;
   const language = useLanguage();
   const cluster = useCluster(({ summary }) => summary.name);

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import { adoptedOnlyRequest } from '../../../shared/operations/adopted/requests.ts';
 import type { OperationDialogRequest } from '../../store/cluster.ts';
 import { useCluster, useIsAdopted } from '../../store/use-cluster.tsx';
 import { AddNodesDialog } from './add-nodes-dialog.tsx';
@@ -27,9 +28,10 @@ const isCustom = (
 export function RequestedOperationDialog({ dialogRequest }: { readonly dialogRequest: OperationDialogRequest }) {
   const openDialog = useCluster((state) => state.openDialog);
   const close = () => openDialog(undefined);
-  // an adopted cluster has one kind of renewal, so there is nothing to choose
-  if (useIsAdopted() && dialogRequest.operation === 'renew')
-    return <OperationDialog request={{ operation: 'renew' }} close={close} />;
+  const isAdopted = useIsAdopted();
+  // these have nothing to choose on an adopted cluster
+  const plain = isAdopted ? adoptedOnlyRequest.safeParse(dialogRequest).data : undefined;
+  if (plain) return <OperationDialog request={plain} close={close} />;
   return isCustom(dialogRequest) ? (
     <CustomDialog<CustomDialogOperation> dialogRequest={dialogRequest} close={close} />
   ) : (

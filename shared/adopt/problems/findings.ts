@@ -237,7 +237,7 @@ const consequences = {
 type Params = { finding: keyof typeof findingTexts; bearing: keyof typeof consequences; details: string[] };
 
 const describe = (language: Language, separator: string) => (p: Params) => {
-  const [what = '', remedy = ''] = findingTexts[p.finding][language];
+  const [what, remedy] = findingTexts[p.finding][language];
   return { what, found: p.details.join(separator), expected: consequences[p.bearing][language], remedies: [remedy] };
 };
 

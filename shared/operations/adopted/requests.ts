@@ -1,7 +1,7 @@
 // The operations of an adopted cluster, as the UI offers them.
 import { z } from 'zod';
 import type { Language } from '../../model/language.ts';
-import { renewOperation } from '../renew/definition.ts';
+import { renew } from '../operations.ts';
 import { type OperationRequest, operationRequest, type RunOperation } from '../requests.ts';
 import { releaseOperation, scheduleBackupOperation, undoRestoreOperation } from './definition.ts';
 
@@ -24,8 +24,8 @@ export type AdoptedOperation = keyof typeof adoptedFields;
 export const worksOnAdopted = (operation: string): operation is AdoptedOperation => Object.hasOwn(adoptedFields, operation);
 
 /** The requests that `operations.begin` takes only for an adopted cluster. */
-const adoptedOnlyRequest = z.discriminatedUnion('operation', [
-  renewOperation.request.pick({ operation: true }),
+export const adoptedOnlyRequest = z.discriminatedUnion('operation', [
+  renew.request.pick({ operation: true }),
   scheduleBackupOperation.request,
   undoRestoreOperation.request,
   releaseOperation.request,

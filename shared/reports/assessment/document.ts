@@ -65,7 +65,7 @@ export function assessmentTables({ assessment, availability }: Assessed, languag
       title: msg.findings,
       head: msg.findingsHead,
       rows: assessment.findings.map(({ code, severity, hosts, details }) => {
-        const [what = '', remedy = ''] = findingTexts[code][language];
+        const [what, remedy] = findingTexts[code][language];
         return [msg.severities[severity], what, list(hosts), list(details), remedy];
       }),
     },

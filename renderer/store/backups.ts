@@ -1,0 +1,13 @@
+import type { ClusterSummary, SavedBackup } from '../../shared/contract/clusters.ts';
+import type { Engine } from '../api/engine.tsx';
+
+/** An adopted cluster's backups record less. */
+export type ListedBackup = Pick<SavedBackup, 'name' | 'at' | 'path' | 'size' | 'kubernetes'> & Partial<SavedBackup>;
+
+/** The backups in the workspace, the newest first. */
+export const listBackups = async (
+  engine: Engine,
+  { dir, adopted }: ClusterSummary,
+  signal: AbortSignal,
+): Promise<ListedBackup[]> =>
+  adopted ? (await engine['adopt.open']({ dir }, signal)).backups : engine['backups.list']({ dir }, signal);
