@@ -66,7 +66,7 @@ export const clusterRecord = z.strictObject({
   nodes: z.array(nodeIdentity).min(1),
   /** The complete spec, with all defaults, as it was last applied. */
   spec: clusterSpec,
-  /** Partially applied specs: later runs started to apply them to the existing nodes, and did not finish. */
+  /** Partially applied specs: later runs started to apply them to the existing nodes, and did not finish. That of the latest apply is last. */
   attempted: z.array(clusterSpec).optional(),
   /** The ids of the steps that the user skipped. The next apply retries them. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
@@ -116,6 +116,12 @@ export const isFromPreviousCluster = (
 /** The last applied spec, followed by the partially applied ones. */
 export const listRecordedSpecs = (record: ClusterRecord | undefined): ClusterSpec[] =>
   record === undefined ? [] : [record.spec, ...(record.attempted ?? [])];
+
+/** The settings of the apply that is unfinished; undefined if it changes none. A spec without the joining nodes is a restored backup's. */
+export function findUnfinishedSpec({ attempted = [], nodes }: ClusterRecord): ClusterSpec | undefined {
+  const latest = attempted.at(-1);
+  return nodes.every(({ name }) => latest?.nodes.some((node) => node.name === name)) ? latest : undefined;
+}
 
 export const identityOf = (record: Pick<ClusterRecord, 'nodes'> | undefined, name: string): NodeIdentity | undefined =>
   record?.nodes.find((node) => node.name === name);

@@ -51,6 +51,8 @@ it('an upgrade rollback validates before it resets, resumes after each run, and 
     if (remaining[0] !== 'deploy') continue;
     // the empty cluster is neither healthy nor worth a backup
     const pending = { code: 'restore.pending', params: { name: backup } };
+    const { health } = await practice.readStatus(spec);
+    expect([health?.verdict, health?.findings[0]?.problem]).toMatchObject(['at-risk', pending]);
     await expect(practice.operate({ operation: 'back-up', name: '20260202-000000' }, { spec })).rejects.toMatchObject({
       problems: [pending],
     });

@@ -158,8 +158,10 @@ export function recordAtDeployStart(site: Site, before: ClusterRecord | undefine
 }
 
 /** Adds a spec to the record's `attempted`: the specs whose apply has started but not finished. */
-const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): ClusterSpec[] =>
-  attempted.some((one) => isDeepStrictEqual(one, spec)) ? attempted : [...attempted, spec];
+const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): ClusterSpec[] => [
+  ...attempted.filter((one) => !isDeepStrictEqual(one, spec)),
+  spec,
+];
 
 /** The record after a successful deployment. */
 export const recordAfterDeploy = (

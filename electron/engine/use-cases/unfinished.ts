@@ -1,6 +1,6 @@
 // Continuing an operation that the record lists as unfinished, whichever copy of the workspace began it.
 import { withNewestOperations } from '../../../shared/cluster/generation.ts';
-import { type ClusterRecord, isDeployed, type UnfinishedRun } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, findUnfinishedSpec, isDeployed, type UnfinishedRun } from '../../../shared/cluster/record.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { type BundleFields, needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
@@ -61,7 +61,7 @@ export async function findRequestToResume(
   const request = unfinished && (await readUnfinishedRequest(workspace, unfinished));
   if (unfinished === undefined || request === undefined) return latest?.request;
   // an apply's settings are in the record; other runs may have changed the spec since it was requested
-  const attempted = request.operation === 'deploy' ? record.attempted?.at(-1) : undefined;
+  const attempted = request.operation === 'deploy' ? findUnfinishedSpec(record) : undefined;
   // a node that is being replaced is only in the workspace's spec
   const nodeNames = parseSpecOrThrow(await workspace.readSpec()).nodes.map(({ name }) => name);
   return {

@@ -4,6 +4,7 @@ import { buildTestBundle, clusterUid, buildAllFacts, type FixtureOptions, buildT
 import type { HostFacts } from '../../model/facts.ts';
 import type { HostView } from '../../model/observed.ts';
 import { barqueLayout } from '../../model/layout.ts';
+import { findUnfinishedSpec } from '../../cluster/record.ts';
 import { problem } from '../../problems/problem.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
@@ -257,6 +258,19 @@ describe('the plan of a restore', () => {
     expect(updatedRecord?.attempted).toHaveLength(1);
     expect(updatedRecord && recordAtStart?.(updatedRecord).attempted).toHaveLength(1);
     expect(planWith(restore, buildCluster(), request, noneRestored).recordAtStart?.(changed.record).attempted).toBeUndefined();
+  });
+
+  test("an unfinished apply is resumed with its own settings afterwards, not with the backup's", () => {
+    const { spec } = buildCluster();
+    const withPorts = (nodePorts: string) => ({ ...spec, network: { ...spec.network, nodePorts } });
+    const cluster = buildCluster({}, { backup: { record: buildTestRecord(withPorts('20000-22767')) } });
+    const { recordAtStart = (record) => record } = planWith(restore, cluster, request, noneRestored);
+    const wanted = withPorts('25000-27767');
+    expect(findUnfinishedSpec(recordAtStart({ ...cluster.record, attempted: [wanted] }))).toEqual(wanted);
+    const joining = cluster.record.nodes.slice(-1).map((node) => ({ ...node, name: 'new', joined: false }));
+    expect(
+      findUnfinishedSpec(recordAtStart({ ...cluster.record, nodes: [...cluster.record.nodes, ...joining] })),
+    ).toBeUndefined();
   });
 
   test("is refused for another cluster's backup, a mistyped cluster name, an unknown backup, a full disk or no master", () => {

@@ -198,13 +198,14 @@ function findChangedSettings(backup: Backup, current: ClusterRecord): Difference
 
 /**
  * Settings stored in Kubernetes revert to the backup's. Records its spec as attempted, so that the next apply reconciles them.
+ * It comes first, because an unfinished apply is resumed with the last.
  */
 function markSettingsAttempted(backup: Backup, record: ClusterRecord): ClusterRecord {
   const { attempted = [] } = record;
   const backupSpecJson = JSON.stringify(backupSpec(backup, record));
   const isRecorded = attempted.some((one) => JSON.stringify(one) === backupSpecJson);
   return !isRecorded && findChangedSettings(backup, record).some((difference) => isMutableSetting(findChangePolicy(difference)))
-    ? { ...record, attempted: [...attempted, backupSpec(backup, record)] }
+    ? { ...record, attempted: [backupSpec(backup, record), ...attempted] }
     : record;
 }
 
