@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { recommendActions } from '../cluster/advice.ts';
 import { formatAvailability } from '../health/problems/labels.ts';
+import { limits } from '../model/limits.ts';
 import { problem } from '../problems/problem.ts';
 import { assess } from './assess.ts';
 import { certificate, etcdStatus, now, observedCluster, observedHost } from './observed.fixture.ts';
@@ -99,4 +100,18 @@ test('the advice names only what an adopted cluster can have', () => {
   expect(advise(without('m3', false))).toEqual(['inspect', 'back-up']);
   const certificates = [certificate('/etc/kubernetes/pki/apiserver.crt', -1)];
   expect(advise(observedCluster(...silent.map((host) => ({ ...host, certificates }))))[0]).toBe('renew');
+});
+
+test('a quota that is turned off, and more failing nodes than Barque manages, still give a status', () => {
+  const nodes = Array.from({ length: 2 * limits.nodes }, (_, n) => ({
+    ...{ name: `w\u001b${n}`, address: undefined, isReady: false },
+    ...{ isCordoned: false, version: '', runtime: '' },
+  }));
+  const { etcd } = observedHost('m1');
+  const cluster = observedCluster(
+    observedHost('m1', { etcd: etcd && { ...etcd, flags: new Map([['quota-backend-bytes', '-1']]) } }),
+  );
+  const status = statusOf({ ...cluster, objects: { uid: 'uid', pods: [], nodes } });
+  expect([status.state.kind, JSON.stringify(status).includes('etcd-nearly-full')]).toEqual(['degraded', false]);
+  expect(JSON.stringify(status)).not.toContain('\\u001b');
 });

@@ -5,6 +5,7 @@ import type { Diagnosis } from '../health/diagnosis.ts';
 import { componentsWithout, type ControlPlane, type MasterComponentHealth } from '../health/redundancy.ts';
 import { buildHealthReport, sortBySeverity } from '../health/report.ts';
 import { hostText } from '../model/host-text.ts';
+import { limits } from '../model/limits.ts';
 import { problem } from '../problems/problem.ts';
 import { type FindingCode, findingKinds, type Observation, severityOf } from './assessment.ts';
 import { countEtcdMembers, findSplit, isMemberUnknown, isOwnAddress } from './etcd.ts';
@@ -25,7 +26,9 @@ function findLoss(cluster: ObservedCluster, [code, host, name = '']: Observation
   if (code === 'etcd-alarm') return { affects: 'writes', hosts: [] };
   if (code === 'data-replaced') {
     const strays = findSplit(cluster)?.strays;
-    return strays ? { affects: 'etcd-member', hosts: host === undefined ? [...strays] : [host] } : { affects: 'quorum' };
+    return strays
+      ? { affects: 'etcd-member', hosts: (host === undefined ? strays : [host]).map((one) => hostText().parse(one)) }
+      : { affects: 'quorum' };
   }
   const named = findAffectedByName(name);
   if (code === 'component-stopped') return { affects: named ?? 'node' };
@@ -36,7 +39,9 @@ function findLoss(cluster: ObservedCluster, [code, host, name = '']: Observation
 /** One finding for all observations of a kind on a host, unless they cost different things. */
 function toDiagnoses(cluster: ObservedCluster, observations: readonly Observation[]): Diagnosis[] {
   const groups = new Map<string, [Observation, ...Observation[]]>();
-  for (const one of observations) {
+  // the API may list any number of nodes
+  const named = new Set([...new Set(observations.flatMap(([, host]) => host ?? []))].slice(0, limits.nodes));
+  for (const one of observations.filter(([, host]) => host === undefined || named.has(host))) {
     const key = JSON.stringify([one[0], one[1], severityOf(one), findLoss(cluster, one).affects]);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [one]);

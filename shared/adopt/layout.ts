@@ -106,8 +106,11 @@ export interface EtcdMember {
 }
 
 /** The limit of a member's database, in bytes. */
-export const etcdQuotaOf = (member: EtcdMember | undefined): number =>
-  Number(member?.flags.get('quota-backend-bytes')) || 2 ** 31;
+export function etcdQuotaOf(member: EtcdMember | undefined): number {
+  const quota = Number(member?.flags.get('quota-backend-bytes'));
+  // a negative value turns the quota off
+  return quota < 0 ? Number.MAX_SAFE_INTEGER : Number.isSafeInteger(quota) && quota > 0 ? quota : 2 ** 31;
+}
 
 export function findEtcdMember({ processes, units }: HostProbe, pods: StaticPods): EtcdMember | undefined {
   // a script that starts etcd may be named etcd too

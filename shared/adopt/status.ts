@@ -2,6 +2,7 @@ import { parseBackupTime } from '../cluster/backups/backup.ts';
 import type { HealthReport } from '../cluster/health-report.ts';
 import type { ClusterState, UnavailableNode } from '../cluster/state.ts';
 import { type ApiStatus, type ClusterStatus, clusterStatus, type HostStatus, type MemberStatus } from '../cluster/status.ts';
+import { limits } from '../model/limits.ts';
 import { etcdAlarm } from '../model/observed.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { Assessment, FindingCode } from './assessment.ts';
@@ -36,7 +37,9 @@ function deriveState({ hosts }: ObservedCluster, { findings }: Assessment): Clus
     const how = unavailabilityByCode[code];
     return how ? names.map((host) => [host, { host, how }] as const) : [];
   });
-  return away.length === 0 ? { kind: 'standing' } : { kind: 'degraded', away: [...new Map(away).values()] };
+  return away.length === 0
+    ? { kind: 'standing' }
+    : { kind: 'degraded', away: [...new Map(away).values()].slice(0, limits.nodes) };
 }
 
 function describeMember(cluster: ObservedCluster, observed: ObservedHost): MemberStatus {
