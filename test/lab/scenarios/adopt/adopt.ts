@@ -12,6 +12,7 @@ import { until } from '../until.ts';
 import { certificateTools, day } from './certificates.ts';
 import { type AdoptedSite, awaitReady, buildForeignCluster, type ForeignCluster, kubectl, pkiOf } from './clusters.ts';
 import { checkDefrag, checkDrill, checkReboot, checkRelease } from './maintenance.ts';
+import { checkWorkloads, startWorkloads } from './workloads.ts';
 import { checkKilledRuns, checkLostMasters } from './interruptions.ts';
 
 const scenario = (cluster: ForeignCluster, shows: string): Scenario => ({
@@ -136,6 +137,7 @@ export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: read
     return Promise.resolve();
   });
 
+  await startWorkloads(site);
   await step('back up, and schedule backups', async () => {
     await onFirst(`${kubectl} create configmap before`);
     barque(['backup']);
@@ -198,5 +200,6 @@ export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: read
       3000,
     );
   });
+  await checkWorkloads(site);
   await checkRelease(site);
 }

@@ -8,6 +8,7 @@ import { until } from '../until.ts';
 import { certificateTools, day } from './certificates.ts';
 import { type AdoptedSite, awaitReady, kubectl } from './clusters.ts';
 import { checkRelease } from './maintenance.ts';
+import { checkWorkloads, startWorkloads } from './workloads.ts';
 
 /** Runs Barque, and calls `act` once, when a step with this prefix starts. */
 async function interrupt(
@@ -28,15 +29,11 @@ async function interrupt(
   return result;
 }
 
-/** Adopts the cluster, starts a workload with a disruption budget, and returns the command that restores a backup of that. */
-async function prepare({ stage, barque, adopt, directory, onFirst }: AdoptedSite): Promise<string[]> {
+/** Adopts the cluster, starts its workloads, and returns the command that restores a backup of that. */
+async function prepare(site: AdoptedSite): Promise<string[]> {
+  const { stage, barque, adopt, directory, onFirst } = site;
+  await startWorkloads(site);
   await stage.step('adopt, and back up', async () => {
-    const image = await onFirst(`${kubectl} -n kube-system get daemonset kube-proxy -o 'jsonpath={..image}'`);
-    const tolerations = [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }];
-    const patch = JSON.stringify({ spec: { template: { spec: { tolerations, terminationGracePeriodSeconds: 1 } } } });
-    await onFirst(`set -e; ${kubectl} create deployment shop --replicas 2 --image ${image} -- sleep 86400
-${kubectl} patch deployment shop -p '${patch}'
-${kubectl} create poddisruptionbudget shop --selector app=shop --min-available 1`);
     assert.equal(adopt().works, 'yes');
     barque(['backup']);
     await onFirst(`${kubectl} create configmap after`);
@@ -82,6 +79,7 @@ export async function checkKilledRuns(site: AdoptedSite): Promise<void> {
       [],
     );
   });
+  await checkWorkloads(site);
   await checkRelease(site);
 }
 
@@ -114,6 +112,6 @@ export async function checkLostMasters(site: AdoptedSite): Promise<void> {
     await awaitReady(stage, nodes);
     barque(['resume']);
     await onEach(['m2'], 'test ! -e /run/not-rebooted');
-    await onFirst(`${kubectl} rollout status deployment shop --timeout 60s`);
   });
+  await checkWorkloads(site);
 }
