@@ -39,10 +39,12 @@ const listFilesCommand = (except: readonly string[], format = '%p %y %m %U:%G %s
   return `find / /var /data -xdev \\( ${prune} \\) -prune -o ${varLibWithoutTime} -o -printf '${format}\\n' | sort`;
 };
 
+/** Units that start and stop by themselves: with a login, on demand, or late in a boot. */
+const passingUnits = ['user', 'run-user', 'systemd-hostnamed', 'NetworkManager-dispatcher', 'NetworkManager-wait-online'];
+
 const stateCommands = {
   addresses: 'ip -o address show | sed "s/valid_lft.*//"; ip route',
-  units:
-    "systemctl list-units --type=service,socket,mount --state=active --plain --no-legend | sed 's/ .*//' | grep -v -e '^user' -e '^run-user'",
+  units: `systemctl list-units --type=service,socket,mount --state=active --plain --no-legend | sed 's/ .*//' | grep -vE '^(${passingUnits.join('|')})'`,
   settings: 'uname -n; cat /proc/sys/net/ipv4/ip_forward /proc/swaps; ls -A /var/lib/barque 2>&1 || :',
 };
 
