@@ -71,6 +71,7 @@ verb_facts() {
   [ ! -f /etc/chrony/chrony.conf ] || grep -qE '^sourcedir.*/etc/chrony/sources\.d' /etc/chrony/chrony.conf || heading chrony-without-sources
   heading time-services && systemctl show -p Id -p UnitFileState -p ActiveState chronyd.service chrony.service systemd-timesyncd.service 2>/dev/null
   heading no-module
+  release=
   for module in overlay br_netfilter nf_conntrack vxlan ipip; do ! is_module_missing "$module" || echo "$module"; done
   heading programs
   for wanted; do
@@ -134,7 +135,7 @@ synced_writes() (
 # Whether the kernel module $1 is neither built in nor installed, or is disabled (`install MODULE /bin/false`). Without /lib/modules this is
 # unknown, and the result is false.
 is_module_missing() {
-  [ ! -d "/sys/module/$1" ] && [ -d "/lib/modules/$(uname -r)" ] && command -v modprobe >/dev/null || return
+  [ ! -d "/sys/module/$1" ] && [ -d "/lib/modules/${release:=$(uname -r)}" ] && command -v modprobe >/dev/null || return
   case $(modprobe -n -v "$1" 2>/dev/null || echo install /false) in
     *install*/false* | *install*/true*) ;;
     *) return 1 ;;
@@ -208,9 +209,10 @@ list_ipv6_settings() {
 # The path and the content of the resolv.conf that pods inherit.
 print_resolver() {
   for file in /run/systemd/resolve/resolv.conf /etc/resolv.conf; do
+    [ -r "$file" ] || continue
     # the file of a stopped systemd-resolved remains until the next boot
     case $file in /run/*) systemctl -q is-active systemd-resolved.service 2>/dev/null || continue ;; esac
-    [ ! -r "$file" ] || { echo "$file" && head -c 65536 "$file" && break; }
+    echo "$file" && head -c 65536 "$file" && break
   done
 }
 
