@@ -264,7 +264,7 @@ describe('the plan of a restore', () => {
     const { spec } = buildCluster();
     const withPorts = (nodePorts: string) => ({ ...spec, network: { ...spec.network, nodePorts } });
     const cluster = buildCluster({}, { backup: { record: buildTestRecord(withPorts('20000-22767')) } });
-    const { recordAtStart = (record) => record } = planWith(restore, cluster, request, noneRestored);
+    const recordAtStart = planWith(restore, cluster, request, noneRestored).recordAtStart ?? expect.unreachable();
     const wanted = withPorts('25000-27767');
     expect(findUnfinishedSpec(recordAtStart({ ...cluster.record, attempted: [wanted] }))).toEqual(wanted);
     const joining = cluster.record.nodes.slice(-1).map((node) => ({ ...node, name: 'new', joined: false }));
