@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useAction } from '../api/use-action.ts';
 import { useMessages } from '../locales/language.tsx';
 import { commonMessages } from '../locales/shared.ts';
+import { useNotForAdopted } from '../store/use-availability.ts';
 import { useClusterStore } from '../store/use-cluster.tsx';
 import { ProblemList } from './problem-card.tsx';
 import { SavedPath } from './saved-path.tsx';
@@ -12,9 +13,10 @@ import { saveExportByPath } from './use-save-export.ts';
 export function SupportButton() {
   const messages = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
+  const notForAdopted = useNotForAdopted();
   return (
     <>
-      <Button size="xs" variant="default" onClick={() => setOpened(true)}>
+      <Button size="xs" variant="default" {...notForAdopted} onClick={() => setOpened(true)}>
         {messages.support}
       </Button>
       <SupportDialog opened={opened} close={() => setOpened(false)} />

@@ -10,4 +10,6 @@ export const listBackups = async (
   { dir, adopted }: ClusterSummary,
   signal: AbortSignal,
 ): Promise<ListedBackup[]> =>
-  adopted ? (await engine['adopt.open']({ dir }, signal)).backups : engine['backups.list']({ dir }, signal);
+  adopted // no other operation takes a backup of an adopted cluster
+    ? (await engine['adopt.open']({ dir }, signal)).backups.map((backup) => ({ ...backup, operation: 'back-up' }))
+    : engine['backups.list']({ dir }, signal);

@@ -9,3 +9,10 @@ export function useUnavailability(): (operation: string) => string | undefined {
   const { notForAdopted } = useMessages(shellMessages);
   return (operation) => (isAdopted && !worksOnAdopted(operation) ? notForAdopted : undefined);
 }
+
+/** The properties of a button that needs a spec or a record: on an adopted cluster it is disabled, with the reason. */
+export function useNotForAdopted(): { readonly disabled: boolean; readonly title: string | undefined } {
+  const disabled = useIsAdopted();
+  const { notForAdopted } = useMessages(shellMessages);
+  return { disabled, title: disabled ? notForAdopted : undefined };
+}

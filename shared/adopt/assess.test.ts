@@ -118,6 +118,7 @@ test.each<[string, ObservedHost, string[]]>([
     observedHost('w1', {}, 'unit kubelet.service UnitFileState=disabled'),
     ['yes yes no', 'unit-disabled w1'],
   ],
+  ['a clock that is 20 s ahead of the others', observedHost('m2', { skew: 20_000 }), ['yes yes yes', 'clock-skew m2']],
   ['a clock that was set back', observedHost('m1', { skew: -30 * day }), ['yes yes yes', 'clock-skew m1']],
 ])('%s', (_, host, expected) => {
   expect(judge(observedCluster(host))).toEqual(expected);

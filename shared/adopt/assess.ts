@@ -22,7 +22,8 @@ import {
 } from './observed.ts';
 import { findVersion, installerOf } from './probe.ts';
 import { criAdapters, endpointPrograms } from './scripts.ts';
-import { adviceThresholdDays } from '../cluster/advice.ts';
+import { adviceThresholdDays, evictionFreeFraction, lowSpaceFraction } from '../cluster/advice.ts';
+import { medianSkew, toleratedSkewMs } from '../cluster/clock-skew.ts';
 import { isNearlyFull } from '../cluster/status.ts';
 
 /** What the workspace adds to the observation. Times are in ms since the epoch. */
@@ -139,14 +140,24 @@ function checkHost(cluster: ObservedCluster, host: ObservedHost): Observation[] 
       when(isMaster(host) && processesOf(host, pod).length === 0, 'component-stopped', name, pod),
     ),
     ...componentUnits(host).flatMap((unit) => when(probe.units.get(unit)?.isActive === false, 'component-stopped', name, unit)),
-    ...probe.disks.flatMap(({ mount, usedPercent }) =>
-      when(usedPercent >= 85, 'disk-nearly-full', name, `${mount} ${usedPercent} %`),
-    ),
-    ...when(Math.abs(host.skew) > maxSkewMs, 'clock-skew', name, `${Math.round(host.skew / 60_000)} min`),
+    ...probe.disks.flatMap(({ mount, usedPercent }) => {
+      const free = (100 - usedPercent) / 100;
+      const severity = free < evictionFreeFraction ? undefined : 'advice';
+      return when(free < lowSpaceFraction, 'disk-nearly-full', name, `${mount} ${usedPercent} %`, severity);
+    }),
     ...when(isNode(host) && runtime.name === 'docker' && minorOf(probe.kubeletVersion) < 24, 'dockershim', name),
     ...probe.jobs.flatMap((job) => when(job.purpose === 'renewal', 'renewal-job', name, job.name)),
     ...probe.brokenJobs.map((job): Observation => ['renewal-job-broken', name, job]),
   ];
+}
+
+/** The hosts whose clocks differ from the others', or so much from the operator's that a renewal is refused. */
+function checkClocks({ hosts }: ObservedCluster): Observation[] {
+  const median = medianSkew(hosts.map(({ skew }) => skew));
+  return hosts.flatMap(({ entry, skew }) => {
+    const detail = Math.abs(skew) > maxSkewMs ? `${Math.round(skew / 60_000)} min` : `${Math.round(skew / 1000)} s`;
+    return when(Math.abs(skew - median) > toleratedSkewMs || Math.abs(skew) > maxSkewMs, 'clock-skew', entry.name, detail);
+  });
 }
 
 /** Why a host would not come back from a reboot as a working node (`certain`), and why it may not (`possible`). */
@@ -208,11 +219,12 @@ function checkRedundancy(cluster: ObservedCluster): Observation[] {
   const strays = findSplit(cluster)?.strays ?? [];
   const withLeader = hosts.filter((host) => hasEtcdLeader(host) && !strays.includes(host.entry.name)).length;
   const unobserved = members - hosts.filter((host) => host.etcd && !isMemberUnknown(cluster, host)).length;
-  const dnsNodes = unique(objects?.pods.filter(({ isDns, isReady }) => isDns && isReady).map(({ node }) => node) ?? []);
+  const dnsNodes = unique(objects?.pods.filter(({ role, isReady }) => role === 'dns' && isReady).map(({ node }) => node) ?? []);
   return [
     ...unknownEtcd,
+    // with fewer the quorum is lost already, which `etcd-down` says
     ...when(
-      hosts.some(({ etcd }) => etcd) && withLeader + unobserved - 1 < quorumOf(members),
+      hosts.some(({ etcd }) => etcd) && withLeader + unobserved === quorumOf(members),
       'etcd-no-spare',
       undefined,
       `${withLeader}/${members}`,
@@ -287,6 +299,7 @@ export function assess(cluster: ObservedCluster, context: AssessmentContext): { 
   const { hosts, unreachable, objects } = cluster;
   const observations = [
     ...hosts.flatMap((host) => [...checkCertificates(host, context.now), ...checkHost(cluster, host), ...checkBoot(host)]),
+    ...checkClocks(cluster),
     ...checkData(cluster),
     ...checkObjects(cluster),
     ...checkRedundancy(cluster),

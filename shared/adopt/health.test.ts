@@ -6,6 +6,7 @@ import { problem } from '../problems/problem.ts';
 import { assess } from './assess.ts';
 import { certificate, etcdStatus, now, observedCluster, observedHost } from './observed.fixture.ts';
 import type { ObservedCluster } from './observed.ts';
+import { parseObjects } from './probe.ts';
 import { buildAdoptedStatus } from './status.ts';
 
 const judge = (cluster: ObservedCluster) => assess(cluster, { name: 'shop', now, lastBackup: now });
@@ -25,11 +26,12 @@ function without(name: string, isNodeReady: boolean): ObservedCluster {
   };
 }
 
-const withPod = (name: string, node: string): ObservedCluster => ({
+/** @param row a line of `objectsScript` after the pod's name and node, for a pod that is not Ready */
+const withPod = (row: string): ObservedCluster => ({
   ...healthy,
   objects: healthy.objects && {
     ...healthy.objects,
-    pods: [...healthy.objects.pods, { name, node, isReady: false, isDns: false }],
+    pods: [...healthy.objects.pods, ...parseObjects(`pod|agent-x|w1|False|Running||${row}`).pods],
   },
 });
 
@@ -55,8 +57,13 @@ test.each<[string, ObservedCluster, string, number]>([
     'no (without writes to etcd)',
     1,
   ],
-  ['a CNI pod that is not Ready', withPod('calico-node-x', 'w1'), 'yes, but degraded (without the pod network on w1)', 1],
-  ['another pod that is not Ready', withPod('metrics-server-x', 'w1'), 'yes', 1],
+  [
+    'a CNI pod of any name and namespace that is not Ready',
+    withPod('mesh|DaemonSet|/run /etc/cni/net.d'),
+    'yes, but degraded (without the pod network on w1)',
+    1,
+  ],
+  ['another pod that is not Ready', withPod('kube-system|DaemonSet|/etc/cnidaria'), 'yes', 1],
 ])('%s', (_, cluster, answer, tolerates) => {
   const { health } = judge(cluster);
   expect([formatAvailability(health.availability, 'en'), health.tolerates]).toEqual([answer, tolerates]);
@@ -91,6 +98,29 @@ test('a host comes back from a reboot unless a finding says otherwise, or doubts
     'yes',
     'unknown',
   ]);
+});
+
+test('a pod beside the CNI plugin in its namespace is not the cluster’s', () => {
+  expect(judge(withPod('mesh|ReplicaSet|')).health.verdict).toBe('healthy');
+});
+
+test('masters whose certificates have expired are locked out, and have no quorum left to lose', () => {
+  const certificates = [certificate('/etc/kubernetes/pki/apiserver.crt', -1)];
+  const cluster = observedCluster(
+    ...masters.map((name) => observedHost(name, { apiServer: down, etcdStatus: down, certificates })),
+  );
+  expect(statusOf(cluster).state.kind).toBe('locked-out');
+  expect(judge(cluster).assessment.findings.map(({ code }) => code)).not.toContain('etcd-no-spare');
+});
+
+test.each([
+  [85, 'healthy', 0],
+  [86, 'healthy', 1],
+  [91, 'at-risk', 1],
+])('a disk that is %i %% full is %s', (usedPercent, verdict, findings) => {
+  const { probe } = observedHost('w1');
+  const { health } = judge(observedCluster(observedHost('w1', { probe: { ...probe, disks: [{ mount: '/', usedPercent }] } })));
+  expect([health.verdict, health.findings.length]).toEqual([verdict, findings]);
 });
 
 test('the advice names only what an adopted cluster can have', () => {

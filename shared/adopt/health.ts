@@ -12,7 +12,6 @@ import { countEtcdMembers, findSplit, isMemberUnknown, isOwnAddress } from './et
 import { hasEtcdLeader, isMaster, type ObservedCluster, type ObservedHost, type Outcome, processesOf } from './observed.ts';
 
 const maxDetails = 12;
-const cniPod = /^(kube-flannel|flannel|calico-node|canal|cilium|weave-net|kube-router|antrea-agent)-(?!operator)/;
 
 const affectedByCode: Partial<Record<FindingCode, Capability>> = {
   'api-down': 'api-server',
@@ -33,7 +32,8 @@ function findLoss(cluster: ObservedCluster, [code, host, name = '']: Observation
   const named = findAffectedByName(name);
   if (code === 'component-stopped') return { affects: named ?? 'node' };
   if (code !== 'pods-not-ready' || host === undefined) return { affects: affectedByCode[code] };
-  return { affects: named === 'dns' ? 'dns-replica' : cniPod.test(name) ? 'pod-network' : named };
+  const isCni = cluster.objects?.pods.some((pod) => pod.role === 'cni' && pod.name === name);
+  return { affects: isCni ? 'pod-network' : named === 'dns' ? 'dns-replica' : named };
 }
 
 /** One finding for all observations of a kind on a host, unless they cost different things. */
@@ -103,7 +103,7 @@ function describeControlPlane(cluster: ObservedCluster, observations: readonly O
   const masters = [...hosts.filter((host) => isMaster(host) || host.etcd).map(describe), ...away];
   const voters = Math.max(1, countEtcdMembers(cluster));
   const placed = hosts.filter(({ etcd }) => etcd).length + unreachable.filter(({ entry }) => entry.roles.includes('etcd')).length;
-  const dnsPods = objects?.pods.filter(({ isDns }) => isDns);
+  const dnsPods = objects?.pods.filter(({ role }) => role === 'dns');
   // a kubelet that uses one master has no path to the others
   const pinned = new Set(hostsWith('endpoint-single'));
   const clients = hosts.flatMap(({ entry: { name: from }, kubeletServer }) =>

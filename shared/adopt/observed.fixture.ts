@@ -101,6 +101,6 @@ export function observedCluster(...changed: readonly ObservedHost[]): ObservedCl
     version: '1.36.2',
     runtime: 'containerd 2.1.4',
   }));
-  const pods = ['m1', 'w1'].map((node) => ({ name: `coredns-${node}`, node, isReady: true, isDns: true }));
+  const pods = ['m1', 'w1'].map((node) => ({ name: `coredns-${node}`, node, isReady: true, role: 'dns' as const }));
   return { hosts, unreachable: [], objects: { uid: 'uid', nodes, pods }, kubeSystem: 'uid' };
 }

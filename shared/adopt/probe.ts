@@ -325,8 +325,13 @@ export interface ApiObjects {
     readonly version: string;
     readonly runtime: string;
   }[];
-  /** The pods of kube-system that have not finished. */
-  readonly pods: readonly { readonly name: string; readonly node: string; readonly isReady: boolean; readonly isDns: boolean }[];
+  /** The pods of kube-system and of the CNI plugin that have not finished. */
+  readonly pods: readonly {
+    readonly name: string;
+    readonly node: string;
+    readonly isReady: boolean;
+    readonly role: 'dns' | 'cni' | undefined;
+  }[];
 }
 
 /** Parses the output of `objectsScript`. */
@@ -343,9 +348,12 @@ export function parseObjects(output: string): ApiObjects {
       version: findVersion(version),
       runtime: runtime.replace('://', ' '),
     })),
-    pods: all('pod')
-      .filter(([, , , phase]) => phase !== 'Succeeded' && phase !== 'Failed')
-      .map(([name = '', node = '', ready, , app]) => ({ name, node, isReady: ready === 'True', isDns: app === 'kube-dns' })),
+    pods: all('pod').flatMap(([name = '', node = '', ready, phase, app, namespace, owner, hostPaths = '']) => {
+      // a CNI plugin's DaemonSet installs its program or its configuration on each node
+      const isCni = owner === 'DaemonSet' && /(^| )\/(etc|opt)\/cni(\/| |$)/.test(hostPaths);
+      if (phase === 'Succeeded' || phase === 'Failed' || (namespace !== 'kube-system' && !isCni)) return [];
+      return [{ name, node, isReady: ready === 'True', role: isCni ? 'cni' : app === 'kube-dns' ? 'dns' : undefined }];
+    }),
   };
 }
 

@@ -175,7 +175,10 @@ get() { "$kubectl" --kubeconfig "$config" --request-timeout=20s "$server" get "$
 ready='{.status.conditions[?(@.type=="Ready")].status}'
 get namespace kube-system -o 'jsonpath=uid|{.metadata.uid}{"\n"}' &&
   get nodes -o 'jsonpath={range .items[*]}node|{.metadata.name}|{.status.addresses[?(@.type=="InternalIP")].address}|'"$ready"'|{.status.nodeInfo.kubeletVersion}|{.status.nodeInfo.containerRuntimeVersion}|{.spec.unschedulable}{"\n"}{end}' &&
-  get pods -n kube-system -o 'jsonpath={range .items[*]}pod|{.metadata.name}|{.spec.nodeName}|'"$ready"'|{.status.phase}|{.metadata.labels.k8s-app}{"\n"}{end}'`,
+  sets=$(get daemonsets -A -o 'jsonpath={range .items[*]}{.metadata.namespace} {.spec.template.spec.volumes[*].hostPath.path}{"\n"}{end}') || exit
+for namespace in $(printf 'kube-system /etc/cni\n%s\n' "$sets" | awk '/ \/(etc|opt)\/cni/ && !seen[$1]++ { print $1 }' | head -n 10); do
+  get pods --namespace="$namespace" -o 'jsonpath={range .items[*]}pod|{.metadata.name}|{.spec.nodeName}|'"$ready"'|{.status.phase}|{.metadata.labels.k8s-app}|{.metadata.namespace}|{.metadata.ownerReferences[0].kind}|{.spec.volumes[*].hostPath.path}{"\n"}{end}' || exit
+done`,
 );
 
 /**

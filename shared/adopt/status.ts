@@ -15,8 +15,8 @@ export interface AdoptedStatusInput {
   readonly cluster: ObservedCluster;
   readonly assessment: Assessment;
   readonly health: HealthReport;
-  /** The names of the cluster's backups in the workspace, the newest first. */
-  readonly backups: readonly string[];
+  /** The backups in the workspace, the newest first. */
+  readonly backups: ClusterStatus['backups'];
   /** Why hosts were not reached. */
   readonly problems: readonly Problem[];
 }
@@ -29,10 +29,14 @@ const unavailabilityByCode: Partial<Record<FindingCode, UnavailableNode['how']>>
 };
 
 function deriveState({ hosts }: ObservedCluster, { findings }: Assessment): ClusterState {
-  const has = (wanted: FindingCode) => findings.some(({ code }) => code === wanted);
-  if (has('data-replaced')) return { kind: 'split', said: [] };
-  const isRejected = has('certificates-expired') && hosts.some(({ apiServer }) => apiServer?.ok === false && apiServer.isUnknown);
-  if (!hosts.some(({ apiServer }) => apiServer?.ok)) return { kind: isRejected ? 'locked-out' : 'silent', said: [] };
+  if (findings.some(({ code }) => code === 'data-replaced')) return { kind: 'split', said: [] };
+  if (!hosts.some(({ apiServer }) => apiServer?.ok)) {
+    const expired = findings.flatMap(({ code, hosts: names }) => (code === 'certificates-expired' ? names : []));
+    return {
+      kind: hosts.some((host) => isMaster(host) && expired.includes(host.entry.name)) ? 'locked-out' : 'silent',
+      said: [],
+    };
+  }
   const away = findings.flatMap(({ code, hosts: names }) => {
     const how = unavailabilityByCode[code];
     return how ? names.map((host) => [host, { host, how }] as const) : [];
@@ -97,7 +101,7 @@ export function buildAdoptedStatus({ cluster, assessment, health, backups, probl
     })),
     etcd: [...hosts.flatMap((host) => (host.etcd ? [describeMember(cluster, host)] : [])), ...awayWith('etcd')],
     apiServers: [...hosts.filter(isMaster).map(describeApi), ...awayWith('master')],
-    backups: backups.slice(0, 100).map((name) => ({ name, at: parseBackupTime(name), former: false })),
+    backups: backups.slice(0, 100),
     ...(isScheduled && {
       scheduled: { overdue, ...(newest && { latest: { host: newest.host, at: parseBackupTime(newest.name) } }) },
     }),

@@ -31,6 +31,8 @@ const day = 86_400_000;
 export const adviceThresholdDays = { renew: 30, extendCa: 90, backUp: 7 } as const;
 /** The kubelet evicts pods when less than this fraction of a disk is free. */
 export const evictionFreeFraction = 0.1;
+/** The kubelet garbage-collects images when less than this fraction is free. */
+export const lowSpaceFraction = 0.15;
 
 /** The hosts that are down or were reinstalled. Excludes hosts that only refuse the login, or whose node is Ready. */
 export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySet<string> =>

@@ -1,5 +1,5 @@
 import { removals } from '../catalog/removals.ts';
-import { evictionFreeFraction } from '../cluster/advice.ts';
+import { evictionFreeFraction, lowSpaceFraction } from '../cluster/advice.ts';
 import { findMount } from '../cluster/facts/find-mount.ts';
 import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
@@ -80,8 +80,6 @@ function checkIpv6Address(node: ExaminedNode['node']): Diagnosis[] {
 
 /** With less free space, in bytes, not even a repair's files can be written. */
 const minFreeBytes = 16 * 1024 * 1024;
-/** The kubelet garbage-collects images when less than this fraction is free. */
-const lowSpaceFraction = 0.15;
 
 const dataMounts = ({ node }: ExaminedNode, extraPaths: readonly string[] = []) => [
   ...new Set([...dataDirectories(node), ...extraPaths].flatMap((path) => findMount(path, node.facts.mounts) ?? [])),

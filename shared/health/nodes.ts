@@ -1,4 +1,5 @@
 import { type ClusterStatus, endpointHostStatuses } from '../cluster/status.ts';
+import { medianSkew, toleratedSkewMs } from '../cluster/clock-skew.ts';
 import { isLeftBehind } from '../cluster/left-behind.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
 import { stepId } from '../plan/step-draft.ts';
@@ -79,16 +80,11 @@ export function unreachableFinding(cause: Problem | undefined, object: Pick<Kube
   return (object?.ready === false ? critical : unknown)('works', finding);
 }
 
-/** The tolerated clock skew, in ms. The measurement includes the delay of a busy host. */
-const maxSkewMs = 10_000;
-
-/** The hosts whose clocks differ from the median. The clock of the machine that runs Barque breaks ties. */
+/** The hosts whose clocks differ from the median. */
 export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
-  const skews = nodes.map(({ node }) => node.facts.skewMs).toSorted((a, b) => a - b);
-  const middle = skews.slice(Math.floor((skews.length - 1) / 2), Math.floor(skews.length / 2) + 1);
-  const [median = 0] = middle.toSorted((a, b) => Math.abs(a) - Math.abs(b));
+  const median = medianSkew(nodes.map(({ node }) => node.facts.skewMs));
   return nodes.flatMap(({ node: { name: host, facts } }) =>
-    when(Math.abs(facts.skewMs - median) > maxSkewMs, () =>
+    when(Math.abs(facts.skewMs - median) > toleratedSkewMs, () =>
       critical('works', problem('health.clock', { seconds: Math.round((facts.skewMs - median) / 1000) }, { host }), {
         mayBeTransient: true,
       }),

@@ -1,3 +1,4 @@
+import { medianSkew } from '../cluster/clock-skew.ts';
 import type { SiteNode } from '../cluster/site.ts';
 import { problem } from '../problems/problem.ts';
 import { blocker, type Finding, refusal, warning, type HostCheck } from './check.ts';
@@ -25,8 +26,7 @@ export const clock: HostCheck = {
   run: ({ spec, nodes }) => {
     // existing nodes need no credentials, and a deployment may set the clocks itself
     const needsClock = (node: SiteNode) => !isExistingNode(node) && spec.time.source === 'host';
-    const skews = nodes.map((node) => node.facts.skewMs).sort((a, b) => a - b);
-    const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
+    const median = medianSkew(nodes.map(({ facts }) => facts.skewMs));
     const localClockFindings =
       Math.abs(median) >= blockerMs
         ? [

@@ -2,6 +2,7 @@ import { assess } from '../../../shared/adopt/assess.ts';
 import { buildAdoptedStatus } from '../../../shared/adopt/status.ts';
 import type { AdoptedRecord } from '../../../shared/adopt/stored.ts';
 import { parseBackupTime } from '../../../shared/cluster/backups/backup.ts';
+import { latestBackupTime } from '../../../shared/cluster/status.ts';
 import { changeOf } from '../../../shared/operations/unfinished/rules.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { saveLastCheck } from '../workspace/last-check.ts';
@@ -33,8 +34,10 @@ export async function examineAdopted(
   const { authority = '' } = record;
   const controlPlane = cluster.hosts.filter(isControlPlane).map(connection.nodeOf);
   const operations = await findOperations(workspace, authority, controlPlane, signal);
-  const backups = (await listAdoptedBackups(workspace)).flatMap((one) => (one.authority === authority ? [one.name] : []));
-  const lastBackup = backups[0] === undefined ? undefined : parseBackupTime(backups[0]);
+  const backups = (await listAdoptedBackups(workspace)).map(({ name, authority: signer }) => ({
+    ...{ name, at: parseBackupTime(name), former: signer !== authority },
+  }));
+  const lastBackup = latestBackupTime({ backups });
   const { assessment, health } = assess(cluster, {
     ...{ name: workspace.cluster.name, now: Date.now(), lastBackup },
     unfinished: operations.unfinished.map((run) => ({

@@ -61,14 +61,15 @@ interface InspectedSetup extends HostSetup, Pick<ObservedHost, 'clock' | 'skew'>
 
 /** Reads what runs on a host and how it is configured. Changes nothing. @throws {ProblemError} `node.*`, `ssh.*`, `root.*` */
 export async function inspectSetup(node: Node, signal: AbortSignal): Promise<InspectedSetup> {
-  const [date, probed] = await node.request([run(10, ['date', '+%s']), run(90, probeScript(...telltalePaths))], signal);
+  // the probe takes seconds: the ages of processes need the time before it, and the skew the time after it
+  const date = run(10, ['date', '+%s']);
+  const [before, probed, after] = await node.request([date, run(90, probeScript(...telltalePaths)), date], signal);
   const probe = parseProbe(probed.output);
-  const clock = Number.parseInt(date.output, 10) * 1000;
-  if (probe === undefined || !Number.isFinite(clock))
+  const [clock, skew] = [Number.parseInt(before.output, 10) * 1000, Number.parseInt(after.output, 10) * 1000 - Date.now()];
+  if (probe === undefined || !Number.isFinite(clock + skew))
     throw new ProblemError(
       problem('node.malformed', { verb: 'probe' }, { host: node.host, evidence: extractEvidence(probed.errors) }),
     );
-  const skew = clock - Date.now();
   const [config] = await node.request([read(kubeletConfigPath(probe), maxFileBytes)], signal);
   const kubelet = parseKubeletConfiguration(config?.toString('utf8') ?? '');
   const [listing] = await node.request([run(30, manifestsScript(staticPodDirectory(probe, kubelet)))], signal);

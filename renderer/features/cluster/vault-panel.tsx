@@ -12,7 +12,7 @@ import { formatDayAndTime } from '../../locales/format.ts';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { EraseKeysDialog, HandOverDialog, PassphraseDialog, type VaultDialogProps } from './vault-dialogs.tsx';
 import { VaultKeyringButton } from './vault-keyring.tsx';
-import { useUnavailability } from '../../store/use-availability.ts';
+import { useNotForAdopted } from '../../store/use-availability.ts';
 
 type Status = Output<'vault.status'>;
 /** 'hand-over' copies the workspace for a new owner; 'forget' erases the keys. */
@@ -55,8 +55,7 @@ function Vault({ dir, status, refetch }: { readonly dir: string; readonly status
     await engine['vault.lock']({ dir }, signal);
     refetch();
   });
-  const reason = useUnavailability()('hand-over');
-  const notForAdopted = { disabled: reason !== undefined, title: reason };
+  const notForAdopted = useNotForAdopted();
   const isErased = erased !== undefined && secrets === 0;
   const Dialog = dialog === undefined ? undefined : dialogs[dialog];
   const close = () => {

@@ -15,7 +15,7 @@ import { networkMessages } from '../../locales/network.ts';
 import { operationButtonLabel } from '../../locales/operations.ts';
 import { consolePages } from '../../router/console-pages.ts';
 import { routeToHash } from '../../router/route.ts';
-import { useUnavailability } from '../../store/use-availability.ts';
+import { useNotForAdopted } from '../../store/use-availability.ts';
 import { useCluster, useDraft } from '../../store/use-cluster.tsx';
 import { useLiveStatus } from '../../store/use-live-status.ts';
 import { AdoptedSchedule } from '../adopt/panels.tsx';
@@ -126,8 +126,8 @@ function BackupTable({
   const restoreLabel = operationButtonLabel('restore', language);
   const currentMinor = minorOf(useDraft((draft) => draft.kubernetes));
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
-  const limitation = useUnavailability()('roll-back');
-  const isOlderMinor = (version: string): boolean => limitation === undefined && minorOf(version) < currentMinor;
+  const notForAdopted = useNotForAdopted();
+  const isOlderMinor = (version: string): boolean => !notForAdopted.disabled && minorOf(version) < currentMinor;
   return (
     <>
       <TablePanel
@@ -198,18 +198,18 @@ function BackupTable({
                     {messages.rollBack.openDialogButton}
                   </OperationButton>
                 )}{' '}
-                {limitation === undefined &&
-                  (['download', 'delete'] as const).map((action) => (
-                    <Button
-                      key={action}
-                      size="xs"
-                      variant="subtle"
-                      aria-label={`${labels[action].open} ${formatTimestamp(createdAt)}`}
-                      onClick={() => setDialog({ action, backup })}
-                    >
-                      {labels[action].open}
-                    </Button>
-                  ))}
+                {(['download', 'delete'] as const).map((action) => (
+                  <Button
+                    key={action}
+                    size="xs"
+                    variant="subtle"
+                    {...notForAdopted}
+                    aria-label={`${labels[action].open} ${formatTimestamp(createdAt)}`}
+                    onClick={() => setDialog({ action, backup })}
+                  >
+                    {labels[action].open}
+                  </Button>
+                ))}
               </td>
             </tr>
           );

@@ -9,7 +9,8 @@ import { QueryResult } from '../../components/states.tsx';
 import { useSaveExport } from '../../components/use-save-export.ts';
 import { useMessages } from '../../locales/language.tsx';
 import { commonMessages } from '../../locales/shared.ts';
-import { useCluster, useIsAdopted } from '../../store/use-cluster.tsx';
+import { useNotForAdopted } from '../../store/use-availability.ts';
+import { useCluster } from '../../store/use-cluster.tsx';
 import { diagnosticsMessages } from './words.ts';
 
 /** A button and dialog with a command for the user's terminal: ssh to `node`, or else kubectl with the cluster's kubeconfig. */
@@ -18,11 +19,10 @@ export function TerminalButton({ node }: { readonly node?: string }) {
   const common = useMessages(commonMessages);
   const [opened, setOpened] = useState(false);
   const close = () => setOpened(false);
-  // the command is built from the spec and the workspace's kubeconfig
-  if (useIsAdopted()) return null;
+  const notForAdopted = useNotForAdopted();
   return (
     <>
-      <Button size="xs" variant="default" onClick={() => setOpened(true)}>
+      <Button size="xs" variant="default" {...notForAdopted} onClick={() => setOpened(true)}>
         {node === undefined ? messages.kubectl : messages.node}
       </Button>
       <Modal

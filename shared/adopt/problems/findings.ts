@@ -180,8 +180,11 @@ export const findingTexts = {
     zh: ['磁盘即将写满', '请在 kubelet 驱逐 Pod 之前释放空间。'],
   },
   'clock-skew': {
-    en: ['Host clocks differ from this computer’s clock', 'Find out which clock is wrong, and synchronise it.'],
-    zh: ['主机时钟与本机不一致', '请校准有误的时钟。'],
+    en: [
+      'Host clocks differ from each other, or from this computer’s clock',
+      'Find out which clock is wrong, and synchronise it.',
+    ],
+    zh: ['主机之间或主机与本机的时钟不一致', '请校准有误的时钟。'],
   },
   'etcd-corrupting': {
     en: ['etcd 3.5.0 to 3.5.2 can corrupt its data', 'Upgrade etcd to the latest patch release of 3.5.'],

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { medianSkew } from '../../cluster/clock-skew.ts';
 import { missedConnection } from '../../model/connectivity.ts';
 import type { SiteNode, SurveyedSite } from '../../cluster/site.ts';
 import { isNew, connectivityKey } from './attempts.ts';
@@ -51,8 +52,7 @@ export function buildConnectivityCheck(site: SpecAndNodes): ConnectivityCheck | 
   const wasTested = (node: SiteNode) => node.facts.neighbours?.as === connectivityKey(site.spec, node);
   const testedNodes = new Set(site.nodes.filter(wasTested));
   if (testedNodes.size < 2) return undefined;
-  const skews = site.nodes.map(({ facts }) => facts.skewMs).sort((a, b) => a - b);
-  const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
+  const median = medianSkew(site.nodes.map(({ facts }) => facts.skewMs));
   return {
     nodes: site.nodes.map((node) => ({
       name: node.name,

@@ -133,8 +133,10 @@ function listObjects(call: Call): number {
       (one) =>
         `node|${one.hostname}|${one.config.address}|${isReady(one)}|v${foreignVersions.kubernetes}|containerd://1.7.24|${one.files.at(cordonFile) ? 'true' : ''}`,
     ),
-    ...machines.filter(isMaster).map(({ hostname }) => `pod|kube-apiserver-${hostname}|${hostname}|True|Running|`),
-    ...machines.slice(-2).map((one, index) => `pod|coredns-${index}|${one.hostname}|${isReady(one)}|Running|kube-dns`),
+    ...machines.filter(isMaster).map(({ hostname }) => `pod|kube-apiserver-${hostname}|${hostname}|True|Running||kube-system`),
+    ...machines
+      .slice(-2)
+      .map((one, index) => `pod|coredns-${index}|${one.hostname}|${isReady(one)}|Running|kube-dns|kube-system`),
   ]);
 }
 
