@@ -5,7 +5,7 @@ import type { BundleManifest } from '../model/bundle.ts';
 import type { Language, LocalizedText } from '../model/language.ts';
 import type { Observed } from '../model/observed.ts';
 import type { StepDraft } from './planner/step.ts';
-import type { Problem } from '../problems/problem.ts';
+import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Site, SiteNode } from '../cluster/site.ts';
 import type { StepId } from '../plan/plan.ts';
@@ -222,3 +222,7 @@ export const engineOperation = <S extends RequestSchema>(
   request: S,
   definition: Operation<z.infer<S>>,
 ): Operation<z.infer<S>> & { readonly request: S } => ({ ...definition, request });
+
+/** The refusal of an operation that the cluster's state does not allow. */
+export const refusalInState = (operation: string, { en, zh }: Readonly<Record<Language, Titles>>, state: StateKind): Problem =>
+  problem('cluster.not-now', { operation, state, en: en.name, zh: zh.name });

@@ -126,7 +126,7 @@ export async function prepareAdopted(
   const baseContextOf = createContextFactory({ fleet, bundle: noBundle }, uid, { pki: noMaterial }, saveBackup);
   const contextOf: AdoptedRun['contextOf'] = (...args) => ({ ...baseContextOf(...args), handlers });
   const plan = { cluster: name, kubernetes: assessment.kubernetes[0] ?? '', steps: toSteps(planned.steps) };
-  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const diffs = await diffPlan(plan, contextOf, signal);
   const changes = listChangingSteps({ plan, diffs });
   const deployment: AdoptedRun = {
     ...{ workspace, fleet, plan, diffs, contextOf, notices, leftOut },

@@ -2,7 +2,13 @@ import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
-import type { ObservedCluster, Operation, PlannedOperation, Planner } from '../../../shared/operations/operation.ts';
+import {
+  type ObservedCluster,
+  type Operation,
+  type PlannedOperation,
+  type Planner,
+  refusalInState,
+} from '../../../shared/operations/operation.ts';
 import { acceptedFor, unacceptedBlockers } from '../../../shared/preflight/accept.ts';
 import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { needsBundle } from '../../../shared/operations/bundle-fields.ts';
@@ -24,7 +30,7 @@ import { signatureFindings } from '../bundle/signature/trust.ts';
 import { snapshotBlobs } from '../workspace/backups/snapshot-blobs.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
-import { retryWithoutFaultyHosts, listWorkerNames } from '../hosts/faulty-hosts.ts';
+import { listWorkerNames } from '../hosts/faulty-hosts.ts';
 import { firstAttemptAt } from '../workspace/journal/run-request.ts';
 import { deleteNodeCredentials, loadClusterPki } from '../cluster/material/cluster-material.ts';
 import { ensureNodeSshKeys } from '../cluster/material/node-trust.ts';
@@ -34,7 +40,7 @@ import { readResetRecord, readRecord } from '../workspace/record.ts';
 import { listChangingSteps, createContextFactory, type Deployment, type DeploymentOptions, diffPlan } from './deployment.ts';
 import { removeNodesFromSpec, saveUpgraded } from '../workspace/save-applied.ts';
 import { writeAdminKubeconfig } from './handover.ts';
-import { findCluster, loadSpecWithAccess } from './existing-cluster.ts';
+import { loadSpecWithAccess, surveyCluster } from './existing-cluster.ts';
 import { keyFingerprint, readEncryptionKey } from '../cluster/material/encryption-key.ts';
 import { type RecordTransition, refuseUnsafeRecordChange } from './current-record.ts';
 import { checkCluster } from '../cluster/status.ts';
@@ -67,23 +73,18 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const recordedSpecs =
     planner.needsEndpointHosts && listRecordedSpecs((await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)));
   const connected = await context.connect(recordedSpecs ? withEndpointHosts(spec, recordedSpecs) : spec, planner);
-  stage('survey'); // gather the host facts and the cluster's state
   const storedRecord = planner.allowsUnreachableTargets ? await readRecord(workspace.dir) : undefined;
   // a workspace from an older release has no record yet; every node in its spec counts as a member
   const mayBeUnreachable = (host: string) =>
     planner.allowsUnreachableTargets && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
   throwAll(connected.unreachable.filter(({ host = '' }) => targets.includes(host) && !mayBeUnreachable(host)));
   const deletedRecord = planner.worksOnDeleted ? await readResetRecord(workspace) : undefined;
-  const optionalWorkers = new Set(
+  const optionalHosts = new Set(
     planner.failsOnFaultyWorker ? [] : [...listWorkerNames(spec)].filter((name) => !extraHosts.includes(name)),
   );
-  const [found, fleet] = await retryWithoutFaultyHosts(connected, optionalWorkers, (hosts) =>
-    findCluster(workspace, spec, hosts, signal, extraHosts, deletedRecord),
-  );
-  if (!('record' in found) || !allowedIn.includes(found.state.kind)) {
-    const params = { operation: request.operation, state: found.state.kind, en: titles.en.name, zh: titles.zh.name };
-    throw new ProblemError(problem('cluster.not-now', params)); // the cluster's state does not allow the operation
-  }
+  const [found, fleet] = await surveyCluster(context, spec, connected, signal, { optionalHosts, extraHosts, deletedRecord });
+  if (!('record' in found) || !allowedIn.includes(found.state.kind))
+    throw new ProblemError(refusalInState(request.operation, titles, found.state.kind));
   const accepted = acceptedFor(context.bundle.digest, context.accepted);
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
@@ -122,8 +123,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const snapshotStore = createSnapshotStore(workspace, cluster, fleet.nodes, request.operation);
   const contextOf = createContextFactory({ fleet, bundle }, site.cluster, { pki }, snapshotStore);
   stage('compare');
-  const diffSteps = (steps: readonly StepDraft[]) =>
-    diffPlan(buildPlan(site, steps), (host) => contextOf(host, () => undefined, signal));
+  const diffSteps = (steps: readonly StepDraft[]) => diffPlan(buildPlan(site, steps), contextOf, signal);
   const desired = { plan: buildPlan(site, intent.steps), diffs: await diffSteps(intent.steps) };
   const changes = listChangingSteps(desired);
   const firstAttempt = await firstAttemptAt(workspace, request);

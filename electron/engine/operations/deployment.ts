@@ -151,7 +151,8 @@ export const createContextFactory =
 /** Diffs all resources against their hosts, in one round trip per host. */
 export async function diffPlan(
   plan: Plan,
-  contextOf: (host: string) => ResourceContext,
+  contextOf: PlannedRun['contextOf'],
+  signal: AbortSignal,
 ): Promise<Map<StepId, readonly ResourceDiff[]>> {
   const stepsByHost = new Map<string, Step[]>();
   for (const step of plan.steps) {
@@ -162,7 +163,7 @@ export async function diffPlan(
   const diffsByHost = await concurrently([...stepsByHost], stepsByHost.size, async ([host, steps]) => {
     const diffed = await observeAll(
       steps.flatMap((step): readonly Resource[] => step.resources),
-      contextOf(host),
+      contextOf(host, () => undefined, signal),
     );
     let offset = 0;
     return steps.map((step) => [step.id, diffed.slice(offset, (offset += step.resources.length))] as const);

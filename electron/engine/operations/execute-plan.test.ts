@@ -251,7 +251,7 @@ describe('a step whose host is already in the desired state', () => {
     for (const host of ['worker-1', 'worker-2', 'worker-3']) hostControl(host).writeFile(pathOf(host), 'ours');
     const real = (await operator.prepare()).deployment;
     const plan = { ...real.plan, steps };
-    const diffs = await diffPlan(plan, (host) => real.contextOf(host, () => undefined, signal));
+    const diffs = await diffPlan(plan, real.contextOf, signal);
     touched = [];
     const contextOf: Deployment['contextOf'] = (host, ...more) => {
       touched.push(host);

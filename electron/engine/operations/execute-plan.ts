@@ -1,31 +1,26 @@
 import type { Step, StepId } from '../../../shared/plan/plan.ts';
-import { isHealthCheck } from '../../../shared/plan/resources/health-check.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import type { RunEventBody, Outcome, RunEvent } from '../../../shared/operations/run/event.ts';
 import { type Skip, resolveSkips } from '../../../shared/operations/run/skipping.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
-import { verifyRequiredBlobs } from '../bundle/verify-contents.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type PerformCleanup, runCleanup } from './cleanup.ts';
-import { listChangingSteps, type Deployment, isSatisfied, type AnyRun, type PlannedRun, type RunRecorder } from './deployment.ts';
-import { listMissingBlobs } from '../hosts/distribution/missing-blobs.ts';
-import { startBlobDistribution } from '../hosts/distribution/start-distribution.ts';
+import { listChangingSteps, isSatisfied, type AnyRun, type PlannedRun, type RunRecorder } from './deployment.ts';
 import type { BlobDistributor } from '../hosts/distribution/supply.ts';
 import { releaseHostLease, queryHostLease, takeLease } from '../node/lease.ts';
 import type { Node } from '../node/node.ts';
 import { type ReconnectPolicy, Reconnector } from '../hosts/reconnect.ts';
 import { limitStepOutput } from '../resources/output-lines.ts';
 import { reconcile } from '../resources/reconcile.ts';
-import { kindOf } from '../resources/kind-of.ts';
 import { type Journal, openJournal } from '../workspace/journal/journal.ts';
 import { type Mask, maskEvent } from '../workspace/journal/mask.ts';
 import type { PauseGate } from '../util/scheduler/pause.ts';
 import { runSteps } from '../util/scheduler/scheduler.ts';
 import { type RunResult, summarizeSteps } from '../util/scheduler/steps.ts';
-import { readAdminCredentials, type Monitor, startMonitor } from '../cluster/availability/monitor.ts';
+import type { Monitor } from '../cluster/availability/monitor.ts';
 import type { ResourceContext } from '../resources/context.ts';
-import { recordDeployment, type RecordOptions, unlessCancelled } from './record-deployment.ts';
-import { resolveEndpoint } from '../../../shared/components/chosen.ts';
+import { recordDeployment, type RecordOptions } from './record-deployment.ts';
+import { releasesVip, serveDeployment } from './serve-deployment.ts';
 
 /** The options for executing a plan. */
 export interface ExecutionOptions extends RecordOptions {
@@ -62,12 +57,13 @@ const limits = { perHost: 3, overall: 64, uploads: 4 };
 export async function executePlan(deployment: AnyRun, options: ExecutionOptions, signal: AbortSignal): Promise<RunResult> {
   const { workspace, fleet, plan, extension } = deployment;
   const changes = listChangingSteps(deployment);
-  const blobs = neededBlobs(deployment);
-  const hasSpec = 'spec' in deployment;
-  if (hasSpec && blobs.length > 0) await verifyRequiredBlobs(deployment.bundle, blobs, { signal });
+  const [recorder, services] =
+    'spec' in deployment
+      ? [recordDeployment(deployment, options), serveDeployment(deployment)]
+      : [deployment.createRecorder(options), undefined];
+  await services?.verifyBlobs(signal);
 
   const nodes = [...fleet.nodes.values()];
-  const recorder = hasSpec ? recordDeployment(deployment, options) : deployment.createRecorder(options);
   const { leaseOwner = '' } = recorder;
   const needsLease = leaseOwner !== '';
   const acquireLease = (node: Node, abort: AbortSignal) => takeLease(node, leaseOwner, options.run, options.who, abort);
@@ -114,9 +110,9 @@ export async function executePlan(deployment: AnyRun, options: ExecutionOptions,
     });
     const runSignal = AbortSignal.any([signal, journal.broken]);
     await recorder.begin?.(runSignal);
-    if (hasSpec && changes.some(releasesVip)) await endVipReleases(deployment, runSignal).catch(unlessCancelled(runSignal));
-    distributor = hasSpec && needsLease ? await startBlobTransfer(deployment, runSignal) : undefined;
-    monitor = hasSpec && needsLease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
+    await services?.endVipReleases(runSignal);
+    distributor = needsLease ? await services?.startBlobTransfer(runSignal) : undefined;
+    monitor = needsLease ? await services?.startMonitor(runSignal) : undefined;
     const concurrency = distributor ? { ...limits, uploads: limits.overall } : limits;
     const perform = createStepRunner(
       deployment,
@@ -194,23 +190,6 @@ export async function executePlan(deployment: AnyRun, options: ExecutionOptions,
   }
 }
 
-const releasesVip = ({ resources }: Step): boolean =>
-  resources.some((resource) => isHealthCheck(resource) && resource.check.name === 'vip-released');
-
-/** The master at which an earlier run was interrupted may still refuse the VIP, and be the only one that could take it. */
-async function endVipReleases({ site, fleet, contextOf }: Deployment, signal: AbortSignal): Promise<void> {
-  const resources = resolveEndpoint(site.spec.endpoint).vipRelease?.undo ?? [];
-  const masters = site.masters.filter(({ name }) => fleet.nodes.has(name));
-  await Promise.all(
-    masters.map(({ name }) =>
-      reconcile(
-        resources,
-        contextOf(name, () => undefined, signal),
-      ),
-    ),
-  );
-}
-
 /** The result of a run that failed or was cancelled after its last step. */
 function resultFromError(error: unknown, signal: AbortSignal): Pick<RunResult, 'outcome' | 'problems'> {
   if (error instanceof ProblemError) return { outcome: 'failed', problems: error.problems };
@@ -260,28 +239,4 @@ function createStepRunner(
     if (outcome === 'changed' || releasesVip(step)) touched.add(step.id);
     return outcome;
   };
-}
-
-/** The digests of all blobs that are missing on any host. */
-function neededBlobs({ plan, diffs }: PlannedRun): string[] {
-  const unsatisfied = plan.steps.flatMap((step) => diffs.get(step.id) ?? []).filter(({ state }) => state === 'unsatisfied');
-  return [...new Set(unsatisfied.flatMap(({ resource }) => kindOf(resource).blobs?.(resource) ?? []))];
-}
-
-/** Starts to send the blobs that a deployment needs to its hosts. */
-function startBlobTransfer(deployment: Deployment, signal: AbortSignal): Promise<BlobDistributor | undefined> {
-  const { fleet, site, bundle, spec } = deployment;
-  const { distribution } = spec;
-  return startBlobDistribution(
-    { nodes: site.nodes, fleet, blobs: bundle, requiredByHost: listMissingBlobs(deployment), distribution },
-    signal,
-  );
-}
-
-async function startAvailabilityMonitor(
-  { monitoring, fleet: { nodes }, site }: Deployment,
-  signal: AbortSignal,
-): Promise<Monitor | undefined> {
-  const master = nodes.get(site.first.name);
-  return monitoring && master && startMonitor(monitoring, nodes, await readAdminCredentials(master, signal));
 }

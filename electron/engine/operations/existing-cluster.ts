@@ -7,11 +7,13 @@ import { withCurrentAccess } from '../../../shared/spec/with-access.ts';
 import { type Site, assembleSite } from '../../../shared/cluster/site.ts';
 import { type Observation, observeCluster } from '../cluster/observe.ts';
 import { loadOrDeriveRecord } from '../cluster/record.ts';
+import { listWorkerNames, retryWithoutFaultyHosts } from '../hosts/faulty-hosts.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { readResetRecord, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
 import { refuseStaleRecord } from './current-record.ts';
+import type { RunContext } from './prepared-run.ts';
 
 /** An existing cluster, with the node names from its record. */
 export interface ExistingCluster {
@@ -76,6 +78,31 @@ export async function findCluster(
     site,
     deriveState: ({ observed }) => deriveClusterState(uid, record, observed),
   };
+}
+
+interface SurveyOptions {
+  /** The hosts that are left out if they fail; by default the workers. */
+  readonly optionalHosts?: ReadonlySet<string>;
+  readonly extraHosts?: readonly string[];
+  readonly deletedRecord?: ClusterRecord | undefined;
+  /** May refuse hosts, which are then treated as if they had failed. */
+  readonly check?: (cluster: ExistingCluster) => void;
+}
+
+/** The first stage of a run on an existing cluster: `findCluster`. @returns also the fleet without the hosts that were left out */
+export function surveyCluster(
+  { workspace, stage }: Pick<RunContext, 'workspace' | 'stage'>,
+  spec: ClusterSpec,
+  connected: Fleet,
+  signal: AbortSignal,
+  { optionalHosts = listWorkerNames(spec), extraHosts, deletedRecord, check }: SurveyOptions = {},
+): Promise<readonly [Awaited<ReturnType<typeof findCluster>>, Fleet]> {
+  stage('survey');
+  return retryWithoutFaultyHosts(connected, optionalHosts, async (fleet) => {
+    const found = await findCluster(workspace, spec, fleet, signal, extraHosts, deletedRecord);
+    if ('record' in found) check?.(found);
+    return found;
+  });
 }
 
 /**

@@ -14,11 +14,13 @@ import { externalApiUrl } from '../../../shared/spec/resolve.ts';
 import { loadClusterPki } from '../cluster/material/cluster-material.ts';
 import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
 import { buildShutdownInstructions } from '../reports/documents/shutdown-instructions.ts';
+import { checkCurrentHealth, healthCheckTimeoutSeconds, type HealthSource } from '../reports/export/current-health.ts';
 import { gatherReport } from '../reports/export/report.ts';
 import { makeDirectory, unusablePathError, writeDurably } from '../util/durable-file.ts';
 import { makeOwnedDirectory, openRegularFile, readRegularFile } from '../util/owned-file.ts';
 import { withServer } from '../secrets/pki/kubeconfig.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import type { RunContext } from './prepared-run.ts';
 
 /**
  * Writes the admin kubeconfig, the certificates and every configuration file into the workspace's `exports`, readable by the
@@ -75,6 +77,17 @@ export async function writeReport(
   const report = await gatherReport(workspace, spec, health, signal, utcOffset);
   await writeExports(workspace, [...reportFiles(report), ...buildShutdownInstructions(spec, report.practice === true)]);
   return report;
+}
+
+/** Writes the report at the end of a run, with a health check of its own. */
+export async function writeCurrentReport(
+  { workspace, maskSecrets: mask, connectOptions }: RunContext,
+  spec: ClusterSpec,
+  status: HealthSource['status'],
+  signal: AbortSignal,
+): Promise<void> {
+  const timeoutSeconds = healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor);
+  await writeReport(workspace, spec, await checkCurrentHealth(workspace, { status, mask, timeoutSeconds }, signal), signal);
 }
 
 /** The result of `handOver.summary`. Given a health check it includes the report, which is also written into `exports`. */

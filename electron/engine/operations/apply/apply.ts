@@ -8,8 +8,7 @@ import { type Mask, maskProblem } from '../../workspace/journal/mask.ts';
 import { saveApplied } from '../../workspace/save-applied.ts';
 import { listChangingSteps, type Deployment } from '../deployment.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
-import { healthCheckTimeoutSeconds, checkCurrentHealth } from '../../reports/export/current-health.ts';
-import { writeReport } from '../handover.ts';
+import { writeCurrentReport } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { type ApplyOptions, prepareDeployment } from './plan.ts';
 import { listRecordedSpecs } from '../../../../shared/cluster/record.ts';
@@ -81,12 +80,7 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       // the tests have just confirmed the status; with its old timestamp, the cluster list would show it as older than this run
       const status = async (abort: AbortSignal) =>
         isCurrent ? { ...noOpStatus, at: Date.now() } : queryClusterStatus(workspace, deployment.spec, deployment.fleet, abort);
-      const health = await checkCurrentHealth(
-        workspace,
-        { status, mask: maskSecrets, timeoutSeconds: healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor) },
-        signal,
-      );
-      await writeReport(workspace, spec, health, signal);
+      await writeCurrentReport(context, spec, status, signal);
     },
   };
 };

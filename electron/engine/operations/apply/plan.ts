@@ -213,7 +213,7 @@ export async function prepareDeployment(
 
   enterStage('compare');
   const contextOf = health ? withHealthGate(baseContextOf, { workspace, fleet }, health.record) : baseContextOf;
-  const compare = (steps: Plan) => diffPlan(steps, (host) => contextOf(host, () => undefined, signal));
+  const compare = (steps: Plan) => diffPlan(steps, contextOf, signal);
   const desired = { plan: desiredPlan, diffs: await compare(desiredPlan) };
   const isNoOp = listChangingSteps(desired).length === 0;
   // no gate while the spec is not recorded yet, as after an interrupted apply: the health check would compare with the old spec

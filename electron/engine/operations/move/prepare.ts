@@ -22,6 +22,7 @@ import {
   recordWithTargets,
   withTargets,
 } from '../../../../shared/operations/move/targets.ts';
+import { refusalInState } from '../../../../shared/operations/operation.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { changeSummary } from '../../../../shared/operations/summary.ts';
 import { warning } from '../../../../shared/preflight/check.ts';
@@ -35,7 +36,6 @@ import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { observeForPreflight } from '../../cluster/observe.ts';
 import { queryClusterStatus } from '../../cluster/status.ts';
-import { checkCurrentHealth, healthCheckTimeoutSeconds } from '../../reports/export/current-health.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { deleteCaChange } from '../../workspace/ca-change.ts';
 import { readRecord } from '../../workspace/record.ts';
@@ -45,7 +45,7 @@ import { runQueries } from '../cluster-operation.ts';
 import { refuseStaleRecord } from '../current-record.ts';
 import { createContextFactory, type Deployment, diffPlan, listChangingSteps } from '../deployment.ts';
 import { loadSpecWithAccess, pickMasterToQuery } from '../existing-cluster.ts';
-import { writeReport } from '../handover.ts';
+import { writeCurrentReport } from '../handover.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { hasValidCertificates, reissueLeafCertificates } from '../../cluster/material/reissue.ts';
 import { refuseWrongClock } from '../renew/renew.ts';
@@ -138,7 +138,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
   });
 
   stage('compare');
-  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const diffs = await diffPlan(plan, contextOf, signal);
   const edits = await findOverwrittenEdits({ site, fleet, plan, diffs }, record, signal);
   if (!request.discardEdits && !hasBegun) throwAll(edits);
   const old = findOldAddresses(site, request);
@@ -199,10 +199,7 @@ export const prepareMove: Prepare<MoveRequest> = async (request, context, signal
     summary: (language) => [...notes.map((note) => note[language]), changeSummary(listChangingSteps(deployment), language)],
     afterSuccess: async () => {
       if (caExtension) await deleteCaChange(workspace);
-      const status = (abort: AbortSignal) => queryClusterStatus(workspace, spec, fleet, abort);
-      const timeoutSeconds = healthCheckTimeoutSeconds(spec, connectOptions.timeoutFactor);
-      const health = await checkCurrentHealth(workspace, { status, mask: context.maskSecrets, timeoutSeconds }, signal);
-      await writeReport(workspace, spec, health, signal);
+      await writeCurrentReport(context, spec, (abort) => queryClusterStatus(workspace, spec, fleet, abort), signal);
     },
   };
 };
@@ -240,10 +237,7 @@ function checkClusterState(
   if (request.strategy === 'all-at-once')
     return !hasStarted && observed.hosts.some(({ etcd }) => etcd?.hasLeader) ? [problem('move.still-running', {})] : [];
   const state = deriveClusterState(uid, record, observed);
-  const { en, zh } = moveOperation.titles;
-  return isWorking(state)
-    ? []
-    : [problem('cluster.not-now', { operation: request.operation, state: state.kind, en: en.name, zh: zh.name })];
+  return isWorking(state) ? [] : [refusalInState(request.operation, moveOperation.titles, state.kind)];
 }
 
 /** The manual edits in files that the plan writes from their templates. */

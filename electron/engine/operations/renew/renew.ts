@@ -1,4 +1,5 @@
 import { leafGroups } from '../../../../shared/cluster/certificates/leaves.ts';
+import { medianSkew } from '../../../../shared/cluster/clock-skew.ts';
 import { identity } from '../../../../shared/preflight/identity.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type RenewalStrategy, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
@@ -7,11 +8,11 @@ import { type ClusterState, isUnresponsive, wipedHosts } from '../../../../share
 import { isAllowedInState, type RequestOf } from '../../../../shared/operations/requests.ts';
 import { renewalSummary } from '../../../../shared/operations/renew/summary.ts';
 import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
-import { findCluster, type ExistingCluster, loadSpecWithAccess } from '../existing-cluster.ts';
+import { type ExistingCluster, loadSpecWithAccess, surveyCluster } from '../existing-cluster.ts';
 import { writeHandoverFiles } from '../handover.ts';
 import { noBundle } from '../../bundle/no-bundle.ts';
 import { createContextFactory, type Deployment, diffPlan } from '../deployment.ts';
-import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
+import { listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Prepare } from '../prepared-run.ts';
 import type { HostFacts } from '../../../../shared/model/facts.ts';
 import { checkCluster } from '../../cluster/status.ts';
@@ -43,15 +44,10 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const appliedSpec = await loadSpecWithAccess(workspace, spec);
   const connected = await connect(appliedSpec);
-  stage('survey'); // probe the hosts
   // while one master restarts, the others must keep quorum and the endpoint; unreachable workers keep their certificates
   const workers = listWorkerNames(appliedSpec);
   throwAll(connected.unreachable.filter(({ host = '' }) => !workers.has(host)));
-  const [found, fleet] = await retryWithoutFaultyHosts(connected, workers, async (hosts) => {
-    const cluster = await findCluster(workspace, appliedSpec, hosts, signal);
-    if ('record' in cluster) refuseRenamedHosts(cluster);
-    return cluster;
-  });
+  const [found, fleet] = await surveyCluster({ workspace, stage }, appliedSpec, connected, signal, { check: refuseRenamedHosts });
   // nodes that are left out get no new certificates, so a resumed renewal must not include them
   const renewal = { groups: requested.groups, nodes: requested.nodes.filter((name) => fleet.nodes.has(name)) };
   const { state } = found;
@@ -78,7 +74,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const plan = planRenewal(site, renewal, strategy);
   const contextOf = createContextFactory({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
   stage('compare');
-  const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
+  const diffs = await diffPlan(plan, contextOf, signal);
   const deployment: Deployment = {
     workspace,
     spec,
@@ -155,10 +151,9 @@ const maxClockSkewMs = 23 * 3_600_000;
  * @throws {ProblemError} `check.operator-clock`
  */
 export function refuseWrongClock(facts: readonly HostFacts[]): void {
-  const skews = facts.map(({ skewMs }) => skewMs).sort((a, b) => a - b);
-  const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
+  const median = medianSkew(facts.map(({ skewMs }) => skewMs));
   if (Math.abs(median) <= maxClockSkewMs) return;
-  const params = { seconds: Math.round(median / 1000), limit: maxClockSkewMs / 1000, hosts: skews.length };
+  const params = { seconds: Math.round(median / 1000), limit: maxClockSkewMs / 1000, hosts: facts.length };
   throw new ProblemError(problem('check.operator-clock', params));
 }
 

@@ -166,7 +166,7 @@ class Masters {
 
   /** Runs the plan as execute-plan.ts does: satisfied steps are skipped unless a dependency changed. */
   async renew(): Promise<void> {
-    const diffs = await diffPlan({ ...plan, steps }, (host) => this.contextOf(host));
+    const diffs = await diffPlan({ ...plan, steps }, (host) => this.contextOf(host), signal);
     const touched = new Set<string>();
     for (const step of steps) await this.#perform(step, isSatisfied(diffs, step), touched);
   }

@@ -4,7 +4,7 @@ import { type Site, assembleSite } from '../../../../shared/cluster/site.ts';
 import { deriveDisplayState } from '../../../../shared/cluster/status.ts';
 import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
 import type { DeferredValue } from '../../../../shared/model/content.ts';
-import { states } from '../../../../shared/operations/operation.ts';
+import { refusalInState, states } from '../../../../shared/operations/operation.ts';
 import { buildPlan } from '../../../../shared/operations/planner/plan.ts';
 import { repairOperation, type RepairRequest } from '../../../../shared/operations/repair/definition.ts';
 import { healthGate, planRepair, type RepairPlan } from '../../../../shared/operations/repair/repair.ts';
@@ -18,12 +18,11 @@ import { probeEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { saveClusterPki, loadClusterPki } from '../../cluster/material/cluster-material.ts';
 import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
 import { checkCluster, type ClusterCheckResult } from '../../cluster/status.ts';
-import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../../secrets/pki/inspect.ts';
 import { checkSignature } from '../cluster-operation.ts';
 import { listChangingSteps, createContextFactory, type Deployment, type DeploymentOptions, diffPlan } from '../deployment.ts';
-import { findCluster, pickMasterToQuery, loadSpecWithAccess } from '../existing-cluster.ts';
+import { pickMasterToQuery, loadSpecWithAccess, surveyCluster } from '../existing-cluster.ts';
 import { toHealthWarnings, describeManualEdits, withHealthGate } from '../health.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { reissueLeafCertificates } from '../../cluster/material/reissue.ts';
@@ -42,18 +41,10 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
   const { workspace, stage } = context;
   const spec = await loadSpecWithAccess(workspace, context.spec);
   const connected = await context.connect(withEndpointHosts(spec));
-  stage('survey'); // observing the hosts
-  const [found, fleet] = await retryWithoutFaultyHosts(connected, listWorkerNames(spec), (hosts) =>
-    findCluster(workspace, spec, hosts, signal),
-  );
+  const [found, fleet] = await surveyCluster(context, spec, connected, signal);
   const { health } = 'record' in found ? await checkCluster(workspace, spec, fleet, signal, found) : { health: undefined };
-  if (!('record' in found) || health === undefined || found.state.kind === 'absent') {
-    const { en, zh } = repairOperation.titles;
-    throw new ProblemError(
-      // the cluster's state does not allow a repair
-      problem('cluster.not-now', { operation: request.operation, state: found.state.kind, en: en.name, zh: zh.name }),
-    );
-  }
+  if (!('record' in found) || health === undefined || found.state.kind === 'absent')
+    throw new ProblemError(refusalInState(request.operation, repairOperation.titles, found.state.kind));
   // no component could be examined; the findings say why and what to do
   if (health.components.size === 0) throwAll(health.diagnoses.map((diagnosis) => diagnosis.problem));
   throwAll(
@@ -184,7 +175,7 @@ export async function buildRepairDeployment(
     state: status.state,
     recordTransition: { stored: record, atBegin: record, atEnd: () => record },
     plan,
-    diffs: await diffPlan(plan, (host) => contextOf(host, () => undefined, signal)),
+    diffs: await diffPlan(plan, contextOf, signal),
     // without repair steps, the final health check reports the faults
     warnings: [
       ...findings,
