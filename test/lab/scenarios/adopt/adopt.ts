@@ -37,8 +37,8 @@ const interruption = (
 
 export const adoptScenarios = [
   scenario(
-    { layout: 'packages', masters: 1, workers: 1 },
-    'a cluster made by plain kubeadm, with stacked etcd, whose CAs also expire',
+    { layout: 'packages', masters: 1, workers: 1, hasVip: true },
+    'a cluster made by plain kubeadm behind a Keepalived unit, with stacked etcd, whose CAs also expire',
   ),
   scenario(
     { layout: 'installer', masters: 3, workers: 1 },

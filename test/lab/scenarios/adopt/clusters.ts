@@ -157,7 +157,7 @@ function kubeadmConfig(cluster: ForeignCluster, masters: readonly LabNode[]): st
       certificatesDir: pkiOf(cluster),
       networking: { podSubnet: '10.244.0.0/16' },
       apiServer: { certSANs: ['api.example.internal'] },
-      ...(masters.length > 1 && { controlPlaneEndpoint: `${cluster.hasVip ? vipAddress(1) : first}:6443` }),
+      ...((masters.length > 1 || cluster.hasVip) && { controlPlaneEndpoint: `${cluster.hasVip ? vipAddress(1) : first}:6443` }),
       ...(cluster.layout === 'installer' && { controlPlaneEndpoint: 'lb.example.internal:6443', etcd: { external } }),
       ...(isDocker && { etcd: { local: { imageTag: '3.4.23-0' } } }),
     },
