@@ -140,3 +140,6 @@ export function inRecordedOrder<T extends { readonly name: string }>(
 /** The nodes of a spec that the cluster does not have yet. */
 export const listJoiningNodes = (spec: Pick<ClusterSpec, 'nodes'>, record: Pick<ClusterRecord, 'nodes'>): string[] =>
   spec.nodes.map(({ name }) => name).filter((name) => identityOf(record, name)?.joined !== true);
+
+/** Whether the join of a master has begun and not ended. */
+export const hasJoiningMaster = ({ nodes }: ClusterRecord): boolean => nodes.some(({ master, joined }) => master && !joined);

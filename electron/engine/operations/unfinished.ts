@@ -4,7 +4,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { unfinishedCaChange } from '../../../shared/cluster/certificates/ca-change.ts';
 import { unknownGenerations, withNewestOperations } from '../../../shared/cluster/generation.ts';
-import { type ClusterRecord, isDeployed, listMovingMasters, type UnfinishedRun } from '../../../shared/cluster/record.ts';
+import {
+  type ClusterRecord,
+  hasJoiningMaster,
+  isDeployed,
+  listMovingMasters,
+  type UnfinishedRun,
+} from '../../../shared/cluster/record.ts';
 import { pkiNames } from '../../../shared/model/pki-names.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import {
@@ -85,7 +91,11 @@ async function listImpliedRuns({ dir, pki }: Workspace, record: ClusterRecord) {
   const endpoint = { from: address, to: address };
   const move = implied({ operation: 'move', ordered: requestedAt, strategy: 'all-at-once', hosts: [], endpoint });
   return {
-    before: [...(renewal ? [implied({ operation: 'renew' }, renewal.begun)] : []), ...(change || trustsTwoCas ? [caRun] : [])],
+    before: [
+      ...(hasJoiningMaster(record) ? [implied({ operation: 'deploy', bundle: '', accepted: [] })] : []),
+      ...(renewal ? [implied({ operation: 'renew' }, renewal.begun)] : []),
+      ...(change || trustsTwoCas ? [caRun] : []),
+    ],
     // a move may have begun during any other operation
     after: listMovingMasters(record).length > 0 ? [move] : [],
     caRun,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasJoiningMaster } from '../../cluster/record.ts';
 import type { LocalizedText } from '../../model/language.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
@@ -26,6 +27,8 @@ export const applyOperation = engineOperation(request, {
   resumable: 'always',
   leaves: {
     change: 'settings',
+    // etcd may have a member that the record does not count, so no rolling update would find it complete
+    alsoLeaves: (record) => (hasJoiningMaster(record) ? 'members' : undefined),
     isOver: (_, { attempted = [], nodes }) => attempted.length === 0 && nodes.every(({ joined }) => joined),
   },
   // it takes back an upgrade or a reset; its own checks refuse hosts that these have changed too far

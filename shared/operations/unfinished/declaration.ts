@@ -6,6 +6,7 @@ import type { Problem } from '../../problems/problem.ts';
 /** What an unfinished operation leaves half changed. `other` is the default, and stands for the operations of later releases. */
 const changes = [
   'settings',
+  'members',
   'certificates',
   'ca-expiry',
   'ca-keys',
@@ -27,6 +28,8 @@ export const whileDataIsWhole: readonly Change[] = changes.filter((change) => ![
 export interface Leaves<Request> {
   /** With `nothing`, every operation may run meanwhile, and the next one that changes the cluster ends the run. */
   readonly change: Change | 'nothing';
+  /** A further change that the record shows it to have left. What runs meanwhile must allow both. */
+  readonly alsoLeaves?: (record: ClusterRecord) => Change | undefined;
   /** The step from which the run counts as begun. By default it does from its start. */
   readonly from?: (step: Pick<Step, 'title' | 'risk'>, request: Request) => boolean;
   /** Whether a successful run has only ended a phase, and the operation waits for the operator. */

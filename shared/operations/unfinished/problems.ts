@@ -100,13 +100,14 @@ export const unfinishedProblems = {
     en: (p) => ({
       what: 'The unfinished operation was begun on another computer, and needs its bundle',
       found: 'this workspace names no bundle, or another one',
-      expected: `the bundle whose manifest has the digest ${p.manifest}`,
+      expected:
+        p.manifest === '' ? 'the bundle that it was begun with' : `the bundle whose manifest has the digest ${p.manifest}`,
       remedies: [{ cli: 'Run `barque resume -b BUNDLE`', ui: 'Start the operation again, and choose that bundle' }],
     }),
     zh: (p) => ({
       what: '未完成的操作是在另一台电脑上发起的，需要它所用的离线包',
       found: '此工作区未指定离线包，或指定的是另一个',
-      expected: `清单摘要为 ${p.manifest} 的离线包`,
+      expected: p.manifest === '' ? '发起该操作时所用的离线包' : `清单摘要为 ${p.manifest} 的离线包`,
       remedies: [{ cli: '执行 `barque resume -b 离线包`', ui: '重新发起该操作，并选择该离线包' }],
     }),
   }),
@@ -120,5 +121,5 @@ export const unfinishedSamples: SamplesOf<typeof unfinishedProblems> = {
     { ...sample, operation: 'restore', en: 'Restore', zh: '恢复', change: 'data', nodes: [] },
     { ...sample, operation: 'leave', en: 'Remove nodes: m3', zh: '移除节点：m3', change: 'removal', nodes: ['m3'] },
   ],
-  'operation.bundle-needed': [{ manifest: `sha256:${'0'.repeat(64)}` }],
+  'operation.bundle-needed': [{ manifest: `sha256:${'0'.repeat(64)}` }, { manifest: '' }],
 };

@@ -70,6 +70,13 @@ describe('what may run while an operation is unfinished', () => {
     expect([blockers('reboot', paused), blockers('upgrade', paused)]).toEqual([[], ['rotate-ca']]);
   });
 
+  it('starts no rolling update while a master is half joined, but lets it be removed', () => {
+    const nodes = record.nodes.map((node) => ({ ...node, joined: node.name !== other }));
+    const isAllowed = (name: Name) => listBlockingRuns(requests[name], begun('apply'), { ...record, nodes }).length === 0;
+    expect(names.filter(isAllowed)).toEqual(['apply', 'move', 'remove', 'restore', 'reset', 'backup']);
+    expect(blockers('upgrade', begun('apply'))).toEqual([]);
+  });
+
   it('is not held up by a run whose work the record shows as done', () => {
     expect(listBlockingRuns(requests.trust, begun('apply', 'move'), settled)).toEqual([]);
   });

@@ -57,10 +57,15 @@ export function listBlockingRuns(
 ): UnfinishedRun[] {
   const { runsDuring = [], recoversExpiryDuring = [] } = operationOf(request);
   const tolerated = [...runsDuring, ...(recoversExpiry ? recoversExpiryDuring : [])];
+  const isTolerated = ({ run, request: theirs, change }: Parsed): boolean => {
+    const further = theirs && record && leavesOf(theirs)?.alsoLeaves?.(record);
+    const left = further ? [change, further] : [change];
+    return (run.isPaused && tolerated.includes('pause')) || left.every((one) => tolerated.some((other) => other === one));
+  };
   const open = unfinished.map(parse).filter((one) => one.change !== 'nothing' && !isOver(one, record));
   return open
     .slice(open.findLastIndex((one) => continues(request, one)) + 1)
-    .filter(({ run, change }) => !tolerated.some((one) => one === change || (one === 'pause' && run.isPaused)))
+    .filter((one) => !isTolerated(one))
     .map(({ run }) => run)
     .reverse();
 }

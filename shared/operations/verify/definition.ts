@@ -8,7 +8,7 @@ export const verifyOperation = engineOperation(z.object({ operation: z.literal('
   readOnly: true,
   resumable: 'never',
   // it reports what an apply would still change
-  runsDuring: ['settings', 'versions', 'deletion'],
+  runsDuring: ['settings', 'members', 'versions', 'deletion'],
   titles: {
     en: { name: 'Verification', running: 'Verifying', success: 'Cluster verified', failed: 'The verification failed' },
     zh: { name: '验证', running: '正在验证', success: '集群验证通过', failed: '验证未通过' },
