@@ -16,6 +16,7 @@ import { buildOtherEndpoint, isRollingMove } from '../../../shared/operations/mo
 import { type AnyMoveRequest, anyMoveRequest } from '../../../shared/operations/move/rolling/request.ts';
 import {
   applyEntries,
+  changesNodeAddress,
   checkTargets,
   chooseStrategy,
   hasTargets,
@@ -103,9 +104,11 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
   const canBeRolling = strategy === 'all-at-once' && unfinished === undefined && isRollingMove(record, targets);
   const isClusterUp = () =>
     withVault(workspace, access, () => isClusterRunning(withTargets(spec, targets), record, targets, connectOptions, signal));
-  // a rolling address change cannot be finished once the hosts are elsewhere
-  const isRelocated = unfinishedRolling !== undefined && !isRollingMove(record, targets) && !(await isClusterUp());
-  if ((unfinishedRolling && !isRelocated) || changesKind || (canBeRolling && (await isClusterUp()))) {
+  // a rolling address change cannot be finished once the hosts are elsewhere, or etcd has no quorum without the moving master
+  const movesMaster = unfinishedRolling?.operation === 'move-nodes' && strategy === 'all-at-once';
+  const isOvertaken =
+    unfinishedRolling !== undefined && (movesMaster || !isRollingMove(record, targets)) && !(await isClusterUp());
+  if ((unfinishedRolling && !isOvertaken) || changesKind || (canBeRolling && (await isClusterUp()))) {
     const namesEndpoint = input.endpointKind !== undefined || entries.some((entry) => 'name' in entry && entry.name === vipName);
     return rollingRequest(workspace, record, { hosts: targets.hosts, endpoint, namesEndpoint }, input, unfinishedRolling);
   }
@@ -114,12 +117,18 @@ export async function moveRequest(access: ClusterAccess, input: MoveInput, signa
     !(await withVault(workspace, access, () => hasOtherIpv6(spec, access.spec, connectOptions, signal)))
   )
     throw new ProblemError(problem('move.nothing', {}));
+  const findEarlier = (name: string) =>
+    unfinishedRolling?.hosts.find((host) => host.name === name && changesNodeAddress(host))?.from;
   const requestedAt = unfinished?.ordered ?? formatBackupName(new Date());
   return {
     operation: 'move',
     ordered: requestedAt,
     strategy: strategy ?? 'all-at-once',
     ...targets,
+    // etcd may still have the address that the master had before the rolling change
+    hosts: targets.hosts.map((host) =>
+      changesNodeAddress(host) ? host : { ...host, from: findEarlier(host.name) ?? host.from },
+    ),
     skipUnreachable,
     discardEdits,
   };

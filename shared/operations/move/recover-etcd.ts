@@ -38,7 +38,8 @@ export const countStandIns = (members: number): number => Math.floor(members / 2
  * of kube-system and the member list, or the reason for a failure: a minority of damaged members must not prevent the move.
  *
  * After a restore that left masters out, the copy has fewer peers than there are masters. etcdctl 3.5 cannot list them without a
- * quorum, but a stand-in that is given the wrong ones names the right ones as it exits.
+ * quorum, but a stand-in that is given the wrong ones names the right ones as it exits. That also finds the one address that an
+ * unfinished rolling move may or may not have changed; if it is the copy's own, the copy starts again there.
  *
  * A stacked member's binary comes from a container that is never started. `ctr images mount` would not do: containerd 2 mounts
  * in its own mount namespace.
@@ -99,6 +100,14 @@ recover() {
     runs copy && [ "$(date +%s)" -lt "$deadline" ] || return
     sleep 0.2
     position=$(sed -n 's/.*newRaft .* lastindex: \([0-9]*\), lastterm: \([0-9]*\)\].*/\2 \1/p' copy.log)
+    for address in $members; do
+      case " $own $* " in *" $address "*) continue ;; esac
+      ip address add "$address/32" dev lo || return
+      case " $members " in
+        *" $own "*) set -- "$@" "$address" ;;
+        *) kill -9 "$(cat copy.pid)"; wait "$(cat copy.pid)"; own=$address position=; start copy ;;
+      esac
+    done
     count=0 peers= others=
     for address in "$@"; do
       case " $members " in *" $address "*) peers="$peers $address" ;; *) others="$others $address" ;; esac

@@ -25,17 +25,17 @@ export const moveCommands: readonly SimulatedCommand[] = [
   { program: 'sh', matches: ([, , script = '']) => script.includes('| grep -E "$0" | head'), run: searchObjects },
 ];
 
-/** As on a real master, the copy has a quorum only at the addresses that are in its data. */
+/** As on a real master, the copy has a quorum only at the addresses that are in its data. It finds out one of them itself. */
 async function recoverMember(call: Call): Promise<number> {
   const { argv, machine, cluster } = call;
   const [directory = '', data = '', , , , , , , , own = '', ...peers] = argv.slice(argv.indexOf('recover-etcd') + 1);
   await simulateDelay(call, 3000);
   const identity = memberData.safeParse(tryParseJson(machine.files.text(`${data}/snap/db`) ?? '')).data;
   const etcd = identity && cluster.etcds.get(identity.etcd);
-  const isRecovered =
-    etcd !== undefined &&
-    etcd.findByPeerUrl(etcdPeerUrl(own))?.id === identity?.member &&
-    etcd.members.every(({ peerUrls }) => [own, ...peers].some((address) => peerUrls.includes(etcdPeerUrl(address))));
+  const urls = [own, ...peers].map(etcdPeerUrl);
+  const unexpected = etcd?.members.filter(({ peerUrls }) => !peerUrls.some((url) => urls.includes(url))) ?? [];
+  const copy = etcd?.findByPeerUrl(etcdPeerUrl(own)) ?? unexpected[0];
+  const isRecovered = etcd !== undefined && copy?.id === identity?.member && unexpected.length <= Math.min(1, peers.length);
   machine.files.removeTree(directory);
   if (isRecovered) machine.files.write(`${directory}/snapshot.db`, 0o600, buildSnapshot(etcd.store));
   const lines = isRecovered ? describeData(etcd) : ['failed', 'no quorum'];
