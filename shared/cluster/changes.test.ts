@@ -299,6 +299,12 @@ describe('applying a spec to a partly deployed cluster', () => {
     ]);
   });
 
+  test('does not start the member of another wiped master without its data', () => {
+    expect(codes(changes(spec, { record: bootstrapping, views: { ...unfinished, m2: emptyHost } }))).toEqual([
+      'cluster.member-wiped m2',
+    ]);
+  });
+
   test('allows any change until kubeadm init has started', () => {
     const prepared = Object.fromEntries(
       names.map((n) => [

@@ -102,13 +102,18 @@ export function changesBetween(situation: Situation): Changes {
 /** A cluster that may have data, but whose original settings the workspace does not know: there is nothing to compare with. */
 const refusedForMissingRecord: Changes = { scope: createScope(true), refused: [problem('cluster.no-record', {})] };
 
+const listWipedJoiningMasters = (observed: Observed, record: ClusterRecord): string[] =>
+  listLostJoiningMasters(observed, record).filter((name) => observed.hosts.some(({ host, reached }) => host === name && reached));
+
 /** An unfinished cluster may already have data, so its deployment continues with the original settings. */
 function continueDeployment({ spec, observed }: Situation, record: ClusterRecord): Changes {
   const serving = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
+  const wipedFirstMaster = refuseWipedFirstMaster(observed, record);
+  const wipedMembers = listWipedJoiningMasters(observed, record).map((host) => problem('cluster.member-wiped', {}, { host }));
   return {
     scope: createScope(true, serving),
     refused: [
-      ...refuseWipedFirstMaster(observed, record),
+      ...(wipedFirstMaster.length > 0 ? wipedFirstMaster : wipedMembers),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...spec.nodes
         .filter(({ name }) => isMaster(spec, name) && identityOf(record, name) === undefined)
@@ -145,9 +150,6 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   // a member that already votes no longer puts quorum at risk, wherever its join was interrupted
   const voting = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
   const joiningMasters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
-  const wipedWhileJoining = listLostJoiningMasters(observed, record).filter((name) =>
-    observed.hosts.some(({ host, reached }) => host === name && reached),
-  );
   return {
     scope: {
       kind: 'reconcile',
@@ -159,7 +161,9 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
     },
     refused: [
       ...(isUnresponsive(state) && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
-      ...[...wipedHosts(state), ...wipedWhileJoining].map((host) => problem('cluster.emptied', {}, { host })),
+      ...[...wipedHosts(state), ...listWipedJoiningMasters(observed, record)].map((host) =>
+        problem('cluster.emptied', {}, { host }),
+      ),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
       ...(joiningMasters.length > 0 && unreachable.length > 0

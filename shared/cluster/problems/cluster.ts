@@ -1,6 +1,21 @@
 import { formatUnavailableNodes, legacyOperationLabels, clusterStateLabels } from './labels.ts';
 import { kind, list } from '../../problems/define.ts';
 
+/** The way out of a deployment that cannot be finished. */
+const startOver = {
+  en: [
+    'If a disk is not mounted, mount it and check again',
+    {
+      cli: 'Otherwise start over: run `barque reset --all`, and deploy again',
+      ui: 'Otherwise start over: reset the cluster, and deploy again',
+    },
+  ],
+  zh: [
+    '如果是磁盘未挂载，请挂载后重新检查',
+    { cli: '否则请执行 `barque reset --all`，再重新部署', ui: '否则请重置集群，再重新部署' },
+  ],
+};
+
 /** The evidence from the hosts, one line each. */
 type Evidence = { said: readonly string[] };
 const formatEvidence = ({ said: lines }: Evidence, separator: string): string => list(lines, separator);
@@ -159,16 +174,28 @@ export const clusterProblems = {
       what: 'The first master has lost its data, and other masters have already joined',
       found: `the host has no cluster data; the cluster is running on ${list(joinedNodes)}`,
       expected: 'the first master with its data intact',
-      remedies: [
-        'If a disk is not mounted, mount it and check again',
-        'Otherwise start over: reset the hosts, and deploy with a new workspace',
-      ],
+      remedies: startOver.en,
     }),
     zh: ({ others: joinedNodes }) => ({
       what: '第一台 master 丢失了数据，而其他 master 已经加入',
       found: `该主机为空；集群位于 ${list(joinedNodes, '、')}`,
       expected: '该 master 保持其他节点加入时的状态',
-      remedies: ['如果是磁盘未挂载，请挂载后重新检查', '否则请重置这些主机，用新的工作区重新部署'],
+      remedies: startOver.zh,
+    }),
+  }),
+  'cluster.member-wiped': kind<Record<string, never>>({
+    retry: false,
+    en: () => ({
+      what: 'A master has lost its etcd data during the deployment',
+      found: 'the host has no cluster data, and etcd lists it as a member that has run',
+      expected: 'the master with its data intact',
+      remedies: startOver.en,
+    }),
+    zh: () => ({
+      what: '有 master 在部署期间丢失了 etcd 数据',
+      found: '该主机没有集群数据，而 etcd 仍将其列为已运行过的成员',
+      expected: '该 master 的数据完好',
+      remedies: startOver.zh,
     }),
   }),
   // Each unavailable node is given as `NAME REASON`.

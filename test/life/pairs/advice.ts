@@ -22,6 +22,8 @@ const readings: Readonly<Partial<Record<ProblemCode, readonly string[][]>>> = {
   'move.unknown-host': [['power-off']],
   'check.node-address': [['correct-address']],
   'ca.no-rotation': [],
+  'cluster.founder-lost': [['start-over']],
+  'cluster.member-wiped': [['start-over']],
 };
 
 /** The commands in the problems' remedies, in the order in which an operator reads them. */

@@ -129,6 +129,9 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
     }
     case 'reset':
       return flags.includes('--node') && host !== undefined ? [{ args: ['reset', '--node', host] }] : again(command);
+    // the deployment has never finished, so a reset deletes nothing of the operator's
+    case 'start-over':
+      return [{ args: ['reset', '--all', '--confirm', (await trial.spec()).name] }];
     case 'restore':
       return flags.includes('--undo') ? [{ args: words }] : again(command);
     case 'adopt':
