@@ -32,15 +32,15 @@ export const pairs: Scenario = {
     const { step, check, say } = stage;
     const seed = Number(process.env['BARQUE_SEED'] ?? 1);
     const etcd = topologies[(seed + 1) % 2] ?? topologies[0];
-    const chain = await step(`run the pairs of seed ${seed} on the simulator`, () => predict(stage, etcd, seed));
-    const next = await step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
-    const { operator } = await deploy(stage, {
-      masters: 3,
-      workers: 2,
-      etcd,
-      version: from,
-      choose: (nodes) => nodes.slice(0, -1),
-    });
+    const prepare = async () => {
+      const next = await step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
+      const choose = <T>(nodes: readonly T[]) => nodes.slice(0, -1);
+      return { next, ...(await deploy(stage, { masters: 3, workers: 2, etcd, version: from, choose })) };
+    };
+    const [chain, { operator, next }] = await Promise.all([
+      step(`run the pairs of seed ${seed} on the simulator`, () => predict(stage, etcd, seed)),
+      prepare(),
+    ]);
     const trial = new Trial(labPairSite(stage, operator, next));
     await step("write the site's own files", () => writeSiteFiles(trial));
     for (const one of chain) {
