@@ -1,18 +1,16 @@
 import { apiVersionOf } from '../../../shared/adopt/assess.ts';
 import { kubeletUnit } from '../../../shared/adopt/layout.ts';
 import { isMaster, type ObservedCluster, type ObservedHost, withoutForeignEtcd } from '../../../shared/adopt/observed.ts';
-import { type ApiObjects, installerOf, parseObjects } from '../../../shared/adopt/probe.ts';
+import { type ApiObjects, installerOf } from '../../../shared/adopt/probe.ts';
 import type { Refusal } from '../../../shared/adopt/problems/refusals.ts';
-import { objectsScript } from '../../../shared/adopt/scripts.ts';
 import type { AdoptedHost, AdoptedRecord } from '../../../shared/adopt/stored.ts';
 import { limits } from '../../../shared/model/limits.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { nodeSpec } from '../../../shared/spec/cluster-spec.ts';
 import { type ConnectOptions, createHostConnector, type Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
-import { run } from '../node/verbs.ts';
 import { concurrently } from '../util/concurrently.ts';
-import { inspectHost, ownServerFlag } from './inspect-host.ts';
+import { queryObjects, inspectHost } from './inspect-host.ts';
 
 /** The connections to the hosts of an adopted cluster. */
 export interface AdoptedConnection {
@@ -217,9 +215,8 @@ async function listObjects(
 ) {
   const isOwn = ({ apiServer }: ObservedHost) => Number(apiServer?.ok === true && apiServer.uid === kubeSystem);
   for (const host of hosts.filter(({ apiServer }) => apiServer?.ok).sort((a, b) => isOwn(b) - isOwn(a))) {
-    const { kubectl, adminConf } = host.layout;
-    const [result] = await nodeOf(host).request([run(90, objectsScript(kubectl, adminConf, ownServerFlag(host)))], signal);
-    if (result.status === 0) return parseObjects(result.output);
+    const objects = await queryObjects(nodeOf(host), host, signal);
+    if (objects) return objects;
   }
   return undefined;
 }

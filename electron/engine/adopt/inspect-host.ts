@@ -23,6 +23,8 @@ import {
   type Outcome,
 } from '../../../shared/adopt/observed.ts';
 import {
+  type ApiObjects,
+  parseObjects,
   type CertificateFile,
   hostOfUrl,
   parseCertificateFiles,
@@ -30,6 +32,7 @@ import {
   telltalePaths,
 } from '../../../shared/adopt/probe.ts';
 import {
+  objectsScript,
   certificatesScript,
   manifestsScript,
   pathsScript,
@@ -84,6 +87,13 @@ export async function inspectSetup(node: Node, signal: AbortSignal): Promise<Ins
   const { pods, otherPods } = findStaticPods(new Map(paths.map((path, index) => [path, texts[index]?.toString('utf8') ?? ''])));
   const [layout, runtime] = [deriveLayout(probe, kubelet, pods), findRuntime(probe, kubelet)];
   return { probe, clock, skew, kubelet, pods, otherPods, layout, runtime, etcd: findEtcdMember(probe, pods) };
+}
+
+/** The nodes and system pods, from a master's own API server; undefined if that does not list them. */
+export async function queryObjects(node: Node, host: HostSetup, signal: AbortSignal): Promise<ApiObjects | undefined> {
+  const { kubectl, adminConf } = host.layout;
+  const [result] = await node.request([run(90, objectsScript(kubectl, adminConf, ownServerFlag(host)))], signal);
+  return result.status === 0 ? parseObjects(result.output) : undefined;
 }
 
 /** The URL of a master's own API server. */

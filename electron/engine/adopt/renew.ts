@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { maxSkewMs } from '../../../shared/adopt/assess.ts';
 import { listUnrecognisedMembers, planRestarts } from '../../../shared/adopt/etcd.ts';
-import { type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
+import { controlPlanePods, type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
 import {
   findPodsToRestart,
   findStaleComponents,
@@ -18,7 +18,7 @@ import { encodedSubject } from '../secrets/pki/authority.ts';
 import { DAY, MINUTE, parseCertificateParts, signCertificate } from '../secrets/pki/certificate.ts';
 import { parseCertificatePem } from '../secrets/pki/inspect.ts';
 import { readAuthorityKey, replaceCertificate } from './certificate-files.ts';
-import { inspectSetup, isIssuedBy, queryReady } from './inspect-host.ts';
+import { queryObjects, inspectSetup, isIssuedBy, queryReady } from './inspect-host.ts';
 import {
   type AdoptedContext,
   type AdoptedPlan,
@@ -183,7 +183,12 @@ export function planRenewal(context: AdoptedContext, options: RenewalOptions = {
   const awaitEndpoint = (node: Node, host: HostWork, signal: AbortSignal) => {
     const findUnready = async () => {
       const ready = await queryReady(node, host, [], signal);
-      return ready.ok ? undefined : ([host.endpoint?.url ?? 'endpoint', ready] as const);
+      if (!ready.ok) return [host.endpoint?.url ?? 'endpoint', ready] as const;
+      // a restarted kubelet reports its pods as not Ready for a while, and `status` would say so
+      const before = listReadyControlPlanePods(cluster.objects, host);
+      const now = before.length > 0 ? listReadyControlPlanePods(await queryObjects(node, host, signal), host) : [];
+      const pending = before.find((name) => !now.includes(name));
+      return pending === undefined ? undefined : ([pending] as const);
     };
     return pollUntilReady(node, findUnready, signal);
   };
@@ -207,6 +212,11 @@ export function planRenewal(context: AdoptedContext, options: RenewalOptions = {
     }),
   };
 }
+
+const listReadyControlPlanePods = (objects: ObservedCluster['objects'], { entry }: ObservedHost): string[] =>
+  controlPlanePods
+    .map((pod) => `${pod}-${entry.name}`)
+    .filter((name) => objects?.pods.some((pod) => pod.name === name && pod.isReady));
 
 const isSameLogin = (one: AdoptedHost, other: AdoptedHost): boolean => one.address === other.address && one.port === other.port;
 

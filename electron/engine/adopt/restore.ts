@@ -83,9 +83,10 @@ export async function planRestore(context: AdoptedContext, asked: RequestOf<'res
     ...{ ...common, ...prepared, request },
     steps: inStages(preparation, steps, waits, restartKubelets(context)),
     cleanup: [...cleanup, ...removals],
-    describeImpact: ({ typicalSeconds: seconds }) => ({
+    describeImpact: ({ typicalSeconds }) => ({
       ...(!onlyStarts && { lost: noticeTexts['data-lost'], interrupted: noticeTexts['api-down'], risk: 'data-loss' }),
-      ...{ kept: keptByRestore, seconds },
+      // three control planes that start at once take longer than one that restarts
+      ...{ kept: keptByRestore, seconds: typicalSeconds + 30 },
     }),
   };
 }

@@ -54,8 +54,8 @@ export const findingTexts = {
     zh: ['有节点未就绪', '请用 kubectl describe node 查看节点状况。'],
   },
   'pods-not-ready': {
-    en: ['Pods in kube-system are not Ready', 'Check the events and logs of these pods.'],
-    zh: ['kube-system 中有 Pod 未就绪', '请查看其事件和日志。'],
+    en: ['Pods of kube-system or the CNI plugin are not Ready', 'Check the events and logs of these pods.'],
+    zh: ['kube-system 或 CNI 插件有 Pod 未就绪', '请查看其事件和日志。'],
   },
   'host-unreachable': {
     en: ['Hosts could not be inspected', 'Check that the hosts are up and accept the same SSH login.'],
