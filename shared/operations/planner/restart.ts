@@ -27,7 +27,7 @@ export type Pod = StaticPodsResource['pods'][number];
 /** The files that an etcd member in a static pod reads. */
 export const etcdPod = ({ layout }: SiteNode): Pod => ({
   component: 'etcd',
-  watch: ['server.crt', 'server.key', 'peer.crt', 'peer.key'].map((name) => `${layout.kubernetesPki}/etcd/${name}`),
+  watch: ['ca.crt', 'server.crt', 'server.key', 'peer.crt', 'peer.key'].map((name) => `${layout.kubernetesPki}/etcd/${name}`),
 });
 export const etcdCertificateCheck = ({ spec }: RestartSite, { layout }: SiteNode): HealthCheckResource =>
   healthCheck(etcdCertificateServed(layout, etcdClientPki(spec, layout), etcdServerFiles(spec, layout).certificate), 60);
