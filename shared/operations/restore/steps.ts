@@ -1,7 +1,9 @@
+import { listMovingMasters } from '../../cluster/record.ts';
 import { listAddOnApiClients, resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import type { LabelsResource } from '../../plan/resources/labels.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import { singleVip, systemPodsReady } from '../../plan/steps/health-checks.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
 import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
@@ -78,6 +80,7 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
   ];
   const updatesAddresses = hasNewAddressesSinceBackup(cluster, context) ? [coordinator] : [];
   const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
+  const isMoving = listMovingMasters(cluster.record).length > 0;
   const pods = isExternal ? controlPlane : (['etcd', ...controlPlane] as const);
 
   const stepIds = (kind: StepKind, targets: readonly SiteNode[]) => targets.map((node) => stepId(kind, node));
@@ -122,6 +125,8 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
       [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.clearPodCidr, nodesWithStalePodCidr)],
       (node) => [
         ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
+        // an unfinished move must update the restored system objects again
+        ...(isMoving ? Object.values(addresses).map(({ marker: path }) => ({ kind: 'absent', path }) as const) : []),
         { kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
         restoreMemberCommand({
           node,
@@ -175,7 +180,9 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
       { kind: 'absent', path: `${barqueFiles.state}/blobs/${digest.replace('sha256:', '')}` },
     ]),
   ];
-  return [...all, ...healthChecksAfter({ ...cluster, masters, first: coordinator }, all)];
+  const checks = healthChecksAfter({ ...cluster, masters, first: coordinator }, all);
+  // an unfinished move may have replaced the recorded endpoint, and can go on only after the restore
+  return [...all, ...checks.filter(({ kind }) => !isMoving || (kind !== singleVip && kind !== systemPodsReady))];
 }
 
 /** The labels and taints that a node has from its join, which a kubelet does not set when it registers again. */

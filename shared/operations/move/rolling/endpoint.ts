@@ -96,7 +96,8 @@ export const changeEndpoint: Planner<ChangeEndpointRequest, RollingPlan> = {
     const change = { old, site, request, markerId, leaves: listNewLeaves(old, site), answerTo };
     const isRemoving = site.masters.some((node) => answerTo(markerQuery(node)).output.trim() === markerId);
     const keepsOld = request.keepOldEndpoint === true && !isRemoving;
-    const switching = isRemoving ? [] : switchClients(change, startNewEndpoint(change));
+    // a restore may have brought the old endpoint back into the system objects
+    const switching = isRemoving ? switchSystemPods(change, []) : switchClients(change, startNewEndpoint(change));
     const steps = [...switching, ...(keepsOld ? [] : removeOldEndpoint(change, switching))];
     const followUps = [
       ...(unmanaged.length > 0 ? [problem('move.unmanaged-kubelets', { nodes: unmanaged, url: endpointUrl(site.spec) })] : []),
@@ -201,8 +202,9 @@ function endpointReachable({ spec }: Site, { layout: { kubectl, kubernetesPki } 
 }
 
 /** Restarts the kubelets, which leaves their pods running, and then rolls out kube-proxy and the CNI. */
-function switchClients({ old, site, markerId, leaves, answerTo }: Change, before: readonly StepDraft[]): StepDraft[] {
-  const { spec, nodes, masters, workers, first } = site;
+function switchClients(change: Change, before: readonly StepDraft[]): StepDraft[] {
+  const { old, site, leaves, answerTo } = change;
+  const { spec, nodes, masters, workers } = site;
   const ownFiles = planOwnFiles(site, [], answerTo);
   const dropIn = kubeletDropIn(spec) === kubeletDropIn(old.spec) ? [] : [layout.kubeletDropIn];
   const update: RollingUpdate = {
@@ -222,15 +224,20 @@ function switchClients({ old, site, markerId, leaves, answerTo }: Change, before
     ],
     healthChecks: [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240)],
   }));
+  return [...before, ...kubelets, ...switchSystemPods(change, kubelets)];
+}
+
+function switchSystemPods({ site, markerId }: Change, after: readonly StepDraft[]): StepDraft[] {
+  const { spec, nodes, first } = site;
   const { namespaces, daemonSet, apiWatchers = [] } = resolveNetwork(spec.network.plugin);
   const daemonSets = ['kube-proxy', ...(daemonSet === undefined ? [] : [daemonSet])];
-  const objects = stepsOn(updateSystemAddresses, [first], kubelets, () => [
+  const objects = stepsOn(updateSystemAddresses, [first], after, () => [
     { ...systemAddresses(site, [], markerId).update, restartedApps: [...new Set([...daemonSets, ...apiWatchers])] },
   ]);
   const rollout = stepsOn(awaitSystemPods, [first], objects, () => [
     healthCheck({ name: 'rolled-out', namespaces: ['kube-system', ...namespaces], only: daemonSets }, 240 + 15 * nodes.length),
   ]);
-  return [...before, ...kubelets, ...objects, ...rollout];
+  return [...objects, ...rollout];
 }
 
 /** On all nodes at once: VRRP peers must agree on the VIP. */
