@@ -19,7 +19,7 @@ const leaving = (change: Change): UnfinishedTraits<CaChangeRequest> => ({
   // every certificate is reissued
   runsDuring: ['certificates'],
   settles: () => ['certificates'],
-  recoversExpiryDuring: ['settings', 'members', 'addresses', 'versions', 'removal'],
+  recoversExpiryDuring: ['settings', 'members', 'addresses', 'relocation', 'versions', 'removal'],
 });
 
 /** Signs the CAs again with the same keys and a later expiry. */

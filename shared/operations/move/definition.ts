@@ -1,3 +1,4 @@
+import { listMovingMasters } from '../../cluster/record.ts';
 import { engineOperation } from '../operation.ts';
 import { moveImpact } from './impact.ts';
 import { moveRequest } from './request.ts';
@@ -10,7 +11,8 @@ export const moveOperation = engineOperation(moveRequest, {
   steps: Object.values(steps),
   // earlier requests have the old addresses
   supersedesEarlierRuns: true,
-  leaves: leavesAddresses,
+  // until its end, kubelets and controllers are stopped
+  leaves: { ...leavesAddresses, alsoLeaves: (record) => (listMovingMasters(record).length > 0 ? 'relocation' : undefined) },
   // no other operation reaches hosts that have lost their addresses
   runsDuring: anyChange,
   // it replaces a renewal's certificates, and finishes an extension

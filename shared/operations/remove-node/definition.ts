@@ -16,7 +16,8 @@ export const removeNodeOperation = clusterOperation(removeNodeRequest, {
     isOver: ({ nodes }, record) => !record.nodes.some(({ name }) => nodes.includes(name)),
   },
   // the way on for an operation that waits for a lost host
-  runsDuring: whileDataIsWhole,
+  // a move of all nodes can skip a lost host, and is needed for the removal's health checks
+  runsDuring: whileDataIsWhole.filter((change) => change !== 'relocation'),
   // the request's `gone` is true for a permanently lost host, and `replaced` if another host takes its place
   successMessage: ({ gone: hostLoss }) =>
     hostLoss === 'replaced'

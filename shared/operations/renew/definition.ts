@@ -24,7 +24,7 @@ export const renewOperation = engineOperation(request, {
     refusal: (_, { startedAt }) => [problem('certificates.renewal-unfinished', { begun: new Date(startedAt).toISOString() })],
   },
   runsDuring: ['settings', 'versions'],
-  recoversExpiryDuring: ['members', 'addresses', 'removal'],
+  recoversExpiryDuring: ['members', 'addresses', 'relocation', 'removal'],
   impact: (_, plan) => renewalImpact(plan, targetsOf(plan, renew).filter((name) => plan.masters.includes(name)).length),
   titles: {
     en: {

@@ -11,6 +11,7 @@ const changes = [
   'ca-expiry',
   'ca-keys',
   'addresses',
+  'relocation',
   'versions',
   'removal',
   'data',

@@ -77,6 +77,10 @@ describe('what may run while an operation is unfinished', () => {
     expect(blockers('upgrade', begun('apply'))).toEqual([]);
   });
 
+  it('removes no node until a move of all nodes has started the cluster', () => {
+    expect([blockers('remove', begun('move')), blockers('backup', begun('move'))]).toEqual([['move'], []]);
+  });
+
   it('is not held up by a run whose work the record shows as done', () => {
     expect(listBlockingRuns(requests.trust, begun('apply', 'move'), settled)).toEqual([]);
   });
