@@ -109,7 +109,13 @@ const listWipedJoiningMasters = (observed: Observed, record: ClusterRecord): str
 function continueDeployment({ spec, observed }: Situation, record: ClusterRecord): Changes {
   const serving = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
   const wipedFirstMaster = refuseWipedFirstMaster(observed, record);
-  const wipedMembers = listWipedJoiningMasters(observed, record).map((host) => problem('cluster.member-wiped', {}, { host }));
+  // without a quorum etcd lists no members, but a master without even the marker file has been wiped
+  const hasLostQuorum = serving.length === 0 && observed.hosts.some(({ etcd }) => etcd !== undefined);
+  const unmarked = observed.hosts.filter(
+    ({ host, reached, mark: marker }) => reached && marker === undefined && isMaster(spec, host),
+  );
+  const wiped = hasLostQuorum ? unmarked.map(({ host }) => host) : listWipedJoiningMasters(observed, record);
+  const wipedMembers = wiped.map((host) => problem('cluster.member-wiped', {}, { host }));
   return {
     scope: createScope(true, serving),
     refused: [

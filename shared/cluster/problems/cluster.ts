@@ -39,7 +39,10 @@ export const clusterProblems = {
         },
         'Start any powered-off masters, check barque-etcd, containerd and the kubelet on them, and try again',
         'Barque will not redeploy: the cluster may only be slow, and a second kubeadm init could destroy its data',
-        'If etcd quorum is permanently lost, restore etcd from a snapshot',
+        {
+          cli: 'If etcd quorum is permanently lost, restore a backup: barque restore',
+          ui: 'If etcd quorum is permanently lost, restore a backup on the “Backups” page',
+        },
       ],
     }),
     zh: (p) => ({
@@ -50,7 +53,10 @@ export const clusterProblems = {
         { cli: '如果集群已停机，请启动：barque start', ui: '如果集群已停机，请在“概览”页面启动' },
         '启动已关机的 master，检查其上的 barque-etcd、containerd 和 kubelet，然后重试',
         'Barque 现在不会部署：集群可能只是响应缓慢，再次执行 kubeadm init 可能毁掉其数据',
-        '如果多数 master 已永久丢失，需要从快照恢复 etcd',
+        {
+          cli: '如果多数 master 已永久丢失，请恢复备份：barque restore',
+          ui: '如果多数 master 已永久丢失，请在“备份”页面恢复备份',
+        },
       ],
     }),
   }),
@@ -187,13 +193,13 @@ export const clusterProblems = {
     retry: false,
     en: () => ({
       what: 'A master has lost its etcd data during the deployment',
-      found: 'the host has no cluster data, and etcd lists it as a member that has run',
+      found: 'the host has no cluster data, and etcd still counts it as a member',
       expected: 'the master with its data intact',
       remedies: startOver.en,
     }),
     zh: () => ({
       what: '有 master 在部署期间丢失了 etcd 数据',
-      found: '该主机没有集群数据，而 etcd 仍将其列为已运行过的成员',
+      found: '该主机没有集群数据，而 etcd 仍将其计为成员',
       expected: '该 master 的数据完好',
       remedies: startOver.zh,
     }),
