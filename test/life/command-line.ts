@@ -1,3 +1,4 @@
+import { UsageError } from '../../electron/cli/arguments.ts';
 import { parseCommandLine } from '../../electron/cli/command-line/program.ts';
 import type { Console } from '../../electron/cli/console.ts';
 import { exit } from '../../electron/cli/exit.ts';
@@ -55,6 +56,7 @@ export function commandLine(
         console.problems(error.problems);
         return exit.refused;
       }
+      if (error instanceof UsageError) return exit.usage;
       if (cancel.signal.aborted) return exit.cancelled;
       throw error;
     });

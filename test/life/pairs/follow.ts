@@ -10,7 +10,8 @@ import { assessment } from '../../../shared/adopt/assessment.ts';
 
 /** Why a case has failed. `kind` and `cause` are the same for cases that fail alike. */
 export interface Failure {
-  readonly kind: 'no way out' | 'endless advice' | 'lost writes' | 'credentials' | 'published CAs' | 'site files' | 'crash';
+  readonly kind:
+    'no way out' | 'endless advice' | 'lost writes' | 'credentials' | 'published CAs' | 'old endpoint' | 'site files' | 'crash';
   readonly cause: string;
 }
 
@@ -23,7 +24,7 @@ const report = z.object({ findings: z.array(z.object(healthFinding.shape)) }).op
 const isUnfinished = ({ problem }: HealthFinding): boolean => /unfinished|rotating/.test(problem.code);
 
 /** What keeps the cluster from being healthy, by `barque status`. */
-async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: boolean; problems: Problem[] }> {
+async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: boolean; problems: Problem[]; advice?: Advice[] }> {
   const { status, health, problems } = await site.barque(workspace, ['status']).ended;
   if (site.adopted) {
     const found = assessment.loose().safeParse(health).data;
@@ -38,8 +39,10 @@ async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: bool
       const params = { operation, en: operation, zh: operation, change: 'nothing', by: '', begun: '' } as const;
       return { isHealthy: false, problems: [problem('adopt.unfinished', params)] };
     }
+    // this finding advises a renewal
+    const advice = open.flatMap(({ code }) => (code === 'certificates-not-loaded' ? [{ words: ['certs', 'renew'] }] : []));
     // its single endpoint and its old version keep the exit status at 1
-    return { isHealthy: found !== undefined && open.length + problems.length === 0, problems: [...problems] };
+    return { isHealthy: found !== undefined && open.length + problems.length === 0, problems: [...problems], advice };
   }
   const { findings = [] } = report.parse(health) ?? {};
   const open = [...new Set([...listFaults({ findings }), ...findings.filter(isUnfinished)])];
@@ -65,6 +68,15 @@ interface Option {
   /** Tells it from the same command with another spec. */
   readonly purpose?: string;
   readonly prepare?: () => Promise<unknown>;
+}
+
+/** Whether two masters are dead or have no etcd data, so that only a backup is left. */
+async function hasLostMostMasters({ site, memory }: Trial): Promise<boolean> {
+  const isLost = async (host: string) =>
+    host in memory.off
+      ? memory.off[host] === 'dead'
+      : memory.reinstalled.includes(host) && (await site.readFile(host, layout.adminConf)) === undefined;
+  return (await Promise.all(site.masters.map(isLost))).filter(Boolean).length > 1;
 }
 
 /** Completes advice to commands. There are none if it does not apply, only looks, or destroys what the operator has not given up. */
@@ -132,8 +144,11 @@ async function listOptions(trial: Trial, { words, host }: Advice): Promise<Optio
     // the deployment has never finished, so a reset deletes nothing of the operator's
     case 'start-over':
       return [{ args: ['reset', '--all', '--confirm', (await trial.spec()).name] }];
-    case 'restore':
-      return flags.includes('--undo') ? [{ args: words }] : again(command);
+    case 'restore': {
+      if (flags.includes('--undo')) return [{ args: words }];
+      const restore = ['restore', memory.backup, '--confirm', (await trial.spec()).name];
+      return [...again(command), ...((await hasLostMostMasters(trial)) ? [{ args: restore }] : [])];
+    }
     case 'adopt':
       return [{ args: ['adopt'], prepare: async () => site.adopted?.enter(trial.workspace) }];
     case 'correct-address':
@@ -201,7 +216,9 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
       const isComplete =
         (await trial.spec()).nodes.filter(({ roles }) => roles.includes('master')).length === site.masters.length;
       if (status.isHealthy && isComplete) return undefined;
-      option = findUntried(await complete(listAdvice(status.problems))) ?? findUntried(await listOwnOptions(trial));
+      option =
+        findUntried(await complete([...listAdvice(status.problems), ...(status.advice ?? [])])) ??
+        findUntried(await listOwnOptions(trial));
     }
     if (!option && waits++ < 2) {
       await site.settle();

@@ -57,7 +57,8 @@ function startKillable(
   };
   connection.transport = (host) => {
     refuseIfKilled(host);
-    const transport = practice.hosts.transport(host);
+    // an adopted cluster's host is named by its address until it has been reached
+    const transport = practice.hosts.transport(practice.hosts.all.find(({ nodeAddress }) => nodeAddress === host)?.name ?? host);
     transports.push(transport);
     return { ...transport, startRoot: async (...args) => (refuseIfKilled(host), transport.startRoot(...args)) };
   };

@@ -215,8 +215,7 @@ export class Trial {
     if (args[0] === 'reset' && said.some(({ code }) => code === 'reset.unreached')) memory.owed = args;
     // that reset was owed to the deleted cluster, not to a new one
     if (args[0] === 'apply' && isSuccess && memory.owed?.[0] === 'reset') memory.owed = undefined;
-    const isDeleted = isSuccess && args[0] === 'reset' && args[1] === '--all';
-    const others = memory.begun.filter((one) => String(one.args) !== String(args) && !(isDeleted && one.args[0] === 'verify'));
+    const others = memory.begun.filter((one) => String(one.args) !== String(args));
     memory.begun = isSuccess || args[0] === 'resume' ? others : [...others, { args, copy: memory.copy }];
   }
 }

@@ -70,6 +70,19 @@ async function findWrongPublishedCa(trial: Trial): Promise<string | undefined> {
   return undefined;
 }
 
+/** kube-proxy and joining nodes reach the API at the address in these ConfigMaps. */
+async function findOldEndpoint(trial: Trial): Promise<string | undefined> {
+  const { address, port } = (await trial.spec()).endpoint;
+  for (const [namespace, name] of [
+    ['kube-system', 'kube-proxy'],
+    ['kube-public', 'cluster-info'],
+  ] as const) {
+    const text = await trial.kubectl(trial.site.masters[0], '--namespace', namespace, 'get', 'configmap', name, '-o', 'json');
+    if (text?.includes(`https://${address}:${port}`) !== true) return `${name} lacks the endpoint`;
+  }
+  return undefined;
+}
+
 /** Files of the site's own, in and next to each directory that Barque uses. New ones in the omitted directories count as a plugin's. */
 const listSiteFiles = async (trial: Trial): Promise<string[]> =>
   sitePaths({ spec: await trial.spec() }, 'site').filter((path) => !/^\/var\/lib\/(cni\/\w+|kubelet\/plugins|etcd)\//.test(path));
@@ -94,13 +107,14 @@ const checks = [
   ['lost writes', findLostWrites],
   ['credentials', findBrokenPromise],
   ['published CAs', findWrongPublishedCa],
+  ['old endpoint', findOldEndpoint],
   ['site files', findLostSiteFile],
 ] as const;
 
 export async function checkPromises(trial: Trial): Promise<Failure | undefined> {
   for (const [kind, check] of checks) {
-    // the simulated adopted cluster neither checks credentials nor publishes CAs
-    if (trial.site.adopted && (kind === 'credentials' || kind === 'published CAs')) continue;
+    // the simulated adopted cluster checks no credentials, and has no ConfigMaps
+    if (trial.site.adopted && kind !== 'lost writes' && kind !== 'site files') continue;
     const cause = await check(trial);
     if (cause !== undefined) return { kind, cause };
   }
