@@ -83,9 +83,14 @@ async function findOldEndpoint(trial: Trial): Promise<string | undefined> {
   return undefined;
 }
 
-/** Files of the site's own, in and next to each directory that Barque uses. New ones in the omitted directories count as a plugin's. */
+/**
+ * Files of the site's own, in and next to each directory that Barque uses. New ones in the omitted directories count as a plugin's,
+ * or the kubelet deletes them.
+ */
 const listSiteFiles = async (trial: Trial): Promise<string[]> =>
-  sitePaths({ spec: await trial.spec() }, 'site').filter((path) => !/^\/var\/lib\/(cni\/\w+|kubelet\/plugins|etcd)\//.test(path));
+  sitePaths({ spec: await trial.spec() }, 'site').filter(
+    (path) => !/^\/var\/(lib\/(cni\/\w+|kubelet\/plugins|etcd)|log\/pods)\//.test(path),
+  );
 
 const hostsWithSiteFiles = ({ site }: Trial): string[] => [site.masters[1], site.worker];
 

@@ -44,12 +44,13 @@ export const pairs: Scenario = {
     const trial = new Trial(labPairSite(stage, operator, next));
     await step("write the site's own files", () => writeSiteFiles(trial));
     for (const one of chain) {
-      const { second, codes } = await step(`${nameOf(one)} ends healthy, and every promise is kept`, async () => {
+      const { second, codes, failure } = await step(`${nameOf(one)} ends healthy`, async () => {
         const ending = await runPair(trial, one);
-        assert.equal(ending.failure, undefined);
+        assert.ok(!['no way out', 'endless advice'].includes(ending.failure?.kind ?? ''), JSON.stringify(ending.failure));
         await tidyUp(trial);
         return ending;
       });
+      await check('every promise is kept', () => Promise.resolve().then(() => assert.equal(failure, undefined)));
       say(`        ${nameOf(one)}: ${second} ${codes.join(' ')}`.trimEnd());
       await check(`its second operation has ${one.outcome === 'refused' ? 'been ' : ''}${one.outcome}, as on the simulator`, () =>
         Promise.resolve().then(() => assert.equal(second, one.outcome)),
