@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../command.ts';
 import { off, on, onNode } from '../../lab.ts';
+import { isRunning } from '../../lxc.ts';
 import { files } from '../../settings.ts';
 import { getObjects, isReady } from '../kubectl.ts';
 import type { Stage } from '../stage.ts';
@@ -73,10 +74,10 @@ export const waitForLogins = ({ lab, signal }: Pick<Stage, 'lab' | 'signal'>, no
   until(`${node} accepts logins`, 90, () => onNode(lab, node, 'test ! -e /run/nologin'), signal);
 
 /** Simulates a reinstalled machine: nothing of the cluster is left or running, but its SSH keys are the same. */
-export async function reinstall({ lab, signal }: Stage, node: string): Promise<void> {
-  await off(lab, node);
+export async function reinstall({ lab, signal }: Stage, node: string, { mayBeClean = false } = {}): Promise<void> {
+  if (await isRunning(lab, node)) await off(lab, node);
   const toDelete = await glob(files.node(lab, node), clusterPaths);
-  assert.ok(toDelete.length >= 10, `too few cluster files: ${toDelete.join(', ')}`);
+  assert.ok(mayBeClean || toDelete.length >= 10, `too few cluster files: ${toDelete.join(', ')}`);
   await run('rm', ['-rf', '--one-file-system', ...toDelete]);
   await on(lab, node, { wait: false, signal });
   await waitForLogins({ lab, signal }, node);

@@ -11,6 +11,7 @@ import type { PairSite } from '../../../life/site.ts';
 import { hasKits } from '../../kit/kit.ts';
 import { labSpec, list, onNode } from '../../lab.ts';
 import { deploy } from '../deploy.ts';
+import { reinstall } from '../in-use/damage.ts';
 import type { Operator } from '../operator.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
@@ -43,7 +44,8 @@ export const pairs: Scenario = {
     ]);
     const trial = new Trial(labPairSite(stage, operator, next));
     await step("write the site's own files", () => writeSiteFiles(trial));
-    for (const one of chain) {
+    const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
+    for (const one of chain.filter((drawn) => pattern.test(nameOf(drawn)))) {
       const { second, codes, failure } = await step(`${nameOf(one)} ends healthy`, async () => {
         const ending = await runPair(trial, one);
         assert.ok(!['no way out', 'endless advice'].includes(ending.failure?.kind ?? ''), JSON.stringify(ending.failure));
@@ -59,7 +61,7 @@ export const pairs: Scenario = {
   },
 };
 
-async function predict({ say, signal }: Stage, topology: string, seed: number): Promise<Prediction[]> {
+async function predict({ say, progress, signal }: Stage, topology: string, seed: number): Promise<Prediction[]> {
   let output = '';
   const status = await launchJudge(
     ['--chain', String(pairCount), '--seed', String(seed), topology],
@@ -69,13 +71,16 @@ async function predict({ say, signal }: Stage, topology: string, seed: number): 
   assert.equal(status, 0, output);
   const lines = output.trim().split('\n');
   for (const line of lines.filter((one) => !one.startsWith('{'))) say(`        ${line}`);
-  return lines.filter((line) => line.startsWith('{')).map((line) => prediction.parse(JSON.parse(line)));
+  const chain = lines.filter((line) => line.startsWith('{')).map((line) => prediction.parse(JSON.parse(line)));
+  for (const one of chain) progress(`        ${nameOf(one)}`);
+  return chain;
 }
 
 function labPairSite(stage: Stage, operator: Operator, next: string): PairSite {
   const { lab, signal } = stage;
   return {
     ...labHosts(stage),
+    reinstall: (host) => reinstall(stage, host, { mayBeClean: true }),
     ...{ masters: ['m1', 'm2', 'm3'], worker: 'w1', spare: 'w2', workspace: operator.workspace },
     bundles: { deployed: operator.bundle, next },
     say: (line) => stage.progress(line.replace(/^/gm, '        ')),
