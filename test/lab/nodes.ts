@@ -47,7 +47,7 @@ const timeouts = { tree: 1800, node: 120, network: 60 } as const;
 /** The driver of a node: QEMU or LXC. It is detected from the node's files, because a crashed lab may have no state. */
 const driverFor = (lab: Lab, name: string): Pick<typeof container, 'start' | 'kill' | 'isRunning'> =>
   vm.exists(lab, name) ? vm : container;
-const isRunning = (lab: Lab, name: string): Promise<boolean> => driverFor(lab, name).isRunning(lab, name);
+export const isRunning = (lab: Lab, name: string): Promise<boolean> => driverFor(lab, name).isRunning(lab, name);
 
 /** Starts a lab and waits until every node answers. @throws if one is running already; whatever was started is removed then. */
 export async function up(

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../command.ts';
 import { off, on, onNode } from '../../lab.ts';
-import { isRunning } from '../../lxc.ts';
+import { isRunning } from '../../nodes.ts';
 import { files } from '../../settings.ts';
 import { getObjects, isReady } from '../kubectl.ts';
 import type { Stage } from '../stage.ts';
