@@ -78,7 +78,8 @@ export function changesBetween(situation: Situation): Changes {
       return { scope: createScope(false), refused: [] };
     case stateKinds.partlyDeployed: {
       const { founded: initStarted } = state;
-      if (!initStarted) return { scope: createScope(false), refused: [] };
+      if (!initStarted)
+        return { scope: createScope(false), refused: record ? refuseWipedMembers(situation.observed, record, false) : [] };
       return record === undefined ? refusedForMissingRecord : continueDeployment(situation, record);
     }
     case stateKinds.running:
@@ -102,24 +103,14 @@ export function changesBetween(situation: Situation): Changes {
 /** A cluster that may have data, but whose original settings the workspace does not know: there is nothing to compare with. */
 const refusedForMissingRecord: Changes = { scope: createScope(true), refused: [problem('cluster.no-record', {})] };
 
-const listWipedJoiningMasters = (observed: Observed, record: ClusterRecord): string[] =>
-  listLostJoiningMasters(observed, record).filter((name) => observed.hosts.some(({ host, reached }) => host === name && reached));
-
 /** An unfinished cluster may already have data, so its deployment continues with the original settings. */
 function continueDeployment({ spec, observed }: Situation, record: ClusterRecord): Changes {
   const serving = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
   const wipedFirstMaster = refuseWipedFirstMaster(observed, record);
-  // without a quorum etcd lists no members, but a master without even the marker file has been wiped
-  const hasLostQuorum = serving.length === 0 && observed.hosts.some(({ etcd }) => etcd !== undefined);
-  const unmarked = observed.hosts.filter(
-    ({ host, reached, mark: marker }) => reached && marker === undefined && isMaster(spec, host),
-  );
-  const wiped = hasLostQuorum ? unmarked.map(({ host }) => host) : listWipedJoiningMasters(observed, record);
-  const wipedMembers = wiped.map((host) => problem('cluster.member-wiped', {}, { host }));
   return {
     scope: createScope(true, serving),
     refused: [
-      ...(wipedFirstMaster.length > 0 ? wipedFirstMaster : wipedMembers),
+      ...(wipedFirstMaster.length > 0 ? wipedFirstMaster : refuseWipedMembers(observed, record, true)),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...spec.nodes
         .filter(({ name }) => isMaster(spec, name) && identityOf(record, name) === undefined)
@@ -156,6 +147,9 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
   // a member that already votes no longer puts quorum at risk, wherever its join was interrupted
   const voting = observed.hosts.filter(({ etcd }) => isServing(etcd)).map(({ host }) => host);
   const joiningMasters = joining.filter((name) => isMaster(spec, name) && !voting.includes(name));
+  const wipedWhileJoining = listLostJoiningMasters(observed, record).filter((name) =>
+    observed.hosts.some(({ host, reached }) => host === name && reached),
+  );
   return {
     scope: {
       kind: 'reconcile',
@@ -167,9 +161,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
     },
     refused: [
       ...(isUnresponsive(state) && !isCausedByUnfinishedRun ? [problem('cluster.silent', { said: state.said })] : []),
-      ...[...wipedHosts(state), ...listWipedJoiningMasters(observed, record)].map((host) =>
-        problem('cluster.emptied', {}, { host }),
-      ),
+      ...[...wipedHosts(state), ...wipedWhileJoining].map((host) => problem('cluster.emptied', {}, { host })),
       ...refuseDeletedNodes(spec, record, registeredNodeNames(observed)),
       ...refuseRoleChanges(spec, record, observed),
       ...(joiningMasters.length > 0 && unreachable.length > 0
@@ -313,6 +305,19 @@ function refuseWipedFirstMaster({ hosts }: Observed, { founder: bootstrapMaster,
   return isWiped && joined.length > 0
     ? [problem('cluster.founder-lost', { others: joined.map(({ host }) => host) }, { host: bootstrapMaster })]
     : [];
+}
+
+/** Refuses the masters of an unfinished deployment that have not even the marker file, although etcd counts on their data. */
+function refuseWipedMembers(observed: Observed, record: ClusterRecord, initStarted: boolean): Problem[] {
+  const members = observed.hosts.flatMap(({ etcd }) => etcd ?? []);
+  // without a quorum etcd lists no members; before `kubeadm init` it may never have had one
+  const hasLostQuorum = initStarted && members.length > 0 && !members.some(isServing);
+  const counted = hasLostQuorum
+    ? record.nodes.filter(({ master }) => master).map(({ name }) => name)
+    : listLostJoiningMasters(observed, record);
+  return observed.hosts
+    .filter(({ host, reached, mark: marker }) => reached && marker === undefined && counted.includes(host))
+    .map(({ host }) => problem('cluster.member-wiped', {}, { host }));
 }
 
 /** etcd members must be upgraded one at a time and in order, which an apply does not do. */
