@@ -130,8 +130,14 @@ export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node:
   const endpointPods = (resolveEndpoint(site.spec.endpoint).pods ?? [])
     .filter(({ on }) => on === 'masters')
     .map(({ name }) => ({ component: name, watch: [caPath(layout)] }));
+  // a move or a repair may have installed the phase's leaf certificates without its CAs
+  const trusted = [
+    ...['ca.crt', 'front-proxy-ca.crt', 'sa.pub'].map((name) => `${layout.kubernetesPki}/${name}`),
+    etcdClientPki(site.spec, layout).ca,
+  ];
+  const pods = controlPlanePods(site, node, leaves).map((pod) => ({ ...pod, watch: [...pod.watch, ...trusted] }));
   return [
-    staticPods(node, [...controlPlanePods(site, node, leaves), ...endpointPods]),
+    staticPods(node, [...pods, ...endpointPods]),
     ...(trustsBoth(phase) ? [] : [{ kind: 'absent', path: signerPath(layout) } as const]),
     ...registryResources(site, node, leaves),
   ];

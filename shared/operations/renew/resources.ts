@@ -31,23 +31,20 @@ export function controlPlanePods({ spec }: RestartSite, node: SiteNode, leaves: 
   const { kubernetesPki, controllerManagerConf, schedulerConf } = node.layout;
   const renewsKubeconfigs = nodeCertificates(leaves, node, 'kubeconfigs').length > 0;
   const pair = (path: string) => [`${path}.crt`, `${path}.key`];
-  const { ca: etcdCa, client } = etcdFilesOn(spec, node.layout);
+  const { client } = etcdFilesOn(spec, node.layout);
   const etcdClient =
     spec.etcd.topology === 'external' ? [client.certificate, client.key] : pair(`${kubernetesPki}/apiserver-etcd-client`);
   const apiServerKeyPairs = ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'].map(
     (name) => `${kubernetesPki}/${name}`,
   );
-  // a move or a repair may have installed a CA phase's leaf certificates without its CAs
-  const trusted = ['ca.crt', 'front-proxy-ca.crt', 'sa.pub', 'sa.key'].map((name) => `${kubernetesPki}/${name}`);
-  const trustedEtcdCa = spec.etcd.topology === 'external' ? etcdCa : `${kubernetesPki}/etcd/ca.crt`;
   return [
     // kube-apiserver reloads most certificates, but not for open connections or its loopback client
     ...(affectsApiServer(leaves, node)
-      ? [{ component: 'kube-apiserver', watch: [...apiServerKeyPairs.flatMap(pair), ...etcdClient, ...trusted, trustedEtcdCa] }]
+      ? [{ component: 'kube-apiserver', watch: [...apiServerKeyPairs.flatMap(pair), ...etcdClient] }]
       : []),
     ...(renewsKubeconfigs
       ? [
-          { component: 'kube-controller-manager', watch: [controllerManagerConf, ...trusted] },
+          { component: 'kube-controller-manager', watch: [controllerManagerConf] },
           { component: 'kube-scheduler', watch: [schedulerConf] },
         ]
       : []),
