@@ -36,7 +36,7 @@ const stateExplanations: Readonly<Record<DisplayState, StateExplanation>> = {
     'Repair these nodes, then check again.',
   ],
   'locked-out': [
-    'The API servers respond, but reject the credentials stored on the masters. The usual cause is expired certificates.',
+    'No API server accepts the credentials stored on the masters. The usual cause is expired certificates.',
     'Renew the certificates, and check the clocks of the hosts.',
   ],
   silent: [
@@ -198,7 +198,7 @@ export const statusPageMessages = dictionary({
       'replacement-unfinished': ['失效的节点已移除，新主机尚未加入。', '请继续替换。'],
       'etcd-full': ['etcd 数据库已达到配额。数据完好，但集群中无法进行任何更改。', '请整理 etcd 碎片。此时仍可备份。'],
       degraded: ['API 有应答，etcd 多数成员可用，但部分节点缺失、未就绪或无法连接。', '恢复这些节点，然后重新检查。'],
-      'locked-out': ['API server 有应答，但拒绝 master 上的凭据，通常是证书已过期。', '为证书续期，并核对各主机的时钟。'],
+      'locked-out': ['没有 API server 接受 master 上的凭据，通常是证书已过期。', '为证书续期，并核对各主机的时钟。'],
       silent: [
         '集群曾部署完成，但目前没有应答：没有 API server 应答、etcd 多数成员不可用，或未能连接任何 master。',
         '请启动已关机的 master，检查其上的 etcd、containerd 和 kubelet，然后重新检查。不要重新部署。',
