@@ -22,6 +22,7 @@ export interface Sampled<T> {
   readonly result: T;
   /** In ms since the epoch. */
   readonly startedAt: number;
+  readonly samples: readonly Sample[];
   /** The cost up to this second; by default of the whole work. */
   readonly costUntil: (second?: number) => Cost;
 }
@@ -56,7 +57,7 @@ export async function sampleCpuUsage<T>(
     const result = await work(['sh', '-c', 'echo $$ >"$0" && exec "$@"', join(operator, 'cgroup.procs')]);
     takeSample();
     const end = samples.at(-1)?.at ?? 0;
-    return { result, startedAt, costUntil: (second = end) => computeCost(samples, availableParallelism(), second) };
+    return { result, startedAt, samples, costUntil: (second = end) => computeCost(samples, availableParallelism(), second) };
   } finally {
     clearInterval(timer);
   }

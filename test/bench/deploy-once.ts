@@ -6,16 +6,14 @@ import { defaultVersion } from '../../shared/catalog/releases.ts';
 import type { RunEvent } from '../../shared/operations/run/event.ts';
 import { bundle, inLab, type Lab, labSpec, type LabNode, vipAddress } from '../lab/lab.ts';
 import { packOfflineFiles } from '../lab/offline-files.ts';
-import { describeExit, program } from '../lab/scenarios/barque.ts';
-import { checkReapplyIsNoOp } from '../lab/scenarios/deploy.ts';
+import { describeExit } from '../lab/scenarios/barque.ts';
 import { newOperator, type Operator } from '../lab/scenarios/operator.ts';
-import { buildRelease, releases } from '../lab/scenarios/releases.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
 import { files } from '../lab/settings.ts';
 import { clock, formatCost, sampleCpuUsage } from './cpu-usage.ts';
 import { row, seconds, table } from './figures.ts';
 import { buildSpans, findLongestChain, type Span } from './spans.ts';
-import { type Figures, measureSeconds, onNewNodes, quickRuns, repeatRuns, type Tool } from './table/part.ts';
+import { type Figures, onNewNodes, type Prepare } from './table/part.ts';
 
 const version = defaultVersion;
 const size = { masters: 3, workers: 1 };
@@ -28,17 +26,14 @@ interface Report {
   readonly spans: readonly Span[];
 }
 
-/** Builds the tool if necessary. Each call of the returned function measures one deployment. */
-export async function prepareDeployment(stage: Stage, tool: Tool): Promise<() => Promise<Figures>> {
-  const file = tool === 'release' ? await buildRelease(stage, releases.third) : program;
-  return () =>
+export const prepareDeployment: Prepare = (stage, tool) =>
+  Promise.resolve(() =>
     onNewNodes(stage, size.workers, async (nodes) => {
       if (tool === 'script') return await deployByScript(stage, nodes);
       const operator = await newOperator(stage, version, labSpec(nodes, { as: 'root', kubernetes: version }));
-      const figures = await deployByBarque(stage, nodes, operator, file);
-      return tool === 'barque' ? { ...figures, ...(await measureDailyCommands(stage, operator)) } : figures;
-    });
-}
+      return await deployByBarque(stage, nodes, operator);
+    }),
+  );
 
 /** A deployment is finished when the tool has reported success and the cluster is ready from outside. */
 async function measureDeployment(
@@ -91,11 +86,11 @@ async function deployByScript(stage: Stage, nodes: readonly LabNode[]): Promise<
   });
 }
 
-async function deployByBarque(stage: Stage, nodes: readonly LabNode[], operator: Operator, file: string): Promise<Figures> {
+async function deployByBarque(stage: Stage, nodes: readonly LabNode[], operator: Operator): Promise<Figures> {
   const withTests: number[] = [];
   const figures = await measureDeployment(stage, nodes, async (launcher) => {
     const from = clock();
-    const result = await operator.run('apply', { program: file, launcher });
+    const result = await operator.run('apply', { launcher });
     if (result.status !== 0) throw new Error(describeExit(result));
     const isHealthCheck = (event: RunEvent) => event.type === 'step-finished' && event.step.startsWith(lastStep);
     const readyAt = result.events.find(isHealthCheck)?.at;
@@ -104,21 +99,6 @@ async function deployByBarque(stage: Stage, nodes: readonly LabNode[], operator:
     return { readyAt, spans: buildSpans(result.events, from) };
   });
   return { ...figures, 'deploy-and-tests': withTests };
-}
-
-/** Times an apply without changes and `status`. If one of them fails, it has no figure, and the deployment's figures still count. */
-async function measureDailyCommands(stage: Stage, operator: Operator): Promise<Figures> {
-  const { lab, signal, check, say } = stage;
-  const figures: Figures = {};
-  await check('repeated applies', async () => {
-    figures.again = await repeatRuns(quickRuns, () => checkReapplyIsNoOp(stage, operator));
-  });
-  await check('barque status', async () => {
-    const argv = [process.execPath, program, 'status', '-w', operator.workspace, '--secrets', operator.secrets];
-    figures.status = await repeatRuns(quickRuns, () => measureSeconds(() => inLab(lab, argv, { signal })));
-    say(`        status in ${figures.status.map(seconds).join(', ')}`);
-  });
-  return figures;
 }
 
 /** When the cluster was ready from outside (ms since the epoch). Measuring starts before the deployment. */

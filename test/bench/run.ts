@@ -5,12 +5,13 @@ import { hostileCases } from '../fixtures/cases.ts';
 import { labFromEnvironment, list } from '../lab/lab.ts';
 import { listMissingPrerequisites, runAndCleanUp, say, terminationSignal } from '../lab/play.ts';
 import type { Scenario } from '../lab/scenarios/stage.ts';
-import { deploy } from './deploy.ts';
+import { alternate } from './alternate.ts';
+import { prepareDeployment } from './deploy-once.ts';
+import { prepareOperations } from './operations.ts';
 import { distribute } from './distribute.ts';
 import { benchmarkUi } from './ui.ts';
-import { noop } from './noop.ts';
 import { benchmarkPlanning } from './plan.ts';
-import { status, statusAtScale } from './status.ts';
+import { statusAtScale } from './status.ts';
 import { measureTable } from './table/measure.ts';
 import type { Tool } from './table/part.ts';
 import { upgrade } from './upgrade.ts';
@@ -18,14 +19,13 @@ import { upgrade } from './upgrade.ts';
 const usage = `npm run bench -- NAME [--runs N] [--keep]
   table [PART...]  regenerates docs/performance.md, or these parts of it; the page lists them (1 deployment each)
   deploy      the same cluster by a plain script and by barque apply, in alternation on fresh nodes; recorded in docs/performance.md (3 runs each)
-                --release           also by release 0.3.0
-                --only TOOL[,TOOL]  only by these of barque, script and release
+                --only TOOL         only by barque or by script
+  operations  status, renewal, restore, upgrade and a CA phase, with what each waits for, in alternation with release 0.4.0; recorded too (3 runs each)
+                --only TOOL         only by barque or by release
   upgrade     one minor version and three, by barque upgrade and by a script with kubeadm's procedure (1 run each)
                 --only TOOL         only by barque or by script
                 --minors 1|3        only this case
                 --stage             runs barque upgrade --stage first, and reports both times
-  noop        a repeated apply on a deployed cluster, and observing 60 resources on each of four nodes (5 runs)
-  status      barque status of six nodes, in alternation with the last release's (7 runs each)
   distribute  400 MB to eight nodes over a 200 Mbit/s link, and to one over a fast link, each against scp (3 runs each)
   hostile     the tests with hostile hosts, workspaces and bundles, with N times as many cases; needs no lab (10)
   plan        planning a thousand nodes; needs no lab
@@ -36,7 +36,6 @@ const usage = `npm run bench -- NAME [--runs N] [--keep]
 const options = {
   runs: { type: 'string' },
   keep: { type: 'boolean' },
-  release: { type: 'boolean' },
   only: { type: 'string' },
   minors: { type: 'string' },
   stage: { type: 'boolean' },
@@ -44,8 +43,8 @@ const options = {
 type Flags = ReturnType<typeof parseArgs<{ options: typeof options }>>['values'];
 
 /** @throws {TypeError} for a tool that the benchmark does not have */
-function selectTools(available: readonly Tool[], { only, release = false }: Flags): Tool[] {
-  const names = [...(only?.split(',') ?? ['script', 'barque']), ...(release ? ['release'] : [])];
+function selectTools(available: readonly Tool[], { only }: Flags): Tool[] {
+  const names = only?.split(',') ?? available;
   const unknown = names.find((name) => !available.some((tool) => tool === name));
   if (unknown !== undefined) throw new TypeError(`no tool '${unknown}'; there are ${available.join(', ')}`);
   return available.filter((tool) => names.includes(tool));
@@ -56,10 +55,14 @@ const benches: Readonly<Record<string, (runs: number | undefined, flags: Flags) 
     name: 'deploy',
     shows: 'straight-line against barque apply',
     minutes: 20 * runs,
-    run: deploy(runs, selectTools(['barque', 'script', 'release'], flags)),
+    run: alternate('deploy', prepareDeployment, runs, selectTools(['barque', 'script'], flags)),
   }),
-  noop: (runs = 5) => ({ name: 'noop', shows: 'an apply without changes', minutes: 20, run: noop(runs) }),
-  status: (runs = 7) => ({ name: 'status', shows: 'the health check', minutes: 20, run: status(runs) }),
+  operations: (runs = 3, flags) => ({
+    name: 'operations',
+    shows: 'the operations of a maintenance window, against the last release',
+    minutes: 60 * runs,
+    run: alternate('operations', prepareOperations, runs, selectTools(['barque', 'release'], flags)),
+  }),
   distribute: (runs = 3) => ({
     name: 'distribute',
     shows: 'relaying blobs between nodes',

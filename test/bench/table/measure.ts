@@ -21,7 +21,7 @@ export async function measureTable(selectors: readonly string[], runs: number): 
     if (interrupted.aborted) return false;
     // stops the processes that a failed measurement has left
     const finished = new AbortController();
-    const stage = openStage(AbortSignal.any([interrupted, finished.signal, AbortSignal.timeout(runs * 15 * 60_000)]), say);
+    const stage = openStage(AbortSignal.any([interrupted, finished.signal, AbortSignal.timeout(runs * 30 * 60_000)]), say);
     try {
       const figures = await stage.step(nameOf(part), () => part.measure(stage, runs));
       for (const [name, all = []] of Object.entries(figures))

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { allTraits, down, type LabNode, up } from '../../lab/lab.ts';
 import type { Stage } from '../../lab/scenarios/stage.ts';
 
-/** `release` is Barque 0.3.0. */
+/** `release` is Barque 0.4.0. */
 export const tools = ['barque', 'script', 'release'] as const;
 export type Tool = (typeof tools)[number];
 
@@ -11,8 +11,9 @@ export type Figure =
   | 'deploy-and-tests'
   | 'critical-path'
   | `cpu-${string}`
-  | 'again'
-  | 'status'
+  | `${'again' | 'status'}-${'stacked' | 'delayed'}`
+  | `${'' | 'idle-'}${'deploy-stacked' | 'renew' | 'restore' | 'upgrade' | 'ca-phase'}`
+  | 'restore-downtime'
   | 'one-fast'
   | 'one-slow'
   | 'eight-slow'
@@ -33,6 +34,9 @@ export function mergeFigures(all: readonly Figures[]): Figures {
     merged[figure] = [...(merged[figure] ?? []), ...runs];
   return merged;
 }
+
+/** Builds a tool if necessary. Each call of the returned function measures one run. */
+export type Prepare = (stage: Stage, tool: Tool) => Promise<() => Promise<Figures>>;
 
 /** A benchmark: a group of figures that are measured and recorded together. */
 export interface Part {

@@ -1,5 +1,5 @@
 import { newClusterWorkload, joinWorkload } from '../plan.ts';
-import { deployParts } from './deploying.ts';
+import { clusterParts } from './on-new-nodes.ts';
 import { distributionParts } from './distributing.ts';
 import { startupParts } from './launching.ts';
 import { noopSteps } from './noop-steps.ts';
@@ -18,7 +18,7 @@ const planning: Part = {
   }),
 };
 
-export const parts: readonly Part[] = [...deployParts, ...distributionParts, ...noopSteps, planning, ...startupParts];
+export const parts: readonly Part[] = [...clusterParts, ...distributionParts, ...noopSteps, planning, ...startupParts];
 
 /** Selects parts by `deploy`, `script` or `deploy:script`; all without a selector. @throws {TypeError} for an unknown selector */
 export function selectParts(selectors: readonly string[]): Part[] {

@@ -1,0 +1,93 @@
+// The operations of a maintenance window, one after the other on one new cluster.
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { allTraits, down, onNode } from '../lab/lab.ts';
+import { type BarqueOptions, type BarqueResult, describeExit, program } from '../lab/scenarios/barque.ts';
+import { prepareLab } from '../lab/scenarios/deploy.ts';
+import { newestBackup } from '../lab/scenarios/operator.ts';
+import { buildRelease, releases } from '../lab/scenarios/releases.ts';
+import type { Stage } from '../lab/scenarios/stage.ts';
+import { until } from '../lab/scenarios/until.ts';
+import { upgradeBundle } from '../lab/scenarios/upgrade/bundle.ts';
+import type { Cluster } from '../lab/scenarios/verify-cluster.ts';
+import { startWriter } from '../lab/scenarios/writer.ts';
+import { formatCost, sampleCpuUsage } from './cpu-usage.ts';
+import { formatActivities, listActivities, totalIdle } from './idle.ts';
+import { type Figures, mergeFigures, type Prepare, quickRuns, repeatRuns } from './table/part.ts';
+
+const [from, to] = ['1.36.8', '1.37.3'];
+const traces = join(import.meta.dirname, '../../coverage/bench');
+
+type Start = (options: BarqueOptions) => Promise<BarqueResult>;
+
+export const prepareOperations: Prepare = async (stage, tool) => {
+  const file = tool === 'release' ? await buildRelease(stage, releases.fourth) : program;
+  const next = await stage.step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
+  return async () => {
+    await down(stage.lab);
+    // plain nodes, so that the release works too
+    const cluster = await prepareLab(stage, { version: from, etcd: 'stacked', as: 'ops', without: allTraits });
+    const { operator } = cluster;
+    const command =
+      (...args: string[]): Start =>
+      (options) =>
+        expectExitZero(operator.operate(args, { ...options, program: file }).ended);
+    const apply: Start = (options) => expectExitZero(operator.run('apply', { ...options, program: file }));
+    const measure = (name: Operation, start: Start) => measureOperation(stage, cluster, `${tool}-${name}`, name, start);
+    const figures = [await measure('deploy-stacked', apply)];
+    // a failure leaves the figures before it
+    await stage.check(`the operations, by ${tool}`, async () => {
+      figures.push(await measureQuick(stage, 'status', command('status')), await measureQuick(stage, 'again', apply));
+      figures.push(await measure('renew', command('certs', 'renew')));
+      await command('backup')({});
+      const restore = command('restore', await newestBackup(operator), '--confirm', 'lab');
+      figures.push(await withDowntime(stage, cluster, () => measure('restore', restore)));
+      figures.push(await measure('upgrade', command('upgrade', '-b', next)));
+      figures.push(await measure('ca-phase', command('certs', 'rotate-ca', 'trust')));
+    });
+    return mergeFigures(figures);
+  };
+};
+
+type Operation = 'deploy-stacked' | 'renew' | 'restore' | 'upgrade' | 'ca-phase';
+
+async function expectExitZero(running: Promise<BarqueResult>): Promise<BarqueResult> {
+  const result = await running;
+  if (result.status !== 0) throw new Error(describeExit(result));
+  return result;
+}
+
+/** Prints what an operation has waited for, and saves its events as `coverage/bench/TRACE.jsonl`. */
+const measureOperation = (stage: Stage, { nodes }: Cluster, trace: string, name: Operation, start: Start): Promise<Figures> =>
+  stage.step(trace, async () => {
+    const { result, startedAt, samples, costUntil } = await sampleCpuUsage(stage.lab, nodes, (launcher) => start({ launcher }));
+    await mkdir(traces, { recursive: true });
+    await writeFile(join(traces, `${trace}.jsonl`), result.events.map((event) => `${JSON.stringify(event)}\n`).join(''));
+    const activities = listActivities(samples, result.events, startedAt);
+    stage.say(`${formatActivities(activities)}${formatCost(costUntil())}`);
+    return { [name]: [result.seconds], [`idle-${name}`]: [totalIdle(activities)] };
+  });
+
+/** Times a command that changes nothing, also over a slow link, and counts its logins and sudo calls on the first master. */
+async function measureQuick({ lab, say }: Stage, name: 'status' | 'again', start: Start): Promise<Figures> {
+  const count = async (pattern: string) => Number(await onNode(lab, 'm1', `journalctl -o cat | grep -c '${pattern}' || :`));
+  const countAll = () => Promise.all([count('^Accepted .* for ops'), count('ops : .*COMMAND=')]);
+  const time = (runs: number, options: BarqueOptions) => repeatRuns(runs, async () => (await start(options)).seconds);
+  const before = await countAll();
+  const direct = await time(quickRuns, {});
+  const [logins, sudo] = (await countAll()).map((total, index) => (total - (before[index] ?? 0)) / quickRuns);
+  say(`        ${name}: ${logins ?? 0} logins and ${sudo ?? 0} sudo calls on a master`);
+  const delayed = await time(3, { preload: join(import.meta.dirname, 'delay-ssh.mjs') });
+  return { [`${name}-stacked`]: direct, [`${name}-delayed`]: delayed };
+}
+
+/** Adds the longest time in which a client could not write. */
+async function withDowntime({ lab, signal }: Stage, { operator }: Cluster, work: () => Promise<Figures>): Promise<Figures> {
+  const writer = startWriter(lab, operator.adminConf, 'default');
+  try {
+    await until('the client writes', 60, () => Promise.resolve(writer.writes.find(({ ok }) => ok)), signal);
+    return { ...(await work()), 'restore-downtime': [writer.longestOutage().awayMs / 1000] };
+  } finally {
+    await writer.stop();
+  }
+}
