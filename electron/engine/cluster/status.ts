@@ -62,6 +62,9 @@ export async function checkCluster(
 ): Promise<ClusterCheckResult> {
   // read before querying the hosts, because a shutdown may finish meanwhile; a damaged journal must not hide the status
   const condition = await readClusterCondition(workspace).catch(() => undefined);
+  // the certificates are parsed while the hosts work; an error is thrown below
+  const expiring = firstToExpire(workspace, spec);
+  expiring.catch(() => undefined);
   const [{ observation, record, stale, examined, ...details }] = await retryWithoutFaultyHosts(
     fleet,
     new Set(fleet.nodes.keys()),
@@ -74,7 +77,7 @@ export async function checkCluster(
       return { ...collected, observation, record, stale, examined };
     },
   );
-  const expires = await firstToExpire(workspace, spec);
+  const expires = await expiring;
   const { uid } = workspace.cluster;
   const baseStatus = buildClusterStatus(spec, uid, {
     ...details,

@@ -7,7 +7,7 @@ import { type StopPolicy, parseStopPolicy } from './stop-policy.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
-import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
+import { containerIdsQuery, killContainer, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
 import { type ResourceQuery, queryKey, type Probes } from './probes.ts';
 import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
@@ -55,7 +55,7 @@ async function reconcile(
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  const kill = (id: string, signalName: string) => run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
+  const kill = (id: string, signalName: string) => killContainer(layout, id, signalName);
   const stopping = new Map<string, StoppingContainer>();
   let lastReported = '';
   for (let latest = current; ; latest = await observeBatch([probesFor(resource, layout)], current.contents, context)) {

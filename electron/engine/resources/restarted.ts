@@ -1,16 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RestartedResource } from '../../../shared/plan/resources/restarted.ts';
-import { run } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
 import { observedPath } from './path-state.ts';
-import { containerIdsQuery, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
+import { containerIdsQuery, killContainer, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
 import { queryKey, type Probes } from './probes.ts';
-import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
-/** How long containers may take to exit after SIGTERM. */
-const GRACE_MS = 20_000;
+/** How long a container may take to exit after SIGKILL. */
+const KILL_TIMEOUT_MS = 20_000;
+const POLL_MS = 200;
 
 /** What to read from the host: the output of these commands (`runs`), and the state of the watched file. */
 const probesFor = ({ containers, watch }: RestartedResource, layout: HostLayout): Probes => ({
@@ -44,17 +44,18 @@ export const restarted: SequentialHandler<RestartedResource> = {
 async function reconcile(resource: RestartedResource, context: ResourceContext, { current }: ReconcileState): Promise<DiffInput> {
   const { node, signal } = context;
   const { layout } = node;
+  const { graceSeconds = 20 } = resource;
   const kill = (ids: readonly string[], signalName: 'SIGTERM' | 'SIGKILL') =>
     node.request(
-      ids.map((id) => run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id))),
+      ids.map((id) => killContainer(layout, id, signalName)),
       signal,
     );
   await kill(listOutdated(resource, current), 'SIGTERM');
-  for (const deadline = performance.now() + GRACE_MS; ;) {
+  for (const deadline = performance.now() + graceSeconds * 1000; ;) {
     const latest = await observeBatch([probesFor(resource, layout)], current.contents, context);
     const remaining = listOutdated(resource, latest);
-    if (remaining.length === 0 || performance.now() > deadline + GRACE_MS) return latest;
+    if (remaining.length === 0 || performance.now() > deadline + KILL_TIMEOUT_MS) return latest;
     if (performance.now() > deadline) await kill(remaining, 'SIGKILL');
-    await sleep(500, undefined, { signal });
+    await sleep(node.speed.pauseMs(POLL_MS), undefined, { signal });
   }
 }

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { type HostLayout, ctr, containerBundles } from '../../../shared/model/host-layout.ts';
-import type { CommandResult } from '../node/verbs.ts';
+import type { NodeRequest } from '../node/request.ts';
+import { type CommandResult, run } from '../node/verbs.ts';
 import type { ResourceQuery } from './probes.ts';
 
 // Running containers are queried from containerd on the host, because it responds even if no API server does, or if our
@@ -44,6 +45,10 @@ export const containerIdsQuery = (
     ].join(','),
   ),
 });
+
+/** Sends a signal to a container. Callers ignore the error for one that has already exited: their next poll shows the result. */
+export const killContainer = (layout: HostLayout, id: string, signalName: string): NodeRequest<CommandResult> =>
+  run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
 
 /** The host path of a running container's root file system. */
 export const containerRootfs = (layout: HostLayout, { id }: RunningContainer): string =>

@@ -185,15 +185,18 @@ describe('static pods', () => {
     });
   });
 
-  test('are not signalled if the kubelet replaces them itself within `replaceTimeoutSeconds`', async () => {
+  test('are left to the kubelet for `replaceTimeoutSeconds` if their manifest has changed; the others are signalled at once', async () => {
+    const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+    node.put(manifest, 'new');
+    pods.set('kube-scheduler', { id: id('b'), started: before });
     const { run } = node;
-    let polls = 0;
     node.run = (argv) => {
-      if (argv[0] === 'find' && ++polls === 2) pods.set('kube-apiserver', { id: id('c'), started: after });
+      if (argv[0] === 'find' && signalled.length > 0) pods.set('kube-scheduler', { id: id('d'), started: after });
       return run(argv);
     };
-    expect(await reconcile([{ ...resource, replaceTimeoutSeconds: 60 }], context)).toBe('changed');
-    expect(signals).toEqual([]);
+    const watching = [resource.pods[0] ?? expect.fail(), { component: 'kube-scheduler', watch: [manifest] }];
+    expect(await reconcile([{ ...resource, pods: watching, replaceTimeoutSeconds: 3600 }], context)).toBe('changed');
+    expect(signalled).toEqual([id('a')]);
   });
 
   test("are not signalled if the host's output is malformed", async () => {

@@ -12,13 +12,14 @@ import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import {
   parseContainerFlags,
   flagsQuery,
+  killContainer,
   containerIdsQuery,
   type RunningContainer,
   parseRunningContainers,
   containerStartsQuery,
 } from './running-containers.ts';
 import { queryKey, type ResourceQuery } from './probes.ts';
-import { type HostLayout, ctr, manifestPath } from '../../../shared/model/host-layout.ts';
+import { type HostLayout, manifestPath } from '../../../shared/model/host-layout.ts';
 
 type Pod = StaticPodsResource['pods'][number];
 
@@ -108,10 +109,6 @@ export const staticPods: SequentialHandler<StaticPodsResource> = {
   reconcile,
 };
 
-/** An error for a container that has already exited is ignored: the next poll shows the result. */
-const killRequest = (layout: HostLayout, id: string, signalName: 'SIGTERM' | 'SIGKILL') =>
-  run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
-
 /**
  * Makes the kubelet remove a pod and add it again. If a manifest changes, the kubelet tries to start the new pod while the old one
  * is still terminating, and then backs off for 10 to 15 s. A pod that is added again starts within 2 s. The kubelet ignores hidden
@@ -185,9 +182,13 @@ async function reconcile(
   const deadline = new Deadline(timeoutSeconds, node);
   /** The time and the signal of each container's next stop attempt. */
   const nextKills = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
-  const nextSignal = (id: string): 'SIGTERM' | 'SIGKILL' | undefined => {
+  const isBeingReplaced = (pod: Pod, { started }: RunningContainer): boolean =>
+    replaceable.includes(pod) && changedAt({ ...pod, watch: [manifestPath(layout, pod.component)] }, current) > started;
+  const nextSignal = (pod: Pod, container: RunningContainer): 'SIGTERM' | 'SIGKILL' | undefined => {
+    const { id } = container;
     const now = performance.now();
-    const { at, signalName } = nextKills.get(id) ?? { at: now + replaceTimeoutSeconds * 1000, signalName: 'SIGTERM' };
+    const delayMs = isBeingReplaced(pod, container) ? replaceTimeoutSeconds * 1000 : 0;
+    const { at, signalName } = nextKills.get(id) ?? { at: now + delayMs, signalName: 'SIGTERM' };
     if (now < at) {
       nextKills.set(id, { at, signalName });
       return undefined;
@@ -207,13 +208,13 @@ async function reconcile(
       continue;
     }
     const kills = pods.flatMap(({ pod, container }) => {
-      const signalName = container && changedAt(pod, current) > container.started ? nextSignal(container.id) : undefined;
+      const signalName = container && changedAt(pod, current) > container.started ? nextSignal(pod, container) : undefined;
       return container && signalName ? [{ id: container.id, signalName }] : [];
     });
     const requeues = pods.filter(({ pod, container }) => !container && replaceable.includes(pod) && isRequeueDue(pod, resultOf));
     await node.request(
       [
-        ...kills.map(({ id, signalName }) => killRequest(layout, id, signalName)),
+        ...kills.map(({ id, signalName }) => killContainer(layout, id, signalName)),
         ...requeues.map(({ pod }) => requeueRequest(layout, pod)),
       ],
       signal,

@@ -40,6 +40,16 @@ function plan(
 }
 
 describe('the plan of a CA change', () => {
+  it("restarts a master's kubelet once, and before its control plane too only if that is down", () => {
+    const hosts = cluster.observed.hosts.map((view) =>
+      view.host === 'm2' ? { ...view, api: { kind: 'silent', said: '' } as const } : view,
+    );
+    const restarts = plan('trust', { ...cluster, observed: { ...cluster.observed, hosts } }).steps.filter(({ resources }) =>
+      resources.some((one) => one.kind === 'service' && one.unit === 'kubelet.service' && one.watch.length > 0),
+    );
+    expect(restarts.flatMap(({ node }) => (node.master ? [node.name] : []))).toEqual(['m2', 'm1', 'm2', 'm3']);
+  });
+
   it.each([
     ['trust', 'external', {}],
     ['extend', 'stacked', { isExpired: true }],

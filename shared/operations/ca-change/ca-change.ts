@@ -4,11 +4,12 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { isUnresponsive } from '../../cluster/state.ts';
 import { listAddOnApiClients, resolveEndpoint, resolveNetwork } from '../../components/chosen.ts';
 import { kubectl } from '../../model/host-layout.ts';
+import type { Observed } from '../../model/observed.ts';
 import { healthCheckHosts, isHealthCheck } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnMasterToService } from '../../plan/steps/renewal.ts';
 import { type ObservedCluster, type PlannedOperation, type Planner, states } from '../operation.ts';
-import { etcdService } from '../planner/etcd.ts';
+import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { publishCaStep, publishedAnnotation } from '../planner/publish-ca.ts';
 import {
@@ -18,14 +19,16 @@ import {
   etcdQuorum,
   healthCheck,
   staticPods,
+  stopApiServer,
   withEtcdRestart,
 } from '../planner/restart.ts';
-import { nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
+import { inUpdateOrder, isMasterServing, nodePodsReady, rollingUpdate } from '../planner/rolling-update.ts';
 import { inSequence } from '../planner/sequence.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { HostQuery } from '../queries.ts';
 import { unmanagedNodes } from '../upgrade/preflight.ts';
 import {
+  awaitSigner,
   controlPlaneFiles,
   controlPlaneRestart,
   etcdFiles,
@@ -79,7 +82,7 @@ export const caChangePlanner = (caState: CaState = {}): Planner<CaChangeRequest,
     const hasDns = resultOf(dnsQuery(cluster)).output.trim() !== '';
     const { steps } = inSequence(
       [
-        isAllAtOnce ? cluster.nodes.map((node) => updateAtOnce(context, node)) : rollingUpdateMasters(context),
+        isAllAtOnce ? cluster.nodes.map((node) => updateAtOnce(context, node)) : rollingUpdateMasters(context, cluster.observed),
         [publishCaStep(cluster, cluster.first, requestedAt)],
         isAllAtOnce ? restartAgentsAtOnce(context, requestedAt) : rollingRestartAgents(context, requestedAt),
         hasDns ? [restartDns(cluster, requestedAt)] : [],
@@ -114,25 +117,36 @@ function ignoreUnmanagedNodes(cluster: ObservedCluster, steps: readonly StepDraf
   return steps.map((step) => ({ ...step, resources: step.resources.map(ignore) }));
 }
 
-/** Updates one master at a time, always in the same order, so that a resumed run first finishes the interrupted master. */
-function rollingUpdateMasters(context: PhaseContext): StepDraft[] {
+/** Updates one master at a time. Its kubelet is restarted later, with those of the workers. */
+function rollingUpdateMasters(context: PhaseContext, observed: Observed): StepDraft[] {
   const { site, leaves, phase } = context;
   return rollingUpdate(
     site,
-    site.masters,
+    inUpdateOrder(site.spec, observed, site.masters),
     {
       ...{ phase: 'certificates', kind: kinds.updateControlPlane, returnStep: returnMasterToService, needs: [] },
       ...(phase === 'drop' && { risk: 'irreversible' }),
     },
     (node) => ({
       releasesVip: true,
-      ...withEtcdRestart(site, node, etcdFiles(context, node), [
-        ...controlPlaneFiles(context, node),
-        ...signerUpdate(context, node, true),
-        ...kubeletUpdate(context, node),
-        ...controlPlaneRestart(context, node),
-        ...apiServerReady(site, node, leaves),
-      ]),
+      ...withEtcdRestart(
+        site,
+        node,
+        [
+          ...etcdFiles(context, node),
+          ...controlPlaneFiles(context, node),
+          ...signerUpdate(context, node),
+          // only a running kubelet starts the containers again
+          { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
+          stopApiServer(node, etcdClientPki(site.spec, node.layout).ca),
+        ],
+        [
+          // a new kubelet does not wait for the back-off of containers that have crashed
+          ...(isMasterServing(observed, node) ? [] : [awaitSigner(node), ...kubeletUpdate(context, node)]),
+          ...controlPlaneRestart(context, node),
+          ...apiServerReady(site, node, leaves),
+        ],
+      ),
     }),
   );
 }
@@ -149,7 +163,7 @@ function updateAtOnce(context: PhaseContext, node: SiteNode): StepDraft {
     resources: [
       ...etcdFiles(context, node),
       ...controlPlaneFiles(context, node),
-      ...signerUpdate(context, node, false),
+      ...signerUpdate(context, node),
       ...kubeletUpdate(context, node),
       ...[etcdRestart, etcdQuorum(site, node, 300), etcdCertificateCheck(site, node)],
       ...controlPlaneRestart(context, node),

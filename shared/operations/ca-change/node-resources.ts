@@ -123,7 +123,9 @@ export function kubeletUpdate(context: PhaseContext, node: SiteNode): Resource[]
   ];
 }
 
-/** Restarts a master's static pods other than etcd, and its registry. The kubelet's restart before it has reset their back-off. */
+const controllerManager = 'kube-controller-manager';
+
+/** Restarts a master's static pods other than etcd, and its registry. */
 export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node: SiteNode): Resource[] {
   const { layout } = node;
   // they mount the CA as a single file, so they still see the file that was replaced
@@ -135,28 +137,29 @@ export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node:
     ...['ca.crt', 'front-proxy-ca.crt', 'sa.pub'].map((name) => `${layout.kubernetesPki}/${name}`),
     etcdClientPki(site.spec, layout).ca,
   ];
-  const pods = controlPlanePods(site, node, leaves).map((pod) => ({ ...pod, watch: [...pod.watch, ...trusted] }));
+  const pods = controlPlanePods(site, node, leaves).map(({ component, watch }) => ({
+    component,
+    watch: [...watch, ...trusted, ...(component === controllerManager ? [manifestPath(layout, component)] : [])],
+  }));
   return [
-    staticPods(node, [...pods, ...endpointPods]),
+    { ...staticPods(node, [...pods, ...endpointPods]), replaceTimeoutSeconds },
     ...(trustsBoth(phase) ? [] : [{ kind: 'absent', path: signerPath(layout) } as const]),
     ...registryResources(site, node, leaves),
   ];
 }
 
-const controllerManager = 'kube-controller-manager';
-
-/**
- * Points the controller manager to the certificate that signs. This must precede the kubelet's restart: a kubelet that has just
- * started may wait two minutes for the volumes of a pod that is replaced.
- * @param isKubeletUp whether to wait for the new pod
- */
-export function signerUpdate({ phase }: PhaseContext, node: SiteNode, isKubeletUp: boolean): Resource[] {
+/** Points the controller manager to the certificate that signs. */
+export function signerUpdate({ phase }: PhaseContext, { layout }: SiteNode): Resource[] {
   if (phase === 'extend') return [];
-  const { layout } = node;
   const [from, to] = trustsBoth(phase) ? [caPath(layout), signerPath(layout)] : [signerPath(layout), caPath(layout)];
-  const pod = { component: controllerManager, watch: [manifestPath(layout, controllerManager)] };
-  return [replaceSigner(layout, from, to), ...(isKubeletUp ? [{ ...staticPods(node, [pod]), replaceTimeoutSeconds }] : [])];
+  return [replaceSigner(layout, from, to)];
 }
+
+/** Must precede a kubelet's restart: a kubelet that has just started may wait two minutes for the volumes of a pod that is replaced. */
+export const awaitSigner = (node: SiteNode): Resource => ({
+  ...staticPods(node, [{ component: controllerManager, watch: [manifestPath(node.layout, controllerManager)] }]),
+  replaceTimeoutSeconds,
+});
 
 /**
  * The controller manager refuses a signing certificate file with two certificates. Only that flag is edited, so that other edits

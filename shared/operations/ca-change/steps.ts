@@ -7,7 +7,7 @@ export const updateControlPlane: StepKind = {
   heading: { en: 'Control plane', zh: '控制平面' },
   isRolling: true,
   label: { en: 'install the CA certificates and restart the control plane', zh: '安装 CA 并重启控制平面' },
-  typicalMs: 20_000,
+  typicalMs: 10_000,
 };
 
 export const updateKubelet: StepKind = {

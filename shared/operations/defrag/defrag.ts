@@ -15,7 +15,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import * as stepKinds from '../../plan/steps/etcd.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { DefragRequest } from './request.ts';
-import { type ClusterHost, type ClusterHosts, type ControlPlane, hostsOf, type PlannedSteps } from '../planner/cluster-hosts.ts';
+import { type ClusterHost, type ClusterHosts, type ControlPlane, hostsOf, type PlannedSteps, roleRank } from '../planner/cluster-hosts.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 
@@ -43,10 +43,10 @@ const headroomBytes = 256 * 2 ** 20;
 
 /**
  * Reclaims the space of deleted and overwritten data. A member serves no requests while it is defragmented, so members are
- * processed one at a time. The leader is last, so that the leadership moves only once.
+ * processed one at a time.
  */
 export function planDefrag<H extends ClusterHost>(
-  cluster: ControlPlane<H> & Pick<ClusterHosts, 'etcdLeader'>,
+  cluster: ControlPlane<H> & Pick<ClusterHosts, 'etcdLeader' | 'vipHolder'>,
   members: readonly Member<H>[],
   unreachable: readonly string[],
   request: DefragRequest,
@@ -95,7 +95,7 @@ function checkDiskSpace({ node: { name: host }, etcd, path, free }: Member<Clust
 
 /** Plans the compaction, the rolling defragmentation and the disarming of NOSPACE. */
 function buildSteps<H extends ClusterHost>(
-  cluster: ControlPlane<H> & Pick<ClusterHosts, 'etcdLeader'>,
+  cluster: ControlPlane<H> & Pick<ClusterHosts, 'etcdLeader' | 'vipHolder'>,
   members: readonly Member<H>[],
   pending: readonly Member<H>[],
   request: DefragRequest,
@@ -104,7 +104,7 @@ function buildSteps<H extends ClusterHost>(
   if (asked === undefined) return [];
   const timeoutSeconds = rewriteTimeoutSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
-  const rank = (member: Member<H>): number => (!pending.includes(member) ? 0 : member.node.name === cluster.etcdLeader ? 2 : 1);
+  const rank = (member: Member<H>): number => (pending.includes(member) ? 1 + roleRank(cluster, member.node) : 0);
   const nodesInOrder = members.toSorted((a, b) => rank(a) - rank(b)).map(({ node }) => node);
   const defragResources = ({ node, pki }: Member<H>): Resource[] => [
     { kind: 'directory', path: progressDirectory, mode: 0o700 },

@@ -42,6 +42,7 @@ export interface ClusterHosts<H extends ClusterHost = ClusterHost> extends Contr
   /** The Kubernetes nodes that are not Ready. */
   readonly notReady: readonly string[];
   readonly etcdLeader: string | undefined;
+  readonly vipHolder?: string | undefined;
   /** In ms since the epoch. */
   readonly at: number;
 }
@@ -51,6 +52,16 @@ export interface PlannedSteps<H extends ClusterHost> extends Pick<PlannedOperati
   readonly steps: readonly StepDraft<H>[];
   readonly cleanup?: readonly CleanupStep<H>[];
 }
+
+/** Whether a node had the VIP when it was probed. */
+export function holdsVip({ endpoint }: RestartSite['spec'], { facts }: SiteNode): boolean {
+  const { vip } = resolveEndpoint(endpoint);
+  return facts.cards.some(({ addresses }) => addresses.some(({ address }) => address === vip));
+}
+
+/** For sorting: etcd's leader and then the VIP's holder are updated last, so that each role moves only once. */
+export const roleRank = ({ etcdLeader, vipHolder }: Pick<ClusterHosts, 'etcdLeader' | 'vipHolder'>, { name }: ClusterHost): number =>
+  Number(name === etcdLeader) + 2 * Number(name === vipHolder);
 
 export const controlPlaneOf = (site: RestartSite): ControlPlane<SiteNode> => ({
   masters: site.masters,
@@ -67,6 +78,7 @@ export const hostsOf = (cluster: ObservedCluster): ClusterHosts<SiteNode> => ({
   names: cluster.record.nodes.map(({ name }) => name),
   notReady: listKubeNodes(cluster).flatMap(({ name, ready }) => (ready ? [] : [name])),
   etcdLeader: cluster.observed.hosts.find(({ etcd }) => etcd?.leads)?.host,
+  vipHolder: cluster.masters.find((node) => holdsVip(cluster.spec, node))?.name,
   at: cluster.observed.at,
 });
 

@@ -1,6 +1,7 @@
 import type { Leaf, LeafGroup } from '../../cluster/certificates/leaves.ts';
 import type { HealthCheckResource } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import type { RestartedResource } from '../../plan/resources/restarted.ts';
 import type { StaticPodsResource } from '../../plan/resources/static-pods.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { apiPort } from '../../spec/resolve.ts';
@@ -20,6 +21,9 @@ export const healthCheck = (check: HealthCheckResource['check'], timeoutSeconds:
 });
 export const apiServerUrl = ({ spec }: RestartSite, { nodeAddress }: SiteNode): string =>
   `https://${nodeAddress}:${apiPort(spec)}`;
+
+/** The API servers of early releases would wait a minute for their open watches. */
+const graceSeconds = 10;
 
 /** A control plane component, with the files that its pod reads at start. */
 export type Pod = StaticPodsResource['pods'][number];
@@ -46,6 +50,21 @@ export function withEtcdRestart(
   return { etcdChanges: [...etcdConfigChanges, restart], changes: [etcdCertificateCheck(site, node), ...changes] };
 }
 
+/**
+ * Stops a master's API server if it is older than this file. etcd waits 7 s for the watches of a running API server before it
+ * exits, so this comes just before etcd's restart, and after the API server's own files.
+ */
+export const stopApiServer = ({ hostname }: SiteNode, watch: string): RestartedResource => ({
+  kind: 'restarted',
+  containers: [{ namespace: 'kube-system', pod: `kube-apiserver-${hostname}`, container: 'kube-apiserver' }],
+  watch,
+  graceSeconds,
+});
+
+/** Lets another controller manager take over at once, after this master's was restarted. */
+export const releaseStaleLease = ({ hostname }: Pick<SiteNode, 'hostname'>, server: string): HealthCheckResource =>
+  healthCheck({ name: 'stale-lease-released', node: hostname, server }, 60);
+
 /** Whether the API server of a node uses any of these certificates. */
 export const affectsApiServer = (leaves: readonly Leaf[], node: SiteNode): boolean =>
   nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy').length > 0;
@@ -66,6 +85,6 @@ export const staticPods = ({ hostname }: SiteNode, pods: StaticPodsResource['pod
   kind: 'static-pods',
   node: hostname,
   pods,
-  graceSeconds: 10,
+  graceSeconds,
   timeoutSeconds: 240,
 });

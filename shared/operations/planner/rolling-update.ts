@@ -1,18 +1,21 @@
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
+import { answeringMasters, isServing } from '../../cluster/state.ts';
+import type { Observed } from '../../model/observed.ts';
+import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import * as lifecycle from '../../plan/steps/node-lifecycle.ts';
 import type { Risk, StepId } from '../../plan/plan.ts';
 import type { Phase } from '../../plan/phases.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { CleanupStep, ObservedCluster } from '../operation.ts';
+import type { CleanupStep } from '../operation.ts';
 import { cordonCommand, cordonLabels, type Drain, uncordonCommand, workloadsAvailable, clearEvictedAnnotation } from './drain.ts';
-import { healthCheck, type RestartSite } from './restart.ts';
+import { healthCheck, releaseStaleLease, type RestartSite } from './restart.ts';
 import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
-import { type ClusterHost, type ControlPlane, controlPlaneOf } from './cluster-hosts.ts';
+import { type ClusterHost, type ControlPlane, controlPlaneOf, holdsVip, roleRank } from './cluster-hosts.ts';
 
 /** The options of a rolling update. */
 export interface RollingUpdate {
@@ -150,6 +153,7 @@ function nodeSteps<H extends ClusterHost>(
     etcdChanges.length > 0 ? [...quorum(despiteNospace ? 120 : 60), ...moveLeader, ...etcdChanges, ...quorum(120)] : [];
   const returnToService = [
     ...(node.master ? [...(vipRelease?.undo ?? []), ready([node], after ? 360 : 120)] : []),
+    ...(node.master && releasesVip ? [releaseStaleLease(node, site.apiServerUrl(node))] : []),
     ...(drain
       ? [
           healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
@@ -211,11 +215,19 @@ export const uncordonAfterFailedDrain = <H extends ClusterHost>(steps: readonly 
     }),
   );
 
-/** The masters among these nodes, with etcd's leader last: then the leadership moves only once. */
-export function leaderLast({ observed }: Pick<ObservedCluster, 'observed'>, nodes: readonly SiteNode[]): SiteNode[] {
-  const leaderRank = ({ name }: SiteNode): number =>
-    Number(observed.hosts.some(({ host, etcd }) => host === name && etcd?.leads));
-  return nodes.filter(({ master }) => master).toSorted((a, b) => leaderRank(a) - leaderRank(b));
+/** Whether a master's API server and etcd member both answered. */
+export const isMasterServing = (observed: Observed, { name }: SiteNode): boolean =>
+  answeringMasters(observed).includes(name) && observed.hosts.some(({ host, etcd }) => host === name && isServing(etcd));
+
+/** The masters among these nodes, in the order of their update. One that is down comes first, because the others wait for it. */
+export function inUpdateOrder(spec: ClusterSpec, observed: Observed, nodes: readonly SiteNode[]): SiteNode[] {
+  const masters = nodes.filter(({ master }) => master);
+  const roles = {
+    etcdLeader: observed.hosts.find(({ etcd }) => etcd?.leads)?.host,
+    vipHolder: masters.find((node) => holdsVip(spec, node))?.name,
+  };
+  const rank = (node: SiteNode): number => (isMasterServing(observed, node) ? 1 + roleRank(roles, node) : 0);
+  return masters.sort((a, b) => rank(a) - rank(b));
 }
 
 /** Warns if etcd loses its quorum, and so the API is down, while one master is updated. */

@@ -23,7 +23,7 @@ import * as kinds from './steps.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import { barqueFiles } from '../../model/layout.ts';
-import { type ClusterHost, type ClusterHosts, etcdQuorumOn, hostsOf, type PlannedSteps } from '../planner/cluster-hosts.ts';
+import { type ClusterHost, type ClusterHosts, etcdQuorumOn, hostsOf, type PlannedSteps, roleRank } from '../planner/cluster-hosts.ts';
 
 /** Holds a marker file for each finished action of a request, and survives the reboot. */
 const progressDirectory = `${barqueFiles.state}/reboot`;
@@ -67,7 +67,7 @@ export function planReboot<H extends ClusterHost>(
   const drainFindings = drain
     ? checkDrain(cluster.first, nodes, resultOf, { ...request, now: cluster.at })
     : { refused: [], warnings: [] };
-  const rank = ({ name, master }: H): number => (name === cluster.etcdLeader ? 2 : Number(master));
+  const rank = (node: H): number => Number(node.master) + roleRank(cluster, node);
   const remaining = nodes.filter((node) => !rebooted.includes(node)).sort((a, b) => rank(a) - rank(b));
   const nodesInOrder = [...rebooted, ...unfinishedFirst(remaining, (node) => node, cordons)];
   const update = {

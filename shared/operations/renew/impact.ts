@@ -10,6 +10,6 @@ export const renewalImpact = (cluster: Pick<PlanFacts, 'masters' | 'isAllAtOnce'
     zh: 'CA 保持不变，现有的 kubeconfig 在到期前仍然有效。',
   }),
   interrupted: sentences(updatedMasters > 0 && controlPlaneRestarts(cluster), podsKeepRunning),
-  // measured in the lab test `renew`
-  seconds: Math.max(30, 50 * updatedMasters),
+  // measured by `npm run bench -- operations`
+  seconds: Math.max(30, 20 * updatedMasters),
 });

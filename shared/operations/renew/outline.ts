@@ -5,7 +5,7 @@ import { barqueFiles } from '../../model/layout.ts';
 
 /** A group of hosts on which a renewal makes the same changes. */
 export interface RenewalHostGroup {
-  /** The nodes by their names in the spec, in the order in which they are changed; empty for the workspace's certificates. */
+  /** The nodes by their names in the spec, masters first; empty for the workspace's certificates. */
   readonly hosts: readonly string[];
   /** How many certificates each node gets. */
   readonly certificates: number;
@@ -15,7 +15,7 @@ export interface RenewalHostGroup {
 
 /** The services that use the certificates of each group, and restart with them. */
 const consumers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: HostLayout) => readonly string[]>> = {
-  etcd: ({ etcd }, layout) => [etcd.topology === 'external' ? layout.etcdUnit : 'etcd', 'kube-apiserver'],
+  etcd: ({ etcd }, layout) => [...(etcd.topology === 'external' ? [layout.etcdUnit] : []), 'kube-apiserver'],
   apiserver: () => ['kube-apiserver'],
   'front-proxy': () => ['kube-apiserver'],
   kubeconfigs: () => ['kube-controller-manager', 'kube-scheduler'],

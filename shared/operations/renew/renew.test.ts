@@ -76,7 +76,20 @@ describe('the plan of a certificate renewal', () => {
       '/run/barque/keepalived/aside',
       '/etc/barque/keepalived/aside',
       'api-servers-ready',
+      'stale-lease-released',
     ]);
+  });
+
+  test('lets a stacked etcd member reload its certificates, and checks that it serves them', () => {
+    const { resources } = findStep(plan({ topology: 'stacked' }), 'renew/m2');
+    const restarted = resources.flatMap((one) => (one.kind === 'static-pods' ? one.pods.map(({ component }) => component) : []));
+    expect(restarted).toEqual(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']);
+    expect(JSON.stringify(resources)).toContain('"name":"certificate-served","certificate":"/etc/kubernetes/pki/etcd/server.crt"');
+  });
+
+  test('stops the API server after its last file and just before an external etcd member restarts', () => {
+    const kinds = findStep(plan(), 'renew/m2').resources.map(({ kind }) => kind);
+    expect(kinds.slice(kinds.lastIndexOf('file') + 1).slice(0, 2)).toEqual(['restarted', 'service']);
   });
 
   test('waits for etcd before the kubelets start the API servers if the certificates have expired', () => {

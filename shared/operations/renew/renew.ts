@@ -3,11 +3,10 @@ import { type Leaf, type LeafCluster, type LeafGroup, listLeafCertificates } fro
 import type { Plan } from '../../plan/plan.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { step, stepId } from '../../plan/step-draft.ts';
-import { leafCertificateFiles } from '../planner/leaf-files.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { apiServerResources, controlPlaneLeaves, kubeletStep, registryResources } from './resources.ts';
-import { affectsApiServer, nodeCertificates, type RestartSite, withEtcdRestart } from '../planner/restart.ts';
+import { controlPlaneLeaves, kubeletStep, masterChanges } from './resources.ts';
+import { affectsApiServer, type RestartSite } from '../planner/restart.ts';
 import { allAtOnceStep } from './all-at-once.ts';
 import type { renewalStrategies } from '../../cluster/certificates/leaf-groups.ts';
 
@@ -59,10 +58,7 @@ export function planRenewal(site: RestartSite, renewal: Renewal, strategy: Renew
           (node) => ({
             // kubeconfigs alone do not affect the endpoint
             releasesVip: affectsApiServer(leaves, node),
-            ...withEtcdRestart(site, node, nodeCertificates(leaves, node, 'etcd').flatMap(leafCertificateFiles), [
-              ...apiServerResources(site, node, leaves),
-              ...registryResources(site, node, leaves),
-            ]),
+            ...masterChanges(site, node, leaves),
           }),
         );
   const last = affectedMasters.at(-1);

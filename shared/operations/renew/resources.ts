@@ -5,6 +5,8 @@ import type { StepId } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { SiteNode } from '../../cluster/site.ts';
+import { etcdServerFiles } from '../planner/etcd.ts';
+import type { NodeUpdate } from '../planner/rolling-update.ts';
 import { kubeletHealthProbe } from '../planner/kubelet.ts';
 import { leafCertificateFiles, renewedClientCertificatePath } from '../planner/leaf-files.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -17,7 +19,10 @@ import {
   type Pod,
   affectsApiServer,
   apiServerReady,
+  etcdCertificateCheck,
   staticPods,
+  stopApiServer,
+  withEtcdRestart,
 } from '../planner/restart.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
 
@@ -51,13 +56,23 @@ export function controlPlanePods({ spec }: RestartSite, node: SiteNode, leaves: 
   ];
 }
 
-export function apiServerResources(site: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
+/**
+ * A master's part of a rolling renewal. etcd reads its own certificates at each handshake (GetCertificate in
+ * client/pkg/transport/listener.go), so a stacked member keeps running. An external member is restarted: its unit is stamped with
+ * the files that it started with, and an apply would restart it otherwise.
+ */
+export function masterChanges(site: RestartSite, node: SiteNode, leaves: readonly Leaf[]): Omit<NodeUpdate, 'releasesVip'> {
+  const { spec } = site;
   const pods = controlPlanePods(site, node, leaves);
-  return [
-    ...nodeCertificates(leaves, node, 'apiserver', 'front-proxy', 'kubeconfigs').flatMap(leafCertificateFiles),
+  const files = nodeCertificates(leaves, node, 'etcd', 'apiserver', 'front-proxy', 'kubeconfigs').flatMap(leafCertificateFiles);
+  const restarts = [
     ...(pods.length === 0 ? [] : [staticPods(node, pods)]),
     ...apiServerReady(site, node, leaves),
+    ...registryResources(site, node, leaves),
   ];
+  if (nodeCertificates(leaves, node, 'etcd').length === 0) return { changes: [...files, ...restarts] };
+  if (spec.etcd.topology === 'stacked') return { changes: [...files, etcdCertificateCheck(site, node), ...restarts] };
+  return withEtcdRestart(site, node, [...files, stopApiServer(node, etcdServerFiles(spec, node.layout).certificate)], restarts);
 }
 
 /** A master whose registry was skipped gets only the files, so that an apply later starts it with a valid certificate. */

@@ -13,7 +13,7 @@ import { listUnmovedNodes } from '../move/targets.ts';
 import { stepIds } from '../planner/components.ts';
 import { images } from '../planner/images.ts';
 import { healthCheck } from '../planner/restart.ts';
-import { apiOutageWarnings, leaderLast, rollingUpdate } from '../planner/rolling-update.ts';
+import { apiOutageWarnings, inUpdateOrder, rollingUpdate } from '../planner/rolling-update.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { previousDataPath } from '../restore/new-member.ts';
 import { planAddOnFix, restartCniPod } from './add-ons.ts';
@@ -182,7 +182,7 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     repairs.filter(({ target, fixes }) => fixes.some((fix) => findDisruption(target, fix))).map((one) => [one.target.node, one]),
   );
   const update = { phase: 'control-plane', kind: kinds.restartRepaired, returnStep: kinds.returnRepaired, needs: [] } as const;
-  const rollingSteps = rollingUpdate(site, leaderLast(health, [...disruptiveRepairs.keys()]), update, (node) => {
+  const rollingSteps = rollingUpdate(site, inUpdateOrder(site.spec, health.observed, [...disruptiveRepairs.keys()]), update, (node) => {
     const { target, fixes = [] } = disruptiveRepairs.get(node) ?? {};
     const fixesDisrupting = (disruption: 'etcd' | 'api') =>
       target

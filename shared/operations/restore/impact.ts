@@ -17,7 +17,7 @@ export const restoreImpact: DescribeImpact<unknown> = (_, plan) => ({
     en: 'The API is unavailable during the restore, and the kubelets, kube-proxy, the CNI and CoreDNS restart. Pods that are not in the backup are terminated; your other pods keep running.',
     zh: '期间 API 不可用，kubelet、kube-proxy、CNI 和 CoreDNS 会重启。备份中没有的 Pod 会被终止，其余业务 Pod 继续运行。',
   },
-  // measured in the lab test `restore`
-  seconds: Math.max(plan.typicalSeconds, 105),
+  // measured by `npm run bench -- operations`
+  seconds: Math.max(plan.typicalSeconds, 60),
   risk: 'data-loss',
 });

@@ -6,7 +6,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { singleVip, systemPodsReady } from '../../plan/steps/health-checks.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
-import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
+import { apiServerUrl, healthCheck, releaseStaleLease, staticPods } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -45,6 +45,7 @@ export interface RestoreContext {
 }
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+const [apiServer, ...apiClients] = controlPlane;
 
 /** Whether the endpoint's or a node's IP address has changed since the backup, whose system objects are then stale. */
 const hasNewAddressesSinceBackup = ({ spec, nodes }: ObservedCluster, { backup: { record }, joined }: RestoreContext): boolean =>
@@ -81,7 +82,6 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
   const updatesAddresses = hasNewAddressesSinceBackup(cluster, context) ? [coordinator] : [];
   const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
   const isMoving = listMovingMasters(cluster.record).length > 0;
-  const pods = isExternal ? controlPlane : (['etcd', ...controlPlane] as const);
 
   const stepIds = (kind: StepKind, targets: readonly SiteNode[]) => targets.map((node) => stepId(kind, node));
   const stepsOn = (
@@ -91,6 +91,12 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     resources: (node: SiteNode) => readonly Resource[],
   ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
 
+  const stopPods = (node: SiteNode, components: readonly string[], grace: { graceSeconds?: number } = {}): Resource[] => [
+    ...components.map(
+      (pod) => ({ kind: 'moved-path', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const,
+    ),
+    healthCheck({ name: 'static-pods-stopped', node: node.hostname, components, ...grace }, 180),
+  ];
   const startPods = (node: SiteNode, components: readonly string[]): Resource[] => [
     ...components.map(
       (pod) => ({ kind: 'moved-path', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }) as const,
@@ -114,9 +120,9 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ...stepsOn(steps.stopControlPlane, pending.length > 0 ? masters : [], stepIds(steps.sendSnapshot, pending), (node) => [
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
-      ...pods.map((pod) => ({ kind: 'moved-path', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const),
-      // waits until the static pods have stopped
-      healthCheck({ name: 'static-pods-stopped', node: node.hostname, components: pods }, 180),
+      // without its etcd an API server takes 30 s to exit, and it has nothing to save
+      ...stopPods(node, controlPlane, { graceSeconds: 3 }),
+      ...(isExternal ? [] : stopPods(node, ['etcd'])),
     ]),
     ...stepsOn(steps.clearPodCidr, nodesWithStalePodCidr, stepIds(steps.stopControlPlane, masters), () => podCidrCleanup),
     ...stepsOn(
@@ -151,8 +157,11 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
       // masters that were off still have the old data when they come back
       ...(resolveEndpoint(spec.endpoint).backendResources?.(masters, node) ?? []),
-      ...startPods(node, controlPlane),
+      // the others need the API server, and would only slow its start
+      ...startPods(node, [apiServer]),
       healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(cluster, node)] }, 240),
+      ...startPods(node, apiClients),
+      releaseStaleLease(node, apiServerUrl(cluster, node)),
     ]),
     ...stepsOn(updateSystemAddresses, updatesAddresses, stepIds(steps.startControlPlane, masters), () => [addresses.update]),
     ...stepsOn(awaitSystemPods, updatesAddresses, stepIds(steps.restartKubelet, nodes), () => [addresses.finish]),

@@ -26,7 +26,7 @@ import {
 } from '../planner/drain.ts';
 import { removeBlobStores } from '../planner/handover.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { apiOutageWarnings, leaderLast } from '../planner/rolling-update.ts';
+import { apiOutageWarnings, inUpdateOrder } from '../planner/rolling-update.ts';
 import { inSequence, type Stage } from '../planner/sequence.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import { verify } from '../planner/verify.ts';
@@ -91,7 +91,7 @@ export const upgrade: Planner<UpgradeRequest, PlannedUpgrade> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, resultOf) => {
     const cordons = resultOf(cordonsQuery(cluster.first));
-    const nodesInOrder = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
+    const nodesInOrder = [...inUpdateOrder(cluster.spec, cluster.observed, cluster.masters), ...cluster.workers];
     const installed = nodesInOrder.map((node) => parseInstalledVersions(node, cluster, resultOf));
     const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;

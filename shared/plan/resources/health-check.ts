@@ -6,7 +6,8 @@ import type { ResourceKind } from './resource-kind.ts';
 /**
  * A cluster health check. It has to pass while its step runs, and is not a persistent state. It is
  * read-only, except for `pod-network`, which runs temporary pods, and `vip-released`, `etcd-follower`,
- * `dns-spread`, `etcd-compacted` and `etcd-disarmed`, which bring about the state that they check.
+ * `dns-spread`, `etcd-compacted`, `etcd-disarmed`, `stale-lease-released` and `static-pods-stopped`,
+ * which bring about the state that they check.
  */
 export interface HealthCheckResource {
   readonly kind: 'health-check';
@@ -107,7 +108,15 @@ export type HealthCheck =
       readonly address: string;
     }
   /** These static pods of the Kubernetes node `node` have stopped on this host. */
-  | { readonly name: 'static-pods-stopped'; readonly node: string; readonly components: readonly string[] }
+  | {
+      readonly name: 'static-pods-stopped';
+      readonly node: string;
+      readonly components: readonly string[];
+      /** Containers that run longer than this are killed, before the kubelet would do that. */
+      readonly graceSeconds?: number;
+    }
+  /** An earlier controller manager of this Kubernetes node does not hold the leader's lease. `server` is its API server's URL. */
+  | { readonly name: 'stale-lease-released'; readonly node: string; readonly server: string }
   /** All etcd members have the same data. */
   | { readonly name: 'etcd-hashes-match'; readonly pki: EtcdClientPki }
   /**
@@ -231,6 +240,8 @@ function manualCommand(healthCheck: HealthCheck): string {
       return `mkdir -p ${quoted(healthCheck.deadlineFile.slice(0, healthCheck.deadlineFile.lastIndexOf('/')))}\necho $(($(date +%s) + ${healthCheck.seconds})) >${quoted(healthCheck.deadlineFile)}\ntouch ${quoted(healthCheck.marker)}\nip -o addr show to ${quoted(`${healthCheck.address}/32`)}`;
     case 'static-pods-stopped':
       return healthCheck.components.map((one) => `crictl ps --quiet --name ${quoted(one)}`).join('\n');
+    case 'stale-lease-released':
+      return `${kubectl} -n kube-system get lease kube-controller-manager`;
     case 'etcd-hashes-match':
       return `${etcdctl(healthCheck.pki)} endpoint hashkv --cluster`;
     case 'etcd-disarmed':

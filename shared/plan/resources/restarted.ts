@@ -1,9 +1,10 @@
 import { comment } from '../../model/text/shell-quoting.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** Selects the containers of a Kubernetes namespace, optionally by name. */
+/** Selects the containers of a Kubernetes namespace, optionally by their pod's name and their own. */
 export interface ContainerSelector {
   readonly namespace: string;
+  readonly pod?: string;
   readonly container?: string;
 }
 
@@ -12,6 +13,8 @@ export interface RestartedResource {
   readonly kind: 'restarted';
   readonly containers: readonly ContainerSelector[];
   readonly watch: string;
+  /** How long they may take to exit; 20 by default. */
+  readonly graceSeconds?: number;
 }
 
 const names = ({ containers }: RestartedResource): string =>

@@ -1,5 +1,6 @@
 import { samplePeriodMs } from '../cpu-usage.ts';
 import { saturatedShare } from '../critical-path.ts';
+import { busyShare } from '../idle.ts';
 import { median, seconds } from '../figures.ts';
 import { type Figure, nameOf, type Result, type Tool, tools } from './part.ts';
 import { parts } from './parts.ts';
@@ -95,6 +96,8 @@ ${lines(figures)}
   system's pods Ready, and an observer outside has too.
 - [The script](../test/bench/straight-line) works in parallel, checks nothing and cannot run twice. Its sixty steps are sixty commands over an
   open connection.
+- The operations run one after the other on a new cluster with three masters, stacked etcd and a worker, as a user with sudo. The restore's downtime is
+  what a client sees that writes ten times a second. The delay is added to all that Barque sends over SSH.
 - Barque also verifies the bundle, checks the hosts and their connections, and looks at every change again after making it.
 - The lab's nodes have zstd and openssl. Barque decompresses and hashes programs with them; a host without them needs longer.
 - For the sixty steps and the 400 MB, Barque's time starts when it is connected. The time of scp includes starting and connecting.
@@ -116,10 +119,15 @@ is the same for every tool, and has these limits:
 - The hosts still share one disk, and the network has no delay.
 - Other load on the machine hides saturation, and brings the estimate closer to the wall time.
 
+## Idle time
+
+\`npm run bench -- operations\` divides each operation's time by what its steps were doing or waiting for, and saves its events in \`coverage/bench\`. No host
+is busy in an interval if each node, and the operator, uses less than ${busyShare * 100} % of a processor. [Rolling updates](internals/runs.md#rolling-updates) lists the waits that remain.
+
 ## When it was measured
 
 \`npm run bench -- table PART...\` measures only some parts, for example \`deploy\`, \`barque\` or \`deploy:barque\`. \`--runs N\` repeats the long ones.
-\`npm run bench -- deploy --release\` records the three \`deploy\` parts too, and runs the tools in alternation.
+\`npm run bench -- deploy\` and \`operations\` record their parts too, and run the tools in alternation.
 \`launch:barque\` starts the packages that \`npm run dist\` has made. A plus sign after a commit: files had changed since.
 
 | part | commit | date | machine |

@@ -13,6 +13,7 @@ import { serversReady, isEtcdFollower, servesCertificate, vipReleased } from './
 import type { HealthProbe, Nodes } from './probe.ts';
 import { etcdHashesMatch, etcdQuorum, etcdAcceptsMember } from './etcd-quorum.ts';
 import { dnsRolledOut, dnsSettled, dnsSpread, nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
+import { releaseStaleLease } from './leader-lease.ts';
 import { podNetwork } from './pod-network.ts';
 import { snapshotRestorable } from './snapshot-serves.ts';
 import { staticPodsReady } from './static-pods-ready.ts';
@@ -76,6 +77,8 @@ export function createHealthCheckRunner(healthCheck: HealthCheck, node: Node, no
       return { probe: vipReleased(node, healthCheck) };
     case 'etcd-follower':
       return { probe: isEtcdFollower(node, healthCheck) };
+    case 'stale-lease-released':
+      return { probe: releaseStaleLease(node, healthCheck) };
     case 'static-pods-stopped':
       return { probe: podsStopped(node, healthCheck) };
     case 'etcd-hashes-match':

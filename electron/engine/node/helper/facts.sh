@@ -17,34 +17,22 @@ verb_facts() {
   done
   section hostname /proc/sys/kernel/hostname
   # a hostname that was set by hand or by DHCP is lost at the next boot
-  [ "$(head -n 1 /etc/hostname 2>/dev/null)" = "$(cat /proc/sys/kernel/hostname)" ] || heading transient-name
+  static_name= current_name=
+  { IFS= read -r static_name </etc/hostname; current_name=$(cat /proc/sys/kernel/hostname); } 2>/dev/null
+  [ "$static_name" = "$current_name" ] || heading transient-name
   section machine-id /etc/machine-id
-  section product-uuid /sys/class/dmi/id/product_uuid
   section os-release /etc/os-release
-  section kernel /proc/sys/kernel/osrelease
-  section memory /proc/meminfo
-  section swaps /proc/swaps
-  section mounts /proc/mounts
-  section cgroups /proc/cgroups
-  section cgroup-controllers /sys/fs/cgroup/cgroup.controllers
-  section route /proc/net/route
-  section fib /proc/net/fib_trie
-  section ipv6-addresses /proc/net/if_inet6
-  section ipv6-routes /proc/net/ipv6_route
+  kernel_sections product-uuid:/sys/class/dmi/id/product_uuid kernel:/proc/sys/kernel/osrelease memory:/proc/meminfo swaps:/proc/swaps \
+    mounts:/proc/mounts cgroups:/proc/cgroups cgroup-controllers:/sys/fs/cgroup/cgroup.controllers route:/proc/net/route \
+    fib:/proc/net/fib_trie ipv6-addresses:/proc/net/if_inet6 ipv6-routes:/proc/net/ipv6_route tcp:/proc/net/tcp tcp6:/proc/net/tcp6 \
+    udp:/proc/net/udp udp6:/proc/net/udp6 selinux:/sys/fs/selinux/enforce inotify-instances:/proc/sys/fs/inotify/max_user_instances \
+    inotify-watches:/proc/sys/fs/inotify/max_user_watches file-max:/proc/sys/fs/file-max
   heading ipv6-settings && list_ipv6_settings
-  section tcp /proc/net/tcp
-  section tcp6 /proc/net/tcp6
-  section udp /proc/net/udp
-  section udp6 /proc/net/udp6
-  section selinux /sys/fs/selinux/enforce
   # the file remains after the package is removed
   ! command -v ufw >/dev/null || section ufw /etc/ufw/ufw.conf
   section ssh-ed25519 /etc/ssh/ssh_host_ed25519_key.pub
   section ssh-ecdsa /etc/ssh/ssh_host_ecdsa_key.pub
   section ssh-rsa /etc/ssh/ssh_host_rsa_key.pub
-  section inotify-instances /proc/sys/fs/inotify/max_user_instances
-  section inotify-watches /proc/sys/fs/inotify/max_user_watches
-  section file-max /proc/sys/fs/file-max
   section cluster "$state/cluster"
   [ -e "$state/cluster" ] || new_host "$@"
   heading switched-off
@@ -100,6 +88,14 @@ verb_facts() {
 heading() { printf '\n%s %s\n' "$mark" "$1"; }
 
 section() { [ ! -r "$2" ] || { heading "$1" && head -c 262144 "$2"; }; } 2>/dev/null
+
+# NAME:PATH...: the same for several files, with two processes for all. Only for the kernel's files, which cannot imitate head's titles.
+kernel_sections() {
+  titles= files=
+  for file; do titles="$titles;s,^==> ${file#*:} <==\$,$mark ${file%%:*}," files="$files ${file#*:}"; done
+  echo
+  head -c 262144 $files | sed "${titles#;}"
+} 2>/dev/null
 
 # Facts that are expensive to collect, and only needed for a host that is not in a cluster yet.
 new_host() {

@@ -3,6 +3,7 @@ import { medianSkew } from '../../../../shared/cluster/clock-skew.ts';
 import { identity } from '../../../../shared/preflight/identity.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { type RenewalStrategy, planRenewal, type Renewal, renewedLeaves } from '../../../../shared/operations/renew/renew.ts';
+import { inUpdateOrder } from '../../../../shared/operations/planner/rolling-update.ts';
 import { problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { type ClusterState, isUnresponsive, wipedHosts } from '../../../../shared/cluster/state.ts';
 import { isAllowedInState, type RequestOf } from '../../../../shared/operations/requests.ts';
@@ -71,7 +72,8 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   const { health } = await checkCluster(workspace, appliedSpec, fleet, signal, found);
   stage('plan');
   const pki = isIssued ? storedPki : await reissueLeafCertificates(storedPki, site.spec, leaves, now, signal);
-  const plan = planRenewal(site, renewal, strategy);
+  const masters = inUpdateOrder(site.spec, found.observation.observed, site.masters);
+  const plan = planRenewal({ ...site, masters }, renewal, strategy);
   const contextOf = createContextFactory({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
   stage('compare');
   const diffs = await diffPlan(plan, contextOf, signal);

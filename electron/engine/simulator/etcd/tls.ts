@@ -30,11 +30,16 @@ export function loadMemberTls(machine: Machine): MemberTls | undefined {
   return tls;
 }
 
-/** Whether two members accept each other. They connect when the later one starts, and an open connection outlives a certificate. */
+/**
+ * Whether two members accept each other. They connect when the later one starts or gets a new certificate, and an open connection
+ * outlives a certificate.
+ */
 export function doPeersTrustEachOther(one: Machine, other: Machine): boolean {
   const [a, b] = [loadMemberTls(one), loadMemberTls(other)];
   if (!a || !b || one === other) return true;
-  const at = Math.max(a.startedAt, b.startedAt);
+  const since = ({ files }: Machine, { startedAt, peerCertificate = '' }: MemberTls) =>
+    Math.max(startedAt, (files.at(peerCertificate, true)?.changed ?? 0) * 1000);
+  const at = Math.max(since(one, a), since(other, b));
   const accepts = ({ trusted }: MemberTls, peer: Machine, { peerCertificate }: MemberTls) =>
     findVerifyError(readCertificates(peer, peerCertificate), trusted, at, peer.config.address) === undefined;
   return accepts(a, other, b) && accepts(b, one, a);

@@ -13,6 +13,7 @@ import { kubeadmConfigMap, kubeletConfigMap, kubeProxySettings } from '../../../
 import { reconfigureEndpoint, stepIds, network } from '../components.ts';
 import { encryptsSecrets, switchesEncryption } from '../hardening.ts';
 import type { StepDraft } from '../step.ts';
+import { holdsVip } from '../cluster-hosts.ts';
 import { changeControlPlane, switchEncryption } from './control-plane.ts';
 import { withTransitionalEncryption, rewriteSecretsCommand } from './encryption.ts';
 import { changeQuota } from './etcd.ts';
@@ -117,7 +118,7 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile
     ...nextStage(
       changeControlPlane(
         site,
-        masters.filter((node) => isExisting(node) && !brokenMasters.has(node.name)),
+        masters.filter((node) => isExisting(node) && !brokenMasters.has(node.name)).sort((a, b) => Number(holdsVip(spec, a)) - Number(holdsVip(spec, b))),
         previousStage,
       ),
     ),
