@@ -1,6 +1,7 @@
 // The operations of a maintenance window, one after the other on one new cluster.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { allTraits, down, onNode } from '../lab/lab.ts';
 import { type BarqueOptions, type BarqueResult, describeExit, program } from '../lab/scenarios/barque.ts';
 import { prepareLab } from '../lab/scenarios/deploy.ts';
@@ -43,6 +44,7 @@ export const prepareOperations: Prepare = async (stage, tool) => {
       const restore = command('restore', await newestBackup(operator), '--confirm', 'lab');
       figures.push(await withDowntime(stage, cluster, () => measure('restore', restore)));
       figures.push(await measure('upgrade', command('upgrade', '-b', next)));
+      await forgetBackOff(stage, cluster);
       figures.push(await measure('ca-phase', command('certs', 'rotate-ca', 'trust')));
     });
     return mergeFigures(figures);
@@ -79,6 +81,12 @@ async function measureQuick({ lab, say }: Stage, name: 'status' | 'again', start
   say(`        ${name}: ${logins ?? 0} logins and ${sudo ?? 0} sudo calls on a master`);
   const delayed = await time(3, { preload: join(import.meta.dirname, 'delay-ssh.mjs') });
   return { [`${name}-stacked`]: direct, [`${name}-delayed`]: delayed };
+}
+
+/** A kubelet delays the restart of a container that it has restarted in the last ten minutes, as it does in an upgrade. */
+async function forgetBackOff({ lab, signal }: Stage, { nodes }: Cluster): Promise<void> {
+  await Promise.all(nodes.map(({ name }) => onNode(lab, name, 'systemctl restart kubelet', { signal })));
+  await sleep(10_000, undefined, { signal });
 }
 
 /** Adds the longest time in which a client could not write. */

@@ -11,7 +11,7 @@ import { prepareOperations } from './operations.ts';
 import { distribute } from './distribute.ts';
 import { benchmarkUi } from './ui.ts';
 import { benchmarkPlanning } from './plan.ts';
-import { statusAtScale } from './status.ts';
+import { growthOnNodes, growthOnSimulator } from './growth.ts';
 import { measureTable } from './table/measure.ts';
 import type { Tool } from './table/part.ts';
 import { upgrade } from './upgrade.ts';
@@ -29,7 +29,9 @@ const usage = `npm run bench -- NAME [--runs N] [--keep]
   distribute  400 MB to eight nodes over a 200 Mbit/s link, and to one over a fast link, each against scp (3 runs each)
   hostile     the tests with hostile hosts, workspaces and bundles, with N times as many cases; needs no lab (10)
   plan        planning a thousand nodes; needs no lab
-  status-scale  the work of a status for each node, with 10, 100 and 1,000 simulated nodes; needs no lab
+  growth [N...]  status, renewal, CA extension and upgrade with 5, 50 and 500 simulated nodes, or with N; needs no lab
+                --only NAME[,NAME]  only these, as the table names them
+  growth-nodes  status and a renewal on 15 nodes of the lab
   face        the UI: size, first paint, frames and memory with 500 nodes; fails on a missed goal; needs chromium and no lab (5 runs)
 `;
 
@@ -63,6 +65,7 @@ const benches: Readonly<Record<string, (runs: number | undefined, flags: Flags) 
     minutes: 60 * runs,
     run: alternate('operations', prepareOperations, runs, selectTools(['barque', 'release'], flags)),
   }),
+  'growth-nodes': () => ({ name: 'growth-nodes', shows: 'status and a renewal on 15 nodes', minutes: 30, run: growthOnNodes }),
   distribute: (runs = 3) => ({
     name: 'distribute',
     shows: 'relaying blobs between nodes',
@@ -97,8 +100,10 @@ async function main(args: readonly string[]): Promise<number> {
     benchmarkPlanning();
     return 0;
   }
-  if (name === 'status-scale') {
-    await statusAtScale();
+  if (name === 'growth') {
+    if (!more.every((size) => /^\d{1,4}$/.test(size) && Number(size) > 3))
+      throw new TypeError('a size is a number from 4 to 9999');
+    await growthOnSimulator(more.length > 0 ? more.map(Number) : [5, 50, 500], values.only?.split(','));
     return 0;
   }
   if (name === 'face') return (await benchmarkUi(runs === undefined ? undefined : Number(runs))) ? 0 : 1;
