@@ -18,7 +18,7 @@ export interface ApplicationPart {
   /** The resources on a master that apply it and wait until it runs. */
   readonly resources: (context: Pick<ComponentContext, 'bundle' | 'podSubnetV6'>) => readonly Resource[];
   /** Its containers that use the Kubernetes API, each named like its workload. They are restarted to read a new CA. */
-  readonly apiClients?: readonly Required<ContainerSelector>[];
+  readonly apiClients?: readonly Required<Omit<ContainerSelector, 'pod'>>[];
   /** The ports that it uses on every node. */
   readonly ports?: readonly Port[];
   /** Binaries that every host must have for it, each with the OS packages that contain it. */

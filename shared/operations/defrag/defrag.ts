@@ -15,7 +15,14 @@ import type { SiteNode } from '../../cluster/site.ts';
 import * as stepKinds from '../../plan/steps/etcd.ts';
 import type { ObservedCluster, Planner } from '../operation.ts';
 import type { DefragRequest } from './request.ts';
-import { type ClusterHost, type ClusterHosts, type ControlPlane, hostsOf, type PlannedSteps, roleRank } from '../planner/cluster-hosts.ts';
+import {
+  type ClusterHost,
+  type ClusterHosts,
+  type ControlPlane,
+  hostsOf,
+  type PlannedSteps,
+  roleRank,
+} from '../planner/cluster-hosts.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 

@@ -60,8 +60,10 @@ export function holdsVip({ endpoint }: RestartSite['spec'], { facts }: SiteNode)
 }
 
 /** For sorting: etcd's leader and then the VIP's holder are updated last, so that each role moves only once. */
-export const roleRank = ({ etcdLeader, vipHolder }: Pick<ClusterHosts, 'etcdLeader' | 'vipHolder'>, { name }: ClusterHost): number =>
-  Number(name === etcdLeader) + 2 * Number(name === vipHolder);
+export const roleRank = (
+  { etcdLeader, vipHolder }: Pick<ClusterHosts, 'etcdLeader' | 'vipHolder'>,
+  { name }: ClusterHost,
+): number => Number(name === etcdLeader) + 2 * Number(name === vipHolder);
 
 export const controlPlaneOf = (site: RestartSite): ControlPlane<SiteNode> => ({
   masters: site.masters,

@@ -22,6 +22,8 @@ export const healthCheck = (check: HealthCheckResource['check'], timeoutSeconds:
 export const apiServerUrl = ({ spec }: RestartSite, { nodeAddress }: SiteNode): string =>
   `https://${nodeAddress}:${apiPort(spec)}`;
 
+/** The kubelet's maximum delay before it restarts a container that has exited before, in seconds (MaxContainerBackOff). */
+export const maxBackOffSeconds = 300;
 /** The API servers of early releases would wait a minute for their open watches. */
 const graceSeconds = 10;
 
@@ -86,5 +88,5 @@ export const staticPods = ({ hostname }: SiteNode, pods: StaticPodsResource['pod
   node: hostname,
   pods,
   graceSeconds,
-  timeoutSeconds: 240,
+  timeoutSeconds: maxBackOffSeconds + 30,
 });

@@ -23,7 +23,14 @@ import * as kinds from './steps.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
 import { barqueFiles } from '../../model/layout.ts';
-import { type ClusterHost, type ClusterHosts, etcdQuorumOn, hostsOf, type PlannedSteps, roleRank } from '../planner/cluster-hosts.ts';
+import {
+  type ClusterHost,
+  type ClusterHosts,
+  etcdQuorumOn,
+  hostsOf,
+  type PlannedSteps,
+  roleRank,
+} from '../planner/cluster-hosts.ts';
 
 /** Holds a marker file for each finished action of a request, and survives the reboot. */
 const progressDirectory = `${barqueFiles.state}/reboot`;

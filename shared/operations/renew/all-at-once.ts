@@ -10,14 +10,12 @@ import {
   etcdPod,
   etcdQuorum,
   etcdCertificateCheck,
+  maxBackOffSeconds,
   nodeCertificates,
   type RestartSite,
   staticPods,
 } from '../planner/restart.ts';
 import { leafCertificateFiles } from '../planner/leaf-files.ts';
-
-/** The kubelet's maximum delay before it restarts a failed container, in seconds (MaxContainerBackOff). */
-const maxBackOffSeconds = 300;
 
 /**
  * Plans one master's renewal when the certificates have expired and the cluster rejects all credentials. A rolling update is

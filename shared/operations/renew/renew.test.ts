@@ -84,7 +84,9 @@ describe('the plan of a certificate renewal', () => {
     const { resources } = findStep(plan({ topology: 'stacked' }), 'renew/m2');
     const restarted = resources.flatMap((one) => (one.kind === 'static-pods' ? one.pods.map(({ component }) => component) : []));
     expect(restarted).toEqual(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']);
-    expect(JSON.stringify(resources)).toContain('"name":"certificate-served","certificate":"/etc/kubernetes/pki/etcd/server.crt"');
+    expect(JSON.stringify(resources)).toContain(
+      '"name":"certificate-served","certificate":"/etc/kubernetes/pki/etcd/server.crt"',
+    );
   });
 
   test('stops the API server after its last file and just before an external etcd member restarts', () => {

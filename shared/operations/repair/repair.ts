@@ -182,19 +182,24 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     repairs.filter(({ target, fixes }) => fixes.some((fix) => findDisruption(target, fix))).map((one) => [one.target.node, one]),
   );
   const update = { phase: 'control-plane', kind: kinds.restartRepaired, returnStep: kinds.returnRepaired, needs: [] } as const;
-  const rollingSteps = rollingUpdate(site, inUpdateOrder(site.spec, health.observed, [...disruptiveRepairs.keys()]), update, (node) => {
-    const { target, fixes = [] } = disruptiveRepairs.get(node) ?? {};
-    const fixesDisrupting = (disruption: 'etcd' | 'api') =>
-      target
-        ? planNodeFixes(
-            context,
-            target,
-            fixes.filter((fix) => findDisruption(target, fix) === disruption),
-            disruption,
-          )
-        : [];
-    return { releasesVip: true, etcdChanges: fixesDisrupting('etcd'), changes: fixesDisrupting('api') };
-  });
+  const rollingSteps = rollingUpdate(
+    site,
+    inUpdateOrder(site.spec, health.observed, [...disruptiveRepairs.keys()]),
+    update,
+    (node) => {
+      const { target, fixes = [] } = disruptiveRepairs.get(node) ?? {};
+      const fixesDisrupting = (disruption: 'etcd' | 'api') =>
+        target
+          ? planNodeFixes(
+              context,
+              target,
+              fixes.filter((fix) => findDisruption(target, fix) === disruption),
+              disruption,
+            )
+          : [];
+      return { releasesVip: true, etcdChanges: fixesDisrupting('etcd'), changes: fixesDisrupting('api') };
+    },
+  );
   if (disruptiveRepairs.size > 0) warnings.push(...apiOutageWarnings(site));
 
   const apiResources = [

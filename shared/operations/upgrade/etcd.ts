@@ -12,11 +12,12 @@ import { withClusterSettings } from '../../templates/kubeadm.ts';
 import { etcdService, etcdSettings } from '../planner/etcd.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
 import { replaceTimeoutSeconds, manifestCommandUnit, regenerateManifest } from '../planner/reconfigure/kubeadm-manifests.ts';
-import { etcdQuorum, healthCheck, staticPods } from '../planner/restart.ts';
+import { etcdQuorum, staticPods } from '../planner/restart.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
+import { holdApiServer, restoreApiServerManifest, startApiServerOnFailure } from './held-api-server.ts';
 import { kubeadmPath, replaceManifest, restoreManifest, withVersion } from './control-plane.ts';
-import { type InstalledVersions, previousManifestPath, workDirectory } from './installed.ts';
+import { type InstalledVersions, previousManifestPath } from './installed.ts';
 import { bundledEtcdVersion, kubeadmVersions } from './path.ts';
 import * as kinds from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -68,10 +69,7 @@ export function etcdStage(site: Site, masters: readonly InstalledVersions[], ver
   const revertible = (changesMinor ? outdated.slice(0, -1) : outdated).map(({ node }) => node);
   const cleanup = (isExternal ? [] : nodes).flatMap((node): CleanupStep[] => [
     ...(revertible.includes(node) ? [rollback(site, node, version)] : []),
-    {
-      ...{ phase: 'etcd', kind: kinds.restoreApiServer, node, resources: [restoreApiServerManifest], timeoutSeconds: 30 },
-      ...{ ifStarted: stepId(kinds.upgradeEtcd, node), unlessSucceeded: stepId(kinds.startApiServer, node) },
-    },
+    startApiServerOnFailure('etcd', kinds.upgradeEtcd, node),
   ]);
   return { label: version, steps, cleanup };
 }
@@ -104,17 +102,6 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
   };
 }
 
-/**
- * The API server's manifest is moved here to stop it while its stacked etcd member restarts. A running API server would block
- * requests for a minute, including the kubelet's, and the kubelet replaces the mirror pod before it starts the new member.
- */
-const stoppedManifest = `${workDirectory}/stopped.yaml`;
-export const restoreApiServerManifest: Resource = {
-  kind: 'moved-path',
-  from: stoppedManifest,
-  to: manifestPath(layout, 'kube-apiserver'),
-};
-
 const upgradeExternalMember = (site: Site, node: SiteNode, version: string): Resource[] => [
   ...(isIntermediate(site, version)
     ? [
@@ -138,9 +125,7 @@ function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRet
   const argv = [kubeadmPath(kubeadm), 'init', 'phase', 'etcd', 'local', '--config', documents.path];
   return [
     documents,
-    { kind: 'moved-path', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
-    // waits until the API server has stopped
-    healthCheck({ name: 'static-pods-stopped', node: node.hostname, components: ['kube-apiserver'] }, 180),
+    ...holdApiServer(node),
     isRetry ? { ...regenerateManifest('etcd', [], documents.path), argv } : replaceManifest('etcd', imageTag, argv),
     awaitEtcdPod(node),
     // the host's tools read the snapshots of this member

@@ -16,9 +16,10 @@ import type { Drain } from '../planner/drain.ts';
 import { kubeletFiles, kubeletHealthProbe } from '../planner/kubelet.ts';
 import { kubernetes, runtime } from '../planner/packages.ts';
 import { writeKubeletConfig } from '../planner/reconfigure/kubelets.ts';
-import { healthCheck } from '../planner/restart.ts';
+import { healthCheck, staticPods } from '../planner/restart.ts';
 import { nodePodsReady, type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
+import { holdApiServer, restoreApiServerManifest, startApiServerOnFailure } from './held-api-server.ts';
 import { type InstalledVersions, serviceBinaries, workDirectory } from './installed.ts';
 import { removedKubeletFlags } from './removed-settings.ts';
 import { changedKubeletFlags } from './settings.ts';
@@ -27,9 +28,12 @@ import * as kinds from './steps.ts';
 const binaryDiffers = ({ bundle }: Site, { node, digests }: InstalledVersions, binary: string): boolean =>
   digests.get(binary) !== findBinary(bundle, binary, archOf(node))?.installed.digest;
 
+const isNewMinor = ({ bundle }: Site, { kubelet = '' }: InstalledVersions): boolean =>
+  minorOf(kubelet) !== minorOf(bundle.kubernetes);
+
 /** Kubernetes requires a drain for a kubelet's new minor version. A kubelet patch release or a new runc leaves pods running. */
 export const needsDrain = (site: Site, installed: InstalledVersions): boolean =>
-  minorOf(installed.kubelet ?? '') !== minorOf(site.bundle.kubernetes) || binaryDiffers(site, installed, 'containerd');
+  isNewMinor(site, installed) || binaryDiffers(site, installed, 'containerd');
 
 /**
  * Replaces the binaries of every node, in the order of `all`. Each node goes straight to the target, skipping any minor versions
@@ -51,7 +55,9 @@ export function nodesStage(site: Site, all: readonly InstalledVersions[], drain:
     { ...update, ...(drain && { drain }) },
     (node) => updates.get(node) ?? { releasesVip: false },
   );
-  return { steps, cleanup: uncordonAfterFailedDrain(steps) };
+  const held = steps.filter(({ kind }) => kind === kinds.startApiServer);
+  const startApiServers = held.map(({ node }) => startApiServerOnFailure(update.phase, kinds.upgradeNode, node));
+  return { steps, cleanup: [...startApiServers, ...uncordonAfterFailedDrain(steps)] };
 }
 
 function planNodeUpgrade(site: Site, installed: InstalledVersions): NodeUpdate {
@@ -63,21 +69,33 @@ function planNodeUpgrade(site: Site, installed: InstalledVersions): NodeUpdate {
     ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(probe && { readinessProbe: probe }) },
     watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
   };
-  const changes: Resource[] = [
+  const prepare: Resource[] = [
     // registry configuration files may hold credentials, which are available only to `barque apply`
     ...runtime(site, node).resources.filter((resource) => !('path' in resource) || !isRegistryFile(resource.path)),
     ...kubernetes(site, node).resources,
-    ...(isNewKubelet ? [...kubeletConfiguration(site, installed), restartKubelet] : []),
-    ...(isNewKubelet && node.master ? [controlPlanePodsReady(site, node)] : []),
+    ...(isNewKubelet ? kubeletConfiguration(site, installed) : []),
   ];
-  // a new kubelet may restart the static pods
-  const interruptsEtcd = restarts && node.master && site.spec.etcd.topology === 'stacked';
-  return {
+  const update = {
     releasesVip: restarts,
     keepsPods: !needsDrain(site, installed),
-    ...(interruptsEtcd ? { etcdChanges: changes } : { changes }),
     healthChecks: [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), nodePodsReady(site, node)],
   };
+  const hasEtcdPod = node.master && site.spec.etcd.topology === 'stacked';
+  // a kubelet of another minor version computes other pod UIDs, so it replaces every static pod
+  if (hasEtcdPod && isNewMinor(site, installed)) {
+    const restartEtcd = staticPods(node, [{ component: 'etcd', watch: [`${layout.bin}/kubelet`] }]);
+    return {
+      ...update,
+      etcdChanges: [...prepare, ...holdApiServer(node), restartKubelet, restartEtcd],
+      after: { kind: kinds.startApiServer, resources: [restoreApiServerManifest, controlPlanePodsReady(site, node)] },
+    };
+  }
+  const changes = [
+    ...prepare,
+    ...(isNewKubelet ? [restartKubelet, ...(node.master ? [controlPlanePodsReady(site, node)] : [])] : []),
+  ];
+  // a new kubelet may restart the static pods
+  return { ...update, ...(restarts && hasEtcdPod ? { etcdChanges: changes } : { changes }) };
 }
 
 /** A kubelet of another version may replace the static pods, a few seconds after it has started. */

@@ -49,9 +49,10 @@ async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
   try {
     await until('the client writes', 30, () => Promise.resolve(writer.writes.find((one) => one.ok)), signal);
     await step('a renewal is killed at the second master', async () => {
+      const masters = new Set<string>();
       const triggered = await killRenewalAt(stage, cluster, (event) => {
         recordEvent(event);
-        return event.type === 'resource-changed' && event.step === 'renew/m2';
+        return event.type === 'resource-changed' && event.step.startsWith('renew/') && masters.add(event.step).size === 2;
       });
       say(`        ${triggered}`);
     });

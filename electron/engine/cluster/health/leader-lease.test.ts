@@ -23,7 +23,9 @@ async function patchesFor(holderIdentity: string, starts: readonly number[], lea
 }
 
 test('releases a lease that was last renewed before the running controller manager started, unless it changes meanwhile', async () => {
-  expect(await patchesFor('m1_0a1b', [renewed + 1])).toEqual([{ metadata: { resourceVersion: '7' }, spec: { holderIdentity: '' } }]);
+  expect(await patchesFor('m1_0a1b', [renewed + 1])).toEqual([
+    { metadata: { resourceVersion: '7' }, spec: { holderIdentity: '' } },
+  ]);
 });
 
 test.each([

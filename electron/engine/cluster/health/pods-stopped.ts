@@ -3,7 +3,12 @@ import { unmet } from '../../../../shared/problems/unmet.ts';
 import { Deadline } from '../../node/deadline.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { containerIdsQuery, killContainer, parseRunningContainers, containerStartsQuery } from '../../resources/running-containers.ts';
+import {
+  containerIdsQuery,
+  killContainer,
+  parseRunningContainers,
+  containerStartsQuery,
+} from '../../resources/running-containers.ts';
 import type { HealthProbe } from './probe.ts';
 
 /** Checks that the static pods in `components` no longer run on the node. */

@@ -219,8 +219,8 @@ describe('a rotation', () => {
     expect(await collectProblemCodes(copy.renew({ spec }))).toEqual(['workspace.stale']);
     await copy.sync(spec);
     expect(await collectProblemCodes(copy.renew({ spec }))).toEqual(['ca.change-unfinished']);
-    await rotate('switch');
-    await rotate('drop');
+    expect(await rotate('switch')).toMatchObject(success);
+    expect(await rotate('drop')).toMatchObject(success);
     await copy.sync(spec);
     const certificates = await loadCertificates(copy.workspace);
     for (const name of [pkiNames.admin.certificate, pkiNames.apiServer('master-1').certificate])

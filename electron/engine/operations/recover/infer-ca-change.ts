@@ -13,7 +13,7 @@ export type Progress = Pick<CaChange, 'phase' | 'isPaused'>;
 
 /** What was read from a cluster. CAs are taken from the masters alone; the rest only tells how far a change got. */
 export interface CaEvidence {
-  /** In the order in which a phase updates them. */
+  /** In the spec's order, in which release 0.4.0 updated them. */
   readonly masters: readonly NodePki[];
   readonly workers: readonly NodePki[];
   /** The nodes whose files were not read. */
@@ -78,10 +78,14 @@ const distinct = (cas: readonly Ca[]): Ca[] =>
  * All that the masters trust for a role, oldest first. CAs under a parent that was issued on the same day have the same dates;
  * then the workspace's knowledge decides, or the order in the file, in which the signing CA is first.
  */
-function listTrusted({ masters, earlier, recorded }: CaEvidence, role: Role): Ca[] {
+function listTrusted({ masters, earlier, recorded, published }: CaEvidence, role: Role): Ca[] {
   const isSwitched = recorded?.phase === 'drop' || (recorded?.phase === 'switch' && recorded.isPaused);
+  // `cluster-info` changes after all masters, so a master that an interrupted phase has not reached still agrees with it
+  const [publishedSigner] = parseCaFile(published?.ca);
+  const isBehind = (node: NodePki): number => Number(trustedBy(node, 'kubernetes')[0]?.id === publishedSigner?.id);
   const inFileOrder = masters
     .toReversed()
+    .sort((a, b) => isBehind(b) - isBehind(a))
     .flatMap((node) => (isSwitched ? trustedBy(node, role).reverse() : trustedBy(node, role)));
   const earlierId = keyPairId(earlier[authorityNames[role].certificate] ?? '');
   return distinct(inFileOrder).sort(

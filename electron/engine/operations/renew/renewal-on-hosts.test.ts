@@ -204,7 +204,8 @@ describe('a certificate renewal on three masters', () => {
   test('restarts each component once, one master at a time, and changes nothing on a second run', async () => {
     await masters.renew();
     expectRenewed(masters);
-    const restartsOn = (name: string) => [layout.etcdUnit, ...pods].map((entry) => `${name} ${entry}`);
+    const restartsOn = (name: string) =>
+      [...pods.slice(0, 1), layout.etcdUnit, ...pods.slice(1)].map((entry) => `${name} ${entry}`);
     expect(masters.restarts.filter((entry) => !entry.includes('kubelet'))).toEqual(['m1', 'm2', 'm3'].flatMap(restartsOn));
     expect(masters.restarts.filter((entry) => entry.includes('kubelet'))).toHaveLength(3);
     const before = masters.restarts.length;

@@ -64,7 +64,11 @@ describe('a change of control plane settings', () => {
     expect(resourceNames(stepOf(plan, 'change-control-plane/m2'))).toEqual([
       ...['api-servers-ready', 'vip-released', 'patches', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
     ]);
-    expect(resourceNames(stepOf(plan, 'take-part/m2')).slice(-3)).toEqual(['api-servers-ready', 'stale-lease-released', 'system-pods-ready']);
+    expect(resourceNames(stepOf(plan, 'take-part/m2')).slice(-3)).toEqual([
+      'api-servers-ready',
+      'stale-lease-released',
+      'system-pods-ready',
+    ]);
     expect(stepOf(plan, 'nodes-ready/m1').needs).toContain('take-part/m3');
   });
 

@@ -118,7 +118,9 @@ export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'reconcile
     ...nextStage(
       changeControlPlane(
         site,
-        masters.filter((node) => isExisting(node) && !brokenMasters.has(node.name)).sort((a, b) => Number(holdsVip(spec, a)) - Number(holdsVip(spec, b))),
+        masters
+          .filter((node) => isExisting(node) && !brokenMasters.has(node.name))
+          .sort((a, b) => Number(holdsVip(spec, a)) - Number(holdsVip(spec, b))),
         previousStage,
       ),
     ),
