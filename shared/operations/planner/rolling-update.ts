@@ -235,8 +235,5 @@ export const apiOutageWarnings = ({ masters: { length: masters } }: Pick<Control
   masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
 
 /** A health check that waits until the system pods on one node are Ready; pods on other nodes are ignored. */
-export const nodePodsReady = ({ spec, nodes, unreachable }: RestartSite, node: SiteNode): Resource =>
-  healthCheck(
-    systemPodsReady({ spec, nodes: [node], unreachable: [...unreachable, ...nodes.filter((other) => other !== node)] }),
-    240,
-  );
+export const nodePodsReady = ({ spec }: RestartSite, node: SiteNode): Resource =>
+  healthCheck({ ...systemPodsReady({ spec, nodes: [node], unreachable: [] }), node: node.hostname }, 240);

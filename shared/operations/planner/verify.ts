@@ -29,7 +29,11 @@ export function systemWorkloads({ network: { plugin } }: Site['spec']): string[]
 }
 
 /** Every system pod is Ready, except those on nodes that are offline. */
-export const systemPodsReady = ({ spec, nodes, unreachable }: Pick<Site, 'spec' | 'nodes' | 'unreachable'>): HealthCheck => ({
+export const systemPodsReady = ({
+  spec,
+  nodes,
+  unreachable,
+}: Pick<Site, 'spec' | 'nodes' | 'unreachable'>): Extract<HealthCheck, { name: 'system-pods-ready' }> => ({
   name: 'system-pods-ready',
   namespaces: ['kube-system', ...resolveNetwork(spec.network.plugin).namespaces],
   only: systemWorkloads(spec),

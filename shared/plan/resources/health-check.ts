@@ -52,6 +52,8 @@ export type HealthCheck =
       readonly workloads?: readonly string[];
       /** On these hosts, a pod counts as Ready only if the containers that its status names still run. */
       readonly hosts?: readonly HealthCheckHost[];
+      /** Lists only the pods of this Kubernetes node. */
+      readonly node?: string;
       /** Ignores the pods on nodes that are not among `hosts`. */
       readonly onlyOnHosts?: true;
       readonly except?: readonly UnreadyPod[];

@@ -34,6 +34,8 @@ const waitForReady = (layout: HostLayout, ...objects: readonly string[]) =>
 /** Checks that every node exists and is Ready, and that its status comes from the currently running kubelet. */
 export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: 'nodes-ready' }>, connected: Nodes): HealthProbe {
   const names = nodes.map(({ hostname }) => hostname);
+  // a rolling update checks each node, so it must not list all of them each time
+  const selector = names.length === 1 ? [`--field-selector=metadata.name=${names.join()}`] : [];
   const reports = new KubeletReports(nodes, connected);
   let waiting: readonly string[] = [];
   return async (signal, report) => {
@@ -41,7 +43,7 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
     if (first !== undefined && !node.speed.isSlow) await node.request([waitForReady(node.layout, 'node', first)], signal);
     // query the hosts while kubectl starts
     const [[answer], kubelets] = await Promise.all([
-      node.request([run(10, quickKubectl(node.layout, ...nodesQuery))], signal),
+      node.request([run(10, quickKubectl(node.layout, ...selector, ...nodesQuery))], signal),
       reports.readPendingTimes(signal),
     ]);
     const listed = parseNodeReadiness(answer.output);
@@ -68,12 +70,14 @@ export function systemPodsReady(
 ): HealthProbe {
   const { namespaces, unreachableNodes, workloads, hosts = [], onlyOnHosts, except = [], only } = healthCheck;
   const hostnames = new Set(hosts.map(({ hostname }) => hostname));
+  const selector = healthCheck.node === undefined ? [] : [`--field-selector=spec.nodeName=${healthCheck.node}`];
   const exceptIn = (namespace = '') => except.filter((pod) => pod.namespace === namespace);
   // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
   let watchRequests: ReturnType<typeof watchPod> = [];
   return async (signal, report) => {
     if (!node.speed.isSlow) await node.request(watchRequests.slice(0, 1), signal);
-    const listPods = (namespace: string) => node.request([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
+    const listPods = (namespace: string) =>
+      node.request([run(10, quickKubectl(node.layout, ...selector, ...podsQuery(namespace)))], signal);
     const answers = (await concurrently(namespaces, 2, listPods)).flat();
     const found = answers.map(({ status, output: listed }, index) => {
       const namespace = namespaces[index] ?? '';

@@ -72,14 +72,16 @@ function getObject(view: KubeView, kind: string, namespace: string, name: string
 }
 
 /** All objects of a kind, sorted by name as the API does. */
-const listObjects = (view: KubeView, kind: string, namespace: string | undefined): KubeObject[] =>
-  listUnsorted(view, kind, namespace).sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+const listObjects = (view: KubeView, kind: string, namespace: string | undefined, node?: string): KubeObject[] =>
+  listUnsorted(view, kind, namespace, node).sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
 
-function listUnsorted(view: KubeView, kind: string, namespace: string | undefined): KubeObject[] {
-  if (kind === 'Node') return view.nodes.map((node) => renderNode(view, node));
-  if (kind === 'Lease') return namespace === 'kube-node-lease' ? view.nodes.map((node) => renderLease(view, node)) : [];
+/** @param selected the node that a field selector names, so that the objects of the others need not be built */
+function listUnsorted(view: KubeView, kind: string, namespace: string | undefined, selected?: string): KubeObject[] {
+  const nodes = selected === undefined ? view.nodes : [view.etcd.store.nodes.get(selected) ?? []].flat();
+  if (kind === 'Node') return nodes.map((node) => renderNode(view, node));
+  if (kind === 'Lease') return namespace === 'kube-node-lease' ? nodes.map((node) => renderLease(view, node)) : [];
   if (kind === 'Pod')
-    return listPods(view)
+    return listPods(view, nodes)
       .filter((pod) => namespace === undefined || pod.namespace === namespace)
       .map((pod) => renderPod(view.cluster, pod));
   if (kind === 'Event')
@@ -125,10 +127,14 @@ export function get({ print, printError }: Call, view: KubeView, args: KubectlAr
       printError(`Error from server (NotFound): ${type}s "${name}" not found\n`);
     }
   }
+  const selectedNode = (type: string): string | undefined =>
+    (resolveKind(type) === 'Pod' ? /^spec\.nodeName=([^,]+)/ : /^metadata\.name=([^,]+)/).exec(
+      args.option('--field-selector') ?? '',
+    )?.[1];
   if (requested.length === 0)
     for (const type of (words[0] ?? '').split(','))
       found.push(
-        ...listObjects(view, resolveKind(type), allNamespaces ? undefined : namespace).filter((object) =>
+        ...listObjects(view, resolveKind(type), allNamespaces ? undefined : namespace, selectedNode(type)).filter((object) =>
           matchesSelectors(object, args),
         ),
       );

@@ -127,14 +127,13 @@ function isRejectingApi(view: KubeView, stored: StoredObject): boolean {
   return host !== undefined && view.isTurnedAway({ server: `https://${host}:${port ?? 443}`, trusted: [], certificate: [] }, 0);
 }
 
-/** All pods of the cluster. */
-export function listPods(view: KubeView): Pod[] {
-  const { nodes } = view;
+/** All pods of the cluster, except the static and DaemonSet pods of other nodes than these. */
+export function listPods(view: KubeView, nodes: readonly KubeNode[] = view.nodes): Pod[] {
   const { store } = view.etcd;
   return [
     ...nodes.flatMap((node) => listStaticPods(view, node)),
     ...store.list('DaemonSet').flatMap((stored) => listDaemonSetPods(view, nodes, stored)),
-    ...store.list('Deployment').flatMap((stored) => listDeploymentPods(view, nodes, stored)),
+    ...store.list('Deployment').flatMap((stored) => listDeploymentPods(view, view.nodes, stored)),
     ...store.list('StatefulSet').flatMap((stored) => listStatefulSetPods(view, stored)),
   ];
 }

@@ -17,6 +17,8 @@ export const listStaticPodNames = ({ files }: Machine): string[] =>
  * its manifest. While the kubelet is stopped, the container keeps running.
  */
 export function findContainer(machine: Machine, component: string): Container | undefined {
+  // every call of kubectl comes here for every host, so most are ruled out without resolving a path
+  if (!machine.files.entries().has(manifestPath(component))) return undefined;
   const kubelet = machine.unit(layout.kubeletUnit);
   const manifest = machine.files.at(manifestPath(component));
   if (!kubelet || manifest?.type !== 'file' || manifest.content.length === 0 || crashesOnStart(machine, component))
