@@ -305,12 +305,14 @@ export type KubeadmAttempt = 'init' | 'join-master' | 'join-worker';
 
 const preflightError = (kind: 'FileAvailable' | 'DirAvailable', path: string) => `${kind}-${path.replaceAll('/', '-')}`;
 
+export const etcdDirectoryNotEmpty = ({ storage }: NamedNode): string => preflightError('DirAvailable', storage.etcd);
+
 /**
  * The preflight errors to ignore on the first attempt: a dedicated file system for etcd is never empty, since it has
  * `lost+found`.
  */
-export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, { storage }: NamedNode, mountPoints: readonly string[]): string[] =>
-  etcd.topology === 'stacked' && mountPoints.includes(storage.etcd) ? [preflightError('DirAvailable', storage.etcd)] : [];
+export const ignoredOnFirstAttempt = ({ etcd }: ClusterSpec, node: NamedNode, mountPoints: readonly string[]): string[] =>
+  etcd.topology === 'stacked' && mountPoints.includes(node.storage.etcd) ? [etcdDirectoryNotEmpty(node)] : [];
 
 /**
  * The `--ignore-preflight-errors` for retrying an interrupted attempt: exactly the errors that its own residual files and
@@ -331,8 +333,6 @@ export function ignoredOnRetry(attempt: KubeadmAttempt, { spec }: Pick<Cluster, 
     ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map(manifest),
   ];
   const stacked =
-    spec.etcd.topology === 'stacked'
-      ? ['Port-2379', 'Port-2380', manifest('etcd'), preflightError('DirAvailable', node.storage.etcd)]
-      : [];
+    spec.etcd.topology === 'stacked' ? ['Port-2379', 'Port-2380', manifest('etcd'), etcdDirectoryNotEmpty(node)] : [];
   return [...kubelet, ...(attempt === 'join-master' ? joined : []), ...controlPlane, ...stacked];
 }

@@ -2,6 +2,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
+import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { readRecord } from '../workspace/record.ts';
@@ -189,5 +190,27 @@ describe('a partly deployed simulated cluster', () => {
     expect(await apply({ ...spec, network: { ...spec.network, podSubnet: '10.60.0.0/16' } })).toBe('spec.cannot-change');
     expect(await apply(spec)).toMatch(/^success/);
     expect(await practice.readState(spec)).toEqual({ kind: 'standing' });
+  });
+});
+
+describe('the first stacked etcd member', () => {
+  it('bootstraps no new cluster after it has lost its data', async () => {
+    ({ practice, spec } = await savedCluster(1, 0, { topology: 'stacked' }));
+    onHost('master-1').cutPower();
+    onHost('master-1').emptyDirectory('/var/lib/etcd');
+    await onHost('master-1').start();
+    expect(await practice.readState(spec)).toMatchObject({ kind: 'silent' });
+    expect(onHost('master-1').readFile('/var/lib/etcd/member/snap/db')).toBeUndefined();
+  });
+
+  it('is not given to kubeadm if data has appeared since the host was checked', async () => {
+    practice = await startPractice(1, 0, 1000, 'memory');
+    const observer = ({ type }: RunEvent) => {
+      if (type === 'run-started') onHost('master-1').writeFile('/var/lib/etcd/member/snap/db', '/registry/secrets');
+    };
+    const stacked = { ...practice.spec, etcd: { ...practice.spec.etcd, topology: 'stacked' } } as const;
+    const { result } = await practice.deploy({ spec: stacked, observer });
+    expect(result).toMatchObject({ outcome: 'failed', problems: [{ code: 'command.guarded' }] });
+    expect(onHost('master-1').readFile('/var/lib/etcd/member/snap/db')).toBe('/registry/secrets');
   });
 });

@@ -13,6 +13,7 @@ import { ignoredPreflightErrorsForCgroupV1 } from '../../spec/system-verificatio
 import { listKubeadmAddOns } from '../../templates/add-ons.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
 import {
+  etcdDirectoryNotEmpty,
   type KubeadmAttempt,
   ignoredOnFirstAttempt,
   ignoredOnRetry,
@@ -26,6 +27,7 @@ import { withKubeadmTimeouts } from '../../templates/kubeadm-timeouts.ts';
 import { startupProbePatches } from '../../templates/startup-probes.ts';
 import { preservesLeafCertificates } from './certificates.ts';
 import { etcdClientPki } from './etcd.ts';
+import { bootstrapEtcd, bootstrapsEtcd, existingClusterPatch, memberHoldsCluster } from './etcd-bootstrap.ts';
 import { hardeningFiles } from './hardening.ts';
 import { kubeletFiles } from './kubelet.ts';
 import { leafCertificateFiles } from './leaf-files.ts';
@@ -103,6 +105,7 @@ function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
 
 function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
   const { spec, first: firstMaster } = site;
+  const hasMemberData = bootstrapsEtcd(spec);
   const argv = [
     kubeadm,
     'init',
@@ -110,7 +113,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     layout.kubeadmConfig,
     '--skip-token-print',
     ...ignorePreflightFlag([
-      ...preflightErrorsOnFirstRun(site, firstMaster),
+      ...(hasMemberData ? [etcdDirectoryNotEmpty(firstMaster)] : preflightErrorsOnFirstRun(site, firstMaster)),
       ...ignoredPreflightErrorsForCgroupV1(spec, 'init', firstMaster.facts),
     ]),
   ];
@@ -127,9 +130,11 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     ),
     guard: {
       absent: layout.completed,
-      // with stacked etcd kubeadm itself refuses a data directory that is not empty
+      // otherwise kubeadm itself refuses a data directory that is not empty
       ...(spec.etcd.topology === 'external' && { printsNothing: etcdHoldsCluster(spec) }),
+      ...(hasMemberData && { printsNothing: memberHoldsCluster(firstMaster.storage.etcd) }),
     },
+    ...(hasMemberData && { inputs: [existingClusterPatch] }),
     diagnostics,
     timeoutSeconds: 600,
     undo: 'irreversible',
@@ -147,7 +152,7 @@ function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
     node: firstMaster,
     needs,
     risk: 'irreversible',
-    resources: [...files, command],
+    resources: [...files, ...(hasMemberData ? [bootstrapEtcd(site)] : []), command],
   };
 }
 

@@ -15,7 +15,11 @@ import { type Call, simulateDelay, type SimulatedCommand } from '../../simulator
 
 /** The simulator's implementation of the commands that only a move runs, and a restore of a backup from before one. */
 export const moveCommands: readonly SimulatedCommand[] = [
-  { program: 'unshare', run: (call) => (call.argv.includes('recover-etcd') ? recoverMember(call) : 0) },
+  {
+    program: 'unshare',
+    matches: (argv) => !argv.includes('bootstrap-etcd'),
+    run: (call) => (call.argv.includes('recover-etcd') ? recoverMember(call) : 0),
+  },
   { program: 'kubectl', matches: (argv) => argv.includes(`--field-manager=${addressFieldManager}`), run: withApiServer(patch) },
   {
     program: 'kubectl',

@@ -30,7 +30,7 @@ export const parseInitialCluster = (text: string): InitialMember[] =>
     return name === undefined || url === undefined ? [] : [{ name, url }];
   });
 
-function parseSettings(flags: ReadonlyMap<string, string>): EtcdSettings {
+export function parseSettings(flags: ReadonlyMap<string, string>): EtcdSettings {
   const name = flags.get('name') ?? 'default';
   return {
     name,

@@ -1,4 +1,5 @@
 import { layout } from '../../../../shared/model/layout.ts';
+import { existingClusterPatch } from '../../../../shared/operations/planner/etcd-bootstrap.ts';
 import type { Etcd, InitialMember } from '../cluster/etcd.ts';
 import { listRunningMembers } from '../etcd/members.ts';
 import type { Machine } from '../machine/machine.ts';
@@ -59,11 +60,10 @@ export function writeEtcdPod(
   others: readonly InitialMember[] = [],
 ): void {
   call.machine.files.makeDirectories(dataDir, 0o700);
-  writeStaticPod(
-    call,
-    'etcd',
-    buildEtcdManifest(call.machine, name, dataDir, others, stackedEtcdFlags(document.etcd), stackedEtcdImageTag(document)),
-  );
+  // the only patch that changes flags
+  const patched = call.machine.files.text(existingClusterPatch.path)?.match(/--[\w=-]+/g) ?? [];
+  const flags = [...stackedEtcdFlags(document.etcd), ...patched];
+  writeStaticPod(call, 'etcd', buildEtcdManifest(call.machine, name, dataDir, others, flags, stackedEtcdImageTag(document)));
 }
 
 /** Before a master joins, every member that has ever started must answer. @throws {KubeadmError} */
