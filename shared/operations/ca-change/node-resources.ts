@@ -1,7 +1,7 @@
 import { type CaPhase, trustsBoth } from '../../cluster/certificates/ca-change.ts';
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { resolveEndpoint, resolveRegistry } from '../../components/chosen.ts';
+import { resolveRegistry } from '../../components/chosen.ts';
 import { authorityFile } from '../../components/runtime/containerd/registry-hosts.ts';
 import { certificate, secret } from '../../model/content.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
@@ -19,7 +19,7 @@ import { trustAnchorPath } from '../planner/component-context.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { leafCertificateFiles } from '../planner/leaf-files.ts';
 import { replaceTimeoutSeconds } from '../planner/reconfigure/kubeadm-manifests.ts';
-import { nodeCertificates, type RestartSite, staticPods } from '../planner/restart.ts';
+import { masterEndpointPods, nodeCertificates, type RestartSite, staticPods } from '../planner/restart.ts';
 import { controlPlanePods, kubeletResources, registryResources } from '../renew/resources.ts';
 
 // What one phase of a CA extension or rotation installs and restarts on a node. During a rotation, the workspace's CA files are
@@ -129,9 +129,7 @@ const controllerManager = 'kube-controller-manager';
 export function controlPlaneRestart({ site, phase, leaves }: PhaseContext, node: SiteNode): Resource[] {
   const { layout } = node;
   // they mount the CA as a single file, so they still see the file that was replaced
-  const endpointPods = (resolveEndpoint(site.spec.endpoint).pods ?? [])
-    .filter(({ on }) => on === 'masters')
-    .map(({ name }) => ({ component: name, watch: [caPath(layout)] }));
+  const endpointPods = masterEndpointPods(site.spec).map((component) => ({ component, watch: [caPath(layout)] }));
   // a move or a repair may have installed the phase's leaf certificates without its CAs
   const trusted = [
     ...['ca.crt', 'front-proxy-ca.crt', 'sa.pub'].map((name) => `${layout.kubernetesPki}/${name}`),

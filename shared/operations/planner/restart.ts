@@ -4,6 +4,7 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import type { RestartedResource } from '../../plan/resources/restarted.ts';
 import type { StaticPodsResource } from '../../plan/resources/static-pods.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
+import { resolveEndpoint } from '../../components/chosen.ts';
 import { apiPort } from '../../spec/resolve.ts';
 import { etcdClientPki, etcdService, etcdServerFiles } from './etcd.ts';
 import { apiServerCertificateServed, etcdCertificateServed } from './served-certificates.ts';
@@ -35,6 +36,9 @@ export const etcdPod = ({ layout }: SiteNode): Pod => ({
   component: 'etcd',
   watch: ['ca.crt', 'server.crt', 'server.key', 'peer.crt', 'peer.key'].map((name) => `${layout.kubernetesPki}/etcd/${name}`),
 });
+/** The endpoint's static pods on a master. */
+export const masterEndpointPods = ({ endpoint }: RestartSite['spec']): string[] =>
+  (resolveEndpoint(endpoint).pods ?? []).flatMap(({ name, on }) => (on === 'masters' ? [name] : []));
 export const etcdCertificateCheck = ({ spec }: RestartSite, { layout }: SiteNode): HealthCheckResource =>
   healthCheck(etcdCertificateServed(layout, etcdClientPki(spec, layout), etcdServerFiles(spec, layout).certificate), 60);
 export const etcdQuorum = ({ spec, masters }: RestartSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>

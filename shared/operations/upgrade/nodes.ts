@@ -16,7 +16,7 @@ import type { Drain } from '../planner/drain.ts';
 import { kubeletFiles, kubeletHealthProbe } from '../planner/kubelet.ts';
 import { kubernetes, runtime } from '../planner/packages.ts';
 import { writeKubeletConfig } from '../planner/reconfigure/kubelets.ts';
-import { healthCheck, staticPods } from '../planner/restart.ts';
+import { healthCheck, masterEndpointPods, staticPods } from '../planner/restart.ts';
 import { nodePodsReady, type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { holdApiServer, restoreApiServerManifest, startApiServerOnFailure } from './held-api-server.ts';
@@ -83,10 +83,15 @@ function planNodeUpgrade(site: Site, installed: InstalledVersions): NodeUpdate {
   const hasEtcdPod = node.master && site.spec.etcd.topology === 'stacked';
   // a kubelet of another minor version computes other pod UIDs, so it replaces every static pod
   if (hasEtcdPod && isNewMinor(site, installed)) {
-    const restartEtcd = staticPods(node, [{ component: 'etcd', watch: [`${layout.bin}/kubelet`] }]);
+    // without the API it would leave the old containers running, and the new ones would crash on their ports
+    const others = ['etcd', ...controlPlanePods.filter((pod) => pod !== 'kube-apiserver'), ...masterEndpointPods(site.spec)];
+    const replacePods = staticPods(
+      node,
+      others.map((component) => ({ component, watch: [`${layout.bin}/kubelet`] })),
+    );
     return {
       ...update,
-      etcdChanges: [...prepare, ...holdApiServer(node), restartKubelet, restartEtcd],
+      etcdChanges: [...prepare, ...holdApiServer(node), restartKubelet, replacePods],
       after: { kind: kinds.startApiServer, resources: [restoreApiServerManifest, controlPlanePodsReady(site, node)] },
     };
   }

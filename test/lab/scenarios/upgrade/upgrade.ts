@@ -239,8 +239,8 @@ export const upgradeStacked: Scenario = {
     await stage.check('each backup states the versions that ran', async () => {
       const backups = await listBackups({ dir: operator.workspace });
       const versions = backups.map(({ kubernetes = [], etcd }) => `${kubernetes.join()} ${etcd.version.slice(0, 3)}`);
-      // an upgrade that is started again makes another backup
-      assert.deepEqual([...new Set(versions)], [`${v136} 3.6`, `${v137} 3.6`, `${v137} 3.7`]);
+      // the resumed upgrade makes another backup, while one master has the new API server
+      assert.deepEqual([...new Set(versions)], [`${v136} 3.6`, `${v136},${v137} 3.6`, `${v137} 3.6`, `${v137} 3.7`]);
     });
     const now = await verifyUpgraded(stage, cluster);
     await rebootAll(stage, now, (run) => whileWriting(stage, now, 'barque reboot', run));
