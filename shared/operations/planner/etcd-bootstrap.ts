@@ -42,7 +42,7 @@ mkdir -p "$data" && chmod 700 "$data" && umask 077 && rm -rf "$work" && mkdir -p
 bootstrap
 status=$?
 [ "$status" = 0 ] || tail -n 5 "$work/log"
-umount "$root"
+umount "$root" && rmdir "$root"
 containerd containers delete barque-bootstrap-etcd
 rm -rf "$work"
 exit "$status"
