@@ -9,6 +9,8 @@ import type { HostLayout } from '../../../shared/model/host-layout.ts';
 export interface DiffInput {
   /** The paths that this step has just changed. */
   readonly written?: ReadonlySet<string>;
+  /** What was observed before that. */
+  readonly atStart?: ObservedState;
   readonly layout: HostLayout;
   readonly observed: ObservedState;
   readonly contents: ReadonlyMap<Resource, Buffer>;

@@ -39,7 +39,7 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
     }
     const observeAgain = () => observeBatch(collectProbes([first], context.node.layout), contents, context);
     // earlier resources may have changed this one or what it depends on, and a health check may have taken minutes
-    const latest = changed || ranHealthCheck ? { ...(await observeAgain()), written } : current;
+    const latest = changed || ranHealthCheck ? { ...(await observeAgain()), written, atStart: current.observed } : current;
     ranHealthCheck ||= 'runCheck' in kind;
     if ('runCheck' in kind) {
       await kind.runCheck(first, context);

@@ -3,8 +3,13 @@ import type { RestartedResource } from '../../../shared/plan/resources/restarted
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
 import { observeBatch } from './observe-batch.ts';
-import { observedPath } from './path-state.ts';
-import { containerIdsQuery, killContainer, parseRunningContainers, containerStartsQuery } from './running-containers.ts';
+import {
+  containerIdsQuery,
+  isOlderThanFiles,
+  killContainer,
+  parseRunningContainers,
+  containerStartsQuery,
+} from './running-containers.ts';
 import { queryKey, type Probes } from './probes.ts';
 import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
@@ -21,12 +26,10 @@ const probesFor = ({ containers, watch }: RestartedResource, layout: HostLayout)
 /** The ids of the containers that started before the watched file was last changed. */
 function listOutdated({ containers, watch }: RestartedResource, current: DiffInput): string[] {
   const { layout } = current;
-  const state = observedPath(current, watch);
-  const changed = state.type === 'missing' ? Infinity : state.changed;
   const resultOf = (argv: readonly string[]) => current.observed.runs.get(queryKey(argv));
   return containers.flatMap((container) =>
     parseRunningContainers(resultOf(containerIdsQuery(layout, container).argv), resultOf(containerStartsQuery(layout).argv))
-      .filter(({ started }) => started < changed)
+      .filter((running) => isOlderThanFiles(running, [watch], current))
       .map(({ id }) => id),
   );
 }
@@ -52,7 +55,7 @@ async function reconcile(resource: RestartedResource, context: ResourceContext, 
     );
   await kill(listOutdated(resource, current), 'SIGTERM');
   for (const deadline = performance.now() + graceSeconds * 1000; ;) {
-    const latest = await observeBatch([probesFor(resource, layout)], current.contents, context);
+    const latest = { ...current, ...(await observeBatch([probesFor(resource, layout)], current.contents, context)) };
     const remaining = listOutdated(resource, latest);
     if (remaining.length === 0 || performance.now() > deadline + KILL_TIMEOUT_MS) return latest;
     if (performance.now() > deadline) await kill(remaining, 'SIGKILL');

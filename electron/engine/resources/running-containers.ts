@@ -3,7 +3,9 @@ import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { type HostLayout, ctr, containerBundles } from '../../../shared/model/host-layout.ts';
 import type { NodeRequest } from '../node/request.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
-import type { ResourceQuery } from './probes.ts';
+import type { DiffInput } from './kind.ts';
+import { observedPath } from './path-state.ts';
+import { queryKey, type ResourceQuery } from './probes.ts';
 
 // Running containers are queried from containerd on the host, because it responds even if no API server does, or if our
 // credentials are refused.
@@ -64,6 +66,18 @@ export const tasksQuery = (layout: HostLayout): ResourceQuery => ({
   seconds: 15,
   argv: ['find', containerBundles(layout), '-mindepth', '1', '-maxdepth', '1'],
 });
+
+/**
+ * Whether a container started before one of these files last changed. A missing file counts as changed. A file's time has whole
+ * seconds, so a container that ran before this step wrote the file is older whatever the times say.
+ */
+export function isOlderThanFiles({ id, started }: RunningContainer, paths: readonly string[], current: DiffInput): boolean {
+  const ranAtStart = current.atStart?.runs.get(queryKey(containerStartsQuery(current.layout).argv))?.output.includes(id) === true;
+  return paths.some((path) => {
+    const state = observedPath(current, path);
+    return state.type === 'missing' || state.changed > started || (ranAtStart && current.written?.has(path) === true);
+  });
+}
 
 const startLinePattern = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
 

@@ -78,6 +78,20 @@ describe('static pods', () => {
     expect(signalled).toHaveLength(1);
   });
 
+  test('that ran before the step wrote their file are restarted, even if the times do not show it', async () => {
+    const file = { kind: 'file', path: files['kube-scheduler'], mode: 0o600, content: 'newer' } as const;
+    pods.set('kube-apiserver', { id: id('a'), started: after });
+    pods.set('kube-scheduler', { id: id('b'), started: '9999999999.0' });
+    const { run } = node;
+    node.run = (argv) => {
+      const result = run(argv);
+      if (argv.includes('kill')) pods.set('kube-scheduler', { id: id('d'), started: '9999999999.5' });
+      return result;
+    };
+    await reconcile([file, resource], context);
+    expect(signalled).toEqual([id('b')]);
+  });
+
   test('that do not exit within the grace period are killed', async () => {
     ignoresSigterm = true;
     expect(await reconcile([{ ...resource, graceSeconds: 0 }], context)).toBe('changed');

@@ -12,6 +12,7 @@ import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import {
   parseContainerFlags,
   flagsQuery,
+  isOlderThanFiles,
   killContainer,
   containerIdsQuery,
   type RunningContainer,
@@ -56,15 +57,6 @@ const parsePodStates = (
     return { pod, container, flags: container && parseContainerFlags(resultOf(flagsQuery(layout)), container.id) };
   });
 
-/** The latest change of the files that a pod's containers read at their start. A missing file counts as changed. */
-const changedAt = ({ watch }: Pod, current: DiffInput): number =>
-  Math.max(
-    ...watch.map((path) => {
-      const state = observedPath(current, path);
-      return state.type === 'missing' ? Infinity : state.changed;
-    }),
-  );
-
 /** `older-files`: the container started before its files changed; `other-flags`: its flags differ from the desired ones. */
 type MismatchReason = 'not-running' | 'older-files' | 'other-flags';
 
@@ -81,7 +73,7 @@ const findMismatches = (pods: readonly PodState[], current: DiffInput): Mismatch
     const flagMismatches = (pod.flags ?? [])
       .filter((flag) => flags?.includes(flag) === false)
       .map((flag): Mismatch => ({ component, reason: 'other-flags', found: findCurrentFlag(flag, flags), wanted: flag }));
-    return changedAt(pod, current) > container.started
+    return isOlderThanFiles(container, pod.watch, current)
       ? [...flagMismatches, { component, reason: 'older-files', found: 'runs with older files', wanted: 'current files' }]
       : flagMismatches;
   });
@@ -182,8 +174,8 @@ async function reconcile(
   const deadline = new Deadline(timeoutSeconds, node);
   /** The time and the signal of each container's next stop attempt. */
   const nextKills = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
-  const isBeingReplaced = (pod: Pod, { started }: RunningContainer): boolean =>
-    replaceable.includes(pod) && changedAt({ ...pod, watch: [manifestPath(layout, pod.component)] }, current) > started;
+  const isBeingReplaced = (pod: Pod, container: RunningContainer): boolean =>
+    replaceable.includes(pod) && isOlderThanFiles(container, [manifestPath(layout, pod.component)], current);
   const nextSignal = (pod: Pod, container: RunningContainer): 'SIGTERM' | 'SIGKILL' | undefined => {
     const { id } = container;
     const now = performance.now();
@@ -208,7 +200,7 @@ async function reconcile(
       continue;
     }
     const kills = pods.flatMap(({ pod, container }) => {
-      const signalName = container && changedAt(pod, current) > container.started ? nextSignal(pod, container) : undefined;
+      const signalName = container && isOlderThanFiles(container, pod.watch, current) ? nextSignal(pod, container) : undefined;
       return container && signalName ? [{ id: container.id, signalName }] : [];
     });
     const requeues = pods.filter(({ pod, container }) => !container && replaceable.includes(pod) && isRequeueDue(pod, resultOf));

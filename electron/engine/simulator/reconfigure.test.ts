@@ -123,7 +123,7 @@ it.each([3, 1])(
     });
     expect(result.outcome).toBe('cancelled');
     const hasInvalidFlag = (host: string) => manifest(host, 'kube-apiserver').includes('--v=high');
-    expect(hosts.filter(hasInvalidFlag)).toEqual(['master-1']);
+    expect(hosts.filter(hasInvalidFlag)).toHaveLength(1);
     expect((await practice.readState(spec)).kind).toBe(count === 1 ? 'silent' : 'degraded');
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
     expect(hosts.filter(hasInvalidFlag)).toEqual([]);

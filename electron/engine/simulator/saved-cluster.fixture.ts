@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
@@ -83,8 +82,6 @@ async function deployAndSave(
     const before = new Map(hosts.all.map(({ name }) => [name, practice.onHost(name).listDiskContents()]));
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     await hosts.close();
-    // a file that changes in the second in which a container started does not count as newer
-    await sleep(1000 - (Date.now() % 1000));
     const locations = { folder, hostsDir: hosts.dir, workspaceDir: workspace.dir, ports: formatPorts(practice) };
     return { ...locations, spec, before, entries: await readTree(folder) };
   } finally {

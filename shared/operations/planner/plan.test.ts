@@ -118,9 +118,12 @@ describe('the plan of a cluster', () => {
     expect(stepOf(p, 'etcd-quorum/m1').needs).toEqual(masterSteps('etcd'));
   });
 
-  test('runs kubeadm init only if the host has not completed a deployment and an external etcd is empty', () => {
+  test('runs kubeadm init only if the host has not completed a deployment and its etcd is empty', () => {
     const guardOf = (p: Plan) => resources(p, 'm1', 'command').find(({ argv }) => argv.includes('init'))?.guard;
-    expect(guardOf(plan({ topology: 'stacked' }))).toEqual({ absent: layout.completed });
+    expect(guardOf(plan({ topology: 'stacked' }))).toEqual({
+      absent: layout.completed,
+      printsNothing: ['sh', '-c', expect.stringContaining('/registry/'), '/var/lib/etcd/member'],
+    });
     const { absent, printsNothing: silent } = guardOf(plan()) ?? {};
     expect(absent).toBe(layout.completed);
     expect(silent?.[0]).toBe(`${layout.bin}/etcdctl`);

@@ -23,11 +23,12 @@ export const warningCodes = (codes: string[]): OperateOptions => ({
   onPlanned: ({ warnings }) => codes.push(...warnings.map(({ problem }) => problem.code)),
 });
 
-/** Cancels a run after the first step whose id starts with `step`. */
-export function cancelAt(step: string): OperateOptions {
+/** Cancels a run after the `nth` step whose id starts with `step`. */
+export function cancelAt(step: string, nth = 1): OperateOptions {
+  let count = 0;
   const abort = new AbortController();
   const observer = (event: RunEvent) => {
-    if (event.type === 'step-finished' && event.step.startsWith(step)) abort.abort();
+    if (event.type === 'step-finished' && event.step.startsWith(step) && ++count === nth) abort.abort();
   };
   return { signal: abort.signal, observer };
 }

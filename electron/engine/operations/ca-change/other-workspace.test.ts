@@ -31,13 +31,19 @@ const start = (operator: Practice, phase: CaPhase, options: OperateOptions = {},
     { spec, ...options },
   );
 
-/** Runs phases; `switch:STEP` is cancelled after that step. After every step all nodes trust each other. */
-async function run(operator: Practice, phases: string): Promise<void> {
-  for (const [name, step] of phases.split(' ').map((one) => one.split(':'))) {
+/**
+ * Runs phases; `switch:STEP:N` is cancelled after N of those steps. After every step all nodes trust each other.
+ * @returns the masters in the order of the last phase
+ */
+async function run(operator: Practice, phases: string): Promise<string[]> {
+  let order: string[] = [];
+  for (const [name, step, nth] of phases.split(' ').map((one) => one.split(':'))) {
     const phase = (['extend', 'trust', 'switch', 'switch-back', 'drop', 'undo'] as const).find((one) => one === name);
-    const cancel = step === undefined ? {} : cancelAt(step);
+    const cancel = step === undefined ? {} : cancelAt(`${step}/`, Number(nth));
     const failures: unknown[] = [];
     const observer: OperateOptions['observer'] = (event) => {
+      if (event.type === 'run-started')
+        order = event.steps.flatMap(({ id, host }) => (id.startsWith('ca-control-plane/') ? [host] : []));
       try {
         if (event.type === 'step-finished' && event.step.startsWith('ca-control-plane')) expectMutualTrust(first, spec);
       } catch (error) {
@@ -50,6 +56,7 @@ async function run(operator: Practice, phases: string): Promise<void> {
     expect(failures).toEqual([]);
     expectMutualTrust(first, spec);
   }
+  return order;
 }
 
 /** Makes the masters' record that of release 0.4.0, which lists no unfinished operations. */
@@ -85,7 +92,7 @@ function expectCas(original: readonly string[], isUndone: boolean): void {
   );
 }
 
-const afterOneMaster = 'ca-control-plane/master-1';
+const afterOneMaster = 'ca-control-plane:1';
 
 describe('a CA change that another workspace began', () => {
   it.each([
@@ -96,11 +103,11 @@ describe('a CA change that another workspace began', () => {
     ['0.4.0', 'stacked', 'recovered', `trust:${afterOneMaster}`, 'trust undo', 'undo'],
     ['recorded', 'stacked', 'recovered', `trust switch switch-back:${afterOneMaster}`, 'switch switch-back', 'switch-back undo'],
     ['0.4.0', 'stacked', 'recovered', `trust switch drop:${afterOneMaster}`, 'drop', 'drop'],
-    ['0.4.0', 'stacked', 'synced', 'trust switch drop:ca-node/master-1', 'drop', 'drop'],
+    ['0.4.0', 'stacked', 'synced', 'trust switch drop:ca-node:1', 'drop', 'drop'],
     ['0.4.0', 'external', 'recovered', 'trust', 'trust undo', 'undo'],
     ['recorded', 'external', 'recovered', 'trust switch', 'drop', 'drop'],
     ['recorded', 'external', 'synced', `trust switch:${afterOneMaster}`, 'switch-back trust', 'switch-back undo'],
-    ['0.4.0', 'external', 'synced', 'trust undo:ca-control-plane/master-3', 'trust undo', 'undo'],
+    ['0.4.0', 'external', 'synced', 'trust undo:ca-control-plane:3', 'trust undo', 'undo'],
   ] as const)(
     '%s, with %s etcd, in a workspace %s after %s, offers %s; %s ends it',
     async (by, topology, how, before, next, after) => {
@@ -148,7 +155,7 @@ describe('a CA change that another workspace began', () => {
   it('is not undone while a master presents certificates of the new CAs', async () => {
     ({ practice: first, spec } = await savedCluster(3, 1));
     const copy = await copyWorkspace(first);
-    await run(first, 'trust switch:ca-control-plane/master-2');
+    await run(first, 'trust switch:ca-control-plane:2');
     await copy.sync(spec);
     await run(copy, `trust:${afterOneMaster}`);
     expect(await collectProblemCodes(start(copy, 'undo'))).toEqual(['ca.change-unfinished']);
@@ -168,34 +175,37 @@ describe('a CA change that another workspace began', () => {
 
   it('is finished by a recovered workspace if it is an extension, even without the key of etcd’s CA', async () => {
     ({ practice: first, spec } = await savedCluster(3, 1));
-    await run(first, `extend:${afterOneMaster}`);
+    const [updated, , last] = await run(first, `extend:${afterOneMaster}`);
     eraseOperations();
-    const extended = read(etcdCaPath(), 'master-1');
+    const extended = read(etcdCaPath(), updated);
     const second = await recoverWorkspace();
     expect(await offered(second)).toEqual(['extend']);
     await run(second, 'extend');
-    expect(read(etcdCaPath(), 'master-3')).toBe(extended);
+    expect(read(etcdCaPath(), last)).toBe(extended);
     await expectSettled(second, spec);
   });
 });
 
 describe('a rotation in which a master dies for good', () => {
   it.each([
-    ['external', 'own', `trust:${afterOneMaster}`, 'master-2', 'trust switch drop'],
-    ['stacked', 'own', `trust switch:${afterOneMaster}`, 'master-2', 'switch drop'],
-    ['external', 'own', `trust switch drop:${afterOneMaster}`, 'master-1', 'drop'],
-    ['stacked', 'recovered', `trust switch:${afterOneMaster}`, 'master-1', 'trust switch drop'],
-    ['external', 'recovered', 'trust switch:ca-control-plane/master-2', 'master-3', 'trust switch drop'],
-  ] as const)('goes on with %s etcd in the %s workspace after %s without %s', async (topology, whose, before, dead, after) => {
-    ({ practice: first, spec } = await savedCluster(3, 1, { topology }));
-    await run(first, before);
-    first.onHost(dead).cutPower();
-    const operator = whose === 'own' ? first : await recoverWorkspace();
-    expect(await operator.operate({ operation: 'leave', nodes: [dead], gone: true }, { spec })).toMatchObject(success);
-    spec = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== dead) };
-    await run(operator, after);
-    expect(await findCaChange(operator.workspace)).toBeUndefined();
-    for (const { name } of spec.nodes) expect(splitPem(read(`${pki}/ca.crt`, name))).toHaveLength(1);
-    expect(await operator.readState(spec)).toEqual({ kind: 'standing' });
-  });
+    ['external', 'own', `trust:${afterOneMaster}`, 2, 'trust switch drop'],
+    ['stacked', 'own', `trust switch:${afterOneMaster}`, 2, 'switch drop'],
+    ['external', 'own', `trust switch drop:${afterOneMaster}`, 1, 'drop'],
+    ['stacked', 'recovered', `trust switch:${afterOneMaster}`, 1, 'trust switch drop'],
+    ['external', 'recovered', 'trust switch:ca-control-plane:2', 3, 'trust switch drop'],
+  ] as const)(
+    'goes on with %s etcd in the %s workspace after %s without master %s of its order',
+    async (topology, whose, before, position, after) => {
+      ({ practice: first, spec } = await savedCluster(3, 1, { topology }));
+      const dead = (await run(first, before))[position - 1] ?? expect.unreachable();
+      first.onHost(dead).cutPower();
+      const operator = whose === 'own' ? first : await recoverWorkspace();
+      expect(await operator.operate({ operation: 'leave', nodes: [dead], gone: true }, { spec })).toMatchObject(success);
+      spec = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== dead) };
+      await run(operator, after);
+      expect(await findCaChange(operator.workspace)).toBeUndefined();
+      for (const { name } of spec.nodes) expect(splitPem(read(`${pki}/ca.crt`, name))).toHaveLength(1);
+      expect(await operator.readState(spec)).toEqual({ kind: 'standing' });
+    },
+  );
 });

@@ -92,7 +92,7 @@ describe.each(['external', 'stacked'] as const)(
         };
         expect(await change(phase, { observer })).toMatchObject(success);
         expect(distrusted, phase).toEqual([]);
-        expect(restarted, phase).toEqual(masters.map((master) => `ca-control-plane/${master}`));
+        expect(restarted.sort(), phase).toEqual(masters.map((master) => `ca-control-plane/${master}`));
         expect(read('worker-1', authorityFile), phase).toBe(read('master-1', `${layout.kubernetesPki}/ca.crt`));
         expectRenewalCanSign();
       }
