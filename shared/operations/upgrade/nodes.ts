@@ -16,7 +16,7 @@ import type { Drain } from '../planner/drain.ts';
 import { kubeletFiles, kubeletHealthProbe } from '../planner/kubelet.ts';
 import { kubernetes, runtime } from '../planner/packages.ts';
 import { writeKubeletConfig } from '../planner/reconfigure/kubelets.ts';
-import { healthCheck, masterEndpointPods, staticPods } from '../planner/restart.ts';
+import { apiServerUrl, healthCheck, masterEndpointPods, staticPods } from '../planner/restart.ts';
 import { nodePodsReady, type NodeUpdate, rollingUpdate, uncordonAfterFailedDrain } from '../planner/rolling-update.ts';
 import type { Stage } from '../planner/sequence.ts';
 import { holdApiServer, restoreApiServerManifest, startApiServerOnFailure } from './held-api-server.ts';
@@ -89,10 +89,12 @@ function planNodeUpgrade(site: Site, installed: InstalledVersions): NodeUpdate {
       node,
       others.map((component) => ({ component, watch: [`${layout.bin}/kubelet`] })),
     );
+    // an API server that is still starting denies the kubelet's access review, and the kubelet caches that for 30 s
+    const apiReady = healthCheck({ name: 'api-servers-ready', servers: [apiServerUrl(site, node)] }, 360);
     return {
       ...update,
       etcdChanges: [...prepare, ...holdApiServer(node), restartKubelet, replacePods],
-      after: { kind: kinds.startApiServer, resources: [restoreApiServerManifest, controlPlanePodsReady(site, node)] },
+      after: { kind: kinds.startApiServer, resources: [restoreApiServerManifest, apiReady, controlPlanePodsReady(site, node)] },
     };
   }
   const changes = [
