@@ -124,6 +124,24 @@ is the same for every tool, and has these limits:
 \`npm run bench -- operations\` divides each operation's time by what its steps were doing or waiting for, and saves its events in \`coverage/bench\`. No host
 is busy in an interval if each node, and the operator, uses less than ${busyShare * 100} % of a processor. [Rolling updates](internals/runs.md#rolling-updates) lists the waits that remain.
 
+## Growth
+
+\`npm run bench -- growth\` measures simulated clusters, once each. Processor time and memory include the simulated hosts; the bytes that hosts answer are
+Barque's alone. It extends the CAs, which takes the steps of any CA phase.
+
+| per node, with 5, 50 and 500 nodes | processor time, ms | answers, kB | peak heap in all, MB |
+|---|--:|--:|--:|
+| status | 25, 7, 9 | 57, 30, 28 | 148, 202, 409 |
+| renewal | 123, 33, 27 | 173, 89, 81 | 154, 244, 506 |
+| CA phase | 147, 43, 79 | 183, 92, 84 | 159, 278, 603 |
+| upgrade | 254, 91, 269 | 277, 134, 120 | 170, 351, 704 |
+
+The simulated kubectl visits every host at each call, which is most of an upgrade's time. A repeated status costs more per node in a large cluster, because
+the certificates no longer fit into the cache of parsed ones. On real nodes, each drain that evicts a pod lists all pods of the cluster.
+
+On 15 nodes of the lab (\`growth-nodes\`), a status takes 10.7 s and 130 MB, and a renewal 98 s and 150 MB. Both are bound by the two shared processors; their
+critical paths are 4.2 s and 66 s.
+
 ## When it was measured
 
 \`npm run bench -- table PART...\` measures only some parts, for example \`deploy\`, \`barque\` or \`deploy:barque\`. \`--runs N\` repeats the long ones.
