@@ -48,7 +48,7 @@ rm -rf "$work"
 exit "$status"
 `;
 
-/** Creates the first stacked member's data, unless it has any. */
+/** Creates the first stacked member's data if it has none. */
 export function bootstrapEtcd({ bundle, first: node }: Site): CommandResource {
   const { name: image } = requireImage(bundle, archOf(node), repositories.etcd);
   const member = [node.storage.etcd, node.hostname, etcdPeerUrl(node.nodeAddress)];
