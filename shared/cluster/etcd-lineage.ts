@@ -22,6 +22,8 @@ export interface MemberData {
   readonly uid?: string | undefined;
   readonly revision?: bigint | undefined;
   readonly log?: LogPosition | undefined;
+  /** Of stopped data, by a master's clock. It is only shown: clocks decide nothing. */
+  readonly lastWrite?: Date | undefined;
 }
 
 /** The masters whose data has one history, with the data of the newest of them. */
@@ -142,8 +144,10 @@ export function describeLineages(
 ): { readonly lineages: readonly string[]; readonly recorded: string } {
   const describe = ({ uid, revision }: { readonly uid?: string | undefined; readonly revision?: bigint | string | undefined }) =>
     `revision ${revision ?? '?'}, kube-system ${uid ?? '?'}`;
+  const describeTime = ({ lastWrite }: MemberData) =>
+    lastWrite ? `, last write ${lastWrite.toISOString().replace(/\.\d+/, '')}` : '';
   return {
-    lineages: lineages.map(({ hosts, newest }) => `${hosts.join(', ')}: ${describe(newest)}`),
+    lineages: lineages.map(({ hosts, newest }) => `${hosts.join(', ')}: ${describe(newest)}${describeTime(newest)}`),
     recorded: describe(seen ?? {}),
   };
 }

@@ -52,3 +52,24 @@ test('takes the newest member of the one lineage that the operator has marked, u
   expect([['m1'], ['m2'], ['m1', 'm2']].map((kept) => choose(results, kept))).toEqual(['m1', 'm3', 'move.etcd-undecided']);
   expect(choose([empty([1]), result('4 100'), result('4 101')], ['m1'])).toBe('m3');
 });
+
+test('shows when each lineage was last written, if its lease tells', () => {
+  // as Kubernetes 1.36 stored it
+  const lease = [
+    '6b3873000a1f0a16636f6f7264696e6174696f6e2e6b38732e696f2f763112054c6561736512fc020aaf020a176b7562652d636f6e74726f6c6c6572',
+    '2d6d616e6167657212001a0b6b7562652d73797374656d22002a2434336338306264612d346365612d346438612d393534352d316431353938663239',
+    '35633332003800420808e6dedbd90610008a01cd010a176b7562652d636f6e74726f6c6c65722d6d616e6167657212065570646174651a16636f6f72',
+    '64696e6174696f6e2e6b38732e696f2f7631220808b3e0dbd906100032084669656c647356313a7c0a7a7b22663a73706563223a7b22663a61637175',
+    '69726554696d65223a7b7d2c22663a686f6c6465724964656e74697479223a7b7d2c22663a6c656173654475726174696f6e5365636f6e6473223a7b',
+    '7d2c22663a6c656173655472616e736974696f6e73223a7b7d2c22663a72656e657754696d65223a7b7d7d7d420012480a276d315f33616363336666',
+    '622d616235632d346631332d393861302d363131643033383937613266100f1a0c08e6dedbd90610b0fb94d601220b08b3e0dbd90610d8b5eb142800',
+    '1a0022000a',
+  ].join('');
+  const withLease = (text: string, hex: string) => text.replace('{"header"', `lease ${hex}\n$&`);
+  const results = [withLease(forced, lease), withLease(result('4 100'), ''), withLease(result('4 101'), lease.slice(0, 99))];
+  const data = masters.flatMap((host, index) => parseRecoveredMember(host, results[index] ?? '', masters) ?? []);
+  expect(chooseSnapshot({ masters, data, seen, kept: [], keepPath: '/keep' })).toHaveProperty('refused.params.lineages', [
+    'm1: revision 5000, kube-system uid-1, last write 2027-01-01T00:15:47Z',
+    'm2, m3: revision 1200, kube-system uid-1',
+  ]);
+});

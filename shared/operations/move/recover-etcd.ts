@@ -8,6 +8,7 @@ import { parseEtcdctlJson, uint64Text } from '../../cluster/health/etcd-json.ts'
 import { parseEtcdMembers } from '../../cluster/health/etcd-members.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { barqueFiles } from '../../model/layout.ts';
+import { readStoredInteger } from '../../model/text/protobuf.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 
 /** The files of one move's recovery on a master. */
@@ -35,7 +36,8 @@ export const countStandIns = (members: number): number => Math.floor(members / 2
 /**
  * Runs a copy of a member at the old addresses, on a loopback device that nothing else can reach. Empty members stand in for its
  * peers and elect it, so it commits its whole log. `result` gets the term and index of the log's last entry, the revision, the uid
- * of kube-system and the member list, or the reason for a failure: a minority of damaged members must not prevent the move.
+ * of kube-system, the controller manager's lease and the member list, or the reason for a failure: a minority of damaged members
+ * must not prevent the move.
  *
  * After a restore that left masters out, the copy has fewer peers than there are masters. etcdctl 3.5 cannot list them without a
  * quorum, but a stand-in that is given the wrong ones names the right ones as it exits. That also finds the one address that an
@@ -78,6 +80,7 @@ describe() {
   client get health -w json | sed -n 's/.*"revision":\([0-9]*\).*/revision \1/p' | grep . || return
   client get /registry/namespaces/kube-system --print-value-only >namespace || return
   echo "uid $(LC_ALL=C grep -aoE '[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}' namespace | head -n 1)"
+  echo "lease $(client get /registry/leases/kube-system/kube-controller-manager --print-value-only | od -An -v -tx1 | tr -d ' \n')"
   client member list -w json
 }
 recover() {
@@ -208,5 +211,17 @@ export function parseRecoveredMember(host: string, result: string, masters: read
   const members = parseEtcdMembers(result);
   const clusterId = memberList.safeParse(parseEtcdctlJson(result)).data?.header.cluster_id;
   if (members === undefined || clusterId === undefined) return undefined;
-  return { host, clusterId, members, log, revision: BigInt(revision), uid: uid === '' ? undefined : uid };
+  const lastWrite = parseLastWrite(result);
+  return { host, clusterId, members, log, revision: BigInt(revision), uid: uid === '' ? undefined : uid, lastWrite };
+}
+
+/** A Lease's `spec.renewTime.seconds`. */
+const renewedAt = [2, 4, 1];
+
+/** etcd keeps no times. But the controller manager renews its lease every two seconds, for as long as etcd takes writes. */
+function parseLastWrite(result: string): Date | undefined {
+  const hex = /^lease ([0-9a-f]{0,16384})$/m.exec(result)?.[1] ?? '';
+  const stored = hex.replace(/../g, (byte) => String.fromCharCode(parseInt(byte, 16)));
+  const date = new Date(1000 * (readStoredInteger(stored, renewedAt) ?? NaN));
+  return Number.isNaN(date.getTime()) ? undefined : date;
 }
