@@ -68,6 +68,7 @@ export async function openFleet(
   try {
     const initialProblems = await connectAll(spec.nodes);
     const retry = (hosts: readonly string[]) => connectAll(spec.nodes.filter(({ name }) => hosts.includes(name)));
+    if (typeof mode === 'object' && initialProblems.length > 0) await mode.beforeWaiting(nodes);
     const unreachable = typeof mode === 'object' ? await waitForBoot(initialProblems, retry, mode, signal) : initialProblems;
     return { nodes, unreachable, reconnect, close };
   } catch (error) {

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Problem } from '../../../shared/problems/problem.ts';
+import type { Node } from '../node/node.ts';
 import type { ReconnectPolicy } from './reconnect.ts';
 
 /** How long to wait for booting hosts. The power-on memory test of a large server takes minutes. */
@@ -10,6 +11,8 @@ export interface BootWaitOptions {
   readonly limits: ReconnectPolicy;
   /** Called with the unreachable hosts whenever that list changes. */
   readonly missing: (hosts: readonly string[]) => void;
+  /** Called with the hosts that have answered at once. It throws if waiting for the others would be in vain. */
+  readonly beforeWaiting: (nodes: ReadonlyMap<string, Node>) => Promise<void>;
 }
 
 /**

@@ -58,15 +58,15 @@ export function refuseUnsafeRecordChange(recordTransition: RecordTransition, omi
     throwAll(checkSafeToChange(recordTransition.stored, observed));
 }
 
-/** @throws {ProblemError} `workspace.stale` if the master holds a generation of the record that `record` does not descend from */
+/** @throws {ProblemError} `workspace.stale` if one of these hosts holds a generation of the record that `record` does not descend from */
 export async function refuseSupersededRecord(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,
-  node: Node,
+  nodes: ReadonlyMap<string, Node>,
   signal: AbortSignal,
 ): Promise<void> {
-  if (record === undefined || !recordedMasterNames(record).includes(node.host)) return;
-  const replicas = await readReplicas(cluster.uid, [node.host], { nodes: new Map([[node.host, node]]) }, signal);
+  if (record === undefined) return;
+  const replicas = await readReplicas(cluster.uid, recordedMasterNames(record), { nodes }, signal);
   if (unknownGenerations(record, replicas).length > 0) throwAll(checkRecordIsCurrent(record, replicas, { at: 0, hosts: [] }));
 }
 

@@ -62,7 +62,7 @@ export function recordDeployment(deployment: Deployment, options: RecordOptions)
           .begin(recordTransition.atBegin, new Set(hasChanges ? plan.steps.map(({ host }) => host) : []), signal)
           .catch(unlessCancelled(signal));
     },
-    afterReconnect: (node, signal) => refuseSupersededRecord(workspace, store.current, node, signal),
+    afterReconnect: (node, signal) => refuseSupersededRecord(workspace, store.current, new Map([[node.host, node]]), signal),
     beforeStep: async (step, signal) => {
       if (step.risk !== 'read-only') await entry.beforeChange(step, signal);
       if (step.title !== init.title) return;

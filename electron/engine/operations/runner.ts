@@ -21,6 +21,8 @@ import { prepareRequest } from './preparers.ts';
 import { isDelta } from '../../../shared/bundle/delta.ts';
 import type { Impact } from '../../../shared/operations/impact.ts';
 import { describeImpact } from './impact.ts';
+import { readRecord } from '../workspace/record.ts';
+import { refuseSupersededRecord } from './current-record.ts';
 import { findRefusals, type Refusals } from './unfinished.ts';
 
 export interface PlanOptions extends ConnectionContext, Pick<PrepareContext, 'workspace'> {
@@ -75,7 +77,12 @@ export function executeOperation(
   const { workspace, run, who, yaml = '', skipped = [], reconnectPolicy: limits = bootWaitPolicy } = options;
   const saveRequest = (request: AnyRequest) =>
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
-  const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
+  const bootWait: BootWaitOptions = {
+    limits,
+    missing: (hosts) => listener.missing?.(hosts, limits.within),
+    // a stale copy may wait for a host that has left the cluster
+    beforeWaiting: async (nodes) => refuseSupersededRecord(workspace, await readRecord(workspace.dir), nodes, signal),
+  };
   return withPreparedRun(options, { ...listener, saveRequest, bootWait, prepare }, signal, async (prepared) => {
     listener.planned?.(
       prepared,

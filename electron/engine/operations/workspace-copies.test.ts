@@ -136,6 +136,14 @@ it('a backup, a shutdown and a start do not make the other workspace copy stale'
   expect(await b.deploy()).toMatchObject({ changes: 0, result: succeeded });
 });
 
+it('refuses to start the cluster from a stale copy without waiting for a node that another copy has removed', async () => {
+  await twoCopies(1, 1);
+  expect(await a.operate({ operation: 'leave', nodes: ['worker-1'] })).toMatchObject(succeeded);
+  blockSsh(b, new Set(['worker-1']));
+  const missing = () => expect.unreachable('it waits');
+  expect(await collectProblemCodes(b.operate({ operation: 'start' }, { missing }))).toEqual(['workspace.stale']);
+});
+
 it('allows a backup but no change if only a minority of the masters is reachable while etcd has quorum', async () => {
   await twoCopies(3, 1);
   blockSsh(a, new Set(['master-2', 'master-3']));
