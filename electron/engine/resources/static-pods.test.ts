@@ -132,11 +132,15 @@ describe('static pods', () => {
     expect(requeued).toEqual(Array(expected).fill(manifest));
   });
 
-  test('a container that a requeue kills as it starts is not taken for the new one', async () => {
+  test.each([
+    ['at once', 1, 2],
+    ['late', 3, 4],
+    ['late, and until the last observation', 3, 7],
+  ])('a container that a requeue has doomed is not taken for the new one if it runs %s', async (_, from, until) => {
     const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
     node.put(manifest, 'new');
     pods.delete('kube-scheduler');
-    // every poll takes a second; the first after the requeue sees the doomed container, and the fourth its successor
+    // every poll takes a second; `from` and `until` count the polls since the requeue
     let [polls, requeuedAt] = [0, NaN];
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => polls * 1000);
     onTestFinished(() => clock.mockRestore());
@@ -144,8 +148,9 @@ describe('static pods', () => {
     node.run = (argv) => {
       if (argv[0] === 'sh' && Number.isNaN(requeuedAt)) requeuedAt = polls;
       const sinceRequeue = argv[0] === 'find' ? ++polls - requeuedAt : NaN;
-      if (sinceRequeue === 2) pods.delete('kube-scheduler');
-      if (sinceRequeue === 1 || sinceRequeue === 4) pods.set('kube-scheduler', { id: id(String(sinceRequeue)), started: after });
+      if (sinceRequeue === from) pods.set('kube-scheduler', { id: id('1'), started: after });
+      if (sinceRequeue === until) pods.delete('kube-scheduler');
+      if (sinceRequeue === until + 2) pods.set('kube-scheduler', { id: id('4'), started: after });
       return argv.at(-1)?.endsWith('==sandbox') ? { status: 0, output: `${id('d')}\n` } : answer(argv);
     };
     await reconcile(

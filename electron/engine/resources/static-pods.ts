@@ -7,6 +7,7 @@ import { Deadline } from '../node/deadline.ts';
 import { run, runMutatingCommand, type CommandResult } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SequentialHandler } from './kind.ts';
+import { observeBatch } from './observe-batch.ts';
 import { observedPath } from './path-state.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import {
@@ -114,8 +115,11 @@ const requeueRequest = (layout: HostLayout, { component }: Pod) =>
  * cgroup. There is no third attempt, because each one interrupts a sandbox that is slow to start.
  */
 const REQUEUE_AFTER_MS = [700, 4000];
-/** A container that starts within this time after a requeue may belong to the pod that the requeue has removed. */
-const REQUEUE_SETTLES_MS = 1500;
+/**
+ * The kubelet finishes starting a pod that a requeue has removed, however long that takes, and then stops it. So after a requeue a
+ * container must run this long to count.
+ */
+const REQUEUE_SETTLES_MS = 2500;
 const POLL_MS = 250;
 
 /** Returns a poll function. Each query starts a process, so it reruns only if it failed or the running containers changed. */
@@ -147,7 +151,7 @@ async function reconcile(
   resource: StaticPodsResource,
   context: ResourceContext,
   { current }: ReconcileState,
-): Promise<undefined> {
+): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
   // the kubelet first gets some time to replace a container by itself
@@ -188,14 +192,21 @@ async function reconcile(
     nextKills.set(id, { at: now + graceSeconds * 1000, signalName: signalName === 'SIGTERM' ? 'SIGKILL' : undefined });
     return signalName;
   };
-  let settledAt = 0;
+  let settledAt: number | undefined;
+  let hasRequeued = false;
   for (let lastReported = ''; ;) {
     const resultOf = await poll();
     const pods = parsePodStates(layout, resource, resultOf);
     const mismatches = findMismatches(pods, current);
     const [firstDifference] = toDifferences(mismatches);
     if (firstDifference === undefined) {
-      if (performance.now() >= settledAt) return;
+      settledAt ??= performance.now() + (hasRequeued ? REQUEUE_SETTLES_MS * node.speed.factor : 0);
+      if (performance.now() >= settledAt) {
+        const latest = await observeBatch([staticPods.probes(resource, layout)], current.contents, context);
+        // a container may stop between the poll and this observation
+        const states = parsePodStates(layout, resource, ({ argv }) => latest.observed.runs.get(queryKey(argv)));
+        if (states.every(({ container }) => container) || deadline.passed) return latest;
+      }
       await sleep(node.speed.pauseMs(POLL_MS), undefined, { signal });
       continue;
     }
@@ -211,7 +222,8 @@ async function reconcile(
       ],
       signal,
     );
-    if (requeues.length > 0) settledAt = performance.now() + REQUEUE_SETTLES_MS * node.speed.factor;
+    hasRequeued ||= requeues.length > 0;
+    settledAt = undefined;
     deadline.recordState(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
     if (deadline.passed) {
       const params = { resource: nameOf(resource), ...firstDifference };
