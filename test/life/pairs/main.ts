@@ -16,6 +16,7 @@ alternatives, and an empty or omitted part matches everything: stacked:relocate:
 
   --trace         print every command and its result; nothing is stored
   --round N       each pair of operations once; stop, workspace and topology differ from round to round
+  --half N        1 or 2: every stop of each first operation, on one topology; the other half has the other
   --shard K/N     only the Kth of N parts
   --share N       only N first operations, chosen by the round
   --every-step    also stop at every kind of step
@@ -38,6 +39,7 @@ const { values: options, positionals: patterns } = parseArgs({
       shard: text,
       share: text,
       round: text,
+      half: text,
       seed: text,
       again: text,
       chain: text,
@@ -56,6 +58,7 @@ const isWanted = (name: string): boolean =>
 
 const [shard = 1, shards = 1] = options.shard?.split('/').map(Number) ?? [];
 const round = options.round === undefined ? undefined : Number(options.round);
+const half = options.half === undefined ? round : Number(options.half);
 
 /** The first operations that this process runs on a topology. */
 function listFirsts(topology: Topology): Invocation[] {
@@ -67,7 +70,7 @@ function listFirsts(topology: Topology): Invocation[] {
       at % shards === shard - 1 &&
       share.includes(first) &&
       isWanted(`${topology}:${first.name}`) &&
-      (round === undefined || topology === 'adopted' || topologyInRound(first.name, round) === topology),
+      (half === undefined || topology === 'adopted' || topologyInRound(first.name, half) === topology),
   );
 }
 
