@@ -23,7 +23,7 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
     'data and edits stay; following Barque’s advice completes each operation',
     'life-stacked',
   ],
-  ['The same with one master and external etcd', 'the same', 'life-single-external'],
+  ['The same with three masters and external etcd', 'the same', 'life-external'],
   [
     'Barque is killed five times in an upgrade of three minor versions',
     '`resume` finishes it; no acknowledged write is lost',

@@ -16,8 +16,8 @@ const operations = 25;
 /** Together, these seeds produce every kind of episode except the rollback (`go back`). */
 export const lifeVariants = [
   { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
+  { name: 'external', etcd: 'external', masters: 3, seed: 1 },
   { name: 'single', etcd: 'stacked', masters: 1, seed: 3 },
-  { name: 'single-external', etcd: 'external', masters: 1, seed: 1 },
 ] as const;
 
 export const labStory = (seed: number, masters: number): Episode[] =>
