@@ -129,7 +129,9 @@ describe('the scenarios of the lab', () => {
 test('with the recorded durations, each lab run covers all feature areas in time, and every scenario eventually runs', () => {
   const results: Record<string, Result> = { ...readResults() };
   const unplayed = new Set(rotating);
-  for (let round = 1; round <= 20; round++) {
+  // a round has one scenario of every area
+  const rounds = Math.max(...Object.values(areas).map((behaviours) => behaviours.flat().length));
+  for (let round = 1; round <= rounds; round++) {
     const chosen = chooseRound(areas, results);
     const absent = Object.entries(areas).filter(([, behaviours]) => !behaviours.flat().some((one) => chosen.includes(one)));
     expect(absent.map(([area]) => area)).toEqual([]);

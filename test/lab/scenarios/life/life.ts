@@ -41,7 +41,7 @@ export const lifeScenarios: readonly Scenario[] = lifeVariants.map(({ name, etcd
         name: `life-${name}/short`,
         shows: 'each kind of operation once',
         ...common,
-        expectedSeconds: masters === 1 ? 2200 : 5200,
+        expectedSeconds: masters === 1 ? 2200 : 3400,
         run: (stage) =>
           runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? eachKindOnce(labStory(seed, masters), masters)),
       },
