@@ -58,6 +58,7 @@ const isWanted = (name: string): boolean =>
 
 const [shard = 1, shards = 1] = options.shard?.split('/').map(Number) ?? [];
 const round = options.round === undefined ? undefined : Number(options.round);
+if (options.half !== undefined && !['1', '2'].includes(options.half)) throw new Error('--half must be 1 or 2');
 const half = options.half === undefined ? round : Number(options.half);
 
 /** The first operations that this process runs on a topology. */
