@@ -67,11 +67,13 @@ const statLine = z
     const status = { mode: mode & 0o7777, uid: Number(uid), gid: Number(gid), changed: Number(changed) };
     return { kind: mode >> 12, size: Number(size), status };
   });
+const presence = z.enum(['+', '-']);
+const anyLine = z.string();
 const sumLine = z.string().regex(/^\\?[0-9a-f]{64}\b/);
 const parseDigest = (line: string | undefined): string => `sha256:${sumLine.parse(line).replace('\\', '').slice(0, 64)}`;
 
 function parsePathStates(lines: readonly string[], count: number): PathState[] {
-  const exists = lines.slice(0, count).map((flag) => z.enum(['+', '-']).parse(flag) === '+');
+  const exists = lines.slice(0, count).map((flag) => presence.parse(flag) === '+');
   const existingCount = exists.filter(Boolean).length;
   if (exists.length !== count || lines.length < count + 2 * existingCount) throw new SyntaxError('the stat output is truncated');
   let lineIndex = count;
@@ -79,7 +81,7 @@ function parsePathStates(lines: readonly string[], count: number): PathState[] {
   return exists.map((isPresent): PathState => {
     if (!isPresent) return { type: 'missing' };
     const { kind, size, status } = statLine.parse(lines[lineIndex]);
-    const digestOrTarget = z.string().parse(lines[lineIndex + 1]); // a file's digest (`?` if it follows later), or a link's target
+    const digestOrTarget = anyLine.parse(lines[lineIndex + 1]); // a file's digest (`?` if it follows later), or a link's target
     lineIndex += 2;
     if (kind === 0o10) {
       const digest = parseDigest(digestOrTarget === '?' ? lines[digestLine++] : digestOrTarget);

@@ -9,6 +9,13 @@ import { copyRuntimeFiles, nodeBuildOptions } from '../../../build/programs.ts';
 
 const memoryConnection = join(import.meta.dirname, 'memory-connection.ts');
 
+/** Nearly all that a case allocates is garbage, so a large heap that is rarely collected saves a quarter of the time. */
+const heapFlags = [
+  ...['--min-semi-space-size=128', '--max-semi-space-size=128', '--initial-old-space-size=2000'],
+  ...['--single-threaded-gc', '--no-incremental-marking', '--no-flush-bytecode'],
+];
+const mallocTuning = 'glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=1000000000:glibc.malloc.mmap_threshold=33554432';
+
 const connectInMemory: Plugin = {
   name: 'connect-in-memory',
   setup: (bundler) =>
@@ -37,13 +44,12 @@ export async function launchJudge(args: readonly string[], print: (text: string)
     });
     await copyRuntimeFiles(folder);
     const flags = [
-      '--max-semi-space-size=64',
-      '--single-threaded-gc',
+      ...heapFlags,
       ...(process.env['BARQUE_PROFILE'] ? ['--cpu-prof', '--cpu-prof-dir=coverage'] : []),
     ];
     const child = spawn(process.execPath, [...flags, outfile, ...args], {
       // commands add their workspace to a list in the user's configuration
-      env: { ...process.env, TMPDIR: folder, XDG_CONFIG_HOME: folder },
+      env: { ...process.env, TMPDIR: folder, XDG_CONFIG_HOME: folder, GLIBC_TUNABLES: mallocTuning },
       stdio: ['ignore', 'pipe', 'inherit'],
       signal,
     });

@@ -1,4 +1,5 @@
 // The simulator's side of the wire protocol of the node helper, the shell script that serves Barque's requests on a host.
+import { memoized } from '../../util/memoized.ts';
 
 /** Reads lines and blocks from a stream of bytes, like a shell's `read` and dd. */
 export class Input {
@@ -52,10 +53,14 @@ const maxLineBytes = 16 * 1024 * 1024;
 /** Decodes an argument of a request (tokens.ts encodes it; node/helper/protocol.sh has the real `decode`). */
 export function decodeToken(token: string): string {
   if (token === '%') return '';
-  if (!token.includes('\\')) return token;
+  return token.includes('\\') ? unescapeToken(token) : token;
+}
+
+/** The same long scripts come again and again. */
+const unescapeToken = memoized((token) => {
   const bytes = token.replace(/\\0([0-7]{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8)));
   return Buffer.from(bytes, 'latin1').toString('utf8');
-}
+});
 
 /** The largest part of stderr that is sent, in bytes. */
 const maxStderrBytes = 16_384;

@@ -29,7 +29,7 @@ function render(pieces: readonly string[], current: unknown): { text: string; re
 const format = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 const readField = (value: unknown, name: string): unknown =>
-  typeof value === 'object' && value !== null ? Object.entries(value).find(([key]) => key === name)?.[1] : undefined;
+  typeof value === 'object' && value !== null ? Object.getOwnPropertyDescriptor(value, name)?.value : undefined;
 
 /** The values at a path from `root`. */
 export function select(path: string, root: unknown): unknown[] {
