@@ -45,8 +45,8 @@ export const runProblems = {
       expected: 'no temporary files or settings left on the hosts',
       remedies: [
         {
-          cli: 'Make the host reachable again, then run: barque resume',
-          ui: 'Make the host reachable again, then resume the run',
+          cli: 'Check that the host is reachable and fix the error of that step, then run: barque resume',
+          ui: 'Check that the host is reachable and fix the error of that step, then resume the run',
         },
       ],
     }),
@@ -54,7 +54,12 @@ export const runProblems = {
       what: '运行已停止，但未能在主机上完成清理',
       found: `步骤 ${p.step} 未完成`,
       expected: '运行停止后，主机上不留下临时内容',
-      remedies: [{ cli: '恢复该主机后继续：barque resume', ui: '恢复该主机后继续运行' }],
+      remedies: [
+        {
+          cli: '确认该主机可以连接，排除该步骤的错误后继续：barque resume',
+          ui: '确认该主机可以连接，排除该步骤的错误后继续运行',
+        },
+      ],
     }),
   }),
   'run.window-over': kind<{ steps: readonly string[] }>({

@@ -16,7 +16,7 @@ import { type ClusterRecord, isDeployed } from '../../../shared/cluster/record.t
 import { assessHealth, type Assessment, type Evidence } from '../../../shared/health/assess.ts';
 import { checkRecordIsCurrent, unknownGenerations, withNewestOperations } from '../../../shared/cluster/generation.ts';
 import { describeUnfinished, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
-import { readReplicas, recordedMasterNames } from './replicas.ts';
+import { findNewestReplica, readReplicas, recordedMasterNames } from './replicas.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { readRecord } from '../workspace/record.ts';
 import { findMovedHosts } from './moved-hosts.ts';
@@ -65,16 +65,16 @@ export async function checkCluster(
   // the certificates are parsed while the hosts work; an error is thrown below
   const expiring = firstToExpire(workspace, spec);
   expiring.catch(() => undefined);
-  const [{ observation, record, stale, examined, ...details }] = await retryWithoutFaultyHosts(
+  const [{ observation, record, stale, newer, examined, ...details }] = await retryWithoutFaultyHosts(
     fleet,
     new Set(fleet.nodes.keys()),
     async (hosts) => {
       const observation = hosts === fleet && known?.observation ? known.observation : await observeCluster(spec, hosts, signal);
-      const { record, stale }: CurrentRecord = known ?? (await loadCurrentRecord(workspace, observation, hosts, signal));
+      const { record, stale, newer }: CurrentRecord = known ?? (await loadCurrentRecord(workspace, observation, hosts, signal));
       // sequentially: concurrent requests would open a second session, with its own sudo, on every host
       const collected = await collectStatusDetails(spec, hosts, observation, signal);
       const examined = isDeployed(record) ? await examineCluster(workspace, record, observation, hosts, signal) : undefined;
-      return { ...collected, observation, record, stale, examined };
+      return { ...collected, observation, record, stale, newer, examined };
     },
   );
   const expires = await expiring;
@@ -91,7 +91,7 @@ export async function checkCluster(
   const status = { ...baseStatus, ...(condition && { condition }) };
   if (record === undefined || examined === undefined) return { status, health: undefined };
   const moved = await findMovedHosts(workspace, record, status.problems);
-  const unfinished = listOpenRuns(record).map(describeUnfinished);
+  const unfinished = listOpenRuns(newer ?? record).map(describeUnfinished);
   const evidence: Evidence = {
     ...examined,
     cluster: uid,
@@ -109,6 +109,8 @@ export async function checkCluster(
 interface CurrentRecord {
   readonly record: ClusterRecord | undefined;
   readonly stale?: Problem | undefined;
+  /** The masters' record, if the workspace's is stale. Only it shows what an unfinished run has left to do. */
+  readonly newer?: ClusterRecord | undefined;
 }
 
 /** The workspace's record, with the runs that other copies have left unfinished. */
@@ -125,7 +127,12 @@ async function loadCurrentRecord(
   if (unknownGenerations(record, replicas).length === 0) return current;
   // a run of this workspace may have written that generation meanwhile
   const problems = checkRecordIsCurrent((await readRecord(workspace.dir)) ?? record, replicas, observation.observed);
-  return { ...current, stale: problems.find(({ code }) => code === 'workspace.stale') };
+  const newer = findNewestReplica(replicas)?.record();
+  return {
+    ...current,
+    stale: problems.find(({ code }) => code === 'workspace.stale'),
+    newer: newer && withNewestOperations(newer, replicas),
+  };
 }
 
 /** Finds the first to expire among the workspace's certificates that a renewal covers. */

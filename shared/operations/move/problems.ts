@@ -457,7 +457,7 @@ export const moveProblems = {
         ...(p.path === undefined
           ? []
           : [
-              `如需使用已读取的数据继续，在其他任一 master 上以 root 执行 \`touch ${p.path}\`，然后继续。仅存在于缺失成员上的写入会丢失`,
+              `如需使用已读取的数据继续，在其他任一 master 上以 root 执行 \`touch ${p.path}\`，然后继续。所示时间为 controller manager 最后一次续租的时间，此后仍可能有写入。仅存在于缺失成员上的写入会丢失`,
             ]),
         '如果数据已丢失，请恢复备份，然后完成 IP 更换',
       ],
@@ -473,7 +473,7 @@ export const moveProblems = {
         ...(p.unreadable.length > 0
           ? ['Power on the unreadable masters or fix the error shown in their output, and resume the run']
           : []),
-        `To choose, run \`touch ${p.path}\` as root on one master whose data is right, and resume the run. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
+        `To choose, run \`touch ${p.path}\` as root on one master whose data is right, and resume the run. A time shown is the controller manager’s last lease renewal; later writes are possible. Writes that only the other data has are lost to the cluster, and stay in barque-before-* under etcd’s directory`,
         'If none of the data is right, restore a backup, and then finish the address change',
       ],
     }),
