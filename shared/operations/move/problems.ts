@@ -120,6 +120,10 @@ export const moveProblems = {
         { cli: 'Pass the new addresses as a list, or with --prefix, --vip or -f', ui: 'Enter the new addresses' },
         'On a line with two addresses, write the old one first',
         'If only the SSH addresses have changed, edit them in the spec',
+        {
+          cli: 'To finish a change that another copy of the workspace began, run `barque workspace sync` first',
+          ui: 'To finish a change that another copy of the workspace began, sync the workspace first',
+        },
       ],
     }),
     zh: () => ({
@@ -130,6 +134,10 @@ export const moveProblems = {
         { cli: '通过列表、--prefix、--vip 或 -f 指定新 IP', ui: '请填写新 IP' },
         '一行中有两个 IP 时，请把原 IP 写在前面',
         '如果只有 SSH 地址变化，直接在配置中修改',
+        {
+          cli: '如需完成工作区的其他副本发起的更换，请先执行 `barque workspace sync`',
+          ui: '如需完成工作区的其他副本发起的更换，请先同步工作区',
+        },
       ],
     }),
   }),

@@ -47,9 +47,11 @@ async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: bool
   const { findings = [] } = report.parse(health) ?? {};
   const open = [...new Set([...listFaults({ findings }), ...findings.filter(isUnfinished)])];
   site.say(['barque status', `exit status ${status}`, ...listCodes({ problems }), ...open.map(formatFinding)].join('\n  '));
+  // a stale workspace is the first line of the report, but no fault by itself
+  const stale = findings.filter(({ problem }) => problem.code === 'workspace.stale' && open.length > 0);
   return {
     isHealthy: status === 0 && health !== undefined && open.length === 0,
-    problems: [...problems, ...open.map(({ problem }) => problem)],
+    problems: [...problems, ...[...stale, ...open].map(({ problem }) => problem)],
   };
 }
 

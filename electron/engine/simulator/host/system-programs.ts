@@ -1,3 +1,4 @@
+import { modifiedAt } from '../machine/file-tree.ts';
 import { filePrograms } from './file-programs.ts';
 import { printJournal, printLogFiles } from './logs.ts';
 import { sh } from './shell.ts';
@@ -130,8 +131,7 @@ function findNewer({ argv, machine, print, printError }: Call): number {
     printError(`find: '${file ? reference : path}': No such file or directory\n`);
     return 1;
   }
-  const [mtime, referenceMtime] = [file.since, other.since];
-  if (mtime > referenceMtime) print(`${path}\n`);
+  if (modifiedAt(file) > modifiedAt(other)) print(`${path}\n`);
   return 0;
 }
 

@@ -26,6 +26,13 @@ const normalizedPath = /^(\/(?!\.{0,2}(\/|$))[^/]+)+$/;
 
 const dirname = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
+/** When renamed files were written, by their content. */
+const writtenAt = new WeakMap<Buffer, number>();
+
+/** An entry's mtime by the simulator's clock. A rename keeps it, unlike `since`, which is the ctime. */
+export const modifiedAt = (entry: Entry): number =>
+  (entry.type === 'file' ? writtenAt.get(entry.content) : undefined) ?? entry.since;
+
 /** The in-memory file system of a simulated host. */
 export class FileTree {
   readonly #entries = new Map<string, Entry>();
@@ -128,6 +135,7 @@ export class FileTree {
       throw new FileSystemError(`cannot stat '${from}': No such file or directory`);
     if (this.#entries.get(dirname(other))?.type !== 'directory')
       throw new FileSystemError(`cannot move '${from}' to '${to}': No such file or directory`);
+    if (entry.type === 'file') writtenAt.set(entry.content, modifiedAt(entry));
     for (const [path, inside] of [...this.#entries]) {
       if (path !== real && !path.startsWith(`${real}/`)) continue;
       this.#entries.delete(path);
