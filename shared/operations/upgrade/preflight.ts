@@ -79,12 +79,17 @@ export const oldestMinor = (installed: readonly InstalledVersions[], from: strin
   Math.min(...installed.map(({ kubelet = from }) => minorOf(kubelet)), minorOf(from));
 
 /**
- * Reports an unfinished apply: an upgrade writes the last fully applied settings, which would undo its changes. This blocks the
- * upgrade only while the apply can still be finished, that is, before any master was upgraded.
+ * Reports an unfinished apply: an upgrade writes the last fully applied settings, which would undo its changes, and it
+ * would not send its images to a half-joined node. This blocks the upgrade only while the apply can still be finished,
+ * that is, before any master was upgraded.
  */
-export function checkUnfinishedApply({ record }: ObservedCluster, installed: readonly InstalledVersions[]): Findings {
+export function checkUnfinishedApply(cluster: ObservedCluster, installed: readonly InstalledVersions[]): Findings {
+  const { record } = cluster;
+  const registered = new Set(listKubeNodes(cluster).map(({ name }) => name));
+  const halfJoined = record.nodes.filter(({ joined, hostname }) => !joined && registered.has(hostname));
   const attempted = (record.attempted ?? []).map((spec) => withVersion(spec, record.spec.kubernetes.version));
-  const paths = [...new Set(attempted.flatMap((spec) => diffSpecs(record.spec, spec, []).map(({ path }) => path)))];
+  const settings = new Set(attempted.flatMap((spec) => diffSpecs(record.spec, spec, []).map(({ path }) => path)));
+  const paths = [...settings, ...halfJoined.map(({ name }) => `nodes.${name}`)];
   const problems = paths.length === 0 ? [] : [problem('upgrade.apply-unfinished', { paths })];
   const masters = installed.filter(({ node }) => node.master);
   const canApply =

@@ -24,6 +24,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:restored-on-one-master:finished:relocate:same',
     'stacked:move-vip:kill@endpoint/update-system-addresses:rotate-ca-trust:same',
     'stacked:change-hardening:kill@control-plane:restore:same',
+    'stacked:add-worker:kill@verify:upgrade:same',
     'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
     'stacked:move-vip:lose@endpoint/update-system-addresses:renew:copy',
     'stacked:master-died-in-transit:finished:restore:same',
