@@ -97,8 +97,8 @@ export interface PlannedOperation {
 export interface Planner<Request, Result extends PlannedOperation = PlannedOperation> {
   /** The nodes that the operation targets, even if they are in the spec but have not joined. They must be reachable. */
   readonly targetNodes?: (request: Request) => readonly string[];
-  /** Whether it also concerns the nodes whose join has begun and not finished. They may be unreachable. */
-  readonly includesJoiningNodes?: (request: Request) => boolean;
+  /** Whether it also concerns a node whose join has begun and not finished. That node may be unreachable. */
+  readonly includesJoiningNodes?: (request: Request, node: { readonly master: boolean }) => boolean;
   /** Target nodes that have joined the cluster may be unreachable. */
   readonly allowsUnreachableTargets?: true;
   /** Hosts may be booting, so the operation waits for those that do not answer yet. */

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
-import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
+import { identityOf, listRecordedSpecs, type NodeIdentity } from '../../../shared/cluster/record.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import {
   type ObservedCluster,
@@ -67,7 +67,9 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   const { workspace, connectOptions, stage } = context;
   const { allowedIn = [], titles } = operation;
   const targets = planner.targetNodes?.(request) ?? [];
-  const extraHosts = [...targets, ...(planner.includesJoiningNodes?.(request) ? await listJoiningHosts(workspace) : [])];
+  const { includesJoiningNodes: includes } = planner;
+  const joining = includes ? (await listJoiningNodes(workspace)).filter((node) => includes(request, node)) : [];
+  const extraHosts = [...targets, ...joining.map(({ name }) => name)];
   const spec = await loadSpecWithAccess(workspace, context.spec, extraHosts);
   // endpoint hosts are dedicated load balancers, not nodes; the recorded specs may list some that the current spec does not
   const recordedSpecs =
@@ -211,9 +213,9 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   };
 }
 
-async function listJoiningHosts(workspace: PrepareContext['workspace']): Promise<string[]> {
+async function listJoiningNodes(workspace: PrepareContext['workspace']): Promise<NodeIdentity[]> {
   const { nodes = [] } = (await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)) ?? {};
-  return nodes.filter(({ joined }) => !joined).map(({ name }) => name);
+  return nodes.filter(({ joined }) => !joined);
 }
 
 /** @throws {ProblemError} if the bundle has no trusted signature and that blocker was not accepted */

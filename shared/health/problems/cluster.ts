@@ -86,12 +86,20 @@ export const clusterHealthProblems = {
       'Barque queried the API server on each reachable master directly.',
       'Running pods keep running, but nothing can be scheduled, rescheduled or changed.',
       'Fix the problems reported for the masters',
+      {
+        cli: 'If at least half of the masters are permanently lost, run `barque restore BACKUP`, and then replace them',
+        ui: 'If at least half of the masters are permanently lost, restore a backup on the “Backups” page, and then replace them',
+      },
     ],
     () => [
       '没有 API server 应答',
       '已按各自的地址询问每台可达的 master。',
       '运行中的 Pod 不受影响，但无法调度、迁移或更改任何内容。',
       '请解决各 master 的问题',
+      {
+        cli: '如果至少半数 master 已永久丢失，请执行 `barque restore 备份`，然后替换这些 master',
+        ui: '如果至少半数 master 已永久丢失，请在“备份”页面恢复备份，然后替换这些 master',
+      },
     ],
   ),
   'health.endpoint-down': finding<{ address: string }>(

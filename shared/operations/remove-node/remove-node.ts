@@ -1,5 +1,6 @@
 import { resolveNetwork } from '../../components/chosen.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
+import { isServing } from '../../cluster/state.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { stepIds } from '../planner/components.ts';
 import { checkDrain, drainQueries, sequentialDrains, notReadyNodeProblems } from '../planner/drain.ts';
@@ -35,13 +36,18 @@ const drainSeconds = 300;
 export const removeNodes: Planner<RemoveNodeRequest> = {
   // a node whose join was interrupted may already have an etcd member and a running kubelet
   targetNodes: ({ nodes }) => nodes,
+  // etcd's quorum may depend on a half-joined master, and the apply that finishes its join waits for the lost host
+  includesJoiningNodes: (request, { master }) => master && areHostsLost(request),
   allowsUnreachableTargets: true,
   needsEndpointHosts: true,
   queries: (cluster, request) => [...drainQueries(cluster.first, selectNodes(cluster, request)), unreadyPodsQuery(cluster.first)],
   plan: (cluster, request, getQueryResult) => {
     const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
-    const remaining = remainingSite(excludeWipedHosts(cluster), ({ name }) => !request.nodes.includes(name));
+    const remaining = remainingSite(
+      excludeWipedHosts(cluster),
+      ({ name }) => !request.nodes.includes(name) && isInService(cluster, name),
+    );
     const { first: firstMaster, removedHostAddresses: previouslyLostAddresses } = cluster;
     const lostAddresses = areHostsLost(request)
       ? [...new Set([...(previouslyLostAddresses ?? []), ...masters.map((node) => node.nodeAddress)])]
@@ -90,6 +96,11 @@ export const removeNodes: Planner<RemoveNodeRequest> = {
 /** The request's `gone` is true for permanently lost hosts, and `replaced` if other hosts take their place. */
 const areHostsLost = ({ gone: hostLoss = false }: RemoveNodeRequest): boolean => hostLoss !== false;
 const isReplacement = ({ gone: hostLoss }: RemoveNodeRequest): boolean => hostLoss === 'replaced';
+
+/** Whether a node has joined, or is a half-joined master whose etcd member and API server work. */
+const isInService = ({ record, observed }: ObservedCluster, name: string): boolean =>
+  identityOf(record, name)?.joined !== false ||
+  observed.hosts.some(({ host, etcd, api }) => host === name && isServing(etcd) && api?.kind === 'answers');
 
 function removesLastWorker({ nodes, unreachable }: ObservedCluster, request: RemoveNodeRequest): boolean {
   const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);

@@ -74,10 +74,11 @@ interface Option {
 
 /** Whether two masters are dead or have no etcd data, so that only a backup is left. */
 async function hasLostMostMasters({ site, memory }: Trial): Promise<boolean> {
+  const isRemoved = (host: string) => memory.begun.some(({ args }) => String(args) === `node,remove,${host}`);
   const isLost = async (host: string) =>
     host in memory.off
       ? memory.off[host] === 'dead'
-      : memory.reinstalled.includes(host) && (await site.readFile(host, layout.adminConf)) === undefined;
+      : (memory.reinstalled.includes(host) || isRemoved(host)) && (await site.readFile(host, layout.adminConf)) === undefined;
   return (await Promise.all(site.masters.map(isLost))).filter(Boolean).length > 1;
 }
 

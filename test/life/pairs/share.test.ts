@@ -26,6 +26,8 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:change-hardening:kill@control-plane:restore:same',
     'stacked:add-worker:kill@verify:upgrade:same',
     'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
+    'stacked:replace-master:lose@etcd:replace-master:same',
+    'stacked:replace-master:lose@verify:replace-master:same',
     'stacked:move-vip:lose@endpoint/update-system-addresses:renew:copy',
     'stacked:master-died-in-transit:finished:restore:same',
     'stacked:deployed-anew-after-rotation:finished:restore:same',
