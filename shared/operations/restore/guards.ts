@@ -1,9 +1,9 @@
 import { compareVersions, minorOf, extractVersion } from '../../catalog/upgrade-path.ts';
 import { controlPlanePods, controlPlaneQuery, parseControlPlaneVersions } from '../../cluster/control-plane-versions.ts';
-import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
+import { type ClusterRecord, identityOf, listMovingMasters } from '../../cluster/record.ts';
 import { encryptedPrefix } from '../../components/hardening/strict/encryption.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
-import type { HostLayout } from '../../model/host-layout.ts';
+import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import { stoppedManifestPath } from '../../model/layout.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { encryptionConfigPath, encryptsSecrets } from '../planner/hardening.ts';
@@ -12,7 +12,7 @@ import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { type Backup, isScheduled, inferBackupVersion } from '../../cluster/backups/backup.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
-import type { QueryResultLookup, HostQueryResult } from '../queries.ts';
+import type { HostQuery, QueryResultLookup, HostQueryResult } from '../queries.ts';
 
 // Checks that a restore neither splits the cluster nor brings back data that the API servers or etcd cannot read.
 
@@ -57,6 +57,21 @@ export const checkAddresses = ({ nodes }: ObservedCluster): Problem[] =>
   nodes
     .filter(({ nic }) => nic === undefined)
     .map(({ name: host, nodeAddress: address }) => problem('restore.address-gone', { address }, { host }));
+
+/** For each master with an unfinished move: whether its API server's manifest has the recorded address. */
+export const movedFilesQueries = ({ record, masters }: ObservedCluster): HostQuery[] =>
+  masters
+    .filter(({ name }) => listMovingMasters(record).some((node) => node.name === name))
+    .map(({ name: host, layout, nodeAddress }) => ({
+      host,
+      argv: ['grep', '-q', `advertise-address=${nodeAddress}\\b`, manifestPath(layout, 'kube-apiserver')],
+    }));
+
+/** Refuses masters whose files a move has not rewritten yet: the restore would stop the cluster, and they could not start. */
+export const checkMovedFiles = (cluster: ObservedCluster, resultOf: QueryResultLookup): Problem[] =>
+  movedFilesQueries(cluster)
+    .filter((query) => resultOf(query).status === 1)
+    .map(({ host }) => problem('health.move-unfinished', {}, { host }));
 
 /** The specs that may be in effect: the last applied one, and those of unfinished applies. */
 const effectiveSpecs = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] => [spec, ...attempted];

@@ -20,7 +20,9 @@ import {
   checkAddresses,
   checkBackupVersions,
   checkExcludedMasters,
+  checkMovedFiles,
   checkSecretsReadable,
+  movedFilesQueries,
   versionsQuery,
 } from './guards.ts';
 import { withCurrentEndpoint } from '../../spec/with-addresses.ts';
@@ -50,6 +52,7 @@ export const restore: Planner<RestoreRequest> = {
         argv: memberQuery(cluster.first.layout, cluster.spec, node),
       })),
       unreadyPodsQuery(cluster.first),
+      ...movedFilesQueries(cluster),
     ];
   },
   plan: (observedCluster, { backup: backupName, ordered: requestedAt, cluster: confirmedName }, resultOf) => {
@@ -89,7 +92,7 @@ export const restore: Planner<RestoreRequest> = {
     const unready = findUnreadyPods(cluster, resultOf, true);
     const refused = [
       // a restore that has started must be able to finish
-      ...(hasStarted ? [] : versions.refused),
+      ...(hasStarted ? [] : [...versions.refused, ...checkMovedFiles(cluster, resultOf)]),
       ...checkAddresses(cluster),
       ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
       ...findBlockers(

@@ -25,6 +25,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:move-vip:kill@endpoint/update-system-addresses:rotate-ca-trust:same',
     'stacked:change-hardening:kill@control-plane:restore:same',
     'stacked:add-worker:kill@verify:upgrade:same',
+    'external:move-master:kill@etcd:restore:same',
     'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
     'stacked:replace-master:lose@etcd:replace-master:same',
     'stacked:replace-master:lose@verify:replace-master:same',
