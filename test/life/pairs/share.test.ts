@@ -26,6 +26,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:change-hardening:kill@control-plane:restore:same',
     'stacked:add-worker:kill@verify:upgrade:same',
     'external:move-master:kill@etcd:restore:same',
+    'stacked:roll-back:kill@etcd:roll-back:same',
     'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
     'stacked:replace-master:lose@etcd:replace-master:same',
     'stacked:replace-master:lose@verify:replace-master:same',
