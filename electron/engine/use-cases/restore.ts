@@ -88,7 +88,12 @@ export async function planRollback(
     return await withVault(workspace, options, () =>
       withFleet(currentSpec, connectOptions, signal, async (fleet): Promise<RollbackPlan> => {
         const runningVersions = await readVersions(record, fleet, signal);
-        if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
+        // another copy of the workspace may have deleted the cluster; a restore alone then has nowhere to go
+        const isDeleted = runningVersions.length === 0 && (await areHostsEmpty(currentSpec, fleet, signal));
+        const isAtVersion = [record.spec.kubernetes.version, ...runningVersions].every(
+          (one) => minorOf(one) === minorOf(version),
+        );
+        if (!isResetting && !isDeleted && isAtVersion)
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };
         await checkBeforeReset({ ...options, spec }, { backup, bundle, allowed }, fleet, signal);
         const reset = {
@@ -121,11 +126,16 @@ function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, ve
   };
 }
 
-/** The recorded Kubernetes version, and that of each control plane pod: in an unfinished upgrade they differ. */
-async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
+/** The version of each control plane pod. In an unfinished upgrade they differ from the recorded one. */
+async function readVersions({ nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
   const results = await Promise.all(masters.map((master) => master.request([run(15, versionsQuery(master.layout))], signal)));
-  return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => parseControlPlaneVersions(output))];
+  return results.flatMap(([{ output }]) => parseControlPlaneVersions(output));
+}
+
+async function areHostsEmpty(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<boolean> {
+  const { observed } = await observeCluster(spec, fleet, signal);
+  return observed.hosts.every(({ reached, signs: nodeFiles }) => reached && nodeFiles.length === 0);
 }
 
 /** Throws unless all hosts are reachable, the earlier bundle fits them and is trusted, and bundle and snapshot are intact. */
