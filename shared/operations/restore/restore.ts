@@ -1,5 +1,5 @@
 import { findChangePolicy, isMutableSetting } from '../../cluster/mutability.ts';
-import { type ClusterRecord, identityOf, isFromPreviousCluster } from '../../cluster/record.ts';
+import { type ClusterRecord, identityOf, isDeployed, isFromPreviousCluster } from '../../cluster/record.ts';
 import { type Difference, diffSpecs } from '../../cluster/spec-differences.ts';
 import { defaultHardening } from '../../components/chosen.ts';
 import { findMount } from '../../cluster/facts/find-mount.ts';
@@ -237,6 +237,9 @@ function findBlockers(
 ): Problem[] {
   const { cluster, record } = observedCluster;
   if (backup.cluster !== cluster) return [problem('restore.other-cluster', { found: backup.cluster, expected: cluster })];
+  // the restore would delete the Node objects by which the deployment knows that its joins have succeeded
+  if (!isDeployed(record))
+    return [problem('cluster.not-now', { operation: 'restore', state: 'begun', en: 'Restore', zh: '恢复' })];
   const immutableChanges = findImmutableChanges(backup, record);
   if (immutableChanges.length > 0) return [problem('restore.other-settings', { paths: immutableChanges })];
   if (masters.length === 0) return [problem('restore.no-master', {})];
