@@ -245,7 +245,8 @@ export async function followAdvice(trial: Trial, firstAdvice: readonly Advice[])
     if (option.prepare && !prepared.includes(key)) tried.clear();
     if (option.prepare) prepared.push(key);
     const ended = await trial.run(option.args);
-    if (ended.status === 0 && !succeeded.includes(key)) tried.clear();
+    // a second rotation has the same phases as the first
+    if (ended.status === 0 && (!succeeded.includes(key) || option.args[1] === 'rotate-ca')) tried.clear();
     if (ended.status === 0) succeeded.push(key);
     tried.set(key, ended.status === 0 ? 'succeeds' : listCodes(ended).join(' '));
     // what was begun may have stopped etcd for good; the verdict excuses no lost write for a skipped backup

@@ -27,7 +27,7 @@ import type { Workspace } from '../../workspace/workspace.ts';
 import { keyFingerprint } from './encryption-key.ts';
 
 /** The cluster and the options for its certificates. */
-export interface PkiContext {
+export interface PkiContext extends Pick<DesiredPki, 'isNewCluster'> {
   readonly workspace: Workspace;
   readonly site: Site;
   /** Provides the key of the company's CA, if it has to sign the cluster's CAs. */
@@ -93,10 +93,15 @@ export const reissueForChangedSans = (
   return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, buildDesiredPki(context, leaves, now), now, signal);
 };
 
-function buildDesiredPki({ site, secrets: readSecret, keys }: PkiContext, leaves: DesiredPki['leaves'], now: Date): DesiredPki {
+function buildDesiredPki(
+  { site, secrets: readSecret, keys, isNewCluster = false }: PkiContext,
+  leaves: DesiredPki['leaves'],
+  now: Date,
+): DesiredPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
+    isNewCluster,
     clusterName: spec.name,
     endpoint: externalApiUrl(spec),
     leaves,

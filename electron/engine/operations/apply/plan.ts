@@ -195,7 +195,8 @@ export async function prepareDeployment(
   refuseUnsafeRecordChange(recordTransition, deferredForUnreachable(site), observation.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await readEncryptionKey(site, fleet, signal) : undefined;
-  const pkiContext = { workspace, site, secrets: options.secrets, keyInUse, keys };
+  const isNewCluster = state.kind === 'absent' && storedRecord === undefined;
+  const pkiContext = { workspace, site, secrets: options.secrets, keyInUse, keys, isNewCluster };
   const storedPki = await ensureClusterPki(pkiContext, now(), signal);
   const reissuedPki = await reissueForChangedSans(storedPki, pkiContext, now(), signal);
   const pki = hasRepair ? await ensureRepairCertificates(repair, reissuedPki, signal) : reissuedPki;

@@ -160,6 +160,15 @@ describe('a damaged CA is reported and never replaced', () => {
     expect(await problemOf(missingLeaf)).toEqual(['pki.authority-unusable', 'pki.etcd-ca.crt', 'incomplete']);
   });
 
+  test('an etcd CA without its key is replaced for a new cluster, with its leaves and nothing else', async () => {
+    const forNewCluster = { ...wanted, isNewCluster: true };
+    const keyless = { ...pki, secrets: without(pki.secrets, 'pki.etcd-ca.key') };
+    const changed = changes(keyless, await ensurePki(keyless, forNewCluster, now));
+    expect(changed).toEqual(expect.arrayContaining(['pki.etcd-ca.crt', 'pki.etcd-ca.key', 'pki.etcd.client.crt']));
+    expect(changed.filter((name) => !name.includes('etcd'))).toEqual([]);
+    expect(changes(pki, await ensurePki(pki, forNewCluster, now))).toEqual([]);
+  });
+
   test('when its key does not match', async () => {
     const swap = (name: string) => ({ ...pki, secrets: { ...pki.secrets, [name]: pki.secrets['pki.admin.key'] ?? '' } });
     expect(await problemOf(swap('pki.etcd-ca.key'))).toEqual(['pki.authority-unusable', 'pki.etcd-ca.crt', 'mismatch']);

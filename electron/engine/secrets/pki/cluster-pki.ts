@@ -32,6 +32,8 @@ export type ClusterPki = z.infer<typeof clusterPki>;
 
 /** The desired state of a cluster's PKI. */
 export interface DesiredPki {
+  /** No cluster exists yet, so an etcd CA whose key only another copy of the workspace has can be replaced. */
+  readonly isNewCluster?: boolean;
   readonly clusterName: string;
   /** The API's URL, such as https://10.0.0.100:6443. */
   readonly endpoint: string;
@@ -80,7 +82,9 @@ export async function ensurePki(
   const { policy = defaultPolicy, parent } = desired;
   const saved = loadAuthorities(stored, clock);
   if (saved) requireSameParent((role) => saved[role].certificate, parent?.certificate);
-  const authorities = saved ?? (await createAuthorities(clock, policy, await parent?.read()));
+  const create = async () => createAuthorities(clock, policy, await parent?.read());
+  const known = saved ?? (await create());
+  const authorities = desired.isNewCluster && known.etcd.key === undefined ? { ...known, etcd: (await create()).etcd } : known;
   for (const role of ['etcd', 'kubernetes', 'front-proxy', 'serviceAccount'] as const) {
     store(authorityNames[role], authorities[role]);
   }
