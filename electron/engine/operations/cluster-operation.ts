@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
-import { identityOf, listRecordedSpecs, type NodeIdentity } from '../../../shared/cluster/record.ts';
+import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
+import type { NodeIdentity } from '../../../shared/model/identity.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import {
   type ObservedCluster,
