@@ -78,6 +78,7 @@ const optionsSchema = z.object({
   'lose-pods': flag,
   'skip-backup': flag,
   'hide-addresses': flag,
+  patches: flag,
   'power-off': flag,
   all: flag,
   'allow-unsigned': flag,

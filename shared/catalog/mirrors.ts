@@ -12,7 +12,7 @@ const aliyunHosts = ['deb.debian.org', 'security.debian.org', 'archive.ubuntu.co
 /** DaoCloud's public mirrors (DaoCloud/public-image-mirror, DaoCloud/public-binary-files-mirror), and Aliyun's of OS packages. */
 const rules = [
   'registry.k8s.io=k8s.m.daocloud.io',
-  ...['docker', 'ghcr', 'quay'].map((name) => `${name}.io=${name}.m.daocloud.io`),
+  ...['docker', 'ghcr', 'nvcr', 'quay'].map((name) => `${name}.io=${name}.m.daocloud.io`),
   ...daoCloudHosts.map((host) => `${host}=files.m.daocloud.io/${host}`),
   ...aliyunHosts.map((host) => `${host}=${aliyun}`),
   `archive.debian.org=${aliyun}/debian-archive`,

@@ -40,6 +40,11 @@ export const catalogData = z.strictObject({
     traefik: version,
     gatewayApi: version,
     prometheus: version,
+    alertmanager: version,
+    nodeExporter: version,
+    velero: version,
+    veleroS3: version,
+    nvidia: version,
   }),
 });
 

@@ -7,3 +7,6 @@ export { nfs } from './application/nfs/definition.ts';
 export { metricsServer as 'metrics-server' } from './application/metrics-server/definition.ts';
 export { gateway } from './application/gateway/definition.ts';
 export { monitoring } from './application/monitoring/definition.ts';
+export { alerts } from './application/alerts/definition.ts';
+export { velero } from './application/velero/definition.ts';
+export { nvidia } from './application/nvidia/definition.ts';

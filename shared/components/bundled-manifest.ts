@@ -1,3 +1,4 @@
+import { isScriptName } from '../model/scalars.ts';
 import { z } from 'zod';
 import { normalizeImageName, findImageMentions } from '../bundle/image-mentions.ts';
 import { type PodRequirements, findPodRequirements, withoutDigest, workload } from '../bundle/pods.ts';
@@ -162,7 +163,9 @@ const incompatibleManifestError = (file: string, missing: string) =>
 
 /** @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit` */
 function loadManifest({ parts }: BundleManifest, file: string): { readonly objects: Objects; readonly pods: PodRequirements } {
-  const files = parts.filter((part) => part.kind === 'file').filter((part) => part.text !== undefined);
+  const files = parts
+    .filter((part) => part.kind === 'file')
+    .filter(({ name, text }) => text !== undefined && !isScriptName(name));
   const part = files.find(({ name }) => name === file);
   if (part?.text === undefined) throw missingManifestError(file, files);
   const cached = parseCache.get(part);

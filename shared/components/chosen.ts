@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ApplicationPart } from './application/application.ts';
+import type { ApplicationPart, ApplicationSecret } from './application/application.ts';
 import * as applications from './applications.ts';
 import type { Component, ComponentImage } from './component.ts';
 import type { EndpointPart } from './endpoint/endpoint.ts';
@@ -86,9 +86,10 @@ export const registryChoices = choices<(typeof registries)[RegistryId]>(registri
 export const runtimeChoices = choices<(typeof runtimes)[keyof typeof runtimes]>(runtimes);
 const applicationChoices = choices<(typeof applications)[keyof typeof applications]>(applications);
 /** The optional add-ons: applications that are downloaded from their upstream projects when a bundle is built. */
-export const addOnChoices = applicationChoices.flatMap(({ id, name, images, addOn }) =>
-  addOn ? [{ id, name, images, ...addOn }] : [],
-);
+export const addOnChoices = applicationChoices.flatMap(({ addOn, ...choice }) => (addOn ? [{ ...choice, ...addOn }] : []));
+/** The secrets that an application needs with these settings, of a spec or of a form. */
+export const listApplicationSecrets = (settings: Readonly<Record<string, unknown>>): readonly ApplicationSecret[] =>
+  addOnChoices.find(({ id }) => id === settings['kind'])?.secrets?.filter(({ isNeeded }) => isNeeded(settings)) ?? [];
 /** The component with that name, or the default. */
 export const findChoice = <C extends Component>(choices: readonly [C, ...C[]], id: string | undefined): C =>
   choices.find((one) => one.id === id) ?? choices[0];

@@ -2,6 +2,19 @@ import { resolveNetwork } from '../components/chosen.ts';
 import { hostText } from '../model/host-text.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
+/** A claim that is bound to a volume. */
+export interface BoundClaim {
+  readonly uid: string;
+  /** `NAMESPACE/NAME`. */
+  readonly name: string;
+}
+
+/** The field of a PersistentVolume that `parseBoundClaim` reads. */
+const claimField = '{.spec.claimRef.uid} {.spec.claimRef.namespace} {.spec.claimRef.name}';
+
+const parseBoundClaim = ([uid, namespace, name]: readonly string[]): BoundClaim[] =>
+  uid === undefined || namespace === undefined || name === undefined ? [] : [{ uid, name: `${namespace}/${name}` }];
+
 export interface SystemPod {
   readonly namespace: string;
   readonly name: string;
@@ -26,6 +39,7 @@ export interface Workloads {
   readonly leases?: ReadonlyMap<string, number>;
   /** The APIServices that are not Available. */
   readonly unavailableApis?: readonly string[];
+  readonly claims?: readonly BoundClaim[];
 }
 
 const fields = [
@@ -39,7 +53,7 @@ const fields = [
   '{.status.conditions[?(@.status=="True")].type}',
   '{.status.initContainerStatuses[*].state.waiting.reason} {.status.containerStatuses[*].state.waiting.reason}',
   // each kind has only one of these
-  `{.spec.template.spec.serviceAccountName}{.spec.renewTime}{.spec.taints[?(@.effect=="NoSchedule")].key} {.spec.taints[?(@.effect=="NoExecute")].key}`,
+  `{.spec.template.spec.serviceAccountName}{.spec.renewTime}{.spec.taints[?(@.effect=="NoSchedule")].key} {.spec.taints[?(@.effect=="NoExecute")].key}${claimField}`,
   '{.status.conditions[?(@.status=="False")].type}',
   // last, because it is free text
   '{.status.conditions[?(@.type=="Ready")].message}',
@@ -51,7 +65,14 @@ export const networkNamespace = ({ network }: ClusterSpec): string =>
 
 /** kubectl's arguments, one list for each namespace. The namespaces of user workloads are never queried. */
 export const workloadQueries = (spec: ClusterSpec): string[][] => [
-  ['--namespace', 'kube-system', 'get', 'pods,deployments,daemonsets,services,leases,nodes,apiservices', '-o', output],
+  [
+    '--namespace',
+    'kube-system',
+    'get',
+    'pods,deployments,daemonsets,services,leases,nodes,apiservices,persistentvolumes',
+    '-o',
+    output,
+  ],
   ...resolveNetwork(spec.network.plugin).namespaces.map((one) => ['--namespace', one, 'get', 'pods,daemonsets', '-o', output]),
 ];
 
@@ -64,6 +85,7 @@ export function parseSystemWorkloads(answer: string): Workloads {
   const nodes = new Map<string, { conditions: string[]; message: string; taints: string[] }>();
   const [accounts, leases] = [new Map<string, string>(), new Map<string, number>()];
   const unavailableApis: string[] = [];
+  const claims: BoundClaim[] = [];
   for (const line of answer.split('\n')) {
     const [
       kind = '',
@@ -87,13 +109,14 @@ export function parseSystemWorkloads(answer: string): Workloads {
       nodes.set(name, { conditions: conditions.slice(0, 20), message: hostText().parse(message), taints: words });
     else if (kind === 'Lease') leases.set(name, Date.parse(words[0] ?? ''));
     else if (kind === 'APIService') unavailableApis.push(...(falseConditions.includes('Available') ? [name] : []));
+    else if (kind === 'PersistentVolume') claims.push(...(phase === 'Bound' ? parseBoundClaim(words) : []));
     else if (kind !== 'Pod') {
       objects.set(`${kind.toLowerCase()}/${name}`, /^\d{1,6}$/.test(replicas) ? Number(replicas) : undefined);
       accounts.set(`${kind.toLowerCase()}/${name}`, words[0] ?? '');
     } else if (deleted === '' && phase !== 'Succeeded' && phase !== 'Failed' && isName(namespace))
       pods.push({ namespace, name, node: isName(node) ? node : '', isReady: conditions.includes('Ready'), reason });
   }
-  return { pods, objects, nodes, accounts, leases, unavailableApis: unavailableApis.slice(0, 20) };
+  return { pods, objects, nodes, accounts, leases, claims, unavailableApis: unavailableApis.slice(0, 20) };
 }
 
 /** The pods of a DaemonSet or a Deployment, by the names that their controllers give them. */

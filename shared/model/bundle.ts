@@ -70,7 +70,7 @@ export const filePart = z.strictObject({
   kind: z.literal('file'),
   name: partName,
   arch: z.literal('any'),
-  /** The content, if the file is a Kubernetes manifest: a spec can reference it, and the planner reads it. */
+  /** The content, if the file is a Kubernetes manifest or a script: a spec can reference it, and the planner reads it. */
   text: z.string().max(maxManifestLength).optional(),
   ...blob,
   ...origin,

@@ -17,7 +17,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-handed-over': 1, // a workspace's handover marker
   'barque-health': 1,
   'barque-intent': 1, // a deployment request of earlier releases
-  'barque-inventory': 1,
+  'barque-inventory': 2,
   'barque-keys': 1, // records of key handovers and erasures
   'barque-making': 3, // a bundle build
   'barque-node-identity': 1,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from './limits.ts';
-import { arch, packageChoice, semver } from './scalars.ts';
+import { arch, packageChoice, packageName, packageVersion, semver } from './scalars.ts';
 
 const text = z.string().max(256);
 
@@ -19,12 +19,18 @@ export type InventoryHost = z.infer<typeof inventoryHost>;
  * `barque bundle build --for` reads it on a machine with internet access.
  */
 export const inventory = z.strictObject({
-  schema: z.literal('barque-inventory/v1'),
+  /** v2 has `installed`. */
+  schema: z.enum(['barque-inventory/v1', 'barque-inventory/v2']),
   kubernetes: semver,
   /** The CNI plugin in the spec. */
   network: z.string().regex(/^[a-z][a-z0-9-]{0,31}$/),
   /** OS packages that the spec requests. */
   packages: z.array(packageChoice).max(1000).default([]),
   hosts: z.array(inventoryHost).min(1).max(limits.nodes),
+  /** The distinct lists of packages on the hosts, with their versions. The bundle is then one of patches. */
+  installed: z
+    .array(z.strictObject({ system: text, arch: text, packages: z.record(packageName, packageVersion) }))
+    .max(limits.nodes)
+    .optional(),
 });
 export type Inventory = z.infer<typeof inventory>;

@@ -28,6 +28,7 @@ export const barqueFiles = {
   run: '/run/barque',
   manifests: '/etc/barque/manifests',
   units: '/etc/systemd/system',
+  backupTimer: 'barque-backup.timer',
   registryUnit: 'barque-registry.service',
   /** Static pod manifests are moved here to stop their pods. */
   stoppedManifests: '/etc/kubernetes',
@@ -98,6 +99,9 @@ export const layout = {
  * either may start while the other is unfinished.
  */
 export const stoppedManifestPath = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
+
+/** Where an etcd member serves its metrics, in either topology. */
+export const etcdMetricsUrl = 'http://127.0.0.1:2381';
 
 /** The path of a unit file that Barque writes. */
 export const unitPath = (unit: string): string => `${layout.units}/${unit}`;

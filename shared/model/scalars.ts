@@ -76,10 +76,14 @@ export const repositoryPath = z
 export const packageChoice = z
   .string(withFormat('packageChoice'))
   .regex(/^([a-z][a-z0-9.-]{0,62}\/)?[A-Za-z0-9][A-Za-z0-9._+~-]{0,127}$/, withFormat('packageChoice'));
+export const packageName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._+~-]{0,127}$/);
+export const packageVersion = z.string().regex(/^[A-Za-z0-9._+~^:-]{1,128}$/);
 /** The name of a file or a chart in a bundle. */
 export const partName = z.string(withFormat('partName')).regex(/^[A-Za-z0-9][A-Za-z0-9._+~:-]{0,254}$/, withFormat('partName'));
 /** Whether a file is a manifest of Kubernetes objects, by its name. */
 export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
+/** Whether a file is a script that a hook can run, by its name. */
+export const isScriptName = (name: string): boolean => /\.sh$/i.test(name);
 /** The name of a namespace: an RFC 1123 DNS label. */
 export const namespace = z.string(withFormat('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, withFormat('namespace'));
 /** The name of a Helm release. */

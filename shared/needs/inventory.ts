@@ -1,3 +1,4 @@
+import type { InstalledPackages } from '../bundle/packages/installed.ts';
 import type { HostFacts } from '../model/facts.ts';
 import { type Inventory, inventory, type InventoryHost } from '../model/inventory.ts';
 import { arch, type Arch } from '../model/scalars.ts';
@@ -6,8 +7,12 @@ import { problem, ProblemError } from '../problems/problem.ts';
 import { systemId } from '../catalog/systems/all.ts';
 
 /** The properties of a spec's hosts that are needed to build a bundle. */
-export const buildInventory = (spec: ClusterSpec, facts: ReadonlyMap<string, HostFacts>): Inventory => ({
-  schema: 'barque-inventory/v1',
+export const buildInventory = (
+  spec: ClusterSpec,
+  facts: ReadonlyMap<string, HostFacts>,
+  installed?: ReadonlyMap<string, InstalledPackages>,
+): Inventory => ({
+  schema: installed ? 'barque-inventory/v2' : 'barque-inventory/v1',
   kubernetes: spec.kubernetes.version,
   network: spec.network.plugin.kind,
   packages: [...spec.packages],
@@ -18,7 +23,20 @@ export const buildInventory = (spec: ClusterSpec, facts: ReadonlyMap<string, Hos
     kernel,
     cgroup,
   })),
+  ...(installed && { installed: distinctLists(facts, installed) }),
 });
+
+function distinctLists(facts: ReadonlyMap<string, HostFacts>, installed: ReadonlyMap<string, InstalledPackages>) {
+  const lists = [...facts].map(([name, host]) => {
+    const versions = [...(installed.get(name) ?? [])].map(([one, { version }]) => [one, version] as const);
+    return {
+      system: systemId(host),
+      arch: host.arch,
+      packages: Object.fromEntries(versions.sort(([a], [b]) => (a < b ? -1 : 1))),
+    };
+  });
+  return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
+}
 
 /** Serialises an inventory. */
 export const formatInventory = (value: Inventory): string => `${JSON.stringify(value, undefined, 2)}\n`;

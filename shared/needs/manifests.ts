@@ -4,11 +4,13 @@ import type { BundleManifest } from '../model/bundle.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { ipv6Networks } from '../spec/dual-stack.ts';
+import { findMissingHooks } from './hooks.ts';
 
-/** Checks the manifests and charts that a spec needs from the bundle. */
+/** Checks the manifests, charts and scripts that a spec needs from the bundle. */
 export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] => [
   ...checkCniManifest(bundle, spec),
   ...spec.applications.flatMap((one) => resolveApplication(one).findProblems(bundle)),
+  ...findMissingHooks(bundle, spec),
 ];
 
 function checkCniManifest(bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] {

@@ -2,6 +2,7 @@ import { repositoryOf } from '../bundle/find.ts';
 import { findPodRequirements } from '../bundle/pods.ts';
 import { addOnChoices, endpointChoices, networkChoices, resolveNetwork } from '../components/chosen.ts';
 import type { BundlePart } from '../model/bundle.ts';
+import { isManifestName } from '../model/scalars.ts';
 import { parseKubernetesObjects } from '../model/text/kubernetes-yaml.ts';
 import { ManifestError } from '../model/text/yaml-documents.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
@@ -20,7 +21,9 @@ export function unusedImages(
     ...all.filter(({ id }) => chosen.has(id) === isChosen).flatMap(({ images }) => images.map(({ repository }) => repository)),
     // only the manifests of other CNIs count as unused: any other manifest may be the user's own
     ...parts.flatMap((part) =>
-      part.kind === 'file' && isOtherCniManifest(part.name) !== isChosen ? manifestRepositories(part.text) : [],
+      part.kind === 'file' && isManifestName(part.name) && isOtherCniManifest(part.name) !== isChosen
+        ? manifestRepositories(part.text)
+        : [],
     ),
   ];
   const used = new Set(listRepositories(true));

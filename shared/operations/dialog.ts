@@ -17,8 +17,8 @@ type FieldName<Request> = Request extends unknown ? keyof Request & string : nev
 /** A field of the request that the dialog can set. The plan is previewed again when it changes. */
 export interface DialogField<Name extends string> {
   readonly name: Name;
-  /** A positive integer, a list of Services, or a shell command; by default a boolean. */
-  readonly kind?: 'count' | 'services' | 'command';
+  /** A positive integer, a list of Services, a shell command, or a bundle's path; by default a boolean. */
+  readonly kind?: 'count' | 'services' | 'command' | 'bundle';
   readonly label: LocalizedText;
   readonly hint?: LocalizedText;
   /** The problems that this field overrides. If set, the field is a button shown after one of them; otherwise a checkbox. */

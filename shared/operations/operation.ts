@@ -182,6 +182,8 @@ export interface Operation<Request> extends UnfinishedTraits<Request> {
   };
   /** After its success the cluster runs the versions of the request's bundle. */
   readonly installsBundle?: true;
+  /** Its bundle has only what this run needs, so the workspace does not keep it as the cluster's. */
+  readonly keepsClusterBundle?: true;
   /** After its success the cluster is down on purpose. */
   readonly shutsDown?: true;
   /** The UI passes it the unapplied configuration overrides (`merge`), since some can only be corrected by this operation. */

@@ -10,6 +10,7 @@ export { removeNodeOperation as leave } from './remove-node/definition.ts';
 export { moveOperation as move } from './move/definition.ts';
 export { moveNodesOperation as 'move-nodes' } from './move/rolling/definition.ts';
 export { maintenanceOperation as 'node-maintenance' } from './node-maintenance/definition.ts';
+export { patchOperation as patch } from './patch/definition.ts';
 export { rebootOperation as reboot } from './reboot/definition.ts';
 export { releaseOperation as release } from './adopted/definition.ts';
 export { renewOperation as renew } from './renew/definition.ts';

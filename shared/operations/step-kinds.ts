@@ -4,6 +4,7 @@ import * as preparations from '../components/preparations.ts';
 import type { Language } from '../model/language.ts';
 import * as backup from '../plan/steps/backup.ts';
 import * as core from '../plan/steps/core.ts';
+import { hooks } from '../plan/steps/hooks.ts';
 import * as etcd from '../plan/steps/etcd.ts';
 import * as lifecycle from '../plan/steps/node-lifecycle.ts';
 import * as healthChecks from '../plan/steps/health-checks.ts';
@@ -16,6 +17,7 @@ import * as adopted from '../adopt/steps.ts';
 /** The kinds of steps of all components and operations. */
 export const stepKinds: readonly StepKind[] = [
   ...Object.values(core),
+  ...Object.values(hooks),
   ...[...Object.values(preparations), ...Object.values(addOns)].map(({ step }) => step),
   ...[...endpointChoices, ...networkChoices, ...runtimeChoices, ...registryChoices].flatMap(({ steps }) => steps),
   ...Object.values(healthChecks),

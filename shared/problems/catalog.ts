@@ -1,4 +1,5 @@
 import { accessProblems } from './access.ts';
+import { addOnProblems, addOnSamples } from '../components/application/problems.ts';
 import { adoptFindings, adoptFindingSamples } from '../adopt/problems/findings.ts';
 import { adoptProblems, adoptSamples } from '../adopt/problems/refusals.ts';
 import { backupProblems, backupSamples } from '../operations/backup/problems.ts';
@@ -24,6 +25,7 @@ import { drillProblems, drillSamples } from '../operations/drill/problems.ts';
 import { maintenanceProblems, maintenanceSamples } from '../operations/planner/problems/rolling-update.ts';
 import { nodeProblems } from './node.ts';
 import { notifyProblems } from './notify.ts';
+import { patchProblems, patchSamples } from '../operations/patch/problems.ts';
 import { pkiProblems } from './pki.ts';
 import { shutdownProblems, shutdownSamples } from '../operations/shutdown/problems.ts';
 import { healthCheckProblems } from '../cluster/problems/health-checks.ts';
@@ -57,6 +59,7 @@ export const catalog = {
   ...hostHealthProblems,
   ...driftProblems,
   ...accessProblems,
+  ...addOnProblems,
   ...adoptProblems,
   ...adoptFindings,
   ...backupProblems,
@@ -83,6 +86,7 @@ export const catalog = {
   ...rollingMoveProblems,
   ...nodeProblems,
   ...notifyProblems,
+  ...patchProblems,
   ...pkiProblems,
   ...shutdownProblems,
   ...startProblems,
@@ -105,6 +109,8 @@ export const catalog = {
 
 /** The sample parameters that features declare next to their problems. */
 export const featureSamples = {
+  ...addOnSamples,
+  ...patchSamples,
   ...adoptSamples,
   ...adoptFindingSamples,
   ...backupSamples,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hooks } from './hooks.ts';
 import {
   applicationSchema,
   endpointSchema,
@@ -652,6 +653,13 @@ export const clusterSpec = z.strictObject({
     about: {
       en: 'the downtime budgets for the [failover drill](handbook/operations.md#failover-drill)',
       zh: '[故障切换测试](handbook/operations.zh-CN.md#故障切换测试)的中断上限',
+    },
+    mutability: 'operators-own',
+  }),
+  hooks: setting(hooks.optional(), {
+    about: {
+      en: 'your own scripts from the bundle, run as root on each new node: [Hooks](reference/applications.md#hooks)',
+      zh: '离线包中的自定义脚本，以 root 身份在每个新节点上执行，见 [钩子脚本](reference/applications.zh-CN.md#钩子脚本)',
     },
     mutability: 'operators-own',
   }),

@@ -11,7 +11,7 @@ import { noProxyEnvironment, pathEnvironment } from '../model/text/unit.ts';
 export const scheduledBackups = {
   script: `${layout.config}/backup-etcd`,
   service: 'barque-backup.service',
-  timer: 'barque-backup.timer',
+  timer: layout.backupTimer,
 } as const;
 
 /**

@@ -40,6 +40,16 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   ],
   smoke: [...deployment, ...shared('catalog'), ...engine('bundle/fetch')],
   stacked: deployment,
+  patch: [
+    ...rolling,
+    ...shared('operations/patch', 'operations/reboot', 'bundle/packages'),
+    ...engine('resources/packages.ts', 'resources/package-updates.ts'),
+  ],
+  'site-add-ons': [
+    ...applications,
+    ...shared('operations/planner/hooks.ts', 'health/volumes.ts'),
+    ...engine('resources/secret.ts'),
+  ],
   'deploy-equals-release': deployment,
   version: [...shared('catalog', 'templates')],
   readme: [...deployment, ...units, ...shared('catalog')],

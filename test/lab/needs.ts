@@ -29,6 +29,7 @@ const needs: readonly Need[] = [
   { what: "OpenSSH's client", for: 'nodes', package: 'openssh-client', isMet: async () => hasCommand('ssh-keygen') },
   { what: 'QEMU', for: 'vm', package: 'qemu-system-x86', isMet: async () => hasCommand('qemu-system-x86_64') },
   { what: 'mke2fs', for: 'vm', package: 'e2fsprogs', isMet: async () => hasCommand('mke2fs') },
+  { what: 'GRUB', for: 'vm', package: 'grub-pc-bin', isMet: async () => hasCommand('grub-mkimage') },
   { what: 'sfdisk', for: 'vm', package: 'fdisk', isMet: async () => hasCommand('sfdisk') },
   { what: 'QEMU for arm64', for: 'arm64', package: 'qemu-system-arm', isMet: async () => hasCommand('qemu-system-aarch64') },
   { what: "QEMU's user mode", for: 'arm64', package: 'qemu-user-static', isMet: async () => hasCommand('qemu-aarch64-static') },

@@ -120,7 +120,7 @@ describe('the scenarios of the lab', () => {
 
   test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, pairs, manual installation)', () => {
     expect(names(forRelease).join(' ')).toBe(
-      'readme readme-cluster mixed-systems selinux reboot-vm lvs lvs-members health-lvs conformance-upgraded pairs classic',
+      'readme readme-cluster mixed-systems selinux reboot-vm patch-vm lvs lvs-members health-lvs conformance-upgraded pairs classic',
     );
     expect(rotating[0]?.name).toBe('smoke');
   });

@@ -1,7 +1,16 @@
 import { z } from 'zod';
 
 /** The file systems that `rootfs/node` makes for containers, and `rootfs/vm` for virtual machines. */
-export const nodeImage = z.enum(['node', 'node-bare', 'node-debian-11', 'vm', 'vm-selinux', 'vm-testing', 'vm-arm64']);
+export const nodeImage = z.enum([
+  'node',
+  'node-bare',
+  'node-debian-11',
+  'vm',
+  'vm-unpatched',
+  'vm-selinux',
+  'vm-testing',
+  'vm-arm64',
+]);
 export type NodeImage = z.infer<typeof nodeImage>;
 export const isVmImage = (image: NodeImage | undefined): boolean => image?.startsWith('vm') ?? false;
 

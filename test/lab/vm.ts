@@ -48,6 +48,13 @@ const machineOf = ({ image }: LabNode): (typeof machines)[keyof typeof machines]
  */
 const slowClock = ' nohz=off tsc=reliable tsc_early_khz=7500000';
 
+/** Writes a GRUB that boots the newest kernel on the machine's own disk. QEMU starts it in place of a kernel. */
+async function writeBootLoader(path: string, options: string): Promise<void> {
+  await writeFile(`${path}.cfg`, `linux (hd0,gpt2)/vmlinuz ${options}\ninitrd (hd0,gpt2)/initrd.img\nboot\n`);
+  const modules = ['biosdisk', 'part_gpt', 'ext2', 'linux', 'boot'];
+  await run('grub-mkimage', ['--format=i386-pc', '--prefix=/', `--config=${path}.cfg`, `--output=${path}`, ...modules]);
+}
+
 /** Writes a machine's disk: the shared file system, with the node's own files and its addresses. */
 export async function createNode(lab: Lab, node: LabNode, tree: string): Promise<void> {
   const file = (name: string): string => nodeFile(lab, node.name, name);
@@ -70,6 +77,7 @@ export async function createNode(lab: Lab, node: LabNode, tree: string): Promise
   const boot = await readdir(join(tree, 'boot'));
   for (const name of ['vmlinuz', 'initrd.img'])
     await symlink(join(tree, 'boot', boot.find((one) => one.startsWith(`${name}-`)) ?? name), file(name));
+  if (node.image === 'vm-unpatched') await writeBootLoader(file('grub'), options);
   await writeDisk(file('disk.img'), root);
   await rm(root, { recursive: true });
 }
@@ -86,7 +94,9 @@ export async function start(lab: Lab, name: string, signal?: AbortSignal): Promi
   const qemu = [
     ...[...machineOf(node).qemu, '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
     ...['-accel', 'tcg,thread=multi,tb-size=2048', '-m', node.role === 'master' ? '6144' : '3072', '-smp', String(cpus)],
-    ...['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')],
+    ...(existsSync(file('grub'))
+      ? ['-kernel', file('grub')]
+      : ['-kernel', file('vmlinuz'), '-initrd', file('initrd.img'), '-append', await readFile(file('cmdline'), 'utf8')]),
     ...['-drive', `file=${file('disk.img')},format=raw,if=virtio,cache=unsafe`, '-device', 'virtio-rng-pci'],
     ...['-serial', `file:${file('log')}`, ...nics],
   ];

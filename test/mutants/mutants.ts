@@ -240,8 +240,8 @@ const safetyChecks: readonly Mutant[] = [
   {
     name: 'scope-not-applied',
     file: 'shared/operations/planner/plan.ts',
-    text: '    inScope(\n      site,\n      phasePlanners.flatMap((planPhase) => planPhase(site)),\n    ),\n',
-    replacement: '    phasePlanners.flatMap((planPhase) => planPhase(site)),\n',
+    text: 'inScope(site, withHooks(site, drafts))',
+    replacement: 'withHooks(site, drafts)',
     killers: ['shared/operations/planner/scope.test.ts', 'electron/engine/operations/deployment.test.ts'],
   },
   {

@@ -204,6 +204,28 @@ export const operationDefinitions: readonly CommandDefinition[] = [
   ),
   define(
     {
+      commandName: 'patch',
+      about: {
+        en: 'update OS packages from a bundle, one host at a time; reboots only where that is needed',
+        zh: '用离线包逐台更新系统软件包；仅在需要时重启',
+      },
+      oneOf: ['file', 'workspace'],
+      required: ['bundle'],
+      options: [
+        ...([...connectionOptions, 'bundle', 'allow-unsigned', 'node'] as const),
+        ...(['service', 'skip-drain', 'lose-pods', 'until', 'dry-run', 'markdown'] as const),
+      ],
+      json: ['run', 'plan'],
+      examples: ['patch -w prod.barque -b patches.barque', 'patch -w prod.barque -b patches.barque --node w1 --dry-run'],
+    },
+    operation((args, requestedAt) => {
+      const { bundle, node: nodes } = args;
+      if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
+      return { operation: 'patch', ordered: requestedAt, bundle, accepted: [], nodes, ...parseRollingOptions(args) };
+    }),
+  ),
+  define(
+    {
       commandName: 'drill',
       about: {
         en: 'run a failover drill: inject one fault at a time and measure the downtime',

@@ -381,6 +381,12 @@ export const options = define({
   'skip-backup': {
     about: { en: 'start without taking an etcd backup first', zh: '不先备份 etcd，直接开始' },
   },
+  patches: {
+    about: {
+      en: 'also list the installed packages; the bundle for this file has their updates, for `barque patch`',
+      zh: '同时列出已安装的软件包；按此文件制作的离线包包含其更新，供 `barque patch` 使用',
+    },
+  },
   'power-off': {
     about: { en: 'also power off the hosts, a minute after completion', zh: '同时关闭主机电源：停机完成一分钟后关机' },
   },
@@ -458,8 +464,8 @@ export const options = define({
     value: name,
     repeated: true,
     about: {
-      en: 'include local-path, nfs, metallb, gateway, metrics-server or monitoring; may be repeated',
-      zh: '包含 local-path、nfs、metallb、gateway、metrics-server 或 monitoring；可重复指定',
+      en: 'include local-path, nfs, metallb, gateway, metrics-server, monitoring, alerts, velero or nvidia; may be repeated',
+      zh: '包含 local-path、nfs、metallb、gateway、metrics-server、monitoring、alerts、velero 或 nvidia；可重复指定',
     },
   },
   image: {

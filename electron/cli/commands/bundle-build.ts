@@ -46,8 +46,10 @@ const messages = {
  */
 export async function build(args: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
   const msg = messages[console.language];
-  const { for: inventoryFile, alone: withoutKubernetes } = args;
+  const { for: inventoryFile } = args;
   const inventory = inventoryFile === undefined ? undefined : await readInventory(inventoryFile);
+  const installed = inventory?.installed;
+  const withoutKubernetes = args.alone || installed !== undefined;
   const {
     kubernetes = defaultVersion,
     out,
@@ -72,12 +74,13 @@ export async function build(args: BundleArguments, console: Console, signal: Abo
     alone: withoutKubernetes,
     archs: splitList(archList).map(parseArch),
     hosts: inventory?.hosts,
+    installed,
     images: args.image ?? [],
     charts: args.chart ?? [],
     files: args.file ?? [],
     registry: args.registry,
     packages: splitList(rest.package),
-    systems: resolvePackageSources(rest),
+    systems: resolvePackageSources(rest, installed !== undefined),
     mirrors: args.mirror ?? [],
     programSums: args['program-sha256'],
     logins: args.credentials === undefined ? undefined : { file: args.credentials },
@@ -138,6 +141,7 @@ function withInventoryDefaults(args: BundleArguments, inventory: Inventory | und
   const packageNames = pinKernelPackages(args.package === undefined ? packages : splitList(args.package), hosts).join(',');
   const systems = distinctSystems(hosts).join(',');
   const defaults = { kubernetes, network, arch: distinctArches(hosts).join(',') };
+  if (inventory.installed) return { ...defaults, os: systems, ...args };
   return packageNames === '' ? { ...defaults, ...args } : { ...defaults, os: systems, ...args, package: packageNames };
 }
 
@@ -159,16 +163,18 @@ function parseParallel(text: string): number {
 /** Resolves the package repositories of each system. Rejects inconsistent options. */
 function resolvePackageSources(
   args: Pick<BundleArguments, 'os' | 'package' | 'repository' | 'repository-keys' | 'iso-sha256'>,
+  isForPatches: boolean,
 ): BuildRequest['systems'] {
   const names = splitList(args.package);
   const systems = splitList(args.os);
   if (systems.length === 0 && names.length === 0) return [];
   if (systems.length === 0) throw missingArgumentError('--os SYSTEM (for --package)', '--os 系统（与 --package 一起使用）');
-  if (names.length === 0) throw missingArgumentError('--package NAME (for --os)', '--package 名称（与 --os 一起使用）');
+  if (names.length === 0 && !isForPatches)
+    throw missingArgumentError('--package NAME (for --os)', '--package 名称（与 --os 一起使用）');
   const repositoryOptions = parsePairs(args.repository ?? []);
   const keys = new Map(parsePairs(args['repository-keys'] ?? []));
   return systems.flatMap((os) => {
-    if (packagesForSystem(names, os).length === 0) return [];
+    if (packagesForSystem(names, os).length === 0 && !isForPatches) return [];
     const texts = repositoryOptions.filter(([system]) => system === os).map(([, text]) => text);
     const customRepositories = texts.map((text) => {
       const repository = parseRepositorySource(text);

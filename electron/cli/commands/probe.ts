@@ -24,7 +24,7 @@ const messages = {
 
 /** `barque probe`: writes the properties of the hosts into a file for building a bundle. Changes nothing on them. */
 export const probe: Command = async ({ arguments: args, console, signal }) => {
-  const inventory = await probeHosts(await openSession(args, console, true, signal), args.to, signal);
+  const inventory = await probeHosts(await openSession(args, console, true, signal), args.to, signal, args.patches);
   if (args.json) console.print(jsonLine({ type: 'inventory', ...inventory }));
   else
     console.print(

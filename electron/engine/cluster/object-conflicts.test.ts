@@ -20,7 +20,8 @@ const follow: Scope = {
   brokenMasters: none,
 };
 
-const addOn = (settings: object): readonly Resource[] => resolveApplication(applicationSchema.parse(settings)).resources(site);
+const addOn = (settings: object): readonly Resource[] =>
+  resolveApplication(applicationSchema.parse(settings)).resources({ ...site, clusterName: 'prod', kubeletRoot: '/k' });
 const manifest = (content: string): Resource => ({ kind: 'manifest', path: '/a.yaml', content });
 const nfs = (isDefault: boolean) => addOn({ kind: 'nfs', export: 'nas:/data', default: isDefault });
 const classManifest = (apiVersion: string, kind: string, name: string, isDefault: boolean): Resource => {

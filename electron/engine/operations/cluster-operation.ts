@@ -186,7 +186,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
       await deleteNodeCredentials(workspace, removed);
       const { spec: upgraded } = intent.recordOnSuccess(record) ?? record;
-      if (needsBundle(request) && !operation.readOnly)
+      if (needsBundle(request) && !operation.readOnly && !operation.keepsClusterBundle)
         await saveUpgraded(workspace, record.spec, upgraded, { bundle: resolve(request.bundle), accepted: [...accepted] });
       await removeNodesFromSpec(
         workspace,

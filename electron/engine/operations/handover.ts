@@ -41,7 +41,7 @@ export async function writeHandoverFiles({
   const certificates = Object.entries(pki.certificates).map(([name, pem]) => [join('certificates', name), pem] as const);
   const configuration = plan.steps.flatMap(({ host, resources }) =>
     resources.flatMap((resource) => {
-      if (!('content' in resource)) return [];
+      if (resource.kind !== 'file' && resource.kind !== 'manifest') return [];
       if (containsSecret(resource.content)) return [];
       const text = typeof resource.content === 'string' ? resource.content : undefined;
       // content with placeholders is skipped: its certificates are exported above

@@ -31,13 +31,13 @@ function annotate(content: string): { text: string; count: number } {
 }
 
 /** Prints the annotation of each object on its own line. kubectl wraps several objects in a List. */
-const template =
+export const digestTemplate =
   `{{define "digest"}}{{with .metadata.annotations}}{{index . "${digestAnnotation}"}}{{end}}{{"\\n"}}{{end}}` +
   '{{if .items}}{{range .items}}{{template "digest" .}}{{end}}{{else}}{{template "digest" .}}{{end}}';
 
 const digestQuery = ({ path }: ManifestResource, layout: HostLayout): ResourceQuery => ({
   seconds: 20,
-  argv: kubectl(layout, 'get', '-f', path, '-o', `go-template=${template}`),
+  argv: kubectl(layout, 'get', '-f', path, '-o', `go-template=${digestTemplate}`),
 });
 
 /** Reconciles a Kubernetes manifest. `probes` reads its file on the master, and `runs` kubectl to get its objects' digests. */
@@ -78,6 +78,13 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
   // check before writing the file, because an operator might use the file to delete its objects
   await assertNoConflicts(resource, context);
   await node.request([put(path, mode, Buffer.from(annotate(content).text), classifyOwnership(path))], signal);
+  await applyManifestFile(path, context);
+  return observeWithRetry(resource, current, context);
+}
+
+/** @throws {ProblemError} `manifest.refused` */
+export async function applyManifestFile(path: string, context: ResourceContext): Promise<void> {
+  const { node, signal } = context;
   // The server refuses unknown fields in any case. kubectl's validation would wait seconds for the OpenAPI documents.
   const apply = kubectl(
     context.node.layout,
@@ -90,9 +97,9 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
     path,
   );
   const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
-  return pollUntil(context, 1000, async () => {
+  await pollUntil(context, 1000, async () => {
     const [{ status, output, errors }] = await node.request([run(50, apply)], signal);
-    if (status === 0) return await observeWithRetry(resource, current, context);
+    if (status === 0) return undefined;
     const evidence = extractEvidence(`${output}\n${errors}`, 30);
     if (!transientError.test(errors) || deadline.passed)
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));

@@ -81,38 +81,20 @@ export const packages: SequentialHandler<PackagesResource> = {
  * @throws {ProblemError} `resource.package-removed`, `command.failed` with the message of the package manager
  */
 async function reconcile(resource: PackagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
-  const { node, blobs, signal } = context;
+  const { node, signal } = context;
   const { format, names, files } = resource;
   const { list, check, install, dryRun } = managers[format];
   const query = statusQuery({ format, names: files.map(({ name }) => name) });
-  const [result, packageList, pathStates] = await node.request(
-    [
-      run(query.seconds, query.argv),
-      run(60, list),
-      statPaths([originalListPath, ...files.map(({ digest }) => storePath(digest))]),
-    ],
+  const [result, packageList, [originalList]] = await node.request(
+    [run(query.seconds, query.argv), run(60, list), statPaths([originalListPath])],
     signal,
   );
-  const [originalList, ...stored] = pathStates;
   const installed = parseInstalled(result);
   const missing = files.filter(({ name }) => !installed.has(name));
-  const unsent = files.filter((file, i) => {
-    const state = stored[i];
-    return missing.includes(file) && !(state?.type === 'file' && state.digest === file.digest);
-  });
-  // other hosts may relay the files, which saves the upload
-  const delivered = await isDelivered(
-    unsent.map(({ digest }) => digest),
-    context,
-    progress,
-  );
-  const uploads = (delivered ? [] : unsent).map(({ digest, size }) =>
-    uploadBlob(digest, 'none', { size, open: () => blobs.open(digest), progress: progress.transfer(size) }),
-  );
   // Barque owns the file, so no backup copy is kept
   const saveList = originalList?.type === 'file' ? [] : [put(originalListPath, 0o600, Buffer.from(packageList.output), 'own')];
   await node.request(saveList, signal);
-  await uploadInParallel(node, uploads, signal);
+  await sendPackages(missing, context, progress);
   const packagePaths = missing.map(({ digest }) => storePath(digest));
   if (dryRun) {
     const [dryRunResult] = await node.request([run(60, dryRun(packagePaths))], signal);
@@ -131,4 +113,28 @@ async function reconcile(resource: PackagesResource, context: ResourceContext, {
     undo: 'none-needed',
   };
   await reconcileCommand(command, context);
+}
+
+/** Puts package files into the host's store, unless they are there. */
+export async function sendPackages(
+  files: readonly { readonly digest: string; readonly size: number }[],
+  context: ResourceContext,
+  progress: ReconcileState['progress'],
+): Promise<void> {
+  const { node, blobs, signal } = context;
+  const [stored] = await node.request([statPaths(files.map(({ digest }) => storePath(digest)))], signal);
+  const unsent = files.filter(({ digest }, i) => {
+    const state = stored[i];
+    return !(state?.type === 'file' && state.digest === digest);
+  });
+  // other hosts may relay the files, which saves the upload
+  const delivered = await isDelivered(
+    unsent.map(({ digest }) => digest),
+    context,
+    progress,
+  );
+  const uploads = (delivered ? [] : unsent).map(({ digest, size }) =>
+    uploadBlob(digest, 'none', { size, open: () => blobs.open(digest), progress: progress.transfer(size) }),
+  );
+  await uploadInParallel(node, uploads, signal);
 }

@@ -22,7 +22,7 @@ import {
   practiceApplication,
   practiceManifests,
 } from '../../../shared/bundle/practice/manifests.ts';
-import { practiceVersion } from '../../../shared/bundle/practice/practice.ts';
+import { practicePackages, practiceVersion } from '../../../shared/bundle/practice/practice.ts';
 import { parseKubernetesObjects } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { renameWithRetry } from '../util/durable-file.ts';
 import { versionedBinaryName, findIntermediateVersions } from '../../../shared/catalog/upgrade-path.ts';
@@ -149,6 +149,7 @@ function buildContents(kubernetes: string) {
       manifest(`${practiceApplication}.yaml`, applicationManifest(busybox)),
       buildStubChart(practiceApplication),
       ...addOnManifests,
+      ...(kubernetes === practiceKubernetes ? [] : practicePackages.map(buildStubPackage)),
     ],
   };
 }
@@ -164,6 +165,12 @@ const networkPrograms = new Set(
 function buildStubChart(name: string): { part: BundlePart; blobs: Blob[] } {
   const blob = createBlob(gzipSync(`${name} of a practice package\n`));
   return { part: { kind: 'chart', name, version: `1.0.0${practiceVersion}`, arch: 'any', ...toDescriptor(blob) }, blobs: [blob] };
+}
+
+function buildStubPackage({ name, update: version }: (typeof practicePackages)[number]): { part: BundlePart; blobs: Blob[] } {
+  const blob = createBlob(`${name} ${version}`);
+  const part = { kind: 'os-package', os: 'debian12', name, version, arch, file: `${name}.deb`, ...toDescriptor(blob) } as const;
+  return { part, blobs: [blob] };
 }
 
 /** A manifest of Kubernetes objects. */

@@ -12,6 +12,7 @@ import { backupCommands } from '../operations/backup/simulated.ts';
 import { caChangeCommands } from '../operations/ca-change/simulated.ts';
 import { defragCommands } from '../operations/defrag/simulated.ts';
 import { moveCommands } from '../operations/move/simulated.ts';
+import { patchCommands } from '../operations/patch/simulated.ts';
 import { rebootCommands } from '../operations/reboot/simulated.ts';
 import { repairCommands } from '../operations/repair/simulated.ts';
 import { shutdownCommands } from '../operations/shutdown/simulated.ts';
@@ -24,6 +25,7 @@ const operationCommands: readonly SimulatedCommand[] = [
   ...caChangeCommands,
   ...defragCommands,
   ...moveCommands,
+  ...patchCommands,
   ...rebootCommands,
   ...repairCommands,
   ...shutdownCommands,

@@ -1,6 +1,7 @@
 import { packagesForSystem } from '../../../shared/bundle/os-packages.ts';
 import { registryDownloadNames } from '../../../shared/catalog/downloads.ts';
 import type { BundleRequest } from '../../../shared/contract/bundle-builds.ts';
+import type { Inventory } from '../../../shared/model/inventory.ts';
 import type { KnownHost } from '../../../shared/needs/requirements.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { systems as knownSystems } from '../../../shared/catalog/systems/all.ts';
@@ -20,6 +21,8 @@ export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildO
   readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;
   /** The target hosts from an inventory file, which are checked against the components' requirements. */
   readonly hosts?: readonly KnownHost[] | undefined;
+  /** From the same file: the bundle gets the updates of these packages. */
+  readonly installed?: Inventory['installed'];
   readonly cache?: string | undefined;
   readonly parallel?: number | undefined;
 }
@@ -29,7 +32,20 @@ export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildO
  * @throws {ProblemError} `build.*`, `bundle.key-unusable`, `secrets.*`, an unmet requirement of a component
  */
 export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv = process.env): Promise<BuildOptions> {
-  const { hosts, systems, packages, registry, mirrors, logins, cache, parallel, split, key, ...contents } = request;
+  const {
+    hosts,
+    installed = [],
+    systems,
+    packages,
+    registry,
+    mirrors,
+    logins,
+    cache,
+    parallel,
+    split,
+    key,
+    ...contents
+  } = request;
   validateRequest(contents, hosts);
   // the first matching rule wins, so the request's mirrors come before these
   const environmentMirrors = (env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
@@ -39,9 +55,13 @@ export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv
     packages: systems.flatMap(({ system: os, repositories, keys, isoSums }) => {
       const names = packagesForSystem(packages, os);
       const sources = repositories.length > 0 ? repositories.map(parseRepository) : (knownSystems[os]?.repositories ?? []);
-      if (names.length === 0) return [];
+      const lists = installed.filter(({ system }) => system === os);
+      if (names.length + lists.length === 0) return [];
       if (sources.length === 0) throw new ProblemError(problem('build.no-repository', { system: os }));
-      return contents.archs.map((arch) => ({ os, arch, names, repositories: sources, keys, isoSums }));
+      return contents.archs.map((arch) => ({
+        ...{ os, arch, names, repositories: sources, keys, isoSums },
+        ...(lists.length > 0 && { updatesFor: lists.filter((list) => list.arch === arch).map((list) => list.packages) }),
+      }));
     }),
     mirrors: readMirrors([...mirrors, ...environmentMirrors]),
     logins: logins !== undefined && 'file' in logins ? await readCredentials(logins.file) : new Map(logins),

@@ -12,6 +12,7 @@ import { writeDurably } from '../util/durable-file.ts';
 import { openFleet } from '../hosts/fleet.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
 import { type SurveyProgressEvent, survey, surveyEach } from '../cluster/survey/survey.ts';
+import { listInstalledPackages } from '../cluster/survey/installed-packages.ts';
 import { saveSurveyedHosts } from '../workspace/seen-hosts.ts';
 import { inspectBundle } from './bundles.ts';
 import { currentDraft } from './drafts.ts';
@@ -28,10 +29,13 @@ export async function probeHosts(
   { spec, connectOptions }: ClusterAccess,
   outputPath: string | undefined,
   signal: AbortSignal,
+  withInstalled = false,
 ): Promise<Inventory> {
   const fleet = await openFleet(spec, connectOptions, signal);
   try {
-    const inventory = buildInventory(spec, await survey(spec, fleet, signal));
+    const facts = await survey(spec, fleet, signal);
+    const lists = withInstalled ? await listInstalledPackages(fleet, facts, signal) : undefined;
+    const inventory = buildInventory(spec, facts, lists);
     if (outputPath !== undefined) await writeDurably(outputPath, formatInventory(inventory), 0o644);
     return inventory;
   } finally {

@@ -73,6 +73,12 @@ export function ActionsMenu({ status }: { readonly status: ClusterStatus | undef
               {link(actions.restore, 'backups')}
               {item(actions.renew, !isShutDown, () => ({ operation: 'renew', isResume: false }))}
               {link(messages.toUpgrade, 'upgrade', whyNot('upgrade') === undefined)}
+              {item(operationButtonLabel('patch', language), isUp, (now) => ({
+                operation: 'patch',
+                ordered: now,
+                bundle: '',
+                accepted: [],
+              }))}
             </>
           )}
           <Menu.Label>{actions.trouble}</Menu.Label>

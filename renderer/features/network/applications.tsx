@@ -2,12 +2,18 @@ import { Checkbox } from '@mantine/core';
 import { localPath } from '../../../shared/components/application/local-path/definition.ts';
 import { metallb } from '../../../shared/components/application/metallb/definition.ts';
 import { nfs } from '../../../shared/components/application/nfs/definition.ts';
-import { listBundledAddOns, listBundledApplications, addOnsWithoutSettings } from '../../../shared/spec/draft/applications.ts';
+import { listBundledAddOns, listBundledApplications, generatedAddOns } from '../../../shared/spec/draft/applications.ts';
+import type { Component } from '../../../shared/components/component.ts';
+import { prefixedKey, readPrefixedValues } from '../../../shared/components/fields.ts';
+import { addOnSecrets } from '../../../shared/spec/draft/secret-names.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { networkMessages } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import type { DraftEditing } from '../nodes/field-problems.ts';
+import { useStoredSecrets } from '../../store/use-stored-secrets.ts';
+import { SecretInput } from '../nodes/secret-input.tsx';
+import { ComponentFields } from './component-fields.tsx';
 import { DraftText } from './draft-text.tsx';
 
 /** The add-ons with one setting each; `field` is its key in the draft. */
@@ -36,8 +42,8 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
   const configurableAddOns = addOns.filter(
     ({ choice, field }) => bundledAddOns.includes(choice.id) || draft[field] !== undefined,
   );
-  const simpleAddOns = addOnsWithoutSettings.filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id));
-  if (all.length + configurableAddOns.length + simpleAddOns.length === 0) return null;
+  const otherAddOns = generatedAddOns.filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id));
+  if (all.length + configurableAddOns.length + otherAddOns.length === 0) return null;
   const toggleAddOn = (id: string, isEnabled: boolean) =>
     edit((previous) => ({
       ...previous,
@@ -77,13 +83,17 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
             </div>
           );
         })}
-        {simpleAddOns.map(({ id, name }) => (
-          <Checkbox
-            key={id}
-            label={name[language]}
-            checked={draft.addOns?.includes(id) ?? false}
-            onChange={({ currentTarget: { checked } }) => toggleAddOn(id, checked)}
-          />
+        {otherAddOns.map((addOn) => (
+          <div key={addOn.id} className="stack">
+            <Checkbox
+              label={addOn.name[language]}
+              checked={draft.addOns?.includes(addOn.id) ?? false}
+              onChange={({ currentTarget: { checked } }) => toggleAddOn(addOn.id, checked)}
+            />
+            {draft.addOns?.includes(addOn.id) && Object.keys(addOn.fields).length > 0 && (
+              <AddOnSettings addOn={addOn} draft={draft} edit={edit} errors={errors} />
+            )}
+          </div>
         ))}
         {all.map((name) => (
           <Checkbox
@@ -96,5 +106,27 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
       </div>
       <p className="quiet hint">{messages.applicationsHint}</p>
     </Panel>
+  );
+}
+
+/** The settings of an add-on, from its definition. Its secrets go directly into the vault. */
+function AddOnSettings({ addOn, draft, edit, errors }: DraftEditing & { readonly addOn: Component }) {
+  const [storedSecrets, refetch] = useStoredSecrets();
+  const change = (key: string, to: string) =>
+    edit((previous) => ({ ...previous, addOnSettings: { ...previous.addOnSettings, [prefixedKey(addOn, key)]: to } }));
+  return (
+    <div className="fields pairs">
+      <ComponentFields
+        component={addOn}
+        advanced={false}
+        values={readPrefixedValues(addOn, draft.addOnSettings ?? {})}
+        errors={errors}
+        pathPrefix="addOnSettings"
+        change={change}
+      />
+      {addOnSecrets({ ...draft, addOns: [addOn.id] }).map((secret) => (
+        <SecretInput key={secret.name} secret={secret} isStored={storedSecrets?.has(secret.name) ?? false} onSaved={refetch} />
+      ))}
+    </div>
   );
 }

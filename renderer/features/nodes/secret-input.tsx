@@ -3,7 +3,7 @@ import { useState, useMemo } from 'react';
 import { secretNames, type NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
-import { useMessages } from '../../locales/language.tsx';
+import { useLanguage, useMessages } from '../../locales/language.tsx';
 import { nodesMessages } from '../../locales/nodes.ts';
 import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 
@@ -23,6 +23,7 @@ export function SecretInput({
   readonly onSaved: () => void;
 }) {
   const messages = useMessages(nodesMessages);
+  const language = useLanguage();
   const { dir } = useClusterStore().getState().summary;
   const [value, setValue] = useState('');
   const save = useAction(async (engine, signal) => {
@@ -32,7 +33,7 @@ export function SecretInput({
     onSaved();
   });
   const field = {
-    label: messages[labelKeys[secret.use]],
+    label: secret.label?.[language] ?? messages[labelKeys[secret.use]],
     value,
     placeholder: isStored ? `•••••• ${messages.stored}` : '',
     autoComplete: 'off',

@@ -57,7 +57,7 @@ export function OperationDialog({ request: initialRequest, close, children, isIn
   const [latest, setLatest] = useState<{ readonly key: string; readonly plan: OperationPlan }>();
   const [confirmation, setConfirmation] = useState('');
   const [typedWindowEnd, setWindowEnd] = useState('');
-  const isValid = dialogRequest.safeParse(request).success;
+  const isValid = dialogRequest.safeParse(request).success && !('bundle' in request && request.bundle === '');
   const key = isValid ? `${attempt} ${JSON.stringify(request)}` : '';
   // the engine's calls take the operation's request as `order`
   const preview = useStream(

@@ -2,6 +2,7 @@ import { Checkbox, NumberInput, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { limits } from '../../../shared/model/limits.ts';
 import type { DialogField } from '../../../shared/operations/dialog.ts';
+import { BrowseButton } from '../../components/path-picker.tsx';
 import { ServicesInput } from '../../components/services-input.tsx';
 import { useLanguage } from '../../locales/language.tsx';
 
@@ -19,6 +20,7 @@ export function RequestField({ field, value, onChange }: Props) {
     return <ServicesInput {...texts} value={Array.isArray(value) ? value.map(String) : []} onChange={onChange} />;
   if (field.kind === 'count') return <CountInput {...texts} value={value} onChange={onChange} />;
   if (field.kind === 'command') return <CommandInput {...texts} value={value} onChange={onChange} />;
+  if (field.kind === 'bundle') return <BundleInput {...texts} value={value} onChange={onChange} />;
   return (
     <Checkbox
       className="whole-line"
@@ -63,5 +65,26 @@ function CommandInput({ value, onChange, ...texts }: InputProps) {
       onChange={({ currentTarget }) => setTyped(currentTarget.value)}
       onBlur={() => onChange(typed.trim() || undefined)}
     />
+  );
+}
+
+function BundleInput({ value, onChange, ...texts }: InputProps) {
+  const [typed, setTyped] = useState(typeof value === 'string' ? value : '');
+  const choose = (path: string) => {
+    setTyped(path);
+    onChange(path.trim());
+  };
+  return (
+    <div className="whole-line stack">
+      <TextInput
+        {...texts}
+        value={typed}
+        onChange={({ currentTarget }) => setTyped(currentTarget.value)}
+        onBlur={() => choose(typed)}
+      />
+      <div className="buttons">
+        <BrowseButton size="xs" title={texts.label} target="bundle" onSelect={choose} />
+      </div>
+    </div>
   );
 }

@@ -318,6 +318,21 @@ export const bundleProblems = {
       remedies: ['如为 Pod 网络或附加组件，请重新制作包含它的离线包', `如为自备清单，请在制作离线包时加入文件 ${file}`],
     }),
   }),
+  'bundle.script-missing': kind<{ file: string; held: readonly string[] }>({
+    retry: false,
+    en: ({ held: bundled, file }) => ({
+      what: 'The bundle lacks a script that `hooks` names',
+      found: bundled.length > 0 ? `the bundle has ${list(bundled)}` : 'the bundle has no scripts',
+      expected: `${file}, a text file of at most 64 KiB`,
+      remedies: [`Add the file ${file} when building the bundle`],
+    }),
+    zh: ({ held: bundled, file }) => ({
+      what: '离线包缺少 `hooks` 中指定的脚本',
+      found: bundled.length > 0 ? `离线包中有 ${list(bundled, '、')}` : '离线包中没有脚本',
+      expected: `${file}，不超过 64 KiB 的文本文件`,
+      remedies: [`制作离线包时添加文件 ${file}`],
+    }),
+  }),
   // a Kubernetes manifest cannot be patched; `lacks`: the missing object or field
   'bundle.manifest-unfit': kind<{ file: string; lacks: string }>({
     retry: false,

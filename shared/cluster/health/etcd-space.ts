@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { EtcdAlarm } from '../../model/observed.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
+import { etcdMetricsUrl } from '../../model/layout.ts';
 import { parseEtcdStatus } from './etcd-status.ts';
 
 /** The database of a member. */
@@ -20,9 +21,6 @@ export function parseEtcdDatabases(output: string): EtcdDatabase[] | undefined {
     ? members.map(({ endpoint, revision, dbSize: size, alarms }) => ({ endpoint, revision, size, alarms }))
     : undefined;
 }
-
-/** Where a member serves its metrics, in either topology. */
-export const etcdMetricsUrl = 'http://127.0.0.1:2381';
 
 /**
  * Queries the local member for its quota, which etcd 3.5 exposes only as a metric. kubectl serves as the HTTP client, because

@@ -22,8 +22,10 @@ const addOnFor = (settings: object) => resolveApplication(applicationSchema.pars
 /** The applied objects, in order; `wait` stands for a wait for pods. */
 const appliedObjects = (settings: object, bundle: BundleManifest): unknown[] =>
   addOnFor(settings)
-    .resources({ bundle })
-    .flatMap((one): unknown[] => (one.kind === 'manifest' ? [...parseKubernetesObjects(one.content)] : ['wait']));
+    .resources({ bundle, clusterName: 'prod', kubeletRoot: '/data/kubelet' })
+    .flatMap((one): unknown[] =>
+      one.kind === 'manifest' ? [...parseKubernetesObjects(one.content)] : one.kind === 'secret' ? [] : ['wait'],
+    );
 
 test.each(addOnChoices.flatMap(({ manifests }) => manifests))('the catalogue has the digest of $url', ({ url }) => {
   expect(pinnedDigest(url)).toMatch(/^sha256:/);
@@ -33,6 +35,8 @@ test.each([
   { kind: 'nfs', export: 'nas.example:/data/k8s' },
   { kind: 'metrics-server' },
   { kind: 'monitoring', storageClass: 'nfs' },
+  { kind: 'alerts', webhook: 'feishu', mailTo: 'a@b.example, c@b.example', mailServer: 'b.example:587', mailUser: 'a' },
+  { kind: 'nvidia' },
 ])('renders the objects of $kind', async (settings) => {
   const objects = appliedObjects(settings, baseBundle).map((one) =>
     one === 'wait' ? { wait: true } : z.looseObject({}).parse(one),
@@ -46,6 +50,18 @@ test.each(['10.0.0.9', '10.0.0.9:data', ':/data', 'a b:/data', '10.0.0.9:/a:/b',
     expect(applicationSchema.safeParse({ kind: 'nfs', export: text }).success).toBe(false);
   },
 );
+
+test.each([
+  ['mailTo', { kind: 'alerts', webhook: 'none' }],
+  ['mailTo', { kind: 'alerts', mailServer: 'b.example:25' }],
+  ['mailServer', { kind: 'alerts', mailTo: 'a@b.example' }],
+  ['mailServer', { kind: 'alerts', mailTo: 'a@b.example', mailServer: 'b.example' }],
+  ['mailTo', { kind: 'alerts', mailTo: '{{ .Status }}@b.example', mailServer: 'b.example:25' }],
+  ['url', { kind: 'velero', url: 'https://key:secret@s3.example', bucket: 'b', accessId: 'a' }],
+  ['accessId', { kind: 'velero', url: 'https://s3.example', bucket: 'b', accessId: 'a\ncredential_process=id' }],
+])('names %s as the fault of %j', (key, settings) => {
+  expect(applicationSchema.safeParse(settings).error?.issues.map(({ path }) => path)).toEqual([[key]]);
+});
 
 test('the gateway add-on is refused without the Gateway API CRDs', () => {
   expect(addOnFor({ kind: 'gateway' }).findProblems(baseBundle)).toContainEqual(

@@ -2,12 +2,40 @@ import { z } from 'zod';
 import { findImage } from '../../bundle/find.ts';
 import { normalizeImageName } from '../../bundle/image-mentions.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
+import type { LocalizedText } from '../../model/language.ts';
 import { setting } from '../../model/setting.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { ContainerSelector } from '../../plan/resources/restarted.ts';
 import type { Choice, ComponentContext, Port, PublishedFile } from '../component.ts';
 import type { Requirements } from '../requirements.ts';
+
+export interface ApplicationContext extends Pick<ComponentContext, 'bundle' | 'podSubnetV6'> {
+  readonly clusterName: string;
+  /** The first master's. */
+  readonly kubeletRoot: string;
+}
+
+/** A node, as the checks of an application see it. */
+interface ApplicationNode {
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly storage: { readonly kubelet: string };
+  /** Those of the add-on's `probes` that exist. */
+  readonly facts: { readonly present: readonly string[] };
+}
+
+/**
+ * A value from the vault. Its name is fixed: a spec may come from a host, and could otherwise have the operator's SSH key sent to
+ * an address of its choice.
+ */
+export interface ApplicationSecret {
+  readonly name: string;
+  readonly form: 'url' | 'line';
+  readonly label: LocalizedText;
+  /** @param settings of the spec, or as they were typed into a form */
+  readonly isNeeded: (settings: Readonly<Record<string, unknown>>) => boolean;
+}
 
 /** An application's images, resources and requirements, computed from its settings. */
 export interface ApplicationPart {
@@ -16,7 +44,9 @@ export interface ApplicationPart {
   /** The reasons why it cannot be installed from this bundle. */
   readonly findProblems: (bundle: BundleManifest) => readonly Problem[];
   /** The resources on a master that apply it and wait until it runs. */
-  readonly resources: (context: Pick<ComponentContext, 'bundle' | 'podSubnetV6'>) => readonly Resource[];
+  readonly resources: (context: ApplicationContext) => readonly Resource[];
+  /** What keeps it from working on these nodes. */
+  readonly checkNodes?: (nodes: readonly ApplicationNode[]) => readonly Problem[];
   /** Its containers that use the Kubernetes API, each named like its workload. They are restarted to read a new CA. */
   readonly apiClients?: readonly Required<Omit<ContainerSelector, 'pod'>>[];
   /** The ports that it uses on every node. */
@@ -42,7 +72,13 @@ export const application = <const Id extends string, Schema extends z.ZodObject>
      * Set for an add-on that `barque bundle build --add-on` accepts: its upstream manifests and its requirements. The
      * definition's `images` are bundled too.
      */
-    readonly addOn?: { readonly manifests: readonly PublishedFile[]; readonly requires: Requirements };
+    readonly addOn?: {
+      readonly manifests: readonly PublishedFile[];
+      readonly requires: Requirements;
+      readonly secrets?: readonly ApplicationSecret[];
+      /** What preflight looks for on the hosts. */
+      readonly probes?: { readonly paths?: readonly string[]; readonly programs?: readonly string[] };
+    };
   },
 ) => definition;
 

@@ -1,6 +1,7 @@
 import { findImage } from '../../bundle/find.ts';
 import type { BundleManifest } from '../../model/bundle.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
+import type { SecretResource } from '../../plan/resources/secret.ts';
 import { applyObjects, waitForPods } from './from-manifest.ts';
 
 /**
@@ -22,6 +23,12 @@ export interface Controller {
   readonly annotations?: Readonly<Record<string, string>>;
   /** Further objects that its pods need. */
   readonly objects?: readonly object[];
+  /** Further containers, as confined as the first. */
+  readonly sidecars?: readonly object[];
+  /** The Secrets that its pods need. */
+  readonly secrets?: readonly Pick<SecretResource, 'name' | 'content'>[];
+  /** Whether other pods in its namespace use the host's files or network. */
+  readonly isPrivileged?: true;
 }
 
 const rbac = 'rbac.authorization.k8s.io';
@@ -49,11 +56,49 @@ export const controllerService = (name: string, spec: object) => ({
   spec: { selector: { app: name }, ...spec },
 });
 
+export const imageName = (bundle: BundleManifest, repository: string): string =>
+  findImage(bundle, repository)?.name ?? repository;
+
+export const namespaceObject = (name: string, isPrivileged = false): object => ({
+  ...{ apiVersion: 'v1', kind: 'Namespace' },
+  metadata: { name, ...(isPrivileged && { labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } }) },
+});
+
+/** A DaemonSet that tolerates every taint. */
+export const daemonSet = (
+  metadata: { readonly name: string; readonly namespace: string },
+  pod: object,
+  annotations: Readonly<Record<string, string>> = {},
+  labels: Readonly<Record<string, string>> = { app: metadata.name },
+): object => ({
+  ...{ apiVersion: 'apps/v1', kind: 'DaemonSet', metadata },
+  spec: {
+    selector: { matchLabels: labels },
+    updateStrategy: { rollingUpdate: { maxUnavailable: '25%' } },
+    template: { metadata: { labels, annotations }, spec: { tolerations: [{ operator: 'Exists' }], ...pod } },
+  },
+});
+
 const nobody = 65_534;
+const confined = {
+  imagePullPolicy: 'IfNotPresent',
+  securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
+};
 
 /** Applies a controller and waits until it runs. By default its pods meet the Pod Security Standard `restricted`. */
 export function deployController(bundle: BundleManifest, controller: Controller): Resource[] {
-  const { name, repository, rules, replicas, container, pod, annotations, objects = [] } = controller;
+  const {
+    name,
+    repository,
+    rules,
+    replicas,
+    container,
+    pod,
+    annotations,
+    objects = [],
+    sidecars = [],
+    secrets = [],
+  } = controller;
   const [metadata, labels, role] = [{ name, namespace: name }, { app: name }, `barque:${name}`];
   const selector = { matchLabels: labels };
   const spec = {
@@ -69,11 +114,8 @@ export function deployController(bundle: BundleManifest, controller: Controller)
       { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'ScheduleAnyway', labelSelector: selector },
     ],
     containers: [
-      {
-        ...{ name, image: findImage(bundle, repository)?.name ?? repository, imagePullPolicy: 'IfNotPresent' },
-        securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: ['ALL'] } },
-        ...container,
-      },
+      { name, image: imageName(bundle, repository), ...confined, ...container },
+      ...sidecars.map((sidecar) => ({ ...confined, ...sidecar })),
     ],
     ...pod,
   };
@@ -82,13 +124,14 @@ export function deployController(bundle: BundleManifest, controller: Controller)
   return [
     applyObjects(
       `add-on-${name}.yaml`,
-      { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+      namespaceObject(name, controller.isPrivileged),
       { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
       { apiVersion: `${rbac}/v1`, kind: 'ClusterRole', metadata: { name: role }, rules },
       roleBinding(name, role),
       ...objects,
       { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas, selector, strategy, template } },
     ),
+    ...secrets.map((one): Resource => ({ kind: 'secret', namespace: name, ...one })),
     waitForPods(name, [name]),
   ];
 }

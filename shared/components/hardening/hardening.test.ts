@@ -60,7 +60,7 @@ describe.each(Object.keys(hardenings))('a cluster with %s hardening', (hardening
 test('a strict cluster logs who read a secret, and never what is in it', () => {
   const files = hardenings.strict.masters({ minor: 34, namespaces: ['kube-system'] }).resources;
   const policy = files.flatMap((file) =>
-    'content' in file && file.path.endsWith('audit-policy.yaml') ? [formatContent(file.content)] : [],
+    file.kind === 'file' && file.path.endsWith('audit-policy.yaml') ? [formatContent(file.content)] : [],
   );
   const rule = z.looseObject({
     level: z.string(),

@@ -381,6 +381,24 @@ export const clusterHealthProblems = {
       '在配置中开启 `backup` 并应用',
     ],
   ),
+  'health.volumes-not-backed-up': finding<{ count: number; claims: readonly string[]; velero: 'installed' | 'absent' }>(
+    (p) => [
+      'Persistent volumes have no recent backup that Barque can see',
+      `Velero has not backed up ${p.count} of them in the last two days, among them ${list(p.claims)}.`,
+      'A backup of etcd has none of their files.',
+      p.velero === 'installed'
+        ? 'See `kubectl -n velero get backups`. Velero takes only volumes that a running pod mounts, and none of the type hostPath'
+        : 'Turn on the add-on `velero`, unless the site backs up its storage in another way',
+    ],
+    (p) => [
+      '未发现持久卷的近期备份',
+      `最近两天内有 ${p.count} 个卷未经 Velero 备份，包括 ${list(p.claims, '、')}。`,
+      'etcd 备份不包含卷中的文件。',
+      p.velero === 'installed'
+        ? '查看 `kubectl -n velero get backups`。Velero 只备份运行中的 Pod 所挂载的卷，且不支持 hostPath 类型'
+        : '启用附加组件 `velero`；如果现场已用其他方式备份存储，可忽略',
+    ],
+  ),
   'health.backup-overdue': finding(
     () => [
       'A scheduled backup is overdue',

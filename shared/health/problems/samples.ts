@@ -107,6 +107,11 @@ export const healthSamples = {
   'health.few-masters': [{ masters: 1 }],
   'health.balancer-unseen': [{ address: '10.0.0.5' }], // its backends cannot be checked
   'health.backups-off': [{}],
+  'health.volumes-not-backed-up': (['absent', 'installed'] as const).map((velero) => ({
+    count: 1,
+    claims: ['shop/data-db-0'],
+    velero,
+  })),
   'health.backup-overdue': [{}],
   'health.renewal-off': [{ obstacles: [] }, { obstacles: ['strict'] }],
   'health.path-blocked': hostPathKinds.map((kind) => ({ kind, traffic: 'TCP 6443', from: ['w1', 'w2'], to: ['m2'] })),

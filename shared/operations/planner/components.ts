@@ -144,12 +144,15 @@ const applicationsStep = ({ first: firstMaster }: Site): Omit<StepDraft, 'resour
 
 /** Installs all applications in one step, because each may depend on the previous ones. */
 function applications(site: Site): StepDraft[] {
-  const { spec } = site;
+  const { spec, first } = site;
+  const context = { ...componentContext(site), clusterName: spec.name, kubeletRoot: first.storage.kubelet };
   const resources = [
     ...runtimeClasses(spec),
-    ...spec.applications.flatMap((application) => resolveApplication(application).resources(componentContext(site))),
+    ...spec.applications.flatMap((application) => resolveApplication(application).resources(context)),
   ];
-  return hasApplications(spec) ? [{ ...applicationsStep(site), resources }] : [];
+  const secrets = resources.filter(({ kind }) => kind === 'secret');
+  const membership = { dependsOn: 'always', resources: secrets } as const;
+  return hasApplications(spec) ? [{ ...applicationsStep(site), resources, ...(secrets.length > 0 && { membership }) }] : [];
 }
 
 /** The ids of these steps, for steps that wait for them. */

@@ -141,12 +141,24 @@ export const statePaths: readonly OwnedPaths[] = [
   // containerd creates this empty directory next to the binaries
   [`${parentOf(layout.bin)}/lib`, tempFilePattern],
   [parentOf(layout.bin), baseName(layout.programStore)],
-  [layout.run, 'containerd', 'nri', ...endpointNames('run'), 'stamps', 'digests', '.kube', 'reboot-pending'],
+  [
+    layout.run,
+    'containerd',
+    'nri',
+    ...endpointNames('run'),
+    'stamps',
+    'digests',
+    '.kube',
+    'reboot-pending',
+    'secret.json',
+    'patched',
+    'packages-updated',
+  ],
   [
     layout.state,
     tempFilePattern,
     ...['blobs', 'commands', 'firewall', 'proven', 'registries', 'registry', 'renewal-begun', 'restored*'],
-    ...['ca-published', 'cluster-info.yaml'],
+    ...['ca-published', 'cluster-info.yaml', 'hooks'],
     ...['secrets-rewritten', 'defrag', 'reboot', 'upgrade', 'staged', 'repair', 'discarded', 'move', baseName(layout.baseline)],
     ...[layout.applied, layout.record, layout.completed, layout.identity, layout.etcdBootstrapMarker, layout.snapshots].map(
       baseName,

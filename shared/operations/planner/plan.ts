@@ -4,6 +4,7 @@ import { certificates } from './certificates.ts';
 import { controlPlane, workers } from './control-plane.ts';
 import { etcd } from './etcd.ts';
 import { finalCleanupSteps } from './handover.ts';
+import { withHooks } from './hooks.ts';
 import { images } from './images.ts';
 import { kubeletCheckSteps } from './kubelet.ts';
 import { addOnSteps, endpoint, network } from './components.ts';
@@ -52,13 +53,8 @@ const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
 
 /** Plans the deployment of a site (the spec, the hosts' facts and the bundle). Pure: the same site always gives the same plan. */
 export function planSite(site: Site): Plan {
-  return buildPlan(
-    site,
-    inScope(
-      site,
-      phasePlanners.flatMap((planPhase) => planPhase(site)),
-    ),
-  );
+  const drafts = phasePlanners.flatMap((planPhase) => planPhase(site));
+  return buildPlan(site, inScope(site, withHooks(site, drafts)));
 }
 
 /** Builds a plan from step drafts. */

@@ -1,10 +1,10 @@
 import { drain } from '../../plan/steps/node-lifecycle.ts';
 import { type DescribeImpact, everythingKept, lostByDrain, nameNodes, sentences, targetsOf } from '../impact.ts';
-import type { RebootRequest } from './request.ts';
+import type { RebootOptions } from './request.ts';
 import { reboot } from './steps.ts';
 
 /** What a rolling reboot loses, keeps and interrupts, for its confirmation prompt. */
-export const rebootImpact: DescribeImpact<RebootRequest> = (request, plan) => {
+export const rebootImpact: DescribeImpact<RebootOptions> = (request, plan) => {
   const nodes = targetsOf(plan, reboot);
   const { en, zh } = nameNodes(nodes);
   const drains = targetsOf(plan, drain).length > 0;

@@ -1,9 +1,8 @@
-import type { CommandResource } from '../../plan/resources/command.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnToService } from '../../plan/steps/node-lifecycle.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
-import type { Planner } from '../operation.ts';
+import type { ObservedCluster, PlannedOperation, Planner } from '../operation.ts';
 import { stepIds } from '../planner/components.ts';
 import { cordonedNodeWarnings, cordonsQuery, checkDrain, drainPolicy, drainQueries, unfinishedFirst } from '../planner/drain.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
@@ -18,7 +17,8 @@ import {
 import type { StepDraft } from '../planner/step.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
-import type { RebootRequest } from './request.ts';
+import type { SiteNode } from '../../cluster/site.ts';
+import type { RebootOptions } from './request.ts';
 import * as kinds from './steps.ts';
 import { planMonitoring, servicesQuery } from '../planner/monitoring.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';
@@ -39,22 +39,43 @@ const pendingMarker = `${barqueFiles.run}/reboot-pending`;
 /** Long enough for an OS update over a slow link. */
 const commandTimeoutSeconds = 3600;
 
-const isSelected = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes.length === 0 || nodes.includes(name);
-const selectNodes = <H extends ClusterHost>({ nodes }: ClusterHosts<H>, request: RebootRequest): H[] =>
+const isSelected = ({ nodes = [] }: RebootOptions, name: string): boolean => nodes.length === 0 || nodes.includes(name);
+export const selectNodes = <H extends ClusterHost>({ nodes }: { readonly nodes: readonly H[] }, request: RebootOptions): H[] =>
   nodes.filter(({ name }) => isSelected(request, name));
 
 /** Tests whether this request has already asked the node to reboot. `ordered` is the stored name of the request's time. */
-const requestedQuery = ({ name }: ClusterHost, { ordered: requestedAt }: RebootRequest): HostQuery => ({
+const requestedQuery = ({ name }: ClusterHost, { ordered: requestedAt }: RebootOptions): HostQuery => ({
   host: name,
   argv: ['test', '-f', `${progressDirectory}/${requestedAt}`],
 });
 const pendingQuery = ({ name }: ClusterHost): HostQuery => ({ host: name, argv: ['test', '-f', pendingMarker] });
 
-export const rebootQueries = <H extends ClusterHost>(cluster: ClusterHosts<H>, request: RebootRequest): HostQuery[] => [
+export const rebootQueries = <H extends ClusterHost>(cluster: ClusterHosts<H>, request: RebootOptions): HostQuery[] => [
   cordonsQuery(cluster.first),
   ...selectNodes(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
   ...drainQueries(cluster.first, selectNodes(cluster, request)),
 ];
+
+/** What happens to a host. One with nothing to do is left out. */
+export interface HostWork {
+  readonly reboots: boolean;
+  /** It follows the drain, if there is a reboot. */
+  readonly first?: Pick<StepDraft, 'kind' | 'resources'> | undefined;
+}
+
+/** Work that another operation does as part of a rolling reboot. */
+interface RebootExtension<H> {
+  readonly workOf: (node: H) => HostWork;
+  /** Removes what that work has left on a host. */
+  readonly leftovers: readonly Resource[];
+}
+
+const plainReboot = (request: RebootOptions): RebootExtension<unknown> => {
+  const { command } = request;
+  const first =
+    command === undefined ? undefined : { kind: kinds.runCommand, resources: runOnce(request, 'before-reboot', command) };
+  return { workOf: () => ({ reboots: true, first }), leftovers: [] };
+};
 
 /**
  * Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last.
@@ -62,17 +83,20 @@ export const rebootQueries = <H extends ClusterHost>(cluster: ClusterHosts<H>, r
  */
 export function planReboot<H extends ClusterHost>(
   cluster: ClusterHosts<H>,
-  request: RebootRequest,
+  request: RebootOptions,
   resultOf: QueryResultLookup,
   lastCheck: (node: H) => Resource,
+  { workOf, leftovers }: RebootExtension<H> = plainReboot(request),
 ): Required<PlannedSteps<H>> & { readonly isResumed: boolean } {
   const cordons = resultOf(cordonsQuery(cluster.first));
-  const nodes = selectNodes(cluster, request);
-  const requested = nodes.filter((node) => resultOf(requestedQuery(node, request)).status === 0);
+  const selected = selectNodes(cluster, request);
+  const requested = selected.filter((node) => resultOf(requestedQuery(node, request)).status === 0);
+  const rebooting = selected.filter((node) => workOf(node).reboots || requested.includes(node));
+  const nodes = selected.filter((node) => workOf(node).first !== undefined || rebooting.includes(node));
   const rebooted = requested.filter((node) => resultOf(pendingQuery(node)).status === 1);
-  const drain = drainPolicy(cluster.names.length, request);
+  const drain = rebooting.length > 0 ? drainPolicy(cluster.names.length, request) : undefined;
   const drainFindings = drain
-    ? checkDrain(cluster.first, nodes, resultOf, { ...request, now: cluster.at })
+    ? checkDrain(cluster.first, rebooting, resultOf, { ...request, now: cluster.at })
     : { refused: [], warnings: [] };
   const rank = (node: H): number => Number(node.master) + roleRank(cluster, node);
   const remaining = nodes.filter((node) => !rebooted.includes(node)).sort((a, b) => rank(a) - rank(b));
@@ -88,11 +112,18 @@ export function planReboot<H extends ClusterHost>(
   const nodeSteps = rollOver(cluster, nodesInOrder, update, (node) => {
     const nodeReady = healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240);
     const healthChecks = [nodeReady, ...etcdQuorumOn(cluster, node, 240), lastCheck(node)];
-    return { ...(rebooted.includes(node) ? { releasesVip: false } : planNodeReboot(request)), healthChecks };
+    const { first: before } = workOf(node);
+    const rebootsNow = rebooting.includes(node) && !rebooted.includes(node);
+    const isDone = rebooted.includes(node);
+    return {
+      ...(rebootsNow ? planNodeReboot(request) : { releasesVip: false }),
+      ...(before && !isDone && { before }),
+      healthChecks,
+    };
   });
-  const markerCleanup = nodes.map((node): StepDraft<H> => ({
+  const markerCleanup = selected.map((node): StepDraft<H> => ({
     ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: stepIds(nodeSteps.slice(-1)) },
-    resources: [{ kind: 'absent', path: progressDirectory }],
+    resources: [{ kind: 'absent', path: progressDirectory }, ...leftovers],
   }));
   const isResumed = requested.length > 0;
   return {
@@ -105,7 +136,7 @@ export function planReboot<H extends ClusterHost>(
     warnings: [
       ...drainFindings.warnings,
       ...(drain ? cordonedNodeWarnings(cordons) : []),
-      ...(nodes.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),
+      ...(rebooting.some(({ master }) => master) ? apiOutageWarnings(cluster) : []),
     ],
     steps: [...nodeSteps, ...markerCleanup],
     cleanup: uncordonAfterFailedDrain(nodeSteps),
@@ -114,7 +145,7 @@ export function planReboot<H extends ClusterHost>(
 }
 
 /** With a spec, the system pods and the endpoint are known, so they are checked and measured too. */
-export const reboot: Planner<RebootRequest> = {
+export const reboot: Planner<RebootOptions> = {
   awaitsHosts: true,
   toleratesClusterState: () => true,
   queries: (cluster, request) => [
@@ -122,28 +153,34 @@ export const reboot: Planner<RebootRequest> = {
     unreadyPodsQuery(cluster.first),
     ...rebootQueries(hostsOf(cluster), request),
   ],
-  plan: (cluster, request, resultOf) => {
-    const { refused, warnings, steps, cleanup, isResumed } = planReboot(hostsOf(cluster), request, resultOf, (node) =>
-      nodePodsReady(cluster, node),
-    );
-    const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, resultOf);
-    const unready = findUnreadyPods(cluster, resultOf, isResumed);
-    const lastSteps = steps.filter(({ kind }) => kind === kinds.clearProgress);
-    return {
-      refused: [...refused, ...unknownServices],
-      warnings: [...warnings, ...unready.warnings],
-      steps: unready.ignoreInSteps([...steps, ...healthChecksAfter(cluster, lastSteps)]),
-      cleanup,
-      monitoring: { ...monitoring, disruptiveSteps: [kinds.prepareReboot.title] },
-      recordOnSuccess: (record) => record,
-    };
-  },
+  plan: (cluster, request, resultOf) => planRollingReboot(cluster, request, resultOf),
 };
+
+export function planRollingReboot(
+  cluster: ObservedCluster,
+  request: RebootOptions,
+  resultOf: QueryResultLookup,
+  extension?: RebootExtension<SiteNode>,
+): PlannedOperation {
+  const lastCheck = (node: SiteNode) => nodePodsReady(cluster, node);
+  const { refused, warnings, steps, cleanup, isResumed } = planReboot(hostsOf(cluster), request, resultOf, lastCheck, extension);
+  const { monitoring, refused: unknownServices } = planMonitoring(cluster, request, resultOf);
+  const unready = findUnreadyPods(cluster, resultOf, isResumed);
+  const lastSteps = steps.filter(({ kind }) => kind === kinds.clearProgress);
+  return {
+    refused: [...refused, ...unknownServices],
+    warnings: [...warnings, ...unready.warnings],
+    steps: unready.ignoreInSteps([...steps, ...healthChecksAfter(cluster, lastSteps)]),
+    cleanup,
+    monitoring: { ...monitoring, disruptiveSteps: [kinds.prepareReboot.title] },
+    recordOnSuccess: (record) => record,
+  };
+}
 
 /** A master is rebooted only while all other masters are reachable. */
 function checkReachable(
   { unreachable, masters }: Pick<ClusterHosts, 'unreachable' | 'masters'>,
-  request: RebootRequest,
+  request: RebootOptions,
 ): Problem[] {
   const rebootsMaster = masters.some(({ name }) => isSelected(request, name));
   return unreachable
@@ -151,27 +188,24 @@ function checkReachable(
     .map(({ name: host }) => problem('node.unavailable', {}, { host }));
 }
 
-function planNodeReboot({ ordered: requestedAt, command }: RebootRequest): NodeUpdate {
-  const directory: Resource = { kind: 'directory', path: progressDirectory, mode: 0o700 };
-  return {
-    releasesVip: true,
-    ...(command !== undefined && {
-      before: { kind: kinds.runCommand, resources: [directory, runOnce(command, `${progressDirectory}/${requestedAt}.ran`)] },
-    }),
-    // a non-empty list makes the rolling update check the quorum and move the etcd leader first
-    etcdChanges: [directory],
-    after: {
-      kind: kinds.reboot,
-      resources: [{ kind: 'rebooted', requested: `${progressDirectory}/${requestedAt}`, pending: pendingMarker }],
-    },
-  };
-}
+const directory: Resource = { kind: 'directory', path: progressDirectory, mode: 0o700 };
 
-const runOnce = (command: string, marker: string): CommandResource => ({
-  kind: 'command',
-  unit: 'before-reboot',
-  argv: ['sh', '-c', '"$@" && touch "$0"', marker, 'sh', '-c', command],
-  done: ['test', '-f', marker],
-  timeoutSeconds: commandTimeoutSeconds,
-  undo: 'none-needed',
+const planNodeReboot = ({ ordered: requestedAt }: RebootOptions): NodeUpdate => ({
+  releasesVip: true,
+  // a non-empty list makes the rolling update check the quorum and move the etcd leader first
+  etcdChanges: [directory],
+  after: {
+    kind: kinds.reboot,
+    resources: [{ kind: 'rebooted', requested: `${progressDirectory}/${requestedAt}`, pending: pendingMarker }],
+  },
 });
+
+/** Runs a shell command until it has succeeded once for this request. */
+export function runOnce({ ordered: requestedAt }: RebootOptions, unit: string, command: string): Resource[] {
+  const marker = `${progressDirectory}/${requestedAt}.ran`;
+  const argv = ['sh', '-c', '"$@" && touch "$0"', marker, 'sh', '-c', command];
+  return [
+    directory,
+    { kind: 'command', unit, argv, done: ['test', '-f', marker], timeoutSeconds: commandTimeoutSeconds, undo: 'none-needed' },
+  ];
+}

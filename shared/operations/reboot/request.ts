@@ -17,3 +17,5 @@ export const rebootRequest = z.object({
   ...monitorFields,
 });
 export type RebootRequest = z.infer<typeof rebootRequest>;
+/** What a rolling reboot takes of a request, also of another operation's. */
+export type RebootOptions = Omit<RebootRequest, 'operation'>;

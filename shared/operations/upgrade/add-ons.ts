@@ -129,7 +129,12 @@ export function addOnStages(site: Site, getQueryResult: QueryResultLookup): Stag
     { steps: network(site) },
     rollOut(spec.network.plugin.kind),
     { steps: reconfigureEndpoint(site, nodes, []) },
-    { steps: addOns.filter(({ kind }) => !registryStepKinds.includes(kind)) },
+    // Secrets do not depend on the bundle, and only an apply reads their values
+    {
+      steps: addOns
+        .filter(({ kind }) => !registryStepKinds.includes(kind))
+        .map((step) => ({ ...step, resources: step.resources.filter(({ kind }) => kind !== 'secret') })),
+    },
   ];
 }
 

@@ -38,3 +38,5 @@ export { sysctlConf as 'sysctl-conf' } from './sysctl-conf.ts';
 export { systemAddresses as 'system-addresses' } from './system-addresses.ts';
 export { task } from './task.ts';
 export { textBlock as 'text-block' } from './text-block.ts';
+export { secret } from './secret.ts';
+export { packageUpdates as 'package-updates' } from './package-updates.ts';

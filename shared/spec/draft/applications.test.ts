@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { buildTestBundle, buildTestSpec as fixture } from '../../../test/fixtures/site.ts';
+import { addOnChoices } from '../../components/chosen.ts';
 import { clusterSpec } from '../cluster-spec.ts';
 import { listBundledAddOns, listBundledApplications, buildApplications } from './applications.ts';
 import { specToDraft } from './from-spec.ts';
+import { findMissingNetworkSecrets } from './secret-names.ts';
 import { draftToSpec } from './to-spec.ts';
 
 const blob = { digest: `sha256:${'0'.repeat(64)}`, size: 1, arch: 'any' } as const;
@@ -63,4 +65,28 @@ test('NFS is the default StorageClass if there is no other, and add-ons without 
   expect(buildApplications({ ...typed, volumes: '' }).applications).toContainEqual(
     expect.objectContaining({ kind: 'nfs', default: false }),
   );
+});
+
+test('an add-on’s form is made from its definition: its input round-trips, has its errors, and asks for its secrets', () => {
+  const addOnSettings = {
+    alertsWebhook: 'wecom',
+    alertsMailTo: 'a@b.cn，c@b.cn',
+    alertsMailServer: 'b.cn：465',
+    alertsMailUser: 'a',
+  };
+  const typed = { ...specToDraft(fixture()), addOns: ['alerts'], addOnSettings };
+  const draft = specToDraft(clusterSpec.parse({ ...fixture(), ...buildApplications(typed) }));
+  expect(draft).toMatchObject({
+    more: '',
+    addOnSettings: { ...addOnSettings, alertsMailTo: 'a@b.cn,c@b.cn', alertsMailServer: 'b.cn:465' },
+  });
+  expect(findMissingNetworkSecrets(draft, new Set(['alerts.webhook']), true)).toMatchObject([{ name: 'alerts.mail' }]);
+  expect(draftToSpec({ ...typed, addOnSettings: { ...addOnSettings, alertsMailServer: '' } })).toMatchObject({
+    problems: [{ problem: { code: 'spec.missing' }, locations: [{ field: 'addOnSettings.mailServer' }] }],
+  });
+});
+
+test('no two add-ons have a field of the same name, by which errors find it', () => {
+  const keys = addOnChoices.flatMap(({ fields }) => Object.keys(fields));
+  expect(keys).toEqual([...new Set(keys)]);
 });

@@ -1,15 +1,16 @@
 import { findImage } from '../../bundle/find.ts';
 import type { PublishedFile } from '../../components/component.ts';
 import { addOnChoices, applicationSchema, networkChoices } from '../../components/chosen.ts';
+import { formToSettings, prefixedKey, readPrefixedValues, settingsToForm } from '../../components/fields.ts';
 import type { BundleManifest, BundlePart } from '../../model/bundle.ts';
 import type { JsonObject } from '../../model/merge.ts';
 import { isManifestName } from '../../model/scalars.ts';
 import type { ClusterSpec } from '../cluster-spec.ts';
 import type { Draft } from './draft.ts';
-import { splitEntries, normalizePathInput } from './normalize.ts';
+import { splitEntries, normalizePathInput, numberSetting, textSetting } from './normalize.ts';
 
 /** The wizard's fields for applications. `volumes` is the directory of the local-path provisioner. */
-type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPool' | 'addOns'>;
+type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPool' | 'addOns' | 'addOnSettings'>;
 
 /** CNI manifests are not applications: the CNI has its own field. */
 const cniManifestNames = new Set(networkChoices.map(({ published }) => published?.url.split('/').at(-1)));
@@ -29,21 +30,32 @@ export const listBundledAddOns = (bundle: BundleManifest): readonly string[] =>
     .filter(({ images }) => images.every(({ repository }) => findImage(bundle, repository)?.licence !== undefined))
     .map(({ id }) => id);
 
-/** The add-ons without settings, which are only enabled or disabled. */
-export const addOnsWithoutSettings = addOnChoices.filter(({ id }) => !['local-path', 'nfs', 'metallb'].includes(id));
+/** The add-ons whose form is made from their definition. The others have fields of their own in stored drafts. */
+export const generatedAddOns = addOnChoices.filter(({ id }) => !['local-path', 'nfs', 'metallb'].includes(id));
+
+/** The settings of the enabled ones, valid or not. */
+export const readAddOnSettings = ({ addOns = [], addOnSettings = {} }: Fields): JsonObject[] =>
+  generatedAddOns
+    .filter(({ id }) => addOns.includes(id))
+    .map((addOn) =>
+      formToSettings(addOn, readPrefixedValues(addOn, addOnSettings), { text: textSetting, number: numberSetting }),
+    );
 
 /** Lists the charts in a bundle, and its manifests other than those of CNIs and add-ons. */
 export const listBundledApplications = ({ parts }: BundleManifest): readonly string[] =>
   parts.flatMap((part) => {
     const isManifest =
-      part.kind === 'file' && part.text !== undefined && !cniManifestNames.has(part.name) && !isAddOnManifest(part);
+      part.kind === 'file' &&
+      part.text !== undefined &&
+      isManifestName(part.name) &&
+      !cniManifestNames.has(part.name) &&
+      !isAddOnManifest(part);
     return isManifest || part.kind === 'chart' ? [part.name] : [];
   });
 
 /** Converts a draft's applications to the spec's format. Add-ons come first, because charts and manifests may need them. */
-export function buildApplications({ volumes, nfsExport, addressPool, addOns = [], applications: names = [] }: Fields): {
-  applications?: JsonObject[];
-} {
+export function buildApplications(fields: Fields): { applications?: JsonObject[] } {
+  const { volumes, nfsExport, addressPool, applications: names = [] } = fields;
   const path = normalizePathInput(volumes ?? '');
   const applications = [
     ...(volumes === undefined ? [] : [{ kind: 'local-path', ...(path !== '' && { path }) }]),
@@ -62,7 +74,7 @@ export function buildApplications({ volumes, nfsExport, addressPool, addOns = []
     ...(addressPool === undefined
       ? []
       : [{ kind: 'metallb', addresses: splitEntries(addressPool.replace(/\s*[-–—~～－]\s*/g, '-')) }]),
-    ...addOnsWithoutSettings.flatMap(({ id }) => (addOns.includes(id) ? [{ kind: id }] : [])),
+    ...readAddOnSettings(fields),
     ...names.map((name) => (isManifestName(name) ? { kind: 'manifest', file: name } : { kind: 'chart', chart: name })),
   ];
   return applications.length === 0 ? {} : { applications };
@@ -74,14 +86,21 @@ export function applicationFields(applications: ClusterSpec['applications']): Fi
   const volumes = applications.find((one) => one.kind === 'local-path')?.path;
   const addresses = applications.find((one) => one.kind === 'metallb')?.addresses;
   const nfsExport = applications.find((one) => one.kind === 'nfs')?.export;
-  const addOns = addOnsWithoutSettings.flatMap(({ id }) => (applications.some(({ kind }) => kind === id) ? [id] : []));
+  const addOns = generatedAddOns.flatMap(({ id }) => (applications.some(({ kind }) => kind === id) ? [id] : []));
+  const formValues = generatedAddOns.flatMap((addOn) => {
+    const settings = Object.entries(applications.find(({ kind }) => kind === addOn.id) ?? {});
+    return Object.entries(settingsToForm(addOn, Object.fromEntries(settings.map(([key, value]) => [key, String(value)]))))
+      .filter(([key, text]) => text !== '' && Object.hasOwn(addOn.fields, key))
+      .map(([key, text]) => [prefixedKey(addOn, key), text] as const);
+  });
   const fields = {
     ...(addOns.length > 0 && { addOns }),
+    ...(formValues.length > 0 && { addOnSettings: Object.fromEntries(formValues) }),
     ...(nfsExport !== undefined && { nfsExport }),
     ...(names.length > 0 && { applications: names }),
     ...(volumes !== undefined && { volumes }),
     ...(addresses && { addressPool: addresses.join(', ') }),
   };
-  const roundTripped = (buildApplications(fields).applications ?? []).map((one) => applicationSchema.parse(one));
+  const roundTripped = (buildApplications(fields).applications ?? []).map((one) => applicationSchema.safeParse(one).data);
   return JSON.stringify(roundTripped) === JSON.stringify(applications) ? fields : {};
 }

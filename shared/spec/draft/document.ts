@@ -15,7 +15,8 @@ import {
   normalizePathInput,
   parseLabelList,
   parseTaintList,
-  parseIntegerInput,
+  numberSetting as number,
+  textSetting as text,
 } from './normalize.ts';
 import type { ExtraDocuments } from './field-location.ts';
 import { buildAuthSpec, buildBecomeSpec, parentCaSecrets, registrySecrets, secretScopes } from './secret-names.ts';
@@ -145,9 +146,6 @@ function convertRow(node: NodeDraft): Row {
   };
 }
 
-const text = (key: string, input: string): JsonObject => (normalizeInput(input) === '' ? {} : { [key]: normalizeInput(input) });
-const number = (key: string, input: string): JsonObject =>
-  normalizeInput(input) === '' ? {} : { [key]: parseIntegerInput(input) };
 const list = (key: string, input: string): JsonObject => (splitEntries(input).length === 0 ? {} : { [key]: splitEntries(input) });
 const nested = (key: string, inside: JsonObject): JsonObject => (Object.keys(inside).length === 0 ? {} : { [key]: inside });
 

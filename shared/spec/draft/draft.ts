@@ -174,6 +174,8 @@ const explicitFields = {
   addressPool: rawText.optional(),
   /** The other enabled add-ons. */
   addOns: z.array(rawText).max(20).optional(),
+  /** Their settings, by `prefixedKey`. */
+  addOnSettings: z.record(z.string().max(100), rawText).optional(),
   /**
    * YAML that is merged over the spec last, for settings without a field: maps are merged, lists and values replaced, null
    * deletes.

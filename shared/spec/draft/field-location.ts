@@ -4,6 +4,7 @@ import type { Json } from '../../model/scalars.ts';
 import { isObject } from '../../model/merge.ts';
 import { formFields } from '../form-fields.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
+import { generatedAddOns } from './applications.ts';
 
 /** A field of a draft (the wizard's form data): a path such as `network.podSubnet`, or a column in the table row `node`. */
 export interface FieldLocation {
@@ -46,6 +47,9 @@ const fields: PrefixTable = [
   ['applications.path', 'volumes'],
   ['applications.export', 'nfsExport'],
   ['applications.addresses', 'addressPool'],
+  ...generatedAddOns.flatMap(({ fields }) =>
+    Object.keys(fields).map((key) => [`applications.${key}`, `addOnSettings.${key}`] as const),
+  ),
 ];
 
 /** Maps paths within a node to columns of the node table. */

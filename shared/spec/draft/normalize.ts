@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../model/merge.ts';
 import type { Json } from '../../model/scalars.ts';
 
 /** Invisible characters that are copied along from documents and chats. */
@@ -59,3 +60,9 @@ export function parseTaintList(input: string): ParsedList<Json[]> {
     invalid: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
   };
 }
+
+/** A field's input as a setting; nothing if it is empty. */
+export const textSetting = (key: string, input: string): JsonObject =>
+  normalizeInput(input) === '' ? {} : { [key]: normalizeInput(input) };
+export const numberSetting = (key: string, input: string): JsonObject =>
+  normalizeInput(input) === '' ? {} : { [key]: parseIntegerInput(input) };

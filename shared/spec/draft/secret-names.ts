@@ -1,3 +1,6 @@
+import { listApplicationSecrets } from '../../components/chosen.ts';
+import type { LocalizedText } from '../../model/language.ts';
+import { readAddOnSettings } from './applications.ts';
 import type { JsonObject } from '../../model/merge.ts';
 import type { AccessDraft, BastionDraft, Draft } from './draft.ts';
 import type { FieldLocation } from './field-location.ts';
@@ -7,6 +10,8 @@ export interface NeededSecret {
   /** Its name in the vault. It does not change when rows are moved or renamed. */
   readonly name: string;
   readonly use: 'password' | 'key' | 'passphrase' | 'become';
+  /** By default its input is labelled by its use. */
+  readonly label?: LocalizedText;
   /** The field that it belongs to. */
   readonly location: FieldLocation;
 }
@@ -90,8 +95,14 @@ export function registrySecrets({ registry }: Pick<Draft, 'registry'>): readonly
   return [{ name: registry.secret ?? 'registry.password', use: 'password', location: { field: 'registry.user' } }];
 }
 
+/** The secrets of the enabled add-ons. */
+export const addOnSecrets = (draft: Draft): readonly NeededSecret[] =>
+  readAddOnSettings(draft)
+    .flatMap(listApplicationSecrets)
+    .map(({ name, label }) => ({ name, label, use: 'password', location: { field: 'addOnSettings' } }));
+
 /**
- * Finds the secrets of the network screen that are missing in the vault: the registry's password and, until the cluster is
+ * Finds the secrets of the network screen that are missing in the vault: those of the registry and the add-ons and, until the cluster is
  * running, the secrets of the company's CA. Empty while the vault's content is unknown.
  */
 export function findMissingNetworkSecrets(
@@ -100,7 +111,9 @@ export function findMissingNetworkSecrets(
   isRunning: boolean,
 ): readonly NeededSecret[] {
   if (storedNames === undefined) return [];
-  return [...registrySecrets(draft), ...(isRunning ? [] : parentCaSecrets(draft))].filter(({ name }) => !storedNames.has(name));
+  return [...registrySecrets(draft), ...addOnSecrets(draft), ...(isRunning ? [] : parentCaSecrets(draft))].filter(
+    ({ name }) => !storedNames.has(name),
+  );
 }
 
 /** Every secret that the draft needs for logging in, without duplicates. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { madeOnce, recipeKey } from '../cache.ts';
 import { run } from '../command.ts';
@@ -72,6 +72,20 @@ async function build(lab: Lab, recipe: Recipe, work: string, signal: AbortSignal
     });
   await writeFile(join(source, 'go.mod'), goMod(recipe));
   if (main) await cp(main, join(source, 'main.go'));
+  if (recipe.generated) {
+    const copy = join(source, '.module');
+    await run('cp', [
+      '-R',
+      '--no-preserve=mode',
+      await downloadModuleSource(`${recipe.module ?? ''}@v${recipe.version}`, signal),
+      copy,
+    ]);
+    for (const [path, text] of Object.entries(recipe.generated)) {
+      await mkdir(dirname(join(copy, path)), { recursive: true });
+      await writeFile(join(copy, path), text);
+    }
+    await go('mod', 'edit', `-replace=${recipe.module ?? ''}=./.module`);
+  }
   // With replaced modules the requirements have to be computed; otherwise the module's own are used.
   // -e, because the modules that only their tests need may not be served.
   if (recipe.replace) await go('mod', 'tidy', '-e');
@@ -161,7 +175,7 @@ export function programPath(programs: Kit, name: string): string {
 }
 
 /** The directory with the sources of a Go module, given as `path@version`. */
-export async function downloadModuleSource(module: string, signal: AbortSignal): Promise<string> {
+export async function downloadModuleSource(module: string, signal?: AbortSignal): Promise<string> {
   const output = await run('go', ['mod', 'download', '-json', module], { cwd: '/', signal });
   return z.object({ Dir: z.string() }).parse(JSON.parse(output)).Dir;
 }

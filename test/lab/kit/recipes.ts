@@ -15,11 +15,13 @@ export interface Recipe {
   readonly tags?: readonly string[];
   /** The programs that are test suites, built with `go test -c`. */
   readonly suites?: readonly string[];
-  /** Linked statically with the C library. */
-  readonly cgo?: boolean;
+  /** Linked with the C library; statically, unless it loads other libraries. */
+  readonly cgo?: boolean | 'dynamic';
+  /** Files that upstream's build generates and the module lacks, by their paths in it. */
+  readonly generated?: Readonly<Record<string, string>>;
   /** Variables that the linker sets. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** Modules with a different version than the module requires. */
+  /** Modules with a different version than the module requires, or another module and its version. */
   readonly replace?: Readonly<Record<string, string>>;
 }
 
@@ -197,9 +199,12 @@ export function goMod({ name, version, module, programs, replace }: Recipe): str
   const lines = [`module lab/${name}`, 'go 1.26', ...(module ? [`require ${module} v${version}`] : [])];
   // `go mod tidy` keeps the requirements of tools
   const tools = replace ? Object.values(programs).map((path) => `tool ${path}`) : [];
-  return [...lines, ...tools, ...Object.entries(replace ?? {}).map(([from, to]) => `replace ${from} => ${from} ${to}`), ''].join(
-    '\n',
-  );
+  return [
+    ...lines,
+    ...tools,
+    ...Object.entries(replace ?? {}).map(([from, to]) => `replace ${from} => ${to.includes(' ') ? to : `${from} ${to}`}`),
+    '',
+  ].join('\n');
 }
 
 /** The arguments of `go build` for one program. */
@@ -209,7 +214,7 @@ export function goBuild(
   out: string,
 ): string[] {
   const set = Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`);
-  const linker = ['-s', '-w', ...(cgo ? ['-linkmode external', '-extldflags "-static"'] : []), ...set].join(' ');
+  const linker = ['-s', '-w', ...(cgo === true ? ['-linkmode external', '-extldflags "-static"'] : []), ...set].join(' ');
   const verb = suites.includes(program) ? ['test', '-c', '-vet=off'] : ['build'];
   return [
     ...verb,
@@ -263,5 +268,40 @@ export const addOnRecipes = {
     module: 'github.com/prometheus/prometheus',
     programs: { prometheus: 'github.com/prometheus/prometheus/cmd/prometheus' },
     tags: ['remove_all_sd', 'enable_kubernetes_sd'],
+  },
+} as const satisfies Record<string, Recipe>;
+
+const velero = 'github.com/vmware-tanzu/velero';
+const published = (name: string, tag: string, module: string, programs: Readonly<Record<string, string>>): Recipe => ({
+  ...{ name, version: versionIn(tag), module },
+  programs: Object.fromEntries(Object.entries(programs).map(([program, path]) => [program, `${module}${path}`])),
+});
+
+/** The programs of the add-ons `alerts`, `velero` and `nvidia`. */
+export const siteAddOnRecipes = {
+  alertmanager: {
+    ...published('alertmanager', tags.alertmanager, 'github.com/prometheus/alertmanager', {
+      alertmanager: '/cmd/alertmanager',
+      amtool: '/cmd/amtool',
+    }),
+    generated: { 'ui/app/dist/index.html': 'built without its web pages' },
+  },
+  nodeExporter: published('node-exporter', tags.nodeExporter, 'github.com/prometheus/node_exporter', { node_exporter: '' }),
+  velero: {
+    ...published('velero', tags.velero, velero, { velero: '/cmd/velero', 'velero-restore-helper': '/cmd/velero-restore-helper' }),
+    // the fork is upstream's own choice; the version of cli-runtime that it names is not served
+    replace: {
+      'github.com/kopia/kopia': 'github.com/project-velero/kopia v0.0.0-20251230033609-d946b1e75197',
+      'k8s.io/cli-runtime': 'v0.33.3',
+    },
+  },
+  veleroS3: published('velero-s3', tags.veleroS3, `${velero}-plugin-for-aws`, {
+    'velero-plugin-for-aws': '/velero-plugin-for-aws',
+  }),
+  nvidia: {
+    ...published('nvidia', tags.nvidia, 'github.com/NVIDIA/k8s-device-plugin', {
+      'nvidia-device-plugin': '/cmd/nvidia-device-plugin',
+    }),
+    cgo: 'dynamic',
   },
 } as const satisfies Record<string, Recipe>;

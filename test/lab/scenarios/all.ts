@@ -63,6 +63,8 @@ import { secrets } from './secrets.ts';
 import type { SharingScenario } from './shared-cluster.ts';
 import { move, moveStacked } from './move.ts';
 import { moveEndpoint } from './move-rolling.ts';
+import { patch, patchVm } from './patch.ts';
+import { siteAddOns } from './add-ons/site-add-ons.ts';
 import { shutdown } from './shutdown.ts';
 import { smoke } from './smoke.ts';
 import { stacked } from './stacked.ts';
@@ -83,7 +85,7 @@ const listed: Areas<SharingScenario> = {
   'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests, deployEqualsRelease)],
   'pod network': [dualStackScenarios, ...each(calico, canal, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e)],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
-  'bundles and applications': each(bundle, registry, applications, addOns),
+  'bundles and applications': each(bundle, registry, applications, addOns, siteAddOns),
   'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),
   UI: each(wizard),
   certificates: [[renew, renewStacked], [autoRenewal, autoRenewalStacked], extendCa, rotateCa, ...each(companyCa, tenYears)],
@@ -99,7 +101,7 @@ const listed: Areas<SharingScenario> = {
   'changing a cluster': each(reconfigure, applyGuards, clusterStates),
   'power and shutdown': each(power, shutdown),
   'new addresses': [[move, moveStacked], ...each(moveEndpoint)],
-  upgrade: each(upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
+  upgrade: each(patch, upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
   'a year of operation': [lifeScenarios],
 };
 
@@ -121,6 +123,7 @@ export const forRelease: readonly SharingScenario[] = [
   mixedSystems,
   selinux,
   rebootVm,
+  patchVm,
   ...withLvs,
   healthLvs,
   conformanceUpgraded,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { hashOf, nameOf, type Prediction } from './cases.ts';
-import { invocationsOn } from './invocations.ts';
+import { findInvocation, invocationsOn } from './invocations.ts';
 import type { Matrix } from './matrix.ts';
 import { runPair, tidyUp } from './pair.ts';
 
@@ -19,6 +19,7 @@ export async function* drawChain(matrix: Matrix, length: number, seed: string): 
     try {
       const stop = choose('stop', (await matrix.survey(first, false, healthy)).stops);
       const chosen = choose('case', matrix.listCases(first, stop));
+      if (first.simulatedOnly ?? findInvocation(chosen.second).simulatedOnly) continue;
       const { second: outcome, failure } = await matrix.from(healthy, (trial) => runPair(trial, chosen));
       if (failure) assert.fail(`${nameOf(chosen)}: ${failure.kind}: ${failure.cause}`);
       if (outcome === 'refused' && chain.filter((one) => one.outcome === outcome).length >= Math.floor(length / 3)) continue;

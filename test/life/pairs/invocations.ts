@@ -26,6 +26,8 @@ export interface Invocation {
   readonly onlyAfter?: readonly string[];
   /** Whether an adopted cluster has it too, or alone. */
   readonly adopted?: 'too' | 'only';
+  /** The lab's bundles lack what it needs. */
+  readonly simulatedOnly?: true;
   /** It is no first of a pair, because a healthy cluster refuses it. */
   readonly needsUnfinished?: true;
 }
@@ -121,6 +123,12 @@ export const invocationsByOperation: Readonly<Record<RunOperation, readonly [Inv
       adopted: 'too',
       before: (trial) => trial.expectSuccess(['node', 'drain', trial.site.worker]),
       prepare: ({ site }) => ['node', 'uncordon', site.worker],
+    },
+  ],
+  patch: [
+    {
+      ...{ name: 'patch', simulatedOnly: true },
+      prepare: ({ site }) => ['patch', '-b', site.bundles.next, '--node', site.masters[0], '--node', site.worker],
     },
   ],
   reboot: [

@@ -1,3 +1,4 @@
+import { isScriptName } from '../../../../shared/model/scalars.ts';
 import type { BuildSummary } from '../../../../shared/bundle/build-summary.ts';
 import { normalizeImageName } from '../../../../shared/bundle/image-mentions.ts';
 import { parseImageReference } from '../../../../shared/bundle/reference.ts';
@@ -59,7 +60,7 @@ export async function resolveMentioned(
 }
 
 const kindOf = ({ part }: LoadedPart): 'manifest' | 'chart' | 'file' =>
-  part.kind === 'chart' ? 'chart' : part.text === undefined ? 'file' : 'manifest';
+  part.kind === 'chart' ? 'chart' : part.text === undefined || isScriptName(part.name) ? 'file' : 'manifest';
 
 /** The images of a source's pods, plus the bundled images that it mentions elsewhere. */
 const listImages = ({ images, mentions }: LoadedPart, bundled: ReadonlySet<string>): string[] => [

@@ -112,7 +112,11 @@ describe('a Kubernetes manifest added to a bundle', () => {
       doubts: [],
       images: [image('web')],
     });
-    const [applied] = resolveApplication(applicationSchema.parse({ kind: 'manifest', file: 'shop.yaml' })).resources({ bundle });
+    const [applied] = resolveApplication(applicationSchema.parse({ kind: 'manifest', file: 'shop.yaml' })).resources({
+      bundle,
+      clusterName: 'prod',
+      kubeletRoot: '/k',
+    });
     expect(applied?.kind === 'manifest' && applied.content.match(/^kind: /gm)).toHaveLength(objects);
   });
 

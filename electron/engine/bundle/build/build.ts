@@ -212,6 +212,9 @@ async function runBuild(options: BuildOptions, listener: BuildListener, signal: 
   ];
   const provided = await concurrently(tasks, parallel, (task) => task()).finally(isos.close);
   const parts = [...sources.map((source) => toBundlePart(source, bundled)), ...provided.flat()];
+  const patched = options.packages.filter(({ updatesFor }) => updatesFor).map(({ os }) => os);
+  if (patched.length > 0 && parts.length === 0)
+    throw new ProblemError(problem('patch.none-available', { systems: [...new Set(patched)] }));
 
   listener.stage('write');
   const documents = new Map(buildDocuments(kubernetes, parts, options.created));

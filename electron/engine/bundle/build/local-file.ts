@@ -16,7 +16,7 @@ import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import type { PublishedFile } from '../../../../shared/components/component.ts';
 import { decodeFile } from '../../../../shared/spec/import/decode-file.ts';
 import { chartPart, type FilePart, filePart, maxManifestLength } from '../../../../shared/model/bundle.ts';
-import { isManifestName } from '../../../../shared/model/scalars.ts';
+import { isManifestName, isScriptName } from '../../../../shared/model/scalars.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import type { KubernetesObject } from '../../../../shared/model/text/kubernetes-yaml.ts';
 import { ManifestError } from '../../../../shared/model/text/yaml-documents.ts';
@@ -50,6 +50,8 @@ interface Dependencies {
 }
 
 const chartFile = z.object({ name: z.string(), version: z.string() });
+/** A plan shows the whole of a hook's script. */
+const maxScriptBytes = 64 * 1024;
 const maxChartFileBytes = 4 * 1024 * 1024;
 
 /** Adds a local file to the bundle. @throws {ProblemError} `build.*` */
@@ -62,6 +64,11 @@ export async function loadLocalFile(path: string, cache: Cache): Promise<LoadedP
   });
   if (!part) throw unreadable(path, 'the file name has invalid characters');
   if (isManifestName(part.name)) return await parseManifestPart(part, path, cache);
+  if (isScriptName(part.name) && part.size <= maxScriptBytes) {
+    const decoded = decodeFile(await buffer(cache.read(part.digest)));
+    // a shell would take the line ends of Windows for part of each command
+    if ('text' in decoded) return plainFileSource({ ...part, text: decoded.text.replace(/\r\n?/g, '\n') }, []);
+  }
   const head = part.size > maxManifestLength ? '' : (await buffer(cache.read(part.digest))).toString('latin1', 0, 65_536);
   const isMisnamed = !head.includes('\0') && /^apiVersion: /m.test(head) && /^metadata:/m.test(head);
   // warn if the content looks like a manifest, but the file name's extension is not that of one

@@ -1,4 +1,5 @@
 import { buffer } from 'node:stream/consumers';
+import { resolveUpdates } from '../../../../shared/bundle/packages/installed.ts';
 import { resolvePackages } from '../../../../shared/bundle/packages/resolve.ts';
 import { compareDebian, compareRpm } from '../../../../shared/bundle/packages/versions.ts';
 import { type RepositorySource, repositoryUrl } from '../../../../shared/catalog/systems/repository.ts';
@@ -20,6 +21,8 @@ export interface OsPackageRequest {
   readonly os: string;
   readonly arch: Arch;
   readonly names: readonly string[];
+  /** Hosts' packages with their versions. If set, their updates are provided instead of `names`. */
+  readonly updatesFor?: readonly Readonly<Record<string, string>>[];
   readonly repositories: readonly RepositorySource[];
   /** A file with the OpenPGP keys that sign the repositories. */
   readonly keys?: string | undefined;
@@ -48,7 +51,7 @@ type Repository = IsoRepository & { readonly components?: readonly string[] };
  * @throws {ProblemError} `build.repository-untrusted`, `build.packages-missing`, `build.iso-*`, and those of downloads
  */
 export async function providePackages(request: OsPackageRequest, deps: Dependencies): Promise<OsPackagePart[]> {
-  const { os, arch, names } = request;
+  const { os, arch, names, updatesFor } = request;
   const { cache, onBytes } = deps;
   const keys = request.keys === undefined ? [] : await readRepositoryKeys(request.keys);
   const repositories = await openRepositories(request, deps);
@@ -63,7 +66,10 @@ export async function providePackages(request: OsPackageRequest, deps: Dependenc
     for (const pkg of packages) if (pkg.arch === arch || pkg.arch === 'any') available.push({ ...pkg, origin });
   }
   const isDebian = repositories.some(({ kind }) => kind === 'deb');
-  const { packages, needs, missing } = resolvePackages(names, preferNonModular(available), isDebian ? compareDebian : compareRpm);
+  const [candidates, compare] = [preferNonModular(available), isDebian ? compareDebian : compareRpm];
+  const { packages, needs, missing } = updatesFor
+    ? resolveUpdates(updatesFor, candidates, compare)
+    : resolvePackages(names, candidates, compare);
   if (missing.length > 0) throw new ProblemError(problem('build.packages-missing', { os, missing: missing.slice(0, 50) }));
 
   const parts: OsPackagePart[] = [];

@@ -5,6 +5,7 @@ import type { Evidence } from '../../../../shared/health/assess.ts';
 import type { ExaminedNode } from '../../../../shared/health/inspection.ts';
 import { listTrackedResources } from '../../../../shared/health/tracked.ts';
 import { workloadQueries, parseSystemWorkloads } from '../../../../shared/health/workloads.ts';
+import { volumeBackupsQuery } from '../../../../shared/health/volumes.ts';
 import { hasReplacedCni } from '../../../../shared/health/add-ons.ts';
 import { kubeletProxyQuery, pendingPodsQuery } from '../../../../shared/health/new-pods/cluster.ts';
 import { dryRunObjects, dryRunQuery, pipeScript } from '../../../../shared/health/new-pods/dry-run.ts';
@@ -24,7 +25,7 @@ import { ignoreProblems } from './ignore-problems.ts';
 import { inspectNode } from './inspect-node.ts';
 import { probePaths } from './path-probes.ts';
 
-type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers' | 'newPods' | 'paths'>;
+type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers' | 'newPods' | 'paths' | 'volumeBackups'>;
 
 /**
  * Collects what the health check needs beyond the basic `observation` of the cluster: the details of each node (`inspectNode`),
@@ -74,11 +75,14 @@ export async function examineCluster(
     if (workloads && !hasReplacedCni({ spec, nodes }) && !mayEnforcePolicies(spec, workloads)) return () => false;
     return parsePolicies((await ask(0, (master) => queryOwnServer(spec, master, policyQueries, signal))) ?? []);
   };
+  const [volumeBackups] = workloads?.claims?.length
+    ? ((await ask(1, (master) => queryOwnServer(spec, master, [volumeBackupsQuery], signal))) ?? [])
+    : [];
   // a wiped host is no node any more
   const members = nodes.filter(({ view }) => view.signs.length > 0);
   const withPods = members.filter(({ node }) => workloads?.nodes.get(node.hostname)?.conditions.includes('Ready'));
   return {
-    ...{ nodes, workloads, endpointAnswers: api?.endpointAnswers },
+    ...{ nodes, workloads, volumeBackups, endpointAnswers: api?.endpointAnswers },
     newPods: workloads && { at, dryRun: tried, pending, kubelet },
     paths: isSimulated ? undefined : await probePaths({ nodes: members, withPods, hosts: fleet.nodes, readPolicies }, signal),
   };

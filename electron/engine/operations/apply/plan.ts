@@ -37,6 +37,7 @@ import { recordAtDeployStart, recordAfterDeploy, loadOrDeriveRecord } from '../.
 import { retryWithoutFaultyHosts, listWorkerNames } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { liveInitialCluster } from '../../cluster/material/deferred-values.ts';
+import { readApplicationSecrets } from '../../cluster/material/application-secrets.ts';
 import { ensureNodeSshKeys } from '../../cluster/material/node-trust.ts';
 import { type Observation, observeDeployedForPreflight, observeForPreflight } from '../../cluster/observe.ts';
 import { joinIdentity } from '../../secrets/pki/identities.ts';
@@ -103,6 +104,7 @@ export async function prepareDeployment(
   await refuseIfKeysErased(workspace.dir);
   enterStage('survey'); // probes the hosts
   const registry = await readRegistryLogin(requestedSpec, options);
+  const applicationSecrets = await readApplicationSecrets(requestedSpec, options.secrets);
   const observeHosts = isDeployed(await readRecord(workspace.dir)) ? observeDeployedForPreflight : observeForPreflight;
   const [{ observation, fleet }, keys] = await whileGeneratingKeys(workspace, requestedSpec, async () => {
     const observe = (hosts: Fleet) => observeHosts(requestedSpec, hosts, signal);
@@ -200,7 +202,10 @@ export async function prepareDeployment(
   const storedPki = await ensureClusterPki(pkiContext, now(), signal);
   const reissuedPki = await reissueForChangedSans(storedPki, pkiContext, now(), signal);
   const pki = hasRepair ? await ensureRepairCertificates(repair, reissuedPki, signal) : reissuedPki;
-  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...nodeSshKeys?.secrets, ...registry?.deferredValues } };
+  const deferredPki = {
+    ...pki,
+    secrets: { ...pki.secrets, ...nodeSshKeys?.secrets, ...registry?.deferredValues, ...applicationSecrets },
+  };
   const baseContextOf = createContextFactory({ fleet, bundle }, uid, {
     pki: () => deferredPki,
     signJoinCredential: async (node) => {

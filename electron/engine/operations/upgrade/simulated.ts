@@ -1,4 +1,4 @@
-import { etcdMetricsUrl } from '../../../../shared/cluster/health/etcd-space.ts';
+import { etcdMetricsUrl } from '../../../../shared/model/layout.ts';
 import { withApiServer } from '../../simulator/kubernetes/kubectl.ts';
 import type { Call, SimulatedCommand } from '../../simulator/program/program.ts';
 import { etcdVersion } from '../../simulator/machine/versions.ts';

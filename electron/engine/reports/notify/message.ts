@@ -1,3 +1,4 @@
+import { type ChatRobot, robotMessage } from '../../../../shared/model/chat-robots.ts';
 import type { Language } from '../../../../shared/model/language.ts';
 import { explain, type Problem } from '../../../../shared/problems/problem.ts';
 import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
@@ -66,7 +67,7 @@ function runText(
   ].join('\n');
 }
 
-type Service = 'wecom' | 'dingtalk' | 'feishu' | 'json';
+type Service = ChatRobot | 'json';
 
 /** The service that a webhook belongs to, by its host; any other gets plain JSON. */
 export function detectService({ hostname }: URL): Service {
@@ -78,16 +79,8 @@ export function detectService({ hostname }: URL): Service {
 
 /** Builds the request body in the service's format. */
 export function buildWebhookBody(service: Service, text: string, notification: Notification): object {
-  switch (service) {
-    case 'wecom':
-    case 'dingtalk':
-      return { msgtype: 'text', text: { content: text } };
-    case 'feishu':
-      return { msg_type: 'text', content: { text } };
-    case 'json': {
-      if ('expiring' in notification) return { ...notification, text };
-      const { problems, ...rest } = notification;
-      return { ...rest, text, problems: problems.map(({ code, host }) => ({ code, ...(host !== undefined && { host }) })) };
-    }
-  }
+  if (service !== 'json') return robotMessage(service, text);
+  if ('expiring' in notification) return { ...notification, text };
+  const { problems, ...rest } = notification;
+  return { ...rest, text, problems: problems.map(({ code, host }) => ({ code, ...(host !== undefined && { host }) })) };
 }

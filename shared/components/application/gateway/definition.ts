@@ -60,8 +60,8 @@ export const gateway = application({
     images: () => [repository],
     apiClients: [{ namespace: name, container: name }],
     findProblems: (bundle) => crds.flatMap(({ findProblems }) => findProblems(bundle)),
-    resources: ({ bundle, podSubnetV6 }) => [
-      ...crds.flatMap(({ resources }) => resources({ bundle })),
+    resources: ({ bundle, podSubnetV6, ...context }) => [
+      ...crds.flatMap(({ resources }) => resources({ bundle, ...context })),
       ...deployController(bundle, {
         ...{ name, repository, replicas: 2 },
         rules: [

@@ -56,6 +56,8 @@ export const localPath = application({
         withMetadata('Namespace', namespace, 'labels', { 'pod-security.kubernetes.io/enforce': 'privileged' }),
         withMetadata('StorageClass', 'local-path', 'annotations', {
           'storageclass.kubernetes.io/is-default-class': `${isDefault}`,
+          // Velero cannot back up a hostPath volume, which is the default
+          defaultVolumeType: 'local',
         }),
         withData(configMapName, {
           'config.json': JSON.stringify({ nodePathMap: [{ node: 'DEFAULT_PATH_FOR_NON_LISTED_NODES', paths: [path] }] }),

@@ -1,19 +1,8 @@
 import { yaml } from '../../../model/text/yaml.ts';
+import { copyLabel, keepIf, meta, serviceAccountAuth } from '../prometheus.ts';
 
 // Sources: https://prometheus.io/docs/prometheus/latest/configuration/configuration/, .../storage/;
 // https://kubernetes.io/docs/concepts/cluster-administration/system-metrics/
-
-const serviceAccountDir = '/var/run/secrets/kubernetes.io/serviceaccount';
-const meta = (name: string) => `__meta_kubernetes_${name}`;
-const keepIf = (label: string, regex: string) => ({ source_labels: [meta(label)], regex, action: 'keep' });
-const copyLabel = (from: string, to: string) => ({ source_labels: [meta(from)], regex: '(.+)', target_label: to });
-
-/** The pod's token goes to the API servers and the kubelets only. */
-const serviceAccountAuth = (tls: object) => ({
-  scheme: 'https',
-  authorization: { credentials_file: `${serviceAccountDir}/token` },
-  tls_config: { ca_file: `${serviceAccountDir}/ca.crt`, ...tls },
-});
 
 /** Renders prometheus.yaml. @param gigabytes the size of Prometheus's data volume; a fifth stays free for compaction */
 export function prometheusConfig(gigabytes: number, verifyKubelets: boolean): string {

@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import { tags } from '../../../catalog/releases.ts';
 import { withFormat } from '../../../model/format.ts';
 import { clusterName as objectName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
 import { hashRevision } from '../../../model/text/revision.ts';
 import { application, verifyKubeletsSetting } from '../application.ts';
 import { rbacRule, readVerbs, deployController, controllerService } from '../controller.ts';
+import { prometheusImage } from '../prometheus.ts';
 import { prometheusConfig } from './config.ts';
 
 const name = 'monitoring';
-const repository = 'quay.io/prometheus/prometheus';
+const { repository } = prometheusImage;
 const port = 9090;
 const metadata = { name, namespace: name };
 
@@ -31,7 +31,7 @@ export const monitoring = application({
   }),
   name: { en: 'Monitoring (Prometheus)', zh: '监控（Prometheus）' },
   fields: {},
-  images: [{ repository, published: { tag: tags.prometheus, licence: 'Apache-2.0' } }],
+  images: [prometheusImage],
   steps: [],
   addOn: { manifests: [], requires: {} },
   resolve: ({ storageClass, gigabytes, verifyKubelets }) => {

@@ -47,7 +47,7 @@ export const nfs = application({
   },
   images: [{ repository, published: { tag: tags.nfs, licence: 'Apache-2.0' } }],
   steps: [],
-  addOn: { manifests: [], requires: {} },
+  addOn: { manifests: [], requires: {}, probes: { programs: ['mount.nfs'] } },
   resolve: (settings) => {
     const { server, path } = parseExport(settings.export);
     const variables = { PROVISIONER_NAME: provisioner, NFS_SERVER: server, NFS_PATH: path, ENABLE_LEADER_ELECTION: 'false' };

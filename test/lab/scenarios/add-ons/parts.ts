@@ -8,7 +8,9 @@ import { addOnChoices } from '../../../../shared/components/chosen.ts';
 import type { BundlePart, FilePart } from '../../../../shared/model/bundle.ts';
 import { selectPublishedImages } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
+import type { ImageContents } from '../../bundle/contents.ts';
 import { condaPrograms, buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
+import { layerTar } from '../../rootfs.ts';
 import { addOnRecipes, type Recipe } from '../../kit/recipes.ts';
 import type { BundleBlobs } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
@@ -27,6 +29,7 @@ const modules = {
   'local-path': `${localPath.module ?? ''}@${tags.localPath}`,
   metallb: `${metallb.module}@${tags.metallb}`,
   gateway: `sigs.k8s.io/gateway-api@${tags.gatewayApi}`,
+  velero: `github.com/vmware-tanzu/velero@${tags.velero}`,
 } as const;
 
 const addOn = (id: string) => addOnChoices.find((one) => one.id === id) ?? assert.fail(`no add-on ${id}`);
@@ -43,11 +46,11 @@ export async function pinnedFile(source: string, path: string): Promise<FilePart
 }
 
 /** The manifests of the add-ons, from their Go modules. */
-export async function addOnManifests({ signal }: Stage): Promise<FilePart[]> {
+export async function addOnManifests({ signal }: Stage, ids: readonly string[] = Object.keys(modules)): Promise<FilePart[]> {
   const parts: FilePart[] = [];
-  for (const [id, module] of Object.entries(modules))
+  for (const [id, module] of Object.entries(modules).filter(([one]) => ids.includes(one)))
     for (const { url } of addOn(id).manifests)
-      parts.push(await pinnedFile(url, join(await downloadModuleSource(module, signal), url.split(/\/v[\d.]+\//)[1] ?? '')));
+      parts.push(await pinnedFile(url, join(await downloadModuleSource(module, signal), url.replace(/^.*?\/v[\d.]+\//, ''))));
   return parts;
 }
 
@@ -57,7 +60,7 @@ export async function addOnParts(
   blobs: BundleBlobs,
   recipes: readonly Recipe[] = Object.values(addOnRecipes),
 ): Promise<BundlePart[]> {
-  const parts = await addOnManifests(stage);
+  const parts = await addOnManifests(stage, ['local-path', 'metallb', 'gateway']);
   for (const { text = '' } of parts) await blobs.store(Buffer.from(text));
   const conda = await condaPrograms(stage.lab, [`traefik=${traefik}`], stage.signal);
   return [...parts, ...(await addOnImages(stage, blobs, recipes, { traefik: join(conda, 'traefik') }))];
@@ -70,16 +73,17 @@ export async function addOnImages(
   recipes: readonly Recipe[],
   prebuilt: Readonly<Record<string, string>> = {},
 ): Promise<readonly BundlePart[]> {
-  const firstImageName = (id: string) => selectPublishedImages(addOn(id).images)[0]?.name ?? '';
+  const imageName = (id: string, nth = 0) => selectPublishedImages(addOn(id).images)[nth]?.name ?? '';
   const built = await buildPrograms(lab, recipes, say, signal);
   const programs = new Map([...built, ...Object.entries({ ...prebuilt, loader: await realpath(loader) })]);
   const images = Object.entries({
     'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,
     controller: `quay.io/metallb/controller:${tags.metallb}`,
     speaker: `quay.io/metallb/speaker:${tags.metallb}`,
-    'metrics-server': firstImageName('metrics-server'),
-    prometheus: firstImageName('monitoring'),
-    traefik: firstImageName('gateway'),
+    'metrics-server': imageName('metrics-server'),
+    prometheus: imageName('monitoring'),
+    node_exporter: imageName('alerts', 2),
+    traefik: imageName('gateway'),
   })
     .filter(([program]) => programs.has(program))
     .map(([program, name]) => ({
@@ -87,5 +91,23 @@ export async function addOnImages(
       layers: [{ files: { [`usr/bin/${program}`]: program, [loader.slice(1)]: 'loader' } }],
       entrypoint: [`/usr/bin/${program}`],
     }));
-  return imageParts(blobs.directory, programs, images, signal);
+  // these have their programs where upstream's images do, and need a shell's tools or the C library
+  const withBase = (
+    name: string,
+    directory: string,
+    files: readonly string[],
+    entrypoint: readonly string[] = [],
+  ): ImageContents[] => {
+    const layer = { files: Object.fromEntries(files.map((file) => [`${directory}${file}`, file])) };
+    return files.every((file) => programs.has(file)) ? [{ name, layers: [{ rootfs: 'netbase' }, layer], entrypoint }] : [];
+  };
+  const plugin = 'velero-plugin-for-aws';
+  const others = [
+    ...withBase(imageName('alerts', 1), 'bin/', ['alertmanager', 'amtool'], ['/bin/alertmanager']),
+    ...withBase(imageName('velero'), '', ['velero', 'velero-restore-helper']),
+    ...withBase(imageName('velero', 1), 'plugins/', [plugin], ['cp', `/plugins/${plugin}`, '/target/']),
+    ...withBase(imageName('nvidia'), 'usr/bin/', ['nvidia-device-plugin']),
+  ];
+  const layers = new Map([['netbase', await layerTar(lab, 'netbase', signal)] as const]);
+  return imageParts(blobs.directory, programs, [...images, ...others], signal, layers);
 }

@@ -31,6 +31,7 @@ const required: Readonly<Record<string, object>> = {
   metallb: { addresses: ['10.0.0.200-10.0.0.220'] },
   nfs: { export: '10.0.0.9:/data' },
   monitoring: { storageClass: 'nfs' },
+  velero: { url: 'https://s3.example', bucket: 'backups', accessId: 'KEY' },
 };
 const network = (plugin: object) => ({ network: { plugin } });
 const published = networkChoices.flatMap(({ id, requires, published: file }) => (file ? [{ id, requires, url: file.url }] : []));

@@ -1,0 +1,56 @@
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import type { RunEvent } from '../../../../shared/operations/run/event.ts';
+import { makePracticeBundle, practiceUpgrade } from '../../simulator/practice-bundle.ts';
+import type { Practice } from '../../simulator/practice.fixture.ts';
+import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
+import { collectProblemCodes } from '../../simulator/two-operators.fixture.ts';
+
+let practice: Practice;
+afterEach(() => practice.close());
+
+const success = { outcome: 'success', problems: [] };
+
+async function start() {
+  ({ practice } = await savedCluster(3, 1, { transport: 'SSH' }));
+  const bundle = join(practice.folder, 'patches');
+  await makePracticeBundle(bundle, practiceUpgrade);
+  const steps: string[] = [];
+  const observer = (event: RunEvent) => {
+    if (event.type === 'step-finished' && event.outcome === 'changed' && /^(drain|update-packages|reboot)\//.test(event.step))
+      steps.push(event.step);
+  };
+  return { request: { operation: 'patch', ordered: '20260131-093005', bundle, accepted: [] } as const, steps, observer };
+}
+
+it('updates the worker first, drains and reboots only hosts whose packages need it, and then has nothing to do', async () => {
+  const { request, steps, observer } = await start();
+  const draft = await practice.workspace.readDraft();
+  for (const host of ['master-1', 'master-2', 'master-3']) practice.onHost(host).writeFile('/var/lib/dpkg/updated/libc6', '2.37');
+  expect(await practice.operate({ ...request, accepted: [] }, { observer })).toMatchObject(success);
+  expect(steps.slice(0, 3)).toEqual(['drain/worker-1', 'update-packages/worker-1', 'reboot/worker-1']);
+  expect(steps.slice(3).sort()).toEqual([1, 2, 3].map((n) => `update-packages/master-${n}`));
+  expect(await practice.operate({ ...request, ordered: '20260131-100000', accepted: [] }, { observer })).toMatchObject(success);
+  expect(steps).toHaveLength(6);
+  expect(await practice.workspace.readDraft()).toEqual(draft);
+});
+
+it('reboots a host whose packages an interrupted run has installed, also in a new run', async () => {
+  const { request, steps, observer } = await start();
+  const stop = new AbortController();
+  const stopAfterUpdate = (event: RunEvent) => {
+    if (event.type === 'resource-changed' && event.what.startsWith('package-updates')) stop.abort();
+  };
+  const worker = { ...request, accepted: [], nodes: ['worker-1'] };
+  expect(await practice.operate(worker, { observer: stopAfterUpdate, signal: stop.signal })).toMatchObject({
+    outcome: 'cancelled',
+  });
+  expect(await practice.operate({ ...worker, ordered: '20260131-100000' }, { observer })).toMatchObject(success);
+  expect(steps).toContain('reboot/worker-1');
+});
+
+it('refuses a bundle without packages for the hosts', async () => {
+  const { request } = await start();
+  const refused = practice.operate({ ...request, accepted: [], bundle: practice.hosts.bundle, nodes: ['worker-1'] });
+  expect(await collectProblemCodes(refused)).toEqual(['patch.other-system']);
+});

@@ -1,0 +1,317 @@
+import assert from 'node:assert/strict';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { BundlePart } from '../../../../shared/model/bundle.ts';
+import { yaml } from '../../../../shared/model/text/yaml.ts';
+import { run } from '../../command.ts';
+import { findMissingConda, hasKits, hasPrograms } from '../../kit/kit.ts';
+import { addOnRecipes, siteAddOnRecipes } from '../../kit/recipes.ts';
+import { labSpec, off, on, onNode } from '../../lab.ts';
+import { describeExit } from '../barque.ts';
+import { type BundleBlobs, modifyBundleCopy } from '../changed-bundle.ts';
+import { copyDirectoryToNode } from '../copy-to-node.ts';
+import { installNodePackages } from '../debian-packages.ts';
+import { checkReapplyIsNoOp, expectSuccess, prepareLab } from '../deploy.ts';
+import { readHealth } from '../health/status.ts';
+import { type Kubectl, kubectlOutside } from '../kubectl.ts';
+import type { Operator, Spec } from '../operator.ts';
+import type { Scenario, Stage } from '../stage.ts';
+import { until } from '../until.ts';
+import { upgradeBundle } from '../upgrade/bundle.ts';
+import { addOnImages, addOnManifests } from './parts.ts';
+import { type Message, site, withSiteServers } from './site-servers.ts';
+
+const [from, to] = ['1.36.8', '1.37.3'];
+const recipes = [addOnRecipes.localPath, addOnRecipes.prometheus, ...Object.values(siteAddOnRecipes)];
+
+/** It fails on a host until the site has created a file there. */
+const hook = `#!/bin/bash -e
+[[ $BARQUE_HOOK/$BARQUE_NODE != afterJoin/w1 || -e /root/registered ]] || { echo "the CMDB does not know $BARQUE_NODE" >&2; exit 3; }
+echo "$BARQUE_HOOK $BARQUE_ROLE $(ls /var/lib/barque/cluster /etc/kubernetes/kubelet.conf 2>/dev/null | wc -l)" >>/root/hooks
+`;
+
+export const siteAddOns: Scenario = {
+  name: 'site-add-ons',
+  shows: `hooks, alerts on a power cut, a PostgreSQL that Velero restores from S3, and a made-up GPU; all again after an upgrade to ${to} and a CA rotation`,
+  minutes: 120,
+  expectedSeconds: 1800,
+  isCached: async (lab) => (await hasKits(from)(lab)) && (await hasPrograms(lab, recipes)),
+  lacks: findMissingConda,
+  run: async (stage) => {
+    const cluster = await prepareLab(stage, { masters: 3, workers: 1, etcd: 'stacked', version: from });
+    const worker = cluster.nodes.at(-1) ?? assert.fail('no worker');
+    await stage.step('the worker gets PostgreSQL and a made-up driver', async () => {
+      await installNodePackages(stage, worker, ['postgresql-15']);
+      await onNode(stage.lab, 'w1', 'systemctl disable --now postgresql 2>&1');
+      await copyDirectoryToNode(stage, await buildDriver(stage), worker, '/root/driver');
+      await onNode(stage.lab, 'w1', installDriver);
+    });
+    const withAddOns = (bundle: string) => modifyBundleCopy(stage, bundle, (parts, blobs) => addParts(stage, parts, blobs));
+    const bundle = await stage.step('a bundle with the add-ons and a hook', () => withAddOns(cluster.operator.bundle));
+    const base = labSpec(cluster.nodes, { etcd: 'stacked', kubernetes: from });
+    const spec: Spec = {
+      ...base,
+      nodes: base.nodes.map((node) => (node.name === 'w1' ? { ...node, labels: { 'nvidia.com/gpu.present': 'true' } } : node)),
+      backup: { interval: '6h' },
+      hooks: { beforePrepare: 'site.sh', afterPrepare: 'site.sh', beforeJoin: 'site.sh', afterJoin: 'site.sh' },
+      applications: [
+        { kind: 'local-path', path: '/data/volumes' },
+        {
+          kind: 'alerts',
+          webhook: 'wecom',
+          language: 'zh',
+          mailTo: 'ops@example.test',
+          mailServer: site.mailServer,
+          mailTls: 'off',
+        },
+        { kind: 'nvidia' },
+        { kind: 'velero', ...site.s3 },
+      ],
+    };
+    await cluster.operator.writeSpec(spec);
+    const operator = cluster.operator.with({ bundle, secrets: join(await stage.directory(), 'secrets.json') });
+    const logins = z.record(z.string(), z.string()).parse(JSON.parse(await readFile(cluster.operator.secrets, 'utf8')));
+    const setSecrets = (path: string, key: string) => {
+      const secrets = { ...logins, 'alerts.webhook': site.webhook(path), 'velero.secret-key': key };
+      return writeFile(operator.secrets, JSON.stringify(secrets), { mode: 0o600 });
+    };
+    await withSiteServers(stage, async (received) => {
+      await setSecrets('/mistyped', 'wrong');
+      await deployWithMistakes(stage, operator, () => setSecrets('/mistyped', site.secretKey));
+      await stage.step('a new webhook address is applied without a change of the spec', async () => {
+        await setSecrets('/robot?key=1', site.secretKey);
+        await expectSuccess(operator.run('apply'));
+      });
+      await checkReapplyIsNoOp(stage, operator);
+      const kubectl = await kubectlOutside(stage, operator, from);
+      const checkAll = async (when: string) => {
+        await stage.check(`${when}: a pod gets the made-up GPU`, () => checkGpu(stage, kubectl));
+        await stage.check(`${when}: PostgreSQL's rows come back from S3`, () => checkRestore(stage, operator, kubectl));
+        await stage.check(`${when}: a power cut is reported, and its end`, () => checkAlerts(stage, kubectl, received));
+      };
+      await checkAll('deployed');
+      if (process.env['BARQUE_LAB_CASES'] === 'deployed') return;
+      await stage.step('upgrade', async () => {
+        const next = await withAddOns(await upgradeBundle(stage, from, to));
+        await expectSuccess(operator.operate(['upgrade', '-b', next]).ended);
+      });
+      for (const phase of ['trust', 'switch', 'drop'])
+        await stage.step(`rotate-ca ${phase}`, () => expectSuccess(operator.operate(['certs', 'rotate-ca', phase]).ended));
+      await checkAll('upgraded and rotated');
+    });
+  },
+};
+
+async function addParts(stage: Stage, parts: readonly BundlePart[], blobs: BundleBlobs): Promise<BundlePart[]> {
+  const manifests = await addOnManifests(stage, ['local-path', 'velero']);
+  for (const { text = '' } of manifests) await blobs.store(Buffer.from(text));
+  const script = { kind: 'file', name: 'site.sh', arch: 'any', text: hook, ...(await blobs.store(Buffer.from(hook))) } as const;
+  return [...parts, ...manifests, script, ...(await addOnImages(stage, blobs, recipes))];
+}
+
+async function deployWithMistakes(
+  { step, check, lab }: Stage,
+  operator: Operator,
+  correctKey: () => Promise<void>,
+): Promise<void> {
+  const expectFailure = async (evidence: RegExp) => {
+    const ended = await operator.run('apply');
+    assert.match(ended.problems.flatMap((one) => one.evidence ?? []).join('\n'), evidence, describeExit(ended));
+  };
+  await step('a hook that fails stops the deployment, with its output', () => expectFailure(/the CMDB does not know w1/));
+  await onNode(lab, 'w1', 'touch /root/registered');
+  await step('a wrong S3 key stops it, with the answer of the store', () => expectFailure(/SignatureDoesNotMatch/));
+  await correctKey();
+  await step('apply', () => expectSuccess(operator.run('apply')));
+  await check('each hook has run once, at its place', async () => {
+    for (const [host, role] of [
+      ['m1', 'master'],
+      ['m3', 'master'],
+      ['w1', 'worker'],
+    ] as const)
+      assert.equal(
+        await onNode(lab, host, 'cat /root/hooks'),
+        `beforePrepare ${role} 0\nafterPrepare ${role} 1\nbeforeJoin ${role} 1\nafterJoin ${role} 2\n`,
+      );
+  });
+}
+
+async function buildDriver({ directory, signal }: Stage): Promise<string> {
+  const driver = join(await directory(), 'driver');
+  await mkdir(driver);
+  const source = join(import.meta.dirname, '../../kit/main/nvml.c');
+  await run('gcc', ['-shared', '-fPIC', '-o', join(driver, 'libnvidia-ml.so.999.1'), source], { signal });
+  return driver;
+}
+
+/** The GPU is /dev/zero under another name, and the toolkit's hooks do nothing. */
+const installDriver = `set -e; umask 022; cd /usr/lib/x86_64-linux-gnu
+install /root/driver/libnvidia-ml.so.999.1 . && ln -s libnvidia-ml.so.999.1 libnvidia-ml.so.1 && cp libnvidia-ml.so.999.1 libcuda.so.999.1
+for device in nvidia0 nvidiactl; do mknod -m 666 /dev/$device c 1 5; done
+for program in nvidia-ctk nvidia-cdi-hook; do cp /bin/true /usr/bin/$program; done
+mount -t tmpfs none /proc/driver && mkdir -p /proc/driver/nvidia /etc/cdi && echo 999.1 >/proc/driver/nvidia/version
+echo '{cdiVersion: 0.5.0, kind: nvidia.com/gpu, devices: [{name: all, containerEdits: {deviceNodes: [{path: /dev/nvidia0}]}}]}' >/etc/cdi/nvidia.yaml`;
+
+const busybox = (kubectl: Kubectl): Promise<string> =>
+  kubectl(['-n', 'alerts', 'get', 'daemonset/node-metrics', '-o', 'jsonpath={.spec.template.spec.containers[1].image}']);
+
+async function checkGpu({ signal }: Stage, kubectl: Kubectl): Promise<void> {
+  const image = await busybox(kubectl);
+  const command = ['sh', '-c', 'ls /dev/nvidia0 2>/dev/null || echo none'];
+  for (const [gpus, expected] of [
+    [1, '/dev/nvidia0\n'],
+    [0, 'none\n'],
+  ] as const) {
+    const containers = [{ name: 'gpu', image, command, resources: { limits: { 'nvidia.com/gpu': gpus } } }];
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'gpu' }, spec: { restartPolicy: 'Never', containers } };
+    await kubectl(['create', '-f', '-'], { input: yaml(pod) });
+    await until(
+      'the pod',
+      90,
+      () => kubectl(['wait', 'pod/gpu', '--for=jsonpath={.status.phase}=Succeeded', '--timeout=5s']),
+      signal,
+    );
+    assert.equal(await kubectl(['logs', 'gpu']), expected);
+    await kubectl(['delete', 'pod/gpu']);
+  }
+}
+
+/** The node's own PostgreSQL, with its data in a volume. */
+function database(image: string): object[] {
+  const metadata = { name: 'db', namespace: 'shop' };
+  const start = 'test -e $PGDATA/PG_VERSION || initdb -U shop --no-locale; busybox chmod 700 $PGDATA; exec postgres -k /tmp';
+  const variables = { PGDATA: '/data/db', PGHOST: '/tmp', PGUSER: 'shop', PATH: '/usr/lib/postgresql/15/bin:/bin:/usr/bin' };
+  const container = {
+    ...{
+      name: 'db',
+      image,
+      command: ['sh', '-c', start],
+      readinessProbe: { exec: { command: ['pg_isready'] }, periodSeconds: 2 },
+    },
+    env: Object.entries(variables).map(([name, value]) => ({ name, value })),
+    volumeMounts: ['data', 'usr'].map((name) => ({ name, mountPath: `/${name}` })),
+  };
+  const pod = {
+    ...{ securityContext: { runAsUser: 65_534 }, terminationGracePeriodSeconds: 2, containers: [container] },
+    volumes: [
+      { name: 'data', persistentVolumeClaim: { claimName: 'db' } },
+      { name: 'usr', hostPath: { path: '/usr' } },
+    ],
+  };
+  const labels = { app: 'db' };
+  return [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
+    {
+      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    },
+    {
+      ...{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata },
+      spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
+    },
+  ];
+}
+
+/** Follows the handbook's commands. */
+async function checkRestore(stage: Stage, operator: Operator, kubectl: Kubectl): Promise<void> {
+  const { lab, say, signal } = stage;
+  const sql = (query: string) =>
+    kubectl(['-n', 'shop', 'exec', 'db-0', '-c', 'db', '--', 'psql', '-At', 'postgres', '-c', query]);
+  const sum = () =>
+    until('the database', 180, () => sql('select count(*), md5(string_agg(text, null order by id)) from rows'), signal);
+  const velero = async (kind: 'backup' | 'restore', name: string, ...args: readonly string[]) => {
+    await kubectl(['-n', 'velero', 'exec', 'deployment/velero', '-c', 'velero', '--', '/velero', kind, 'create', name, ...args]);
+    const from = performance.now();
+    const phaseOf = () => kubectl(['-n', 'velero', 'get', `${kind}s.velero.io`, name, '-o', 'jsonpath={.status.phase}']);
+    const phase = await until(`the ${kind}`, 400, async () => /Completed|.*Failed.*/.exec(await phaseOf())?.[0], signal, 2000);
+    assert.equal(phase, 'Completed', await kubectl(['-n', 'velero', 'logs', 'deployment/velero', '--tail=20']));
+    say(`        Velero's ${kind}: ${((performance.now() - from) / 1000).toFixed(0)} s`);
+  };
+  const isAdvised = async () =>
+    (await readHealth(stage, operator)).findings.some(({ problem }) => problem.code === 'health.volumes-not-backed-up');
+  const remove = async () => {
+    await kubectl(['delete', 'namespace', 'shop', '--wait=false']);
+    const isGone = async () =>
+      (await onNode(lab, 'w1', 'ls /data/volumes')) + (await kubectl(['get', 'namespace/shop', '--ignore-not-found'])) === '' ||
+      undefined;
+    await until('the namespace and its files are gone', 180, isGone, signal);
+  };
+  await kubectl(['apply', '-f', '-'], { input: yaml(...database(await busybox(kubectl))) });
+  const fill = 'create table rows as select id, md5(random()::text) as text from generate_series(1, 50000) id';
+  await until('the table', 180, () => sql(fill), signal);
+  const before = await sum();
+  assert.match(before, /^50000\|/);
+  assert.ok(await isAdvised(), 'status does not name the volume without a backup');
+  const name = `shop-${Date.now()}`;
+  await velero('backup', name, '--from-schedule', 'daily');
+  assert.ok(!(await isAdvised()), 'status names a volume that was backed up');
+  await remove();
+  await velero('restore', name, '--from-backup', name, '--include-namespaces', 'shop');
+  assert.equal(await sum(), before);
+  await remove();
+}
+
+const querySamples = z.object({ data: z.object({ result: z.array(z.object({ value: z.tuple([z.number(), z.string()]) })) }) });
+
+/** A rule whose metric is missing never fires. */
+async function checkRuleInputs(kubectl: Kubectl, signal: AbortSignal): Promise<void> {
+  const pod = await kubectl(['-n', 'alerts', 'get', 'pods', '-l', 'app=alerts', '-o', 'jsonpath={.items[0].metadata.name}']);
+  const expected = {
+    'sum(barque_kubelet_up)': 4,
+    'count(etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes)': 3,
+    'count(group by (node) (barque_certificate_end_seconds > time() and barque_certificate_start_seconds < time()))': 4,
+    'count(time() - barque_snapshot_timestamp_seconds < barque_snapshot_interval_seconds)': 3,
+    'count(group by (node) (node_filesystem_avail_bytes{fstype=~"ext.|xfs|btrfs|zfs"} / node_filesystem_size_bytes))': 4,
+    'count(node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes)': 4,
+    'count(velero_backup_last_successful_timestamp{schedule="daily"} > 0)': 1,
+    'sum(alertmanager_notifications_failed_total)': 0,
+  };
+  const ask = async (query: string) => {
+    const path = `/api/v1/namespaces/alerts/pods/${pod}:9090/proxy/api/v1/query?query=${encodeURIComponent(query)}`;
+    return [
+      query,
+      Number(querySamples.parse(JSON.parse(await kubectl(['get', '--raw', path]))).data.result[0]?.value[1]),
+    ] as const;
+  };
+  const hasAll = async () => (
+    assert.deepEqual(Object.fromEntries(await Promise.all(Object.keys(expected).map(ask))), expected),
+    true
+  );
+  await until('the metrics of all rules', 60, hasAll, signal, 5000);
+}
+
+const robotMessage = z.object({ msgtype: z.literal('text'), text: z.object({ content: z.string() }) });
+
+async function checkAlerts({ lab, say, signal }: Stage, kubectl: Kubectl, received: readonly Message[]): Promise<void> {
+  const { length: earlier } = received;
+  const texts = () =>
+    received
+      .slice(earlier)
+      .filter(({ to: path }) => path === '/robot?key=1')
+      .map(({ body }) => robotMessage.parse(JSON.parse(body)).text.content);
+  const awaitMessage = async (what: string, ...lines: readonly string[]) => {
+    const from = performance.now();
+    const hasAll = () => lines.every((line) => texts().some((text) => text.startsWith('Barque · lab\n') && text.includes(line)));
+    await until(what, 420, () => Promise.resolve(hasAll() || undefined), signal).catch((cause: unknown) => {
+      throw new Error(JSON.stringify(received), { cause });
+    });
+    say(`        ${what}: after ${((performance.now() - from) / 1000).toFixed(0)} s`);
+  };
+  const test = ['alert', 'add', 'Test', 'node=test', '--annotation=summary=Test', '--alertmanager.url=http://127.0.0.1:9093'];
+  await kubectl(['-n', 'alerts', 'exec', 'deployment/alerts', '-c', 'alertmanager', '--', 'amtool', ...test]);
+  await checkRuleInputs(kubectl, signal);
+  await off(lab, 'm3');
+  await awaitMessage('the alert', '[告警] m3 无响应', '[告警] master m3 的').finally(() => on(lab, 'm3', { signal }));
+  await awaitMessage('its resolution', '[已恢复] m3 无响应', '[已恢复] master m3 的');
+  assert.deepEqual(
+    texts()
+      .flatMap((text) => text.split('\n').slice(1))
+      .filter((line) => !/m3|Test/.test(line)),
+    [],
+    'false alerts',
+  );
+  assert.ok(received.slice(earlier).some(({ body }) => body.includes('[告警] Test')));
+  say(`        ${texts().length} messages to the robot`);
+  assert.ok(received.slice(earlier).some(({ to: path, body }) => path === 'mail' && body.includes('To: ops@example.test')));
+}

@@ -1,0 +1,62 @@
+// What a site has beside its cluster. It runs in the lab's network, at the operator's address, until the scenario ends.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { z } from 'zod';
+import { condaPrograms } from '../../kit/kit.ts';
+import { argvInLab, inLab, networks } from '../../lab.ts';
+import type { Stage } from '../stage.ts';
+import { until } from '../until.ts';
+
+const address = `${networks[0]}.1`;
+/** SeaweedFS also takes 8080, 8888 and 9333, and each port plus 10,000. */
+const ports = { webhook: 7080, mail: 7025, s3: 8333 } as const;
+
+export const site = {
+  webhook: (path: string): string => `http://${address}:${ports.webhook}${path}`,
+  mailServer: `${address}:${ports.mail}`,
+  s3: { url: `http://${address}:${ports.s3}`, bucket: 'backups', accessId: 'LABKEY' },
+  secretKey: 'lab/secret+key',
+} as const;
+
+const message = z.object({ to: z.string(), body: z.string() });
+export type Message = z.infer<typeof message>;
+
+/** Runs work beside a receiver of webhooks and mail, and an S3 server: conda-forge's SeaweedFS. */
+export async function withSiteServers(stage: Stage, work: (received: readonly Message[]) => Promise<void>): Promise<void> {
+  const { lab, signal } = stage;
+  const [directory, conda] = [await stage.directory(), await condaPrograms(lab, ['seaweedfs=4.18'], signal)];
+  const credentials = [{ accessKey: site.s3.accessId, secretKey: site.secretKey }];
+  const identities = [{ name: 'lab', credentials, actions: ['Admin', 'Read', 'Write', 'List'] }];
+  await writeFile(join(directory, 's3.json'), JSON.stringify({ identities }));
+  const start = (...argv: readonly string[]) => {
+    const [file = '', ...args] = argvInLab(lab, argv);
+    return spawn(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+  };
+  const receiver = start(
+    process.execPath,
+    join(import.meta.dirname, 'receiver.mjs'),
+    address,
+    `${ports.webhook}`,
+    `${ports.mail}`,
+  );
+  const store = start(
+    ...[join(conda, 'weed'), 'server', `-dir=${directory}`, `-ip=${address}`, '-master.volumeSizeLimitMB=64', '-volume.max=40'],
+    ...['-s3', `-s3.port=${ports.s3}`, `-s3.config=${join(directory, 's3.json')}`],
+  );
+  const ended = [receiver, store].map((child) => once(child, 'exit'));
+  store.stdout.resume();
+  const received: Message[] = [];
+  createInterface({ input: receiver.stdout }).on('line', (line) => received.push(message.parse(JSON.parse(line))));
+  try {
+    const login = ['--aws-sigv4', 'aws:amz:us-east-1:s3', '--user', `${site.s3.accessId}:${site.secretKey}`];
+    const request = ['curl', '-sf', '--noproxy', '*', ...login, '-H', 'x-amz-content-sha256: UNSIGNED-PAYLOAD', '-X', 'PUT'];
+    await until('the bucket', 90, () => inLab(lab, [...request, `${site.s3.url}/${site.s3.bucket}`]), signal);
+    await work(received);
+  } finally {
+    for (const child of [receiver, store]) child.kill('SIGKILL');
+    await Promise.all(ended);
+  }
+}
