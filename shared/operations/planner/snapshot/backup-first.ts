@@ -1,7 +1,6 @@
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
 import type { BackupPolicy, ObservedCluster } from '../../operation.ts';
-import { observedUidAndRevision } from '../../../cluster/state.ts';
 import { chooseSnapshotSource, planBackup, kubeSystemUid } from './steps.ts';
 import { formatBackupName, parseBackupTime } from '../../../cluster/backups/backup.ts';
 
@@ -26,21 +25,13 @@ const maxBackupAgeMs = 60 * 60_000;
 
 const none: BackupFirst = { steps: [], refused: [], warnings: [] };
 
-/**
- * Whether an unfinished restore has stopped the API. It took its own backup before, and etcd may now have the restored data, which
- * the record does not describe yet.
- */
-const isInRestore = ({ record, observed }: ObservedCluster): boolean =>
-  record.operations?.unfinished.some(({ operation }) => operation === 'restore') === true &&
-  observedUidAndRevision(observed) === undefined;
-
 /** Plans the backup before an operation. A backup is reused only if an earlier attempt of the same request took it. */
 export function backupFirst(
   cluster: ObservedCluster,
   { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions,
 ): BackupFirst {
   const hasNoData = kubeSystemUid(cluster) === undefined || cluster.isDeleted === true || cluster.state.kind === 'absent';
-  if (policy === 'none' || hasNoData || isInRestore(cluster)) return none;
+  if (policy === 'none' || hasNoData) return none;
   const latest = cluster.backups.at(-1)?.name ?? '';
   if (skipBackup) return { ...none, warnings: [problem('backup.skipped', { latest })] };
   const since = Math.max(firstAttemptAt ?? Infinity, now - maxBackupAgeMs);

@@ -32,7 +32,7 @@ export async function withSiteServers(stage: Stage, work: (received: readonly Me
   const identities = [{ name: 'lab', credentials, actions: ['Admin', 'Read', 'Write', 'List'] }];
   await writeFile(join(directory, 's3.json'), JSON.stringify({ identities }));
   const start = (...argv: readonly string[]) => {
-    const [file = '', ...args] = argvInLab(lab, argv);
+    const [file, ...args] = argvInLab(lab, argv);
     return spawn(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   };
   const receiver = start(
