@@ -1,6 +1,5 @@
 import { endpointHostTypes, endpointChoices, networkChoices, registryChoices } from '../../shared/components/chosen.ts';
 import { fieldsOf } from '../../shared/components/fields.ts';
-import { generatedAddOns } from '../../shared/spec/draft/applications.ts';
 import { locateField } from '../../shared/spec/draft/field-location.ts';
 import type { Language } from '../../shared/model/language.ts';
 import { clusterSpec, nodeSpec } from '../../shared/spec/cluster-spec.ts';
@@ -37,7 +36,6 @@ export function listSettings(language: Language): Readonly<Record<string, Settin
     ...endpointChoices.map((choice) => ({ choice, part: 'endpoint', title: endpoint })),
     ...networkChoices.map((choice) => ({ choice, part: 'network', title: network.networks })),
     ...registryChoices.map((choice) => ({ choice, part: 'registry', title: registry.registry })),
-    ...generatedAddOns.map((choice) => ({ choice, part: 'addOnSettings', title: choice.name[language] })),
   ].flatMap(({ choice, part, title }) =>
     fieldsOf(choice).flatMap(({ key, labels }) =>
       labels === undefined ? [] : [networkField(`${part}.${key}`, title, labels.label[language])],

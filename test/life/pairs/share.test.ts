@@ -29,7 +29,7 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:roll-back:kill@etcd:roll-back:same',
     'stacked:roll-back:kill@prepare:backup:copy',
     'stacked:roll-back:kill@verify:restore:same',
-    'external:rotate-ca-drop:lose@verify:reset:copy',
+    'external:rotate-ca-drop:lose@certificates:reset:copy',
     'stacked:relocate:kill@etcd/recover-etcd:relocate:copy',
     'stacked:replace-master:lose@etcd:replace-master:same',
     'stacked:replace-master:lose@verify:replace-master:same',

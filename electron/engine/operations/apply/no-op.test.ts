@@ -38,7 +38,9 @@ class Traffic {
 
   /** Each health check lists the system workloads once. */
   get healthChecks(): number {
-    return this.#count('run', (args) => args.includes('pods,deployments,daemonsets,services,leases,nodes,apiservices'));
+    return this.#count('run', (args) =>
+      args.includes('pods,deployments,daemonsets,services,leases,nodes,apiservices,persistentvolumes'),
+    );
   }
 
   get vipProbes(): number {
