@@ -43,10 +43,7 @@ export async function launchJudge(args: readonly string[], print: (text: string)
       },
     });
     await copyRuntimeFiles(folder);
-    const flags = [
-      ...heapFlags,
-      ...(process.env['BARQUE_PROFILE'] ? ['--cpu-prof', '--cpu-prof-dir=coverage'] : []),
-    ];
+    const flags = [...heapFlags, ...(process.env['BARQUE_PROFILE'] ? ['--cpu-prof', '--cpu-prof-dir=coverage'] : [])];
     const child = spawn(process.execPath, [...flags, outfile, ...args], {
       // commands add their workspace to a list in the user's configuration
       env: { ...process.env, TMPDIR: folder, XDG_CONFIG_HOME: folder, GLIBC_TUNABLES: mallocTuning },
