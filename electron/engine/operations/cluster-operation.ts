@@ -1,8 +1,6 @@
 import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
-import { observedUidAndRevision } from '../../../shared/cluster/state.ts';
-import { changeOf, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
 import type { NodeIdentity } from '../../../shared/model/identity.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import {
@@ -154,7 +152,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
   refuseUnsafeRecordChange(recordTransition, [], observed);
   const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
   const backup = backupFirst(cluster, {
-    policy: changes.length > 0 && !isDataBeingReplaced(cluster) ? policy : 'none',
+    policy: changes.length > 0 ? policy : 'none',
     skipBackup: 'skipBackup' in request && request.skipBackup === true,
     firstAttemptAt: firstAttempt,
     now: Date.now(),
@@ -215,13 +213,6 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     summary: (language) => [...notes.map((note) => note[language]), ...changeList(listChangingSteps(deployment), language)],
   };
 }
-
-/**
- * Whether an unfinished restore has stopped the API. It took its own backup before, and etcd may now have the restored data, which
- * the record does not describe yet.
- */
-const isDataBeingReplaced = ({ record, observed }: ObservedCluster): boolean =>
-  listOpenRuns(record).some((run) => changeOf(run) === 'data') && observedUidAndRevision(observed) === undefined;
 
 async function listJoiningNodes(workspace: PrepareContext['workspace']): Promise<NodeIdentity[]> {
   const { nodes = [] } = (await readRecord(workspace.dir)) ?? (await readResetRecord(workspace)) ?? {};

@@ -1,6 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
+import { manifestPath } from '../../../shared/model/host-layout.ts';
+import { startControlPlane } from '../../../shared/plan/steps/backup.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { latestRequest } from '../workspace/journal/run-request.ts';
@@ -43,6 +45,18 @@ describe('a reset', () => {
     await practice.operate({ operation: 'back-up', name: formatBackupName(new Date()) });
     await practice.operate(reset);
     expect(await listBackups(practice.workspace)).toMatchObject([{ tested: true }, { tested: true }]);
+  });
+
+  it('backs up what clients wrote after an unfinished restore, even if the API has gone down since', async () => {
+    ({ practice } = await savedCluster(1, 0));
+    await practice.operate({ operation: 'back-up', name: backup });
+    await practice.operate({ ...restore(), skipBackup: true }, cancelledAfter(startControlPlane.title));
+    await kubectl(practice, 'master-1', 'label', 'node', 'master-1', 'written=later');
+    await practice.run('master-1', 'mv', manifestPath(layout, 'kube-apiserver'), '/root/');
+    expect(await practice.operate(reset)).toMatchObject(succeeded);
+    const backups = await listBackups(practice.workspace);
+    expect(backups).toMatchObject([{ name: backup }, { tested: true, operation: 'reset' }]);
+    expect(backups[1]).not.toHaveProperty('kubeSystem');
   });
 
   it('requires the cluster name again to resume after cancellation', async () => {

@@ -24,7 +24,7 @@ function saveSnapshot({ argv, machine, print }: Call, { etcd }: RunningMember): 
   return 0;
 }
 
-/** `etcdctl get /registry/namespaces/NAME`, sent to the temporary member that serves a restored snapshot. Prints only the uid. */
+/** `etcdctl get /registry/namespaces/NAME`, sent to the temporary member that serves a restored snapshot. Prints only its name and uid. */
 function queryTestRestore(call: Call): number {
   const { argv, machine, cluster, print } = call;
   const listenFlag = `--listen-client-urls=${findOption(argv, 'endpoints') ?? ''}`;
@@ -35,7 +35,8 @@ function queryTestRestore(call: Call): number {
   const etcd = typeof data === 'object' ? cluster.etcds.get(data.etcd) : undefined;
   if (!etcd) return fail(call, deadlineError);
   const [, key = ''] = parseWords(argv);
-  print(`${etcd.store.object('Namespace', undefined, key.replace('/registry/namespaces/', ''))?.uid ?? ''}\n`);
+  const found = etcd.store.object('Namespace', undefined, key.replace('/registry/namespaces/', ''));
+  print(found ? `${found.object.metadata.name} ${found.uid}\n` : '\n');
   return 0;
 }
 

@@ -1,7 +1,8 @@
 import type { StepDraft } from '../step.ts';
 import { type Problem, problem } from '../../../problems/problem.ts';
 import type { BackupPolicy, ObservedCluster } from '../../operation.ts';
-import { chooseSnapshotSource, planBackup, kubeSystemUid } from './steps.ts';
+import { chooseSnapshotSource, planBackup } from './steps.ts';
+import { observedUidAndRevision } from '../../../cluster/state.ts';
 import { formatBackupName, parseBackupTime } from '../../../cluster/backups/backup.ts';
 
 export interface BackupFirstOptions {
@@ -30,7 +31,8 @@ export function backupFirst(
   cluster: ObservedCluster,
   { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions,
 ): BackupFirst {
-  const hasNoData = kubeSystemUid(cluster) === undefined || cluster.isDeleted === true || cluster.state.kind === 'absent';
+  const hasNeverServed = (cluster.record.seen ?? observedUidAndRevision(cluster.observed)) === undefined;
+  const hasNoData = hasNeverServed || cluster.isDeleted === true || cluster.state.kind === 'absent';
   if (policy === 'none' || hasNoData) return none;
   const latest = cluster.backups.at(-1)?.name ?? '';
   if (skipBackup) return { ...none, warnings: [problem('backup.skipped', { latest })] };

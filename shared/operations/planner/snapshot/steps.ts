@@ -11,6 +11,7 @@ import type { Resource } from '../../../plan/resources/resource.ts';
 import type { SiteNode } from '../../../cluster/site.ts';
 import * as steps from '../../../plan/steps/backup.ts';
 import { stepId } from '../../../plan/step-draft.ts';
+import { changeOf, listOpenRuns } from '../../unfinished/rules.ts';
 import { testRestore } from './test-restore.ts';
 import type { CleanupStep, ObservedCluster } from '../../operation.ts';
 import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
@@ -140,13 +141,19 @@ export function snapshotSteps<H extends Host>(node: H, name: string, take: Resou
   ];
 }
 
-/** The uid of the namespace kube-system in the cluster's own data; undefined if no API server has ever answered. */
-export const kubeSystemUid = ({
+/**
+ * The uid of the namespace kube-system in the cluster's own data. Unknown if no API server has ever answered, or if none answers
+ * during an unfinished restore: etcd may then have the backup's data, which the record does not describe yet.
+ */
+export function kubeSystemUid({
   observed,
   state,
-  record: { seen },
-}: Pick<ObservedCluster, 'observed' | 'state' | 'record'>): string | undefined =>
-  (state.kind === 'split' ? seen?.uid : undefined) ?? observedUidAndRevision(observed)?.uid ?? seen?.uid;
+  record,
+}: Pick<ObservedCluster, 'observed' | 'state' | 'record'>): string | undefined {
+  const served = observedUidAndRevision(observed)?.uid;
+  if (served === undefined && listOpenRuns(record).some((run) => changeOf(run) === 'data')) return undefined;
+  return (state.kind === 'split' ? record.seen?.uid : undefined) ?? served ?? record.seen?.uid;
+}
 
 /**
  * Chooses the master to take the snapshot from, among those with the cluster's data: a follower, since it has the least load, and
