@@ -33,6 +33,7 @@ export const catalogData = z.strictObject({
     flannelCni: version,
     busybox: version,
     calico: version,
+    cilium: version,
     localPath: version,
     metallb: version,
     nfs: version,

@@ -3,6 +3,7 @@
 // that is up to date.
 import { load } from 'js-yaml';
 import { z } from 'zod';
+import { apiEndpointConfigName } from '../components/network/network.ts';
 import { isIpv6Family } from '../model/ipv6.ts';
 import { nodeIps } from '../spec/dual-stack.ts';
 import { tryParseJson } from '../model/text/json.ts';
@@ -108,8 +109,7 @@ const getNamed = (namespace: string, type: string, ...names: readonly string[]):
 ];
 
 export const configMapQueries = ({ cni }: SystemAddressesResource): KubectlArgs[] => [
-  // Calico reads the last one
-  getNamed('kube-system', 'configmaps', 'kubeadm-config', 'kube-proxy', ...(cni ? ['kubernetes-services-endpoint'] : [])),
+  getNamed('kube-system', 'configmaps', 'kubeadm-config', 'kube-proxy', ...(cni ? [apiEndpointConfigName] : [])),
   getNamed('kube-public', 'configmaps', 'cluster-info'),
 ];
 

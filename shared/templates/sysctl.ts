@@ -1,3 +1,4 @@
+import { resolveNetwork } from '../components/chosen.ts';
 import type { HostFacts } from '../model/facts.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
@@ -11,13 +12,15 @@ export const sysctls = [
   { key: 'net.bridge.bridge-nf-call-ip6tables', value: '1' },
 ] as const;
 
-/** What dual stack needs besides `sysctls`. NICs that are created later follow this setting. */
-export const dualStackSysctls = ({ network }: Pick<ClusterSpec, 'network'>): readonly { key: string; value: string }[] =>
-  network.dualStack === true ? [{ key: 'net.ipv6.conf.all.forwarding', value: '1' }] : [];
+/** What dual stack and the CNI need besides `sysctls`. NICs that are created later follow these settings. */
+export const networkSysctls = ({ network }: Pick<ClusterSpec, 'network'>): readonly { key: string; value: string }[] => [
+  ...(network.dualStack === true ? [{ key: 'net.ipv6.conf.all.forwarding', value: '1' }] : []),
+  ...(resolveNetwork(network.plugin).sysctls ?? []),
+];
 
 export const requiredSysctls = (spec: Pick<ClusterSpec, 'network'>): readonly { key: string; value: string }[] => [
   ...sysctls,
-  ...dualStackSysctls(spec),
+  ...networkSysctls(spec),
 ];
 
 /**

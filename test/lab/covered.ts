@@ -73,6 +73,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   wizard: ['renderer', ...engine('api')],
   'own-network': [...shared('components/network', 'components/bundled-manifest.ts'), ...engine('resources/manifest.ts')],
   calico: [...cleaning, ...shared('components/network')],
+  cilium: [...cleaning, ...shared('components/network')],
   canal: shared('components/network'),
   'dual-stack': [
     ...firewall,

@@ -110,7 +110,7 @@ function buildContents(kubernetes: string) {
     if (name === 'runc') return programs.runc;
     return (runtimeBinaries as readonly string[]).includes(name) ? programs.containerd : kubernetes;
   };
-  const published = publishedImages(release, 'flannel').map(({ name }) => name);
+  const published = [...new Set(networkIds.flatMap((id) => publishedImages(release, id).map(({ name }) => name)))];
   const busybox = published.find((name) => name.startsWith(`${repositories.busybox}:`)) ?? '';
   // an add-on is recognised by the source of its manifests and the licence of its images
   const addOns = addOnChoices.filter(({ id }) => practiceAddOns.includes(id));

@@ -6,6 +6,7 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { layout } from '../../model/layout.ts';
 import { port as anyPort } from '../../model/scalars.ts';
 import { setting } from '../../model/setting.ts';
+import type { KubernetesObject } from '../../model/text/kubernetes-yaml.ts';
 import type { Requirements } from '../requirements.ts';
 import type { Choice, ComponentNode, FieldLabels, ComponentContext, StepPlanner, Port, PublishedFile } from '../component.ts';
 import { type BundledManifest, renderManifest } from '../bundled-manifest.ts';
@@ -50,6 +51,10 @@ export interface NetworkPart {
    * The plugin's residual interfaces, rules and files, besides those of every CNI. Deleted from hosts that are removed.
    */
   readonly hostCleanup: readonly NoLeftoversResource[];
+  /** The sysctls that it needs on every host. They are persisted, and restored on a host that is removed. */
+  readonly sysctls?: readonly { readonly key: string; readonly value: string }[];
+  /** The files that it needs on every host. */
+  readonly hostFiles?: readonly { readonly path: string; readonly content: string }[];
   /** The sysctls that it sets by itself. A host that is removed gets their original values back. */
   readonly changedSysctls?: readonly string[];
   /** The interfaces that it also creates with dual stack. */
@@ -101,6 +106,25 @@ export const flannelPort = 8472;
 export const vxlanPort = (port: number, component: string): Port => ({
   ...{ protocol: 'udp', port, component, dualStack: true },
   clients: { who: ['nodes'], why: { en: 'traffic between pods (VXLAN)', zh: 'Pod 之间的通信（VXLAN）' } },
+});
+
+export const removeInterfaces = (...names: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: names });
+
+/** Removes the matching entries of a directory, or the whole directory if no patterns are given. */
+export const removeFiles = (directory: string, ...patterns: string[]): NoLeftoversResource => ({
+  kind: 'no-leftovers',
+  what: 'tree',
+  of: [directory, ...patterns],
+});
+
+export const apiEndpointConfigName = 'kubernetes-services-endpoint';
+
+/** The API's address for a CNI's containers. With the service address they would depend on kube-proxy, which may come later. */
+export const apiEndpointConfig = ({ endpoint }: Pick<ComponentContext, 'endpoint'>): KubernetesObject => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: apiEndpointConfigName, namespace: 'kube-system' },
+  ...{ data: { KUBERNETES_SERVICE_HOST: endpoint.address, KUBERNETES_SERVICE_PORT: String(endpoint.port) } },
 });
 
 /** Plans the step that applies a CNI's manifest as soon as the API server of the first master answers. */

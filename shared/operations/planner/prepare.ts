@@ -22,7 +22,7 @@ import { serviceRoute } from '../../templates/ipv6-service-route.ts';
 import { ipv6Networks } from '../../spec/dual-stack.ts';
 import {
   changedSysctls,
-  dualStackSysctls,
+  networkSysctls,
   laterSysctlFiles,
   oldKernelSysctls,
   raisedLimits,
@@ -134,6 +134,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedNics(findChoice(networkChoices, site.spec.network.plugin.kind).nicPrefixes), mode: 0o644 },
   ...vxlanPreparation(site, node),
+  ...(resolveNetwork(site.spec.network.plugin).hostFiles ?? []).map((file) => ({ kind: 'file', ...file, mode: 0o644 }) as const),
   ...noProxyDropIns(site, node),
   ...serviceRouteResources(site, node),
   ...(waitsForModules(site, node) ? [] : kernelResources(site, node)),
@@ -141,7 +142,7 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
 
 const sysctlsToRestore = (spec: Site['spec']): string[] => [
   ...changedSysctls,
-  ...dualStackSysctls(spec).map(({ key }) => key),
+  ...networkSysctls(spec).map(({ key }) => key),
   ...(resolveNetwork(spec.network.plugin).changedSysctls ?? []),
 ];
 
@@ -171,7 +172,7 @@ const kernelResources = (site: Site, node: SiteNode): Resource[] => [
 
 /** The sysctls of a node, applied now and persisted across reboots. */
 export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
-  const extra = [...dualStackSysctls(site.spec), ...(resolveHardening(site.spec.hardening)?.sysctls ?? [])];
+  const extra = [...networkSysctls(site.spec), ...(resolveHardening(site.spec.hardening)?.sysctls ?? [])];
   const settings = [...sysctls, ...oldKernelSysctls(facts), ...extra];
   return [
     { kind: 'file', ...sysctlFile(facts, extra), mode: 0o644 },

@@ -34,10 +34,10 @@ export function findUnreadyPods(
   isResumed: boolean,
 ): UnreadyPods {
   const result = resultOf(unreadyPodsQuery(firstMaster));
-  const { namespaces, apiWatchers = [] } = resolveNetwork(spec.network.plugin);
+  const { namespaces, daemonSet, apiWatchers = [] } = resolveNetwork(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
     namespaces.includes(namespace) ||
-    (namespace === 'kube-system' && ['kube-proxy', 'canal', ...apiWatchers].includes(owner?.name ?? ''));
+    (namespace === 'kube-system' && ['kube-proxy', daemonSet, ...apiWatchers].includes(owner?.name ?? ''));
   const isControlPlane = ({ name, node }: WorkloadPod): boolean =>
     [...controlPlanePods, 'etcd'].some((pod) => name === `${pod}-${node}`);
   const pods = parseWorkloadPods(result.output).filter(

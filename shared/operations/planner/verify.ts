@@ -22,10 +22,14 @@ import { healthCheck } from './restart.ts';
  * a user-provided CNI, whose workload names are unknown.
  */
 export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
-  const { namespaces, apiWatchers: cniWorkloads } = resolveNetwork(plugin);
+  const { namespaces, daemonSet, apiWatchers: cniWorkloads } = resolveNetwork(plugin);
   return namespaces.length === 0 && cniWorkloads === undefined
     ? undefined
-    : ['kube-proxy', 'coredns', ...(cniWorkloads ? ['canal', ...cniWorkloads] : [])];
+    : [
+        'kube-proxy',
+        'coredns',
+        ...(cniWorkloads ? new Set([...(daemonSet === undefined ? [] : [daemonSet]), ...cniWorkloads]) : []),
+      ];
 }
 
 /** Every system pod is Ready, except those on nodes that are offline. */

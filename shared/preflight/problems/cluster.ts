@@ -84,13 +84,13 @@ export const clusterChangeProblems = {
     retry: false,
     en: (p) => ({
       what: 'Pods on different nodes cannot reach each other until all nodes have the new VXLAN port',
-      found: 'Flannel switches all nodes at once, within seconds; Calico and Canal switch one node at a time',
+      found: 'Flannel switches all nodes at once, within seconds; the other CNIs switch node by node',
       expected: 'a maintenance window',
       remedies: [`First allow UDP ${p.port} between all nodes in firewalls and security groups that Barque does not manage`],
     }),
     zh: (p) => ({
       what: '在所有节点改用新的 VXLAN 端口之前，不同节点上的 Pod 无法互相访问',
-      found: 'Flannel 同时切换所有节点，需要几秒钟；Calico 和 Canal 逐个节点切换',
+      found: 'Flannel 同时切换所有节点，需要几秒钟；其他网络插件逐个节点切换',
       expected: '在业务空闲时进行',
       remedies: [`请先在不由 Barque 管理的防火墙和安全组中放行所有节点之间的 UDP ${p.port}`],
     }),

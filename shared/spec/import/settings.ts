@@ -13,7 +13,7 @@ export interface ResolvedSettings {
 const listFields: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 'timeServers', 'addressPool']);
 
 /** The CNIs that are built in. */
-export const builtInCnis = ['flannel', 'calico', 'canal'] as const;
+export const builtInCnis = ['flannel', 'calico', 'canal', 'cilium'] as const;
 
 /** Converts and merges the settings found in another installer's file. A setting's `from` is its name in that file. */
 export function resolveImportedSettings(found: readonly ImportedSetting[], hosts: readonly ImportedHost[]): ResolvedSettings {

@@ -7,8 +7,8 @@ export const reasons = {
   unsupported: { en: 'Barque does not support this value, so the default is used', zh: 'Barque 不支持该取值：使用默认值' },
   inactive: { en: 'belongs to a disabled feature', zh: '所属功能未被选用' },
   'other-cni': {
-    en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal or your own manifest. The CNI cannot be changed after deployment',
-    zh: '未内置该网络插件：除非改选 Calico、Canal 或自备清单，否则使用 Flannel；部署后无法更改',
+    en: 'this CNI is not built in: Flannel is used unless you choose Calico, Canal, Cilium or your own manifest. The CNI cannot be changed after deployment',
+    zh: '未内置该网络插件：除非改选 Calico、Canal、Cilium 或自备清单，否则使用 Flannel；部署后无法更改',
   },
   'no-project': {
     en: 'Barque also needs a registry project: enter the registry and the project manually',

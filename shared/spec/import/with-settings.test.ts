@@ -54,8 +54,8 @@ test.each([
 });
 
 test.each([
-  [kubekey('network: { plugin: cilium }'), 'left setting spec.network.plugin (cilium): other-cni'],
-  [sealos('"labring/cilium:v1.16.0"'), 'left setting spec.image (cilium): other-cni'],
+  [kubekey('network: { plugin: kubeovn }'), 'left setting spec.network.plugin (kubeovn): other-cni'],
+  [sealos('"labring/kube-ovn:v1.12.0"'), 'left setting spec.image (kube-ovn): other-cni'],
   ['flannel-backend: none', 'left setting flannel-backend (none): other-cni'],
   ['flannel-backend: wireguard-native', 'left setting flannel-backend: unsupported'],
   ['kube_network_plugin: calico\nflannel_backend_type: host-gw', 'left setting flannel_backend_type: inactive'],

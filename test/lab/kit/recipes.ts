@@ -213,7 +213,9 @@ export function goBuild(
   program: string,
   out: string,
 ): string[] {
-  const set = Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`);
+  const set = Object.entries(variables).map(([name, value]) =>
+    value.includes(' ') ? `-X '${name}=${value}'` : `-X ${name}=${value}`,
+  );
   const linker = ['-s', '-w', ...(cgo === true ? ['-linkmode external', '-extldflags "-static"'] : []), ...set].join(' ');
   const verb = suites.includes(program) ? ['test', '-c', '-vet=off'] : ['build'];
   return [
@@ -305,3 +307,15 @@ export const siteAddOnRecipes = {
     cgo: 'dynamic',
   },
 } as const satisfies Record<string, Recipe>;
+
+/** Cilium's agent, its command line, its CNI plugin and its operator. */
+export const ciliumRecipe: Recipe = {
+  ...published('cilium', tags.cilium, 'github.com/cilium/cilium', {
+    'cilium-agent': '/daemon',
+    'cilium-dbg': '/cilium-dbg',
+    'cilium-cni': '/plugins/cilium-cni',
+    'cilium-operator-generic': '/operator',
+  }),
+  tags: ['osusergo', 'ipam_provider_operator'],
+  variables: { 'github.com/cilium/cilium/pkg/version.ciliumVersion': `${versionIn(tags.cilium)} lab 2026-01-01T00:00:00Z` },
+};

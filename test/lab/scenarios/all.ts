@@ -39,6 +39,7 @@ import { nodeLocal } from './node-local.ts';
 import { oldRelease } from './old-release.ts';
 import { onSite } from './on-site.ts';
 import { calico, canal } from './pod-network/calico.ts';
+import { cilium, ciliumOperations } from './pod-network/cilium.ts';
 import { dualStackE2e, dualStackScenarios } from './pod-network/dual-stack.ts';
 import { firewallReload } from './pod-network/firewall-reload.ts';
 import { dualStackAddOns } from './pod-network/dual-stack-add-ons.ts';
@@ -83,7 +84,10 @@ const each = (...distinct: SharingScenario[]): Variants<SharingScenario>[] => di
 const listed: Areas<SharingScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, ...versions], ...each(...matrix, ownNetwork, manifests, deployEqualsRelease)],
-  'pod network': [dualStackScenarios, ...each(calico, canal, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e)],
+  'pod network': [
+    dualStackScenarios,
+    ...each(calico, canal, cilium, ciliumOperations, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e),
+  ],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
   'bundles and applications': each(bundle, registry, applications, addOns, siteAddOns),
   'interrupted deployments': each(killed, joinInterrupted, distribute, reconnect, kubeletFails, resumeRelease),

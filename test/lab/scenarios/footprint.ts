@@ -65,6 +65,8 @@ const cleanupCommands = {
   cards: 'ls /sys/class/net',
   mounts: "cut -d' ' -f2 /proc/self/mounts | grep -v ^/run/user/ | sort",
   ipv6: 'ip -6 route | sed "s/ expires.*//"; ip -6 rule',
+  policyRouting: 'ip -4 rule; ip -4 route show table all | grep -v "table local"',
+  trafficControl: 'tc qdisc show | grep -e clsact -e ingress',
   // iptables keeps its rules in tables of nftables
   filters:
     "{ ipset list -n; nft list tables | grep -vE '^table ip6? (filter|nat|mangle|raw|security)$'; find /sys/fs/bpf; } 2>/dev/null",

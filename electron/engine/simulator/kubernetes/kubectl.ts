@@ -360,10 +360,10 @@ function isReachableByVxlan(view: KubeView, name: string): boolean {
   return machines.every((other) => acceptsTraffic(target, other, 'udp', port));
 }
 
-/** The port in the applied settings of Flannel or Calico, or else their default. */
+/** The port in the applied settings of the CNI, or else its default. */
 function readVxlanPort(view: KubeView): number {
   const applied = JSON.stringify([...view.etcd.store.objects].map(({ object }) => [object.data, object.spec]));
-  const [, port] = /(?:\\"Port\\": ?|"FELIX_VXLANPORT","value":")(\d+)/.exec(applied) ?? [];
+  const [, port] = /(?:\\"Port\\": ?|"FELIX_VXLANPORT","value":"|"tunnel-port":")(\d+)/.exec(applied) ?? [];
   return Number(port ?? (applied.includes('CALICO_IPV4POOL_VXLAN') ? 4789 : 8472));
 }
 

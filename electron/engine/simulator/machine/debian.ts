@@ -68,6 +68,7 @@ export const kernelDefaults: readonly (readonly [string, string])[] = [
   ['kernel/osrelease', practiceKernel],
   ['kernel/panic', '0'],
   ['kernel/panic_on_oops', '0'],
+  ['net/ipv4/conf/all/rp_filter', '0'],
   ['net/ipv4/ip_forward', '0'],
   ['net/ipv4/ip_local_port_range', '32768\t60999'],
   ['net/ipv6/conf/all/forwarding', '0'],

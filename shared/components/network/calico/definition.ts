@@ -7,7 +7,16 @@ import type { StepKind } from '../../../plan/step-kind.ts';
 import type { ComponentContext } from '../../component.ts';
 import { prependObject, type ManifestChange, withContainer, withReplacedText } from '../../bundled-manifest.ts';
 import type { Requirements } from '../../requirements.ts';
-import { fromBundle, network, portField, portSetting, vxlanPort } from '../network.ts';
+import {
+  apiEndpointConfig,
+  fromBundle,
+  network,
+  portField,
+  portSetting,
+  removeFiles,
+  removeInterfaces,
+  vxlanPort,
+} from '../network.ts';
 
 // Sources: Calico's manifests/calico-vxlan.yaml; docs "Configuring calico/node", "IP autodetection" and "System requirements";
 // felix/config/config_params.go for the names of NICs whose MTU counts.
@@ -19,14 +28,6 @@ const podNetwork: StepKind = {
 const cniConfigFile = '10-calico.conflist';
 const defaultPort = 4789;
 const vxlanModes = { always: 'Always', 'between-networks': 'CrossSubnet' } as const;
-
-const removeInterface = (name: string): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: [name] });
-/** Removes the named entries of a directory; without names, the whole directory. */
-const removeFiles = (directory: string, ...names: string[]): NoLeftoversResource => ({
-  kind: 'no-leftovers',
-  what: 'tree',
-  of: [directory, ...names],
-});
 
 /** Also Canal's requirements, since Canal has the same CRDs and images. */
 export const calicoRequirements: Requirements = {
@@ -92,14 +93,14 @@ export const calico = network({
     ipv6Devices: ['vxlan-v6.calico'],
     // cleaned up when a host leaves the cluster
     hostCleanup: [
-      removeInterface('vxlan.calico'),
+      removeInterfaces('vxlan.calico'),
       removeFiles('/etc/cni/net.d', cniConfigFile, 'calico-kubeconfig'),
       ...calicoCleanupResources,
     ],
     ...fromBundle(podNetwork, {
       file: 'calico-vxlan.yaml',
       changes: (context) => [
-        addApiEndpointConfig(context),
+        prependObject(apiEndpointConfig(context)),
         keepCniPlugins('calico-node'),
         awaitMtu,
         withContainer('calico-node', 'calico-node', {
@@ -171,18 +172,6 @@ export const calicoCleanupResources: readonly NoLeftoversResource[] = [
   ...['/sys/fs/bpf/tc/globals', '/sys/fs/bpf/tc'].map((directory) => removeFiles(directory, 'cali_*')),
   ...['/var/lib/calico', '/var/log/calico', '/run/calico', '/run/nodeagent'].map((path) => removeFiles(path)),
 ];
-
-/**
- * Calico's containers take the API's address from this ConfigMap, if it is there. With the service address they would depend on
- * kube-proxy, which may come later.
- */
-export const addApiEndpointConfig = ({ endpoint }: Pick<ComponentContext, 'endpoint'>): ManifestChange =>
-  prependObject({
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name: 'kubernetes-services-endpoint', namespace: 'kube-system' },
-    ...{ data: { KUBERNETES_SERVICE_HOST: endpoint.address, KUBERNETES_SERVICE_PORT: String(endpoint.port) } },
-  });
 
 /** The NICs from which Calico detects the MTU by default, and others that servers often have. */
 const commonNics = '(en|wl|ww|sl|ib)[Pcopsvx].*|(eth|wlan|wwan|bond|team|em|br|vlan).*|p[0-9]+p[0-9]+.*';

@@ -2,16 +2,24 @@ import { z } from 'zod';
 import { tags } from '../../../catalog/releases.ts';
 import { layout } from '../../../model/layout.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
-import { withContainer, withData } from '../../bundled-manifest.ts';
+import { prependObject, withContainer, withData } from '../../bundled-manifest.ts';
 import {
   calicoRequirements,
   calicoCleanupResources,
   keepCniPlugins,
   felixSysctls,
   felixVariables,
-  addApiEndpointConfig,
 } from '../calico/definition.ts';
-import { flannelPort, fromBundle, network, portField, portSetting, smallestMtu, vxlanPort } from '../network.ts';
+import {
+  apiEndpointConfig,
+  flannelPort,
+  fromBundle,
+  network,
+  portField,
+  portSetting,
+  smallestMtu,
+  vxlanPort,
+} from '../network.ts';
 
 // Sources: Calico's manifests/canal.yaml, and the Flannel sources that flannel/manifest.ts lists.
 
@@ -58,7 +66,7 @@ export const canal = network({
     ...fromBundle(podNetwork, {
       file: 'canal.yaml',
       changes: (context) => [
-        addApiEndpointConfig(context),
+        prependObject(apiEndpointConfig(context)),
         keepCniPlugins('canal'),
         withData('canal-config', {
           // Calico does not account for Flannel's VXLAN header

@@ -5,7 +5,16 @@ import { layout } from '../../../model/layout.ts';
 import { setting } from '../../../model/setting.ts';
 import type { NoLeftoversResource } from '../../../plan/resources/no-leftovers.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
-import { applyCniManifest, flannelPort, network, portField, portSetting, vxlanPort } from '../network.ts';
+import {
+  applyCniManifest,
+  flannelPort,
+  network,
+  portField,
+  portSetting,
+  removeFiles,
+  removeInterfaces,
+  vxlanPort,
+} from '../network.ts';
 import { flannelManifest } from './manifest.ts';
 
 const images = {
@@ -22,13 +31,6 @@ const podNetwork: StepKind = {
 const cniConfigFile = '10-flannel.conflist';
 
 const removeIptablesRules = (...args: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'rules', of: args });
-const removeInterfaces = (...names: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: names });
-/** Removes the matching entries of a directory, or the whole directory if no patterns are given. */
-const removeFiles = (directory: string, ...patterns: string[]): NoLeftoversResource => ({
-  kind: 'no-leftovers',
-  what: 'tree',
-  of: [directory, ...patterns],
-});
 
 /** The Flannel CNI, with the VXLAN backend, or with host-gw if all nodes are in one subnet. */
 export const flannel = network({

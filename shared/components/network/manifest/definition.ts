@@ -1,10 +1,9 @@
 import { z } from 'zod';
 import { namespace as namespaceName, partName } from '../../../model/scalars.ts';
 import { setting } from '../../../model/setting.ts';
-import type { NoLeftoversResource } from '../../../plan/resources/no-leftovers.ts';
 import type { StepKind } from '../../../plan/step-kind.ts';
 import type { Port } from '../../component.ts';
-import { flannelPort, fromBundle, network } from '../network.ts';
+import { flannelPort, fromBundle, network, removeFiles, removeInterfaces } from '../network.ts';
 
 const podNetwork: StepKind = {
   title: 'network-manifest',
@@ -21,13 +20,6 @@ const ports = z
  * another pod CIDR.
  */
 const knownNics = ['cni0', 'flannel.1', 'vxlan.calico', 'weave', 'vxlan-6784', 'kube-bridge', 'cilium_vxlan', 'cilium_host'];
-
-const removeInterfaces = (...names: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'cards', of: names });
-const removeFile = (directory: string, name: string): NoLeftoversResource => ({
-  kind: 'no-leftovers',
-  what: 'tree',
-  of: [directory, name],
-});
 
 /** Any other pod network: the user's own manifest, applied as it is. */
 export const manifest = network({
@@ -92,7 +84,7 @@ export const manifest = network({
     namespaces: namespace === 'kube-system' ? [] : [namespace],
     configuration,
     // removed from a host that leaves the cluster
-    hostCleanup: [removeInterfaces(...knownNics), removeFile('/etc/cni/net.d', configuration)],
+    hostCleanup: [removeInterfaces(...knownNics), removeFiles('/etc/cni/net.d', configuration)],
     // removed before a restore gives the host another pod CIDR
     podCidrState: [removeInterfaces('cni0')],
     ...fromBundle(podNetwork, { file, changes: () => [] }),

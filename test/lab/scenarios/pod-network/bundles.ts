@@ -1,20 +1,21 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { readdir, readFile } from 'node:fs/promises';
+import { basename, join, relative } from 'node:path';
 import { z } from 'zod';
 import { repositoryOf } from '../../../../shared/bundle/find.ts';
 import { findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
 import type { BundlePart, ImagePart } from '../../../../shared/model/bundle.ts';
+import { selectPublishedImages } from '../../../../shared/needs/published.ts';
 import { imageParts } from '../../bundle/bundle.ts';
-import { buildPrograms } from '../../kit/kit.ts';
-import type { Recipe } from '../../kit/recipes.ts';
+import { buildPrograms, downloadModuleSource } from '../../kit/kit.ts';
+import { ciliumRecipe, type Recipe } from '../../kit/recipes.ts';
 import { layerTar } from '../../rootfs.ts';
 import { pinnedFile } from '../add-ons/parts.ts';
 import { type BundleBlobs, modifyBundleCopy } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
 
-export type Cni = 'flannel' | 'calico' | 'canal';
+export type Cni = 'flannel' | 'calico' | 'canal' | 'cilium';
 
 /** The kit does not build Calico. Its manifests and an OCI layout with its images are taken from these directories. */
 const manifests = process.env['BARQUE_LAB_MANIFESTS'] ?? '/nonexistent';
@@ -62,6 +63,30 @@ async function withIpv6Plugin(stage: Stage, parts: readonly BundlePart[], blobs:
   return [...others, ...(await imageParts(blobs.directory, programs, [image], signal, layers))];
 }
 
+/** Cilium's two images, with its programs, its BPF sources and its installer where upstream's images have them. */
+async function ciliumImages({ lab, say, signal }: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
+  const [agent = '', operator = ''] = selectPublishedImages(findChoice(networkChoices, 'cilium').images).map(({ name }) => name);
+  const source = await downloadModuleSource(`${ciliumRecipe.module ?? ''}@v${ciliumRecipe.version}`, signal);
+  const bpf = (await readdir(join(source, 'bpf'), { recursive: true, withFileTypes: true }))
+    .map((entry) => relative(source, join(entry.parentPath, entry.name)))
+    .filter((path) => /\.[ch]$/.test(path) && !path.startsWith('bpf/tests/'));
+  const installer = 'plugins/cilium-cni/install-plugin.sh';
+  const programs = new Map([
+    ...(await buildPrograms(lab, [ciliumRecipe], say, signal)),
+    ...[...bpf, installer].map((path) => [path, join(source, path)] as const),
+  ]);
+  const files = {
+    ...{ 'usr/bin/cilium-agent': 'cilium-agent', 'usr/bin/cilium-dbg': 'cilium-dbg' },
+    ...{ 'opt/cni/bin/cilium-cni': 'cilium-cni', 'install-plugin.sh': installer },
+    ...Object.fromEntries(bpf.map((path) => [`var/lib/cilium/${path}`, path])),
+  };
+  const images = [
+    { name: agent, layers: [{ rootfs: 'clang' }, { files }] },
+    { name: operator, layers: [{ files: { 'usr/bin/cilium-operator-generic': 'cilium-operator-generic' } }] },
+  ] as const;
+  return await imageParts(blobs.directory, programs, images, signal, new Map([['clang', await layerTar(lab, 'clang', signal)]]));
+}
+
 /** A copy of a bundle of the lab that can deploy a CNI, also with dual stack. */
 export const bundleWithCni = (
   stage: Stage,
@@ -72,6 +97,7 @@ export const bundleWithCni = (
   modifyBundleCopy(stage, bundle, async (own, blobs) => {
     const parts = [...own, ...((await more?.(blobs)) ?? [])];
     if (cni === 'flannel') return await withIpv6Plugin(stage, parts, blobs);
+    if (cni === 'cilium') return [...parts, ...(await ciliumImages(stage, blobs))];
     const file = await pinnedFile(manifestUrl(cni), join(manifests, basename(manifestUrl(cni))));
     await blobs.store(Buffer.from(file.text ?? ''));
     const names = new Set(file.text?.match(/(?<=^ +image: )\S+/gm));

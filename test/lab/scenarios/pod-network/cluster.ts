@@ -32,7 +32,7 @@ export interface MeshCluster extends Cluster {
   readonly checkRestored: (names: readonly string[]) => Promise<void>;
 }
 
-/** What systemd does on a real machine and not in a container. Calico's pods need both. */
+/** What systemd does on a real machine and not in a container. The pods of Calico and Cilium need both. */
 const likeRealMachine = `cat >/etc/systemd/system/lab-mounts.service <<'X'
 [Unit]
 DefaultDependencies=no

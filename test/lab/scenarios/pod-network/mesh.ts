@@ -138,7 +138,8 @@ async function assertFullSizePackets({ node, run }: MeshPod, pods: readonly Mesh
     ips.map((ip) => `busybox ping -q -c 1 -W 2 -s ${mtu - (ip.includes(':') ? 48 : 28)} ${ip}`),
   );
   const output = await run(
-    `cat /sys/class/net/eth0/mtu && { ${pings.join(' && ')}; } >/dev/null && grep InPktTooBigs /proc/net/snmp6`,
+    // Cilium sets the MTU on the default route
+    `{ ip route | sed -n 's/^default.* mtu \\([0-9]*\\).*/\\1/p' | grep . || cat /sys/class/net/eth0/mtu; } && { ${pings.join(' && ')}; } >/dev/null && grep InPktTooBigs /proc/net/snmp6`,
   );
   assert.match(output, new RegExp(`^${mtu}\\nIcmp6InPktTooBigs\\s+0\\n$`), `the pod on ${node}: ${output}`);
 }
