@@ -152,11 +152,11 @@ const probe = (port: number, periodSeconds: number, failureThreshold: number, he
 
 function agentPod(image: string): object {
   const hostPaths = [
-    { name: 'bpf', path: '/sys/fs/bpf', mountPropagation: 'Bidirectional' },
+    { name: 'bpf', path: '/sys/fs/bpf', options: { mountPropagation: 'Bidirectional' } },
     { name: 'run', path: '/var/run/cilium' },
     { name: 'cni-config', path: '/etc/cni/net.d', prefix: '/host' },
     { name: 'sysctls', path: '/proc/sys/net', prefix: '/host', type: 'Directory' },
-    { name: 'modules', path: '/lib/modules', readOnly: true },
+    { name: 'modules', path: '/lib/modules', options: { readOnly: true } },
     { name: 'xtables-lock', path: '/run/xtables.lock', type: 'FileOrCreate' },
   ];
   return {
@@ -180,7 +180,7 @@ function agentPod(image: string): object {
         livenessProbe: probe(healthPorts.agent, 30, 10, { 'require-k8s-connectivity': 'false' }),
         volumeMounts: [
           settingsMount,
-          ...hostPaths.map(({ path, prefix = '', type: _, ...mount }) => ({ ...mount, mountPath: `${prefix}${path}` })),
+          ...hostPaths.map(({ name, path, prefix = '', options }) => ({ name, mountPath: `${prefix}${path}`, ...options })),
         ],
       },
     ],
