@@ -43,14 +43,13 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   patch: [
     ...rolling,
     ...shared('operations/patch', 'operations/reboot', 'bundle/packages'),
-    ...engine('resources/packages.ts', 'resources/package-updates.ts'),
+    ...engine('resources/packages.ts', 'resources/package-updates.ts', 'resources/rebooted.ts'),
   ],
   'site-add-ons': [
     ...applications,
     ...shared('operations/planner/hooks.ts', 'health/volumes.ts'),
     ...engine('resources/secret.ts'),
   ],
-  'deploy-equals-release': deployment,
   version: [...shared('catalog', 'templates')],
   readme: [...deployment, ...units, ...shared('catalog')],
   'mixed-systems': [
@@ -119,7 +118,6 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   upgrade: [...rolling, ...shared('operations/upgrade', 'catalog/upgrade-path.ts')],
   life: shared('operations', 'health'),
   pairs: shared('operations', 'health'),
-  reboot: [...rolling, ...shared('operations/reboot'), ...engine('resources/rebooted.ts')],
   access: engine('ssh'),
   bastion: engine('ssh'),
   'on-site': ['build/executable.ts', 'build/programs.ts', ...engine('ssh/local.ts')],
@@ -165,7 +163,6 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
     ...shared('operations/move', 'cluster/system-addresses.ts', 'cluster/etcd-lineage.ts'),
     ...engine('operations/move', 'resources/system-addresses.ts'),
   ],
-  'cluster-states': clusterState,
   'apply-guards': clusterState,
   matrix: [...endpoint, ...firewall, ...shared('components/network')],
   classic: shared('reports/classic'),

@@ -85,7 +85,7 @@ export const operationRows: readonly OperationRow[] = [
     name: { en: 'renew certificates:', zh: '证书续期：' },
     cases: [
       {
-        scenarios: ['renew', 'renew-stacked', 'firewall', 'firewall-stacked'],
+        scenarios: ['renew', 'firewall'],
         line: /^renewed: (\d+) s/,
         partialLine: /^[\d.]+ s; /,
       },
@@ -112,13 +112,13 @@ export const operationRows: readonly OperationRow[] = [
   },
   {
     name: { en: 'backup:', zh: '备份：' },
-    cases: [{ scenarios: ['restore', 'restore-stacked'], line: /^barque backup: (\d+) s/ }],
+    cases: [{ scenarios: ['restore'], line: /^barque backup: (\d+) s/ }],
   },
   {
     name: { en: 'restore:', zh: '恢复：' },
     cases: [
       {
-        scenarios: ['restore', 'restore-stacked', 'scheduled-backup', 'all-hosts-lost'],
+        scenarios: ['restore', 'scheduled-backup', 'all-hosts-lost'],
         // a resumed restore has no control plane left to stop
         line: /(?:restored in |^(?=.*stop-control-plane\/))([\d.]+) s/,
       },
@@ -144,7 +144,7 @@ export const operationRows: readonly OperationRow[] = [
     cases: [
       {
         label: { en: 'after expiry', zh: '过期之后' },
-        scenarios: ['extend-ca', 'extend-ca-stacked'],
+        scenarios: ['extend-ca'],
         line: /^extended after expiry in (\d+) s/,
       },
     ],
@@ -154,7 +154,7 @@ export const operationRows: readonly OperationRow[] = [
     cases: [
       {
         label: { en: 'each phase', zh: '每个阶段' },
-        scenarios: ['rotate-ca', 'rotate-ca-stacked'],
+        scenarios: ['rotate-ca'],
         line: /^(?:trust|switch|drop): (\d+) s/,
       },
     ],

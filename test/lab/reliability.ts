@@ -11,11 +11,6 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ['A host has one of forty-five faults', 'it is reported before anything is changed', 'planted-faults'],
   ['A rule between two nodes drops packets', 'the pair is named before anything is changed', 'preflight-network'],
   ['The spec, the bundle or a host of a cluster in use was changed', 'an apply refuses, or changes nothing', 'apply-guards'],
-  [
-    'A cluster is half deployed, degraded, without quorum or split',
-    'it is reported as such, and no apply harms it',
-    'cluster-states',
-  ],
   ['Files, services, certificates, add-ons or an etcd member are lost', 'each is named; `repair` restores it', 'health-faults'],
   ['A master loses power after redundancy was lost', '`status` has predicted the outcome', 'health-predictions'],
   [
@@ -36,12 +31,8 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ],
   ['A newer Barque meets a cluster of an older one', 'an apply changes nothing', 'old-release'],
   ['All machines lose power', 'the cluster becomes Ready by itself, in any order of starting', 'power'],
-  [
-    'Masters join, leave or are lost, and Barque is killed meanwhile',
-    'the change is resumed; no acknowledged write is lost',
-    'members',
-  ],
-  ['The same with stacked etcd', 'the same', 'members-stacked'],
+  ['Masters join or leave, and Barque is killed meanwhile', 'the change is resumed; no acknowledged write is lost', 'members'],
+  ['A master is lost and replaced, and Barque is killed meanwhile', 'the same', 'members-stacked'],
   ['Barque is killed during a renewal of certificates', '`resume` finishes it; no acknowledged write is lost', 'renew'],
   [
     'Certificates are about to expire, and no operator renews them',

@@ -3,13 +3,15 @@ import { expect, test } from 'vitest';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { reliabilityOf } from './reliability.ts';
 import { pageOf, readResults, readRound } from './results.ts';
+import { wholeName } from './round.ts';
 import { scenarios } from './scenarios/all.ts';
 
+/** With the names of groups. */
+const names = scenarios.flatMap(({ name }) => [name, wholeName(name)]);
 const passed = { commit: '0123abcd', date: '2026-01-02', seconds: 600, passed: true, measured: [] };
 
 test('the lab results page shows the recorded results of existing scenarios', async () => {
   const results = readResults();
-  const names = scenarios.map(({ name }) => name);
   expect(Object.keys(results).filter((name) => !names.includes(name))).toEqual([]);
   await expect(pageOf(results, readRound())).toMatchFileSnapshot('../../docs/lab-results.md');
 });
@@ -30,7 +32,7 @@ test('the READMEs state the recorded number of conformance tests', () => {
 test('the table of reliability names scenarios that exist, with their results', async () => {
   const page = reliabilityOf(readResults());
   const named = [...page.matchAll(/\| `([\w-]+)` \|/g)].map(([, name]) => name);
-  expect(scenarios.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
+  expect(names).toEqual(expect.arrayContaining(named));
   await expect(page).toMatchFileSnapshot('../../docs/reliability.md');
 });
 

@@ -88,7 +88,7 @@ export function pageOf(results: Results, lastRound?: Round): string {
 The last recorded run of each scenario on real nodes. \`npm run test:lab\` plays and records a [round](../test/lab/README.md#a-round);
 \`npm run test:lab -- --record SCENARIO\` records one scenario. What each run measured is under its name in
 [results.json](../test/lab/results.json). All nodes share one machine with two cores, so times are longer than on a site. An empty row has no
-recorded run. A name with a slash is a part of a scenario; rounds play the parts. A plus sign after a commit means that files had changed since.
+recorded run. A plus sign after a commit means that files had changed since.
 ${lastRound === undefined ? '' : `\nThe last round: ${describeRound(lastRound, results)}\n`}
 | scenario | shows | result | commit | date |
 |---|---|---|---|---|

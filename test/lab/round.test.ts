@@ -106,21 +106,20 @@ test('a time-limited run picks the scenarios with changed code whose last automa
 });
 
 describe('the scenarios of the lab', () => {
-  test("have distinct names, and a sub-scenario is prefixed with its parent's name", () => {
+  test('have distinct names', () => {
     expect(new Set(names(scenarios)).size).toBe(scenarios.length);
-    for (const { name, parts = [] } of scenarios)
-      for (const part of parts) expect(part.name).toMatch(new RegExp(`^${name}/[\\w-]+$`));
   });
 
   test('are found by name or by name prefix', () => {
     expect(names(findScenarios(['power/4-5', 'upgrade']))).toEqual(['power/4-5', 'upgrade']);
-    expect(names(findScenarios(['matrix']))).toEqual(['matrix-haproxy', 'matrix-nginx', 'matrix-node-local', 'matrix-external']);
+    expect(names(findScenarios(['power']))).toEqual(['power/1-3', 'power/4-5']);
+    expect(names(findScenarios(['life']))).toEqual(['life-stacked', 'life-external']);
     expect(() => findScenarios(['none'])).toThrow("no scenario 'none'");
   });
 
   test('are part of regular lab runs, except the release-only scenarios (VMs, conformance, pairs, manual installation)', () => {
     expect(names(forRelease).join(' ')).toBe(
-      'readme readme-cluster mixed-systems selinux reboot-vm patch-vm lvs lvs-members health-lvs conformance-upgraded pairs classic',
+      'readme readme-cluster mixed-systems selinux patch-vm lvs lvs-members conformance-upgraded pairs classic',
     );
     expect(rotating[0]?.name).toBe('smoke');
   });

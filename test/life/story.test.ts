@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lifeVariants, labStory } from '../lab/scenarios/life/life.ts';
-import { eachKindOnce, episodeKinds, generateStory, parseStory, rareKinds } from './story.ts';
+import { episodeKinds, generateStory, parseStory, rareKinds } from './story.ts';
 
 it('a generated operation sequence has the requested length, and is the same for the same seed', () => {
   const story = (seed: number) => generateStory(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
@@ -9,19 +9,17 @@ it('a generated operation sequence has the requested length, and is the same for
   expect(story(1)).not.toEqual(story(2));
 });
 
-it('the lab’s seeds cover every operation except the rollback, and every kind of disruption', () => {
+it('the lab’s seeds cover every kind of disruption', () => {
   const drawn = lifeVariants.flatMap(({ seed, masters }) => labStory(seed, masters));
-  expect(episodeKinds.filter((kind) => !drawn.some((one) => one.kind === kind))).toEqual(['go back']);
   const disruptions = new Set(drawn.flatMap((one) => one.disruptions).flatMap((one) => one?.kind ?? []));
   expect([...disruptions].sort()).toEqual(['fault', 'kill', 'power cut']);
 });
 
 it.each(lifeVariants)(
-  'the short operation sequence of life-$name has every possible operation once, an upgrade and a disruption',
+  'the operation sequence of life-$name has every operation but the rollback once, an upgrade and a disruption',
   ({ seed, masters }) => {
-    const story = eachKindOnce(labStory(seed, masters), masters);
-    const impossible = ['go back', ...(masters === 1 ? ['drill', 'remove and add', 'replace', 'move master'] : [])];
-    expect(story.map(({ kind }) => kind).sort()).toEqual(episodeKinds.filter((kind) => !impossible.includes(kind)).sort());
+    const story = labStory(seed, masters);
+    expect(story.map(({ kind }) => kind).sort()).toEqual(episodeKinds.filter((kind) => kind !== 'go back').sort());
     expect(story.some(({ disruptions }) => disruptions.some(Boolean))).toBe(true);
   },
 );

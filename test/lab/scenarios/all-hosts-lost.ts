@@ -2,33 +2,30 @@ import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
 import { down, inLab, type LabNode, labSpec, onNode, secretsFile, up } from '../lab.ts';
 import { program } from './barque.ts';
-import { checkReapplyIsNoOp, fromParts, expectSuccess } from './deploy.ts';
+import { checkReapplyIsNoOp, expectSuccess } from './deploy.ts';
 import { persistentKeys } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { newestBackup, type Operator } from './operator.ts';
 import { restoreAfterRotation } from './restore-after-rotation.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
-import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
-import type { Scenario, Stage } from './stage.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
+import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 
-const withEtcd = (etcd: EtcdTopology): SharingScenario => ({
-  name: `all-hosts-lost/${etcd}`,
-  shows: `with ${etcd} etcd`,
-  minutes: 20,
-  expectedSeconds: 320,
-  ...onStandardCluster(etcd, 'changed', (stage, cluster) => restoreOnNewHosts(stage, cluster, etcd)),
-});
-
 /** All machines are lost; only the workspace with a backup remains. */
-export const allHostsLost: Scenario = {
-  name: 'all-hosts-lost',
-  shows: 'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its data and workloads',
-  minutes: 70,
-  ...fromParts([withEtcd('external'), withEtcd('stacked'), restoreAfterRotation]),
-};
+export const allHostsLost: readonly SharingScenario[] = [
+  {
+    name: 'all-hosts-lost/external',
+    shows:
+      'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its data and workloads',
+    minutes: 20,
+    expectedSeconds: 320,
+    ...onStandardCluster('external', 'changed', restoreOnNewHosts),
+  },
+  restoreAfterRotation,
+];
 
-async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise<void> {
+async function restoreOnNewHosts(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step, say, signal } = stage;
 
   const { operator, nodes, version } = cluster;
@@ -44,7 +41,7 @@ async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopol
     await expectSuccess(operator.operate(['backup']).ended);
   });
   const before = await readUids(kubectl);
-  const keys = await persistentKeys(lab, 'm1', etcd);
+  const keys = await persistentKeys(lab, 'm1', 'external');
   const backup = await newestBackup(operator);
 
   await step('all machines are replaced', async () => {
@@ -57,14 +54,14 @@ async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopol
   // a different first master, so that the nodes get different pod CIDRs
   const [m1, ...others] = nodes;
   assert.ok(m1);
-  await operator.writeSpec(labSpec(mastersFirst([...others, m1]), { etcd, kubernetes: version }));
+  await operator.writeSpec(labSpec(mastersFirst([...others, m1]), { kubernetes: version }));
   const redeployed = await step('apply deploys a new cluster', () => expectSuccess(operator.run('apply')));
   const ended = await step('barque restore', () =>
     expectSuccess(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
   );
-  say(`        ${etcd} etcd: deployed in ${redeployed.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
+  say(`        deployed in ${redeployed.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
   await step(`all ${keys.length} keys and the objects’ uids are back, and the workload serves`, async () => {
-    assert.deepEqual(await persistentKeys(lab, 'm1', etcd), keys);
+    assert.deepEqual(await persistentKeys(lab, 'm1', 'external'), keys);
     assert.deepEqual(await readUids(kubectl), before);
     await waitForWorkload(stage, kubectl);
   });

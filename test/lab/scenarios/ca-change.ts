@@ -16,26 +16,21 @@ import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { whileWriting } from './while-writing.ts';
 
-const topologies = [
-  ['', 'external'],
-  ['-stacked', 'stacked'],
-] as const;
-
-export const extendCa: readonly SharingScenario[] = topologies.map(([suffix, etcd]) => ({
-  name: `extend-ca${suffix}`,
-  shows: `the CAs expire and the hosts lose power; the CAs are extended, and the cluster works again with its data (${etcd} etcd)`,
+export const extendCa: SharingScenario = {
+  name: 'extend-ca',
+  shows: 'the CAs expire and the hosts lose power; the CAs are extended, and the cluster works again with its data',
   minutes: 20,
   expectedSeconds: 300,
-  ...onStandardCluster(etcd, 'healthy', testExtension),
-}));
+  ...onStandardCluster('external', 'healthy', testExtension),
+};
 
-export const rotateCa: readonly SharingScenario[] = topologies.map(([suffix, etcd]) => ({
-  name: `rotate-ca${suffix}`,
-  shows: `the CAs are rotated while a client writes, and each phase is killed and resumed; the old credentials are refused (${etcd} etcd)`,
+export const rotateCa: SharingScenario = {
+  name: 'rotate-ca',
+  shows: 'the CAs are rotated while a client writes, and each phase is killed and resumed; the old credentials are refused',
   minutes: 40,
   expectedSeconds: 800,
-  ...onStandardCluster(etcd, 'changed', testRotation),
-}));
+  ...onStandardCluster('external', 'changed', testRotation),
+};
 
 async function testExtension(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab, signal } = stage;

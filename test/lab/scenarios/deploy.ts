@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
-import { down, type LabNode, labSpec, type SpecOptions, up, type UpOptions } from '../lab.ts';
+import { type LabNode, labSpec, type SpecOptions, up, type UpOptions } from '../lab.ts';
 import { type BarqueResult, describeExit } from './barque.ts';
 import { newOperator, type Operator } from './operator.ts';
 import type { Cluster } from './verify-cluster.ts';
-import type { Scenario, Stage } from './stage.ts';
+import type { Stage } from './stage.ts';
 
 export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptions, 'kubernetes'> {
   readonly version?: string;
@@ -41,17 +41,6 @@ export async function deploy(stage: Stage, options: DeployOptions = {}): Promise
   const ended = await stage.step(title, () => expectSuccess(cluster.operator.run('apply')));
   return { ...cluster, ended };
 }
-
-/** A scenario that consists of its parts, each on new nodes. */
-export const fromParts = (parts: readonly Scenario[]): Pick<Scenario, 'parts' | 'run'> => ({
-  parts,
-  run: async (stage) => {
-    for (const part of parts) {
-      await down(stage.lab);
-      await part.run(stage);
-    }
-  },
-});
 
 /** Waits for a barque process, and asserts that its run succeeded. */
 export async function expectSuccess(running: Promise<BarqueResult>): Promise<BarqueResult> {

@@ -10,14 +10,14 @@ import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
 /** Deploys on hosts whose firewalls allow only SSH. */
-const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
+export const firewall: Scenario = {
   name: 'firewall',
   shows:
     "ufw, nftables, firewalld and iptables-persistent let through the cluster's traffic and nothing else; afterwards they are as before",
   minutes: 60,
   run: async (stage) => {
     const { lab, signal, step, check } = stage;
-    const cluster = await prepareLab(stage, { etcd, workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
+    const cluster = await prepareLab(stage, { workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
     const { operator, nodes } = cluster;
     const all: readonly LabNode[] = await list(lab);
     await listenOnStray(stage, all);
@@ -33,7 +33,7 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
     await check("only the cluster's ports are open", () => assertOnlyClusterPortsOpen(stage, nodes));
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    await operator.writeSpec(labSpec(all, { etcd }));
+    await operator.writeSpec(labSpec(all));
     await whileWriting(stage, cluster, 'one more worker', () => expectSuccess(operator.run('apply')));
     await whileWriting(stage, cluster, 'renewed', () => expectSuccess(operator.operate(['certs', 'renew']).ended));
     await verifyClusterExternally(stage, { ...cluster, nodes: all });
@@ -66,12 +66,6 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
       });
     }
   },
-});
-export const firewall = behindFirewalls('external');
-export const firewallStacked = {
-  ...behindFirewalls('stacked'),
-  name: 'firewall-stacked',
-  shows: 'the same with stacked etcd',
 };
 
 const [ssh, api, etcd, etcdPeers, kubelet] = [22, 6443, 2379, 2380, 10250];

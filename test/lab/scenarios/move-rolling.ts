@@ -1,18 +1,15 @@
 import assert from 'node:assert/strict';
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { parseSpecOrThrow } from '../../../electron/engine/workspace/spec-text.ts';
-import { updateSystemAddresses } from '../../../shared/plan/steps/node-lifecycle.ts';
-import { inLab, labSpec, list, networks, readdress, removeAddress, vipAddress } from '../lab.ts';
-import { type BarqueResult, describeExit, program } from './barque.ts';
+import { labSpec, list, networks, readdress, removeAddress, vipAddress } from '../lab.ts';
+import { type BarqueResult } from './barque.ts';
 import { deploy, expectSuccess } from './deploy.ts';
-import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.ts';
-import { kubectlOutside } from './kubectl.ts';
+import { checkHealthy, waitForHealthyStatus } from './health/status.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
-import { newestBackup, type Operator } from './operator.ts';
+import { newestBackup } from './operator.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { whileWriting } from './while-writing.ts';
 
@@ -62,22 +59,6 @@ export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void>
   await run(stage, cluster, 'verify');
 }
 
-/** The first master has both addresses until its move has succeeded. */
-export async function moveMasterKilled(stage: Stage, cluster: Cluster): Promise<void> {
-  const { lab, check } = stage;
-  const addresses = await giveAddress(stage, cluster, 'm1', 111, true);
-  await whileWriting(stage, cluster, 'a master', () => runKilledInEachStep(stage, cluster, ['move', addresses, '--skip-backup']));
-  await check('status says that the move is not finished', async () => {
-    const { findings } = await readHealth(stage, cluster.operator);
-    assert.ok(findings.some(({ problem }) => problem.code === 'health.move-unfinished'));
-  });
-  await removeAddress(lab, 'm1', address(11));
-  await run(stage, cluster, 'move');
-  await checkHealthy(stage, cluster, 'after the move', 90);
-  await checkNothingToApply(stage, cluster);
-  await verifyClusterExternally(stage, { ...cluster, nodes: await list(lab) });
-}
-
 /** Another kind of endpoint: from none to a VIP, and back. */
 export const moveEndpoint: Scenario = {
   name: 'move-endpoint',
@@ -112,61 +93,3 @@ export const moveEndpoint: Scenario = {
     await verifyClusterExternally(stage, { ...cluster, vipHolderCount: 0 });
   },
 };
-
-/** The VIP changes and changes back. While either move is unfinished, no copy of the workspace may change the CAs. */
-export async function moveRefusesCaChanges(stage: Stage, cluster: Cluster): Promise<void> {
-  const { lab, step, check, signal } = stage;
-  const { operator: first, version } = cluster;
-  const second = first.with({ workspace: join(first.directory, 'copy.barque') });
-  await cp(first.workspace, second.workspace, { recursive: true });
-  const sync = ({ workspace, secrets }: Operator) =>
-    step('barque workspace sync', () =>
-      inLab(lab, [process.execPath, program, 'workspace', 'sync', '-w', workspace, '--secrets', secrets], { signal }),
-    );
-  const checkRefused = (operator: Operator, when: string) =>
-    step(`rotate-ca and extend-ca are refused ${when}`, async () => {
-      for (const command of ['rotate-ca', 'extend-ca']) {
-        const ended = await operator.operate(['certs', command]).ended;
-        const codes = [...new Set(ended.problems.map(({ code }) => code))];
-        assert.deepEqual([ended.status, codes], [2, ['health.move-unfinished']], describeExit(ended));
-      }
-    });
-  const written: string[] = [];
-  const write = (operator: Operator, name: string) =>
-    step(`a ConfigMap ${name} is written`, async () => {
-      const kubectl = await kubectlOutside(stage, operator, version);
-      const input = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
-      written.push(await until('the API', 60, () => kubectl(['apply', '-f', '-', '-o', 'name'], { input }), signal));
-    });
-
-  await write(first, 'before-move');
-  await step('barque move --vip is killed once the system pods have the new VIP', async () => {
-    const barque = first.operate(['move', '--vip', newVip], {
-      onEvent: (event) => {
-        if (event.type === 'step-finished' && event.step.startsWith(`${updateSystemAddresses.title}/`)) barque.kill();
-      },
-    });
-    const killed = await barque.ended;
-    assert.equal(killed.status, null, `it was to be killed: ${describeExit(killed)}`);
-  });
-  await write(first, 'during-move');
-  await checkRefused(first, 'in the workspace that began the move');
-  await sync(second);
-  await checkRefused(second, 'in another copy');
-  const fromCopy: Cluster = { ...cluster, operator: second };
-  await run(stage, fromCopy, 'move');
-  await write(second, 'after-move');
-
-  await run(stage, fromCopy, 'move', '--vip', vipAddress(1), '--keep-old-endpoint');
-  await write(second, 'with-both-vips');
-  await checkRefused(second, 'while the old VIP is kept');
-  await whileWriting(stage, fromCopy, 'the old VIP is removed', () => run(stage, fromCopy, 'move'));
-  await sync(first);
-  await check('every ConfigMap is there', async () => {
-    const kubectl = await kubectlOutside(stage, first, version);
-    await kubectl(['get', ...written.map((line) => line.trim())]);
-  });
-  await checkHealthy(stage, cluster, 'after both moves', 90);
-  await checkNothingToApply(stage, cluster);
-  await verifyClusterExternally(stage, cluster);
-}

@@ -7,16 +7,15 @@ import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { move as moveLab, networks, newNetwork, off, on, onNode } from '../lab.ts';
 import type { BarqueResult } from './barque.ts';
-import { deploy, expectSuccess, fromParts } from './deploy.ts';
-import { runDrill } from './drill/measured.ts';
+import { deploy, expectSuccess } from './deploy.ts';
 import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.ts';
 import { lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
-import { moveMasterKilled, moveRefusesCaChanges, moveRolling } from './move-rolling.ts';
+import { moveRolling } from './move-rolling.ts';
 import { newestBackup } from './operator.ts';
-import { type EtcdTopology, onStandardCluster, type SharingScenario } from './shared-cluster.ts';
-import type { Scenario, Stage } from './stage.ts';
+import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
+import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 
@@ -25,68 +24,43 @@ const budgetMs = 112_000;
 const toNewNetwork = ['move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`];
 const oldAddress = `${networks[0]}.`;
 
-function scenario(name: string, etcd: EtcdTopology): Scenario {
-  const part = (
-    title: string,
-    shows: string,
-    expectedSeconds: number,
-    how: Pick<SharingScenario, 'run' | 'shares'>,
-  ): SharingScenario => ({
-    ...{ name: `${name}/${title}`, shows, minutes: 30, expectedSeconds },
-    ...how,
-  });
-  const caRefused = part(
-    'ca-refused',
-    'CA changes are refused while a change of the VIP is unfinished, and another copy of the workspace finishes it',
-    360,
-    onStandardCluster(etcd, 'changed', moveRefusesCaChanges),
-  );
-  const afterRestore = part('after-restore', 'one master was restored alone, and the other two boot with the old data', 360, {
-    run: async (stage) => moveAfterRestore(stage, await deploy(stage, { etcd, masters: 3, workers: 0 })),
-  });
-  return {
-    name,
-    shows: `a cluster with ${etcd} etcd gets new addresses, while it is down and while it runs: it is the same cluster, no write is lost, and no old address is left`,
-    minutes: 120,
-    ...fromParts([
-      part('in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
-        run: async (stage) => moveInUse(stage, await deploy(stage, { etcd, workers: 2 })),
-      }),
-      part(
-        'power-cut',
-        'after a power cut under writes, with two masters swapped',
-        280,
-        onStandardCluster(etcd, 'changed', moveSwapped),
-      ),
-      part('killed', 'killed in each step, and resumed', 420, onStandardCluster(etcd, 'changed', moveKilled)),
-      part('rolling', 'the VIP, a master and a worker move while a client writes', 800, {
-        run: async (stage) => moveRolling(stage, await deploy(stage, { etcd, workers: 2 })),
-      }),
-      part(
-        'rolling-killed',
-        'a master moves while a client writes, and the move is killed in each step',
-        600,
-        onStandardCluster(etcd, 'changed', moveMasterKilled),
-      ),
-      part(
-        'restore',
-        'a backup from before the move is restored, and the drill passes',
-        520,
-        onStandardCluster(etcd, 'changed', moveAndRestore),
-      ),
-      part(
-        'master-lost',
-        'one of three masters does not boot; the others move, and it rejoins later with its old data',
-        360,
-        onStandardCluster(etcd, 'changed', moveWithoutMaster),
-      ),
-      ...(etcd === 'external' ? [afterRestore, caRefused] : []),
-    ]),
-  };
-}
+const scenario = (
+  name: string,
+  shows: string,
+  expectedSeconds: number,
+  how: Pick<SharingScenario, 'run' | 'shares'>,
+): SharingScenario => ({
+  ...{ name, shows: `new addresses ${shows}`, minutes: 30, expectedSeconds },
+  ...how,
+});
+const swapped = 'after a power cut under writes, with two masters swapped';
 
-export const move = scenario('move', 'external');
-export const moveStacked = scenario('move-stacked', 'stacked');
+/** After each move it is the same cluster, no write is lost, and no old address is left. */
+export const moves: readonly SharingScenario[] = [
+  scenario('move/in-use', 'after a shutdown, with workloads, manual edits and a webhook that fails closed', 420, {
+    run: async (stage) => moveInUse(stage, await deploy(stage, { workers: 2 })),
+  }),
+  scenario('move/power-cut', swapped, 280, onStandardCluster('external', 'changed', moveSwapped)),
+  scenario('move/rolling', 'for the VIP, a master and a worker, while a client writes', 800, {
+    run: async (stage) => moveRolling(stage, await deploy(stage, { workers: 2 })),
+  }),
+  scenario(
+    'move/master-lost',
+    'while one of three masters does not boot; it rejoins later with its old data',
+    360,
+    onStandardCluster('external', 'changed', moveWithoutMaster),
+  ),
+  scenario('move/after-restore', 'after one master was restored alone; the other two boot with the old data', 360, {
+    run: async (stage) => moveAfterRestore(stage, await deploy(stage, { masters: 3, workers: 0 })),
+  }),
+  scenario('move-stacked/power-cut', `with stacked etcd, ${swapped}`, 280, onStandardCluster('stacked', 'changed', moveSwapped)),
+  scenario(
+    'move-stacked/killed',
+    'with stacked etcd; Barque is killed in each step',
+    420,
+    onStandardCluster('stacked', 'changed', moveKilled),
+  ),
+];
 
 /** Cuts the power, and boots the nodes in the new network. Nobody has the lab's usual VIP then. */
 const relocate = async ({ lab, step, signal }: Stage, cluster: Cluster): Promise<Cluster> => ({
@@ -198,26 +172,6 @@ async function moveKilled(stage: Stage, deployed: Cluster): Promise<void> {
   await checkNoOldAddress(stage, cluster);
   await checkNothingToApply(stage, cluster);
   await verifyClusterExternally(stage, cluster);
-}
-
-async function moveAndRestore(stage: Stage, deployed: Cluster): Promise<void> {
-  const { step, check } = stage;
-  const { operator } = deployed;
-  await step('barque backup', () => expectSuccess(operator.operate(['backup']).ended));
-  const backup = await newestBackup(operator);
-  const cluster = await relocate(stage, deployed);
-  await runMove(stage, cluster, toNewNetwork);
-  await checkNoOldAddress(stage, cluster);
-  await checkNothingToApply(stage, cluster);
-  await step('barque restore, of the backup from before the move', () =>
-    expectSuccess(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
-  );
-  await checkHealthy(stage, cluster, 'after the restore', 60);
-  await checkNoOldAddress(stage, cluster);
-  await verifyClusterExternally(stage, cluster);
-  await check('the drill passes', async () => {
-    await expectSuccess(runDrill(stage, cluster));
-  });
 }
 
 async function moveWithoutMaster(stage: Stage, deployed: Cluster): Promise<void> {

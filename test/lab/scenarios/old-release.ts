@@ -3,7 +3,7 @@ import { hasKits, findMissingConda } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
 import { allButForwarding, inLab, labSpec } from '../lab.ts';
 import { program } from './barque.ts';
-import { changedSteps, fromParts, prepareLab, expectSuccess } from './deploy.ts';
+import { changedSteps, prepareLab, expectSuccess } from './deploy.ts';
 import { runScan, scanAndAssertModernTls } from './hardening/checks.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { verifyClusterExternally } from './verify-cluster.ts';
@@ -18,31 +18,22 @@ const commit = releases.first;
 /** A Kubernetes version that this commit supports, in conda-forge's build. */
 const version = condaForgePath[3];
 
-const needs = { lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(), isCached: hasKits(version) };
-
-const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
-  name: `old-release/${etcd}`,
-  shows: `with ${etcd} etcd`,
-  minutes: 30,
-  expectedSeconds: 460,
-  ...needs,
-  run: async (stage) => manageOldCluster(stage, etcd, await buildRelease(stage, commit)),
-});
-
 /** Workspaces and hosts of an earlier version continue to work without any change. */
 export const oldRelease: Scenario = {
   name: 'old-release',
-  shows: `clusters that Barque deployed at ${commit} are applied again by this one: no step changes anything, all commands work; then they are hardened`,
-  minutes: 60,
-  ...needs,
-  ...fromParts([withEtcd('external'), withEtcd('stacked')]),
+  shows: `a cluster that Barque deployed at ${commit} is applied again by this one: no step changes anything, all commands work; then it is hardened`,
+  minutes: 30,
+  expectedSeconds: 460,
+  lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(),
+  isCached: hasKits(version),
+  run: async (stage) => manageOldCluster(stage, await buildRelease(stage, commit)),
 };
 
-async function manageOldCluster(stage: Stage, etcd: 'external' | 'stacked', oldProgram: string): Promise<void> {
+async function manageOldCluster(stage: Stage, oldProgram: string): Promise<void> {
   const { lab, step, check, signal } = stage;
-  const cluster = await prepareLab(stage, { etcd, version, without: allButForwarding });
+  const cluster = await prepareLab(stage, { version, without: allButForwarding });
   const { operator } = cluster;
-  await step(`${etcd} etcd, deployed by ${commit}`, () => expectSuccess(operator.run('apply', { program: oldProgram })));
+  await step(`deployed by ${commit}`, () => expectSuccess(operator.run('apply', { program: oldProgram })));
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
   const baseline = await step('create a sentinel object', () => createSentinelObject(stage, cluster, kubectl));
   const checkUnchanged = async () => {

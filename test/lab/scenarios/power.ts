@@ -60,21 +60,14 @@ const withBootOrders = (bootOrders: readonly BootOrder[]) =>
 
 const part = (name: string, bootOrders: readonly BootOrder[]): SharingScenario => ({
   name: `power/${name}`,
-  shows: bootOrders.map(({ title }) => title).join('; '),
+  shows: `after a power cut the nodes become Ready without help, and no write is lost: ${bootOrders.map(({ title }) => title).join('; ')}`,
   minutes: 30,
   expectedSeconds: 420,
   ...withBootOrders(bootOrders),
 });
 
 /** A site recovers by itself after a power cut, whatever the order in which its machines start. */
-export const power: SharingScenario = {
-  name: 'power',
-  shows:
-    'all machines lose power and start in five orders: the nodes become Ready without help, verify passes, and no write is lost',
-  minutes: 60,
-  ...withBootOrders(allBootOrders),
-  parts: [part('1-3', allBootOrders.slice(0, 3)), part('4-5', allBootOrders.slice(3))],
-};
+export const power: readonly SharingScenario[] = [part('1-3', allBootOrders.slice(0, 3)), part('4-5', allBootOrders.slice(3))];
 
 /**
  * Cuts the power of all running nodes, boots them in this order, and waits until the cluster has recovered by itself.

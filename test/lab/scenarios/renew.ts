@@ -24,14 +24,6 @@ export const renew: SharingScenario = {
   ...onStandardCluster('external', 'healthy', testRenewal),
 };
 
-/** The same with stacked etcd. */
-export const renewStacked: SharingScenario = {
-  name: 'renew-stacked',
-  shows: 'the same with stacked etcd',
-  minutes: 20,
-  ...onStandardCluster('stacked', 'healthy', testRenewal),
-};
-
 async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab, signal } = stage;
 

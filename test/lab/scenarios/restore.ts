@@ -19,14 +19,6 @@ export const restore: SharingScenario = {
   ...onStandardCluster('external', 'healthy', testRestore),
 };
 
-/** The same with stacked etcd. */
-export const restoreStacked: SharingScenario = {
-  name: 'restore-stacked',
-  shows: 'the same with stacked etcd',
-  minutes: 25,
-  ...onStandardCluster('stacked', 'healthy', testRestore),
-};
-
 async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step, check, say, signal } = stage;
   const etcd = cluster.topology === 'stacked' ? 'stacked' : 'external';

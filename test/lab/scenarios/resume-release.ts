@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { allButForwarding } from '../lab.ts';
 import { describeExit } from './barque.ts';
-import { checkReapplyIsNoOp, expectSuccess, fromParts, prepareLab } from './deploy.ts';
+import { checkReapplyIsNoOp, expectSuccess, prepareLab } from './deploy.ts';
 import { readIdentity } from './killed.ts';
 import { buildRelease, findMissingCommit, releases } from './releases.ts';
 import type { Scenario } from './stage.ts';
@@ -14,7 +14,7 @@ const lacks = () => findMissingCommit(commit);
 /** @param stepPrefix the release is killed at kubeadm's first output in such a step */
 const killedIn = (part: string, when: string, stepPrefix: string): Scenario => ({
   name: `resume-release/${part}`,
-  shows: `killed ${when}`,
+  shows: `a deployment by ${commit} is killed ${when}: this version resumes it`,
   minutes: 15,
   expectedSeconds: 160,
   lacks,
@@ -43,13 +43,7 @@ const killedIn = (part: string, when: string, stepPrefix: string): Scenario => (
   },
 });
 
-export const resumeRelease: Scenario = {
-  name: 'resume-release',
-  shows: `a deployment by ${commit} is killed during the masters' joins, or during kubeadm init: this version resumes it`,
-  minutes: 30,
-  lacks,
-  ...fromParts([
-    killedIn('join', 'while the other masters join', 'join/m'),
-    killedIn('init', 'while kubeadm init runs', 'init/'),
-  ]),
-};
+export const resumeRelease: readonly Scenario[] = [
+  killedIn('join', 'while the other masters join', 'join/m'),
+  killedIn('init', 'while kubeadm init runs', 'init/'),
+];

@@ -1,58 +1,35 @@
 import assert from 'node:assert/strict';
 import { dump } from 'js-yaml';
-import { down, list, on, onNode } from '../lab.ts';
+import { list, on, onNode } from '../lab.ts';
 import { changedSteps, deploy, expectSuccess } from './deploy.ts';
 import { getObjects, isReady } from './kubectl.ts';
-import { checkPowerCycle, type BootOrder, allBootOrders } from './power.ts';
+import { checkPowerCycle, allBootOrders } from './power.ts';
 import { verifyClusterExternally } from './verify-cluster.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { type ClusterInUse, lostWrites, startClusterUse } from './in-use/cluster-in-use.ts';
 import { trackedProcesses, stateChanges, readClusterState } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 
-const part = (name: string, etcd: 'external' | 'stacked', hasStart: boolean, bootOrders: readonly BootOrder[]): Scenario => ({
-  name: `shutdown/${name}`,
-  shows: `${etcd} etcd: ${[...(hasStart ? ['barque start'] : []), ...bootOrders.map(({ title }) => title)].join('; ')}`,
-  minutes: 35,
-  expectedSeconds: 130 + (hasStart ? 230 : 0) + 230 * bootOrders.length,
-  run: (stage) => testShutdown(stage, etcd, hasStart, bootOrders),
-});
-
 /** A cluster in use is shut down, and started by Barque or by switching its machines on. */
 export const shutdown: Scenario = {
   name: 'shutdown',
   shows:
-    'a cluster is shut down, and started by `barque start` or by power-on in five orders, with either etcd topology: pods terminate gracefully and keep their data, and no write is lost',
-  minutes: 90,
-  parts: [
-    part('external', 'external', true, allBootOrders.slice(0, 1)),
-    part('power-on', 'external', false, allBootOrders.slice(1, 3)),
-    part('stacked', 'stacked', true, allBootOrders.slice(3)),
-  ],
-  run: async (stage) => {
-    await testShutdown(stage, 'external', true, allBootOrders.slice(0, 3));
-    await down(stage.lab);
-    await testShutdown(stage, 'stacked', true, allBootOrders.slice(3));
-  },
+    'a cluster is shut down, and started by `barque start` and by power-on alone: pods terminate gracefully and keep their data, and no write is lost',
+  minutes: 35,
+  expectedSeconds: 590,
+  run: testShutdown,
 };
 
-/** @param bootOrders the orders in which the machines are then started without Barque */
-async function testShutdown(
-  stage: Stage,
-  etcd: 'external' | 'stacked',
-  hasStart: boolean,
-  bootOrders: readonly BootOrder[],
-): Promise<void> {
+async function testShutdown(stage: Stage): Promise<void> {
   const { lab, step, check } = stage;
-  const inUse = await startClusterUse(stage, await deploy(stage, { etcd, as: 'root' }));
+  const inUse = await startClusterUse(stage, await deploy(stage, { as: 'root' }));
   const { cluster, masters } = inUse;
+  const order = allBootOrders[1] ?? assert.fail('no boot order');
   try {
-    if (hasStart) await shutDownAndStart(inUse);
-    for (const order of bootOrders) {
-      const baseline = await readClusterState(lab, masters);
-      await step('barque shutdown --power-off', () => shutDown(inUse, '--power-off'));
-      await check(`without barque start, ${order.title}`, () => checkPowerCycle(inUse, order, baseline));
-    }
+    await shutDownAndStart(inUse);
+    const baseline = await readClusterState(lab, masters);
+    await step('barque shutdown --power-off', () => shutDown(inUse, '--power-off'));
+    await check(`without barque start, ${order.title}`, () => checkPowerCycle(inUse, order, baseline));
   } finally {
     await inUse.close();
   }

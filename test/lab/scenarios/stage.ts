@@ -5,6 +5,7 @@ import { labFromEnvironment, type Lab } from '../lab.ts';
 
 /** A test on real nodes. It starts its own lab, which the runner removes. */
 export interface Scenario {
+  /** Scenarios with a common subject are named `GROUP/NAME`. */
   readonly name: string;
   /** What it tests, in one line. */
   readonly shows: string;
@@ -12,8 +13,6 @@ export interface Scenario {
   readonly minutes: number;
   /** How long it is estimated to take, until a pass is recorded. */
   readonly expectedSeconds?: number;
-  /** Shorter scenarios, named `NAME/PART`, that together have the same checks. A round runs these instead. */
-  readonly parts?: readonly Scenario[];
   /** Whether the programs that it needs besides those of the default version are already built. */
   readonly isCached?: (lab: Lab) => Promise<boolean>;
   /** Names an additional prerequisite that is missing on this machine; undefined if there is none. */

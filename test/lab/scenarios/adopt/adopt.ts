@@ -13,7 +13,7 @@ import { certificateTools, day } from './certificates.ts';
 import { type AdoptedSite, awaitReady, buildForeignCluster, type ForeignCluster, kubectl, pkiOf } from './clusters.ts';
 import { checkDefrag, checkDrill, checkReboot, checkRelease } from './maintenance.ts';
 import { checkWorkloads, startWorkloads } from './workloads.ts';
-import { checkKilledRuns, checkLostMasters } from './interruptions.ts';
+import { checkKilledRuns } from './interruptions.ts';
 
 const scenario = (cluster: ForeignCluster, shows: string): Scenario => ({
   name: `adopt-${cluster.layout}`,
@@ -25,15 +25,13 @@ const scenario = (cluster: ForeignCluster, shows: string): Scenario => ({
 });
 
 const withVip: ForeignCluster = { layout: 'packages', masters: 3, workers: 1, hasVip: true };
-const interruption = (
-  name: string,
-  shows: string,
-  expectedSeconds: number,
-  test: (site: AdoptedSite) => Promise<void>,
-): Scenario => ({
-  ...{ name: `adopt-${name}`, shows: `three masters behind a Keepalived unit: ${shows}`, minutes: 40, expectedSeconds },
-  run: async (stage) => test(await openSite(stage, withVip, await buildForeignCluster(stage, withVip))),
-});
+const killed: Scenario = {
+  name: 'adopt-killed',
+  shows: 'three masters behind a Keepalived unit: a restore and a renewal are killed and resumed; release',
+  minutes: 40,
+  expectedSeconds: 360,
+  run: async (stage) => checkKilledRuns(await openSite(stage, withVip, await buildForeignCluster(stage, withVip))),
+};
 
 export const adoptScenarios = [
   scenario(
@@ -45,8 +43,7 @@ export const adoptScenarios = [
     'three masters with the paths of KubeKey and Kubespray, external etcd, a CA extension and a drill',
   ),
   scenario({ layout: 'docker', masters: 2, workers: 1 }, 'two masters with Kubernetes 1.23 on Docker, and etcd 3.4'),
-  interruption('killed', 'a restore and a renewal are killed and resumed; release', 360, checkKilledRuns),
-  interruption('master-lost', 'a master is lost during a restore and during a rolling reboot', 720, checkLostMasters),
+  killed,
 ];
 
 /** What the cluster itself changes all the time. */

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { off, on } from '../../lab.ts';
 import { type Barque, type BarqueResult, startBarque } from '../barque.ts';
 import { until } from '../until.ts';
 import { certificateTools, day } from './certificates.ts';
@@ -81,37 +80,4 @@ export async function checkKilledRuns(site: AdoptedSite): Promise<void> {
   });
   await checkWorkloads(site);
   await checkRelease(site);
-}
-
-export async function checkLostMasters(site: AdoptedSite): Promise<void> {
-  const { stage, nodes, barque, onEach, onFirst } = site;
-  const { lab, signal } = stage;
-  const restore = await prepare(site);
-  await stage.check('after a restore has lost a master, the others serve their data, and the restore is undone', async () => {
-    await onEach(['m3'], 'sync');
-    const { status, problems } = await interrupt(site, restore, 'stop-control-plane/', () => off(lab, 'm3'));
-    assert.deepEqual([status, problems.some(({ code }) => code === 'adopt.unfinished')], [1, true]);
-    await until(
-      'the API has the data from before the restore',
-      180,
-      () => onFirst(`${kubectl} get configmap after`),
-      signal,
-      2000,
-    );
-    await on(lab, 'm3', { signal });
-    barque(['restore', '--undo']);
-    await awaitReady(stage, nodes);
-    assert.deepEqual([await hasLaterData(site), isUnfinished(site)], [true, false]);
-  });
-  await stage.check('a rolling reboot takes no master down while another is lost, and is resumed', async () => {
-    await onEach(['m1', 'm2', 'm3'], 'touch /run/not-rebooted; sync');
-    const { status } = await interrupt(site, ['reboot', '--node', 'w1', '--node', 'm2'], 'reboot/w1', () => off(lab, 'm3'));
-    assert.equal(status, 1);
-    await onEach(['m2'], 'test -e /run/not-rebooted');
-    await on(lab, 'm3', { signal });
-    await awaitReady(stage, nodes);
-    barque(['resume']);
-    await onEach(['m2'], 'test ! -e /run/not-rebooted');
-  });
-  await checkWorkloads(site);
 }

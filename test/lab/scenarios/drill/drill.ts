@@ -1,6 +1,5 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { labSpec } from '../../lab.ts';
 import { deploy, prepareLab, expectSuccess } from '../deploy.ts';
 import { type Endpoint, endpointSettings, withBalancer, withHaproxy } from '../endpoints/kinds.ts';
 import { checkHealthy } from '../health/status.ts';
@@ -21,43 +20,23 @@ async function checkDrillPasses(stage: Stage, cluster: Cluster, endpoint: Endpoi
   await cp(exportsDirectory, reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
 }
 
+const passes = 'the failover drill passes, and an independent client sees the same downtimes';
+
 const withKeepalived: SharingScenario = {
   name: 'drill/keepalived',
-  shows: 'with Keepalived alone',
+  shows: `${passes}: Keepalived alone`,
   minutes: 20,
   expectedSeconds: 230,
   ...onStandardCluster('external', 'healthy', (stage, cluster) => checkDrillPasses(stage, cluster, 'keepalived')),
 };
 
-const balancers = ['haproxy', 'nginx'] as const;
-
-const vip: Scenario = {
-  name: 'drill',
-  shows:
-    'the failover drill passes, and an independent client sees the same downtimes: Keepalived alone, with HAProxy and with NGINX',
-  minutes: 60,
-  parts: [
-    withKeepalived,
-    ...balancers.map((endpoint) => ({
-      name: `drill/${endpoint}`,
-      shows: `with Keepalived and ${endpoint}`,
-      minutes: 20,
-      expectedSeconds: 270,
-      run: async (stage: Stage) =>
-        checkDrillPasses(stage, await deploy(stage, { endpoint: endpointSettings(endpoint) }), endpoint),
-    })),
-  ],
-  run: async (stage) => {
-    const cluster = await deploy(stage);
-    const { operator, nodes } = cluster;
-    await checkDrillPasses(stage, cluster, 'keepalived');
-    for (const endpoint of balancers) {
-      await operator.writeSpec(labSpec(nodes, { endpoint: endpointSettings(endpoint) }));
-      await stage.step(`change the endpoint to ${endpoint}`, () => expectSuccess(operator.run('apply')));
-      await checkDrillPasses(stage, cluster, endpoint);
-    }
-  },
-};
+const withBalancers = (['haproxy', 'nginx'] as const).map((endpoint): Scenario => ({
+  name: `drill/${endpoint}`,
+  shows: `${passes}: Keepalived and ${endpoint}`,
+  minutes: 20,
+  expectedSeconds: 270,
+  run: async (stage) => checkDrillPasses(stage, await deploy(stage, { endpoint: endpointSettings(endpoint) }), endpoint),
+}));
 
 export const drillDefects: SharingScenario = {
   name: 'drill-defects',
@@ -107,4 +86,4 @@ const external: Scenario = {
 };
 
 /** The whole drill, with each kind of endpoint. */
-export const drills: readonly Scenario[] = [vip, nodeLocal, external];
+export const drills: readonly SharingScenario[] = [withKeepalived, ...withBalancers, nodeLocal, external];

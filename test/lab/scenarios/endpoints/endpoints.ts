@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { labSpec, networks, onNode } from '../../lab.ts';
-import { prepareLab, expectSuccess } from '../deploy.ts';
+import { expectSuccess } from '../deploy.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
-import type { Scenario, Stage } from '../stage.ts';
+import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
-import { endpointSettings, withBalancer } from './kinds.ts';
+import { endpointSettings } from './kinds.ts';
 import { findVipHolder } from './masters.ts';
 import { cutPower } from './power-cut.ts';
 
-const withVip: SharingScenario = {
+export const endpoints: SharingScenario = {
   name: 'endpoints',
   shows:
     'the endpoint changes from Keepalived alone to HAProxy and NGINX while a client writes; the downtime after a power cut with each',
@@ -75,23 +75,3 @@ async function checkForeignVrrpIgnored(stage: Stage, cluster: Cluster): Promise<
     await onNode(lab, 'w1', 'systemctl stop keepalived');
   }
 }
-
-const powerCutScenario = (endpoint: 'node-local' | 'external', description: string): Scenario => ({
-  name: `endpoints-${endpoint}`,
-  shows: `the downtime after a power cut with ${description}`,
-  minutes: 20,
-  run: async (stage) => {
-    const cluster = await prepareLab(stage, { endpoint: endpointSettings(endpoint) });
-    await withBalancer(stage, endpoint, cluster, async () => {
-      await stage.step('apply', () => expectSuccess(cluster.operator.run('apply')));
-      await cutPower(stage, cluster, endpoint, 'behind');
-    });
-  },
-});
-
-/** Measures the API downtime after a power cut, for each kind of endpoint. */
-export const endpoints: readonly Scenario[] = [
-  withVip,
-  powerCutScenario('node-local', 'a load balancer on each worker'),
-  powerCutScenario('external', "the customer's load balancer, which has no health checks"),
-];

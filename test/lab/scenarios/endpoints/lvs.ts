@@ -8,6 +8,7 @@ import { files } from '../../settings.ts';
 import { describeExit, program } from '../barque.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
 import { checkDrillAgainstClient } from '../drill/measured.ts';
+import { checkHealthy } from '../health/status.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import type { Scenario, Stage } from '../stage.ts';
@@ -35,7 +36,7 @@ interface Site {
 
 const directorName = ({ addresses }: LabNode): string => endpointHostName('lvs', addresses[0] ?? '');
 
-export async function prepareLvsSite(stage: Stage): Promise<Site> {
+async function prepareLvsSite(stage: Stage): Promise<Site> {
   const { lab } = stage;
   const endpoint = endpointSettings('lvs');
   const choose = (all: readonly LabNode[]) => all.filter((node) => !isVm(node));
@@ -224,6 +225,7 @@ const members: Scenario = {
       );
     });
     await step('apply', () => expectSuccess(operator.run('apply')));
+    await checkHealthy(stage, cluster, 'lvs');
     await checkReapplyIsNoOp(stage, operator);
     await checkMembershipChanges(stage, site);
     await step('a reset cleans the directors', async () => {

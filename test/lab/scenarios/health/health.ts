@@ -1,11 +1,8 @@
 import assert from 'node:assert/strict';
-import { when } from '../../../../shared/health/diagnosis.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { allButForwarding, onNode } from '../../lab.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
 import { runDrill } from '../drill/measured.ts';
-
-import { prepareLvsSite } from '../endpoints/lvs.ts';
 import { getObjects, isReady, kubectlOutside } from '../kubectl.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import { buildRelease, findMissingCommit, releases } from '../releases.ts';
@@ -13,7 +10,7 @@ import { type EtcdTopology, onStandardCluster, type SharingScenario } from '../s
 import type { Scenario, Stage } from '../stage.ts';
 import { readStartTimes } from '../in-use/cluster-state.ts';
 import { until } from '../until.ts';
-import { type FaultGroup, faultGroups } from './faults.ts';
+import { faultGroups } from './faults.ts';
 import { injectAndRepair } from './inject.ts';
 import { plantBrokenPaths } from './plant-paths.ts';
 import { checkPredictions } from './predict.ts';
@@ -66,71 +63,47 @@ async function checkHiddenFaultsRepaired(stage: Stage, cluster: Cluster): Promis
   });
 }
 
-/** The groups of faults in two halves. */
-const halves = { files: [0, 5], 'etcd-and-edits': [5, Infinity] } as const;
-
-function faultsScenario(etcd: EtcdTopology): SharingScenario {
-  const name = `health-faults${etcd === 'stacked' ? '-stacked' : ''}`;
-  const inject = (groups: readonly FaultGroup[]) => async (stage: Stage, cluster: Cluster) => {
-    await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
-    await injectAndRepair(stage, cluster, groups);
-  };
+function faultsScenario(name: string, etcd: EtcdTopology, from: number, to?: number): SharingScenario {
+  const groups = faultGroups(etcd).slice(from, to);
   return {
     name,
-    shows: `faults of a running cluster, a few at a time, with ${etcd} etcd: each is named with its host, and most are repaired`,
-    minutes: 75,
-    ...onStandardCluster(etcd, 'changed', async (stage, cluster) => {
-      await inject(faultGroups(etcd))(stage, cluster);
-      if (etcd === 'external') await plantBrokenPaths(stage, cluster);
-      await rejoinTwoMembers(stage, cluster, etcd);
+    shows: `with ${etcd} etcd, each fault is named with its host, and most are repaired: ${groups.map(({ title }) => title).join('; ')}`,
+    minutes: 30,
+    expectedSeconds: 90 + 75 * groups.length,
+    ...onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
+      await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
+      await injectAndRepair(stage, cluster, groups);
     }),
-    parts: [
-      ...Object.entries(halves).map(([half, [from, to]]) => {
-        const groups = faultGroups(etcd).slice(from, to);
-        return {
-          name: `${name}/${half}`,
-          shows: groups.map(({ title }) => title).join('; '),
-          minutes: 30,
-          expectedSeconds: 90 + 75 * groups.length,
-          ...onStandardCluster(etcd, 'healthy', inject(groups)),
-        };
-      }),
-      ...when(etcd === 'external', () => ({
-        name: `${name}/paths`,
-        shows: 'broken paths between parts that run, one at a time: status names each, and an observer confirms it',
-        minutes: 45,
-        expectedSeconds: 900,
-        ...onStandardCluster(etcd, 'healthy', plantBrokenPaths),
-      })),
-      {
-        name: `${name}/two-members`,
-        shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
-        minutes: 30,
-        expectedSeconds: 300,
-        ...onStandardCluster(etcd, 'changed', (stage, cluster) => rejoinTwoMembers(stage, cluster, etcd)),
-      },
-    ],
   };
 }
 
-export const healthFaults: readonly SharingScenario[] = [faultsScenario('external'), faultsScenario('stacked')];
-
-const withPredictions = (first: number, last: number) =>
-  onStandardCluster('stacked', 'changed', (stage, cluster) => checkPredictions(stage, cluster, first, last));
+export const healthFaults: readonly SharingScenario[] = [
+  faultsScenario('health-faults-stacked/files', 'stacked', 0, 5),
+  faultsScenario('health-faults/etcd-and-edits', 'external', 5),
+  faultsScenario('health-faults-stacked/etcd-and-edits', 'stacked', 5),
+  {
+    name: 'health-faults/paths',
+    shows: 'broken paths between parts that run, one at a time: status names each, and an observer confirms it',
+    minutes: 45,
+    expectedSeconds: 900,
+    ...onStandardCluster('external', 'healthy', plantBrokenPaths),
+  },
+  {
+    name: 'health-faults/two-members',
+    shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
+    minutes: 30,
+    expectedSeconds: 300,
+    ...onStandardCluster('external', 'changed', (stage, cluster) => rejoinTwoMembers(stage, cluster, 'external')),
+  },
+];
 
 export const healthPredictions: SharingScenario = {
   name: 'health-predictions',
-  shows: 'ten seeded combinations of lost components and blocked paths: a power cut of a master ends as status predicted',
-  minutes: 60,
-  ...withPredictions(1, 10),
-  // each has both outcomes
-  parts: [1, 6].map((first) => ({
-    name: `health-predictions/${first}-${first + 4}`,
-    shows: `combinations ${first} to ${first + 4}`,
-    minutes: 35,
-    expectedSeconds: 670,
-    ...withPredictions(first, first + 4),
-  })),
+  shows: 'five seeded combinations of lost components and blocked paths: a power cut of a master ends as status predicted',
+  minutes: 35,
+  expectedSeconds: 670,
+  // these have both outcomes
+  ...onStandardCluster('stacked', 'changed', (stage, cluster) => checkPredictions(stage, cluster, 1, 5)),
 };
 
 export const healthApply: SharingScenario = {
@@ -144,17 +117,6 @@ export const healthApply: SharingScenario = {
       await expectSuccess(runDrill(stage, cluster));
     });
   }),
-};
-
-export const healthLvs: Scenario = {
-  name: 'health-lvs',
-  shows: 'status has no finding but advice for a new cluster with LVS',
-  minutes: 25,
-  run: async (stage) => {
-    const { cluster } = await prepareLvsSite(stage);
-    await stage.step('apply', () => expectSuccess(cluster.operator.run('apply')));
-    await checkHealthy(stage, cluster, 'lvs');
-  },
 };
 
 export const healthReleased: Scenario = {

@@ -1,5 +1,5 @@
 import { down } from '../../lab.ts';
-import { deploy, fromParts } from '../deploy.ts';
+import { deploy } from '../deploy.ts';
 import { type Case, cases, type Expectation, expectedOutcome } from './cases.ts';
 import { type ClusterInUse, startClusterUse } from './cluster-in-use.ts';
 import { isUsable, runCase } from './run-case.ts';
@@ -7,7 +7,7 @@ import type { Scenario, Stage } from '../stage.ts';
 
 const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
   name: `apply-guards/${etcd}`,
-  shows: `with ${etcd} etcd`,
+  shows: `with ${etcd} etcd, after a change of the spec, the bundle or the hosts, an apply is refused or changes nothing: uids, etcd members and processes stay, no write is lost`,
   minutes: 45,
   expectedSeconds: 650,
   run: (stage) => {
@@ -21,13 +21,7 @@ const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
 });
 
 /** After a change, an apply either refuses or changes nothing, and the cluster continues to work. */
-export const applyGuards: Scenario = {
-  name: 'apply-guards',
-  shows:
-    'after a change of the spec, the bundle or the hosts, an apply is refused or changes nothing: uids, etcd members and processes stay, no write is lost',
-  minutes: 240,
-  ...fromParts([withEtcd('external'), withEtcd('stacked')]),
-};
+export const applyGuards: readonly Scenario[] = [withEtcd('external'), withEtcd('stacked')];
 
 /** Runs the cases in order. If a case damages the cluster, a new cluster is deployed for the rest. */
 async function runCases(stage: Stage, etcd: 'external' | 'stacked', chosen: readonly Case[]): Promise<void> {

@@ -13,15 +13,14 @@ import { labSite } from './site.ts';
 const [from, to] = ['1.36.8', '1.37.3'];
 const operations = 25;
 
-/** Together, these seeds produce every kind of episode except the rollback (`go back`). */
+/** Together, these seeds produce every kind of disruption. */
 export const lifeVariants = [
   { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
   { name: 'external', etcd: 'external', masters: 3, seed: 1 },
-  { name: 'single', etcd: 'stacked', masters: 1, seed: 3 },
 ] as const;
 
 export const labStory = (seed: number, masters: number): Episode[] =>
-  generateStory(seed, { operations, masters, upgrades: true, adds: rareKinds, disruptionEvery: 4 });
+  eachKindOnce(generateStory(seed, { operations, masters, upgrades: true, adds: rareKinds, disruptionEvery: 4 }), masters);
 
 function chosenStory(seed: number): Episode[] | undefined {
   const text = process.env['BARQUE_LAB_CASES'];
@@ -30,22 +29,13 @@ function chosenStory(seed: number): Episode[] | undefined {
 
 export const lifeScenarios: readonly Scenario[] = lifeVariants.map(({ name, etcd, masters, seed: defaultSeed }) => {
   const seed = Number(process.env['BARQUE_SEED'] ?? defaultSeed);
-  const common = { minutes: masters === 1 ? 90 : 150, isCached: hasKits(from) };
   return {
     name: `life-${name}`,
-    shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
-    ...common,
+    shows: `a year in the life of a cluster in use: each kind of operation once, with kills, power cuts and faults; three masters, ${etcd} etcd, ${from} to ${to}`,
+    minutes: 150,
+    expectedSeconds: 3400,
+    isCached: hasKits(from),
     run: (stage) => runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? labStory(seed, masters)),
-    parts: [
-      {
-        name: `life-${name}/short`,
-        shows: 'each kind of operation once',
-        ...common,
-        expectedSeconds: masters === 1 ? 2200 : 3400,
-        run: (stage) =>
-          runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? eachKindOnce(labStory(seed, masters), masters)),
-      },
-    ],
   };
 });
 

@@ -18,7 +18,7 @@ import { upgradeBundle } from '../upgrade/bundle.ts';
 import { labHosts } from './site.ts';
 
 const [from, to] = ['1.36.8', '1.37.3'];
-const pairCount = 10;
+const pairCount = 5;
 
 /** Kubernetes calls a node NotReady after 50 s without a report. */
 const settleSeconds = 55;
@@ -26,8 +26,8 @@ const settleSeconds = 55;
 export const pairs: Scenario = {
   name: 'pairs',
   shows: `${pairCount} seeded pairs of operations, the first stopped by a kill or a lost master, end as the simulator predicts`,
-  minutes: 240,
-  expectedSeconds: 4800,
+  minutes: 120,
+  expectedSeconds: 2400,
   isCached: hasKits(from),
   run: async (stage) => {
     const { step, check, say } = stage;

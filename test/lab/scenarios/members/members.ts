@@ -19,39 +19,28 @@ const descriptions: Readonly<Record<Changes, string>> = {
   replace: 'one master becomes three; then, twice, a lost one is replaced at its address and at another',
 };
 
-/** Each change is made three times, or twice in a part. The second time Barque is killed in it. */
-const withEtcd = (name: string, etcd: 'external' | 'stacked'): Omit<Scenario, 'shows'> => ({
-  name,
-  minutes: 100,
-  run: (stage) => changeMembers(stage, etcd, ['resize', 'replace'], 3),
-  parts: (['resize', 'replace'] as const).map((changes) => ({
-    name: `${name}/${changes}`,
-    shows: descriptions[changes],
-    minutes: 40,
-    expectedSeconds: 660,
-    run: (stage) => changeMembers(stage, etcd, [changes], 2),
-  })),
+/** Each change is made twice. The second time Barque is killed in it. */
+const runs = 2;
+
+const scenario = (group: string, etcd: 'external' | 'stacked', changes: Changes): Scenario => ({
+  name: `${group}/${changes}`,
+  shows: `${etcd} etcd: ${descriptions[changes]}; Barque is killed once in each change; no write is lost`,
+  minutes: 40,
+  expectedSeconds: 660,
+  run: (stage) => changeMembers(stage, etcd, changes),
 });
 
 /** Masters join, leave and are replaced while the cluster is in use. */
-export const members: Scenario = {
-  ...withEtcd('members', 'external'),
-  shows:
-    'one master becomes three; then, three times, five and three again, and a lost one is replaced at its address and at another; Barque is killed once in each change; no write is lost',
-};
-
-export const membersStacked: Scenario = { ...withEtcd('members-stacked', 'stacked'), shows: 'the same with stacked etcd' };
+export const members: readonly Scenario[] = [
+  scenario('members', 'external', 'resize'),
+  scenario('members-stacked', 'stacked', 'replace'),
+];
 
 /** Kubernetes notices a lost node after 25 s and not after 50. The scenario waits for that at each replacement. */
 const withShortGracePeriod = (spec: Spec): Spec =>
   mergeClusterConfig(spec, { controllerManager: { extraArgs: [{ name: 'node-monitor-grace-period', value: '25s' }] } });
 
-async function changeMembers(
-  stage: Stage,
-  etcd: 'external' | 'stacked',
-  changes: readonly Changes[],
-  runs: number,
-): Promise<void> {
+async function changeMembers(stage: Stage, etcd: 'external' | 'stacked', changes: Changes): Promise<void> {
   const { lab, step, say } = stage;
   const cluster = await prepareLab(stage, { etcd, masters: 5, choose: (all) => all.filter(({ name }) => name.endsWith('1')) });
   const { operator, version } = cluster;
@@ -66,11 +55,10 @@ async function changeMembers(
   await addTwoMasters(membership);
   for (let run = 1; run <= runs; run++) {
     say(`  run ${run} of ${runs}`);
-    if (changes.includes('resize')) {
+    if (changes === 'resize') {
       await addTwoMasters(membership);
       await removeTwoMasters(membership, run === 1 ? untouched : undefined);
-    }
-    if (changes.includes('replace')) {
+    } else {
       await replaceAtSameAddress(membership);
       await replaceByAnother(membership, run === 1 ? 20 : 0);
     }

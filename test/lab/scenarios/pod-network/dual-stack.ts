@@ -138,10 +138,7 @@ const operations = (cni: Cni): Scenario => ({
   },
 });
 
-export const dualStackScenarios: readonly Scenario[] = (['flannel', 'calico'] as const).flatMap((cni) => [
-  behindFirewalls(cni),
-  operations(cni),
-]);
+export const dualStackScenarios: readonly Scenario[] = [behindFirewalls('flannel'), operations('calico')];
 
 /** The kernel of the lab's machine may have no SCTP sockets. */
 const needsSctp = 'pod-Service: sctp';

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { down, labSpec } from '../../lab.ts';
+import { labSpec } from '../../lab.ts';
 import { describeExit } from '../barque.ts';
-import { checkReapplyIsNoOp, changedSteps, deploy, expectSuccess } from '../deploy.ts';
+import { checkReapplyIsNoOp, changedSteps, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
 import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
-import type { Scenario, Stage } from '../stage.ts';
+import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { whileWriting } from '../while-writing.ts';
 import { mergeClusterConfig, type Field, fieldGroups, fields, hasFlag, type ReconfigureContext } from './fields.ts';
@@ -17,7 +17,7 @@ const chosen = fields.filter(({ name }) => pattern.test(name));
 
 const group = (name: keyof typeof fieldGroups, expectedSeconds: number, hasBadSettings = false): SharingScenario => ({
   name: `reconfigure/${name}`,
-  shows: `${fields.flatMap((field) => (fieldGroups[name].test(field.name) ? [field.name] : [])).join(', ')}${hasBadSettings ? '; a data path is refused; a bad flag stops at the first master' : ''}`,
+  shows: `each change takes effect, and no write is lost: ${fields.flatMap((field) => (fieldGroups[name].test(field.name) ? [field.name] : [])).join(', ')}${hasBadSettings ? '; a data path is refused; a bad flag stops at the first master' : ''}`,
   minutes: 40,
   expectedSeconds,
   ...onStandardCluster('external', 'changed', (stage, cluster) =>
@@ -45,18 +45,12 @@ const allAtOnce: SharingScenario = {
 };
 
 /** Changes every setting that can be changed, one after the other, while a client writes. */
-export const reconfigure: Scenario = {
-  name: 'reconfigure',
-  shows:
-    'each setting that can be changed, alone, and with stacked etcd all at once: it takes effect; the downtime is measured, and no write is lost',
-  minutes: 100,
-  parts: [group('api-server', 550), group('etcd-and-controllers', 650, true), group('nodes-and-network', 650), allAtOnce],
-  run: async (stage) => {
-    await changeEach(stage, await deploy(stage), chosen, true);
-    await down(stage.lab);
-    await allAtOnce.run(stage);
-  },
-};
+export const reconfigure: readonly SharingScenario[] = [
+  group('api-server', 550),
+  group('etcd-and-controllers', 650, true),
+  group('nodes-and-network', 650),
+  allAtOnce,
+];
 
 async function changeEach(stage: Stage, cluster: Cluster, selected: readonly Field[], hasBadSettings: boolean): Promise<void> {
   const [context, deployed] = await withPackageBundle(stage, cluster);

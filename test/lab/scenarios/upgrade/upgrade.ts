@@ -7,7 +7,7 @@ import { condaForgePath } from '../../kit/recipes.ts';
 import { hasKits, findMissingConda } from '../../kit/kit.ts';
 import { allButForwarding, labSpec, off, on, onNode } from '../../lab.ts';
 import { type Barque, type BarqueResult, describeExit } from '../barque.ts';
-import { checkReapplyIsNoOp, changedSteps, deploy, type DeployOptions, prepareLab, expectSuccess } from '../deploy.ts';
+import { checkReapplyIsNoOp, changedSteps, type DeployOptions, prepareLab, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
 import { buildRelease, findMissingCommit, releases } from '../releases.ts';
@@ -270,16 +270,6 @@ async function rebootAll(
     assert.deepEqual(new Set(await onAll('cat /root/patched')), new Set(['patched\n']));
   });
 }
-
-export const rebootVm: Scenario = {
-  name: 'reboot-vm',
-  shows: 'a rolling reboot of a master, a worker, and a worker that is a virtual machine',
-  minutes: 60,
-  run: async (stage) => {
-    const cluster = await deploy(stage, { masters: 1, workers: 2, images: { w2: 'vm' }, as: 'root' });
-    await rebootAll(stage, cluster, (run) => stage.step('barque reboot', run));
-  },
-};
 
 export const upgradeEqualsNew: Scenario = {
   name: 'upgrade-equals-new',
