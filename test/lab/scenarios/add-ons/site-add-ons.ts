@@ -6,7 +6,7 @@ import type { BundlePart } from '../../../../shared/model/bundle.ts';
 import { yaml } from '../../../../shared/model/text/yaml.ts';
 import { run } from '../../command.ts';
 import { findMissingConda, hasKits, hasPrograms } from '../../kit/kit.ts';
-import { addOnRecipes, siteAddOnRecipes } from '../../kit/recipes.ts';
+import { addOnRecipes, condaForgePath, siteAddOnRecipes } from '../../kit/recipes.ts';
 import { labSpec, off, on, onNode } from '../../lab.ts';
 import { describeExit } from '../barque.ts';
 import { type BundleBlobs, modifyBundleCopy } from '../changed-bundle.ts';
@@ -22,7 +22,7 @@ import { upgradeBundle } from '../upgrade/bundle.ts';
 import { addOnImages, addOnManifests } from './parts.ts';
 import { type Message, site, withSiteServers } from './site-servers.ts';
 
-const [from, to] = ['1.36.8', '1.37.3'];
+const [, , from, to] = condaForgePath;
 const recipes = [addOnRecipes.localPath, addOnRecipes.prometheus, ...Object.values(siteAddOnRecipes)];
 
 /** It fails on a host until the site has created a file there. */
@@ -36,7 +36,7 @@ export const siteAddOns: Scenario = {
   shows: `hooks, alerts on a power cut, a PostgreSQL that Velero restores from S3, and a made-up GPU; all again after an upgrade to ${to} and a CA rotation`,
   minutes: 120,
   expectedSeconds: 1800,
-  isCached: async (lab) => (await hasKits(from)(lab)) && (await hasPrograms(lab, recipes)),
+  isCached: async (lab) => (await hasKits(from, to)(lab)) && (await hasPrograms(lab, recipes)),
   lacks: findMissingConda,
   run: async (stage) => {
     const cluster = await prepareLab(stage, { masters: 3, workers: 1, etcd: 'stacked', version: from });
