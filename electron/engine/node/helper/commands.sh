@@ -16,7 +16,7 @@ verb_start() {
     if [ -n "$guard_output" ]; then echo "guarded $guard_output" && return; fi
   fi
   set -- "$unit" "$cluster"
-  mkdir -p "$command" && rm -f "$command"/status "$command"/output "$command"/ended && true >"$command/output" && mkfifo "$command/ended" &&
+  mkdir -p "$command" && rm -f "$command"/pid "$command"/status "$command"/output "$command"/ended && true >"$command/output" && mkfifo "$command/ended" &&
     printf '%s\n' "$2" >"$command/cluster" &&
     printf '%s\n' "$rest" >"$command/argv" && # still encoded: systemd expands $ and % in what it is given
     printf '%s\n' "$script" >"$command/helper" || return
@@ -37,13 +37,15 @@ run_encoded() {
 is_unit_active() {
   case $(systemctl is-active "barque-$1.service" 2>/dev/null) in
     active | activating | deactivating | reloading) ;;
+    # systemd does not answer while it re-executes itself, as after an update of its package
+    '') kill -0 "$(cat "$state/commands/$1/pid" 2>/dev/null)" 2>/dev/null ;;
     *) return 1 ;;
   esac
 }
 
 # DIRECTORY PATH: the unit's main process. However it exits, readers of the fifo `ended` are woken up.
 supervise() {
-  cd "$1" && IFS= read -r line <argv || exit
+  cd "$1" && IFS= read -r line <argv && echo $$ >pid || exit
   PATH=$2 HOME=/root KUBECACHEDIR=$1/cache # kubectl and Helm would leave their cache in /root
   export PATH HOME KUBECACHEDIR
   set --
