@@ -56,6 +56,16 @@ describe('a command', () => {
     expect(runSpy.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
   });
 
+  it('runs again if it depends on an earlier resource whose change has undone its work', async () => {
+    joined = true;
+    const file = { kind: 'file', path: '/etc/key', mode: 0o600, content: 'new' } as const;
+    const { run } = node;
+    node.run = (argv) => (node.files.has(file.path) && !node.commands.has('kubeadm') ? { status: 1 } : run(argv));
+    node.script = () => succeeding;
+    await reconcile([file, { ...command, dependsOnEarlier: true }], context);
+    expect(node.commands.get('kubeadm')?.argv).toEqual(command.argv);
+  });
+
   it('has its `done` check repeated after a preceding health check, which may have taken long', async () => {
     const runHealthCheck = () => Promise.resolve(void (joined = true));
     const healthCheck = { kind: 'health-check', check: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;

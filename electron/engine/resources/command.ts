@@ -57,6 +57,7 @@ export const command: SequentialHandler<CommandResource> = {
     return residualInputs.map((input) => ({ aspect: input.path, found: 'left over', wanted: 'missing' }));
   },
   watches: ({ watch = [] }) => watch,
+  dependsOnEarlier: ({ dependsOnEarlier }) => dependsOnEarlier === true,
   reconcile: reconcileCommand,
 };
 

@@ -15,6 +15,8 @@ export interface CommandResource {
   readonly donePrints?: string;
   /** When one of these files changes, the command runs again unless `done` passes. */
   readonly watch?: readonly string[];
+  /** Whether earlier resources of its step can make `done` fail, so that it is checked again after them. */
+  readonly dependsOnEarlier?: true;
   readonly guard?: Guard;
   /** Files that are written before the command runs and removed once it succeeds. They are not needed if `done` passes. */
   readonly inputs?: readonly FileResource[];

@@ -56,9 +56,13 @@ function nodeAgents({ bundle, kubeletRoot }: ApplicationContext): object {
   return daemonSet({ name: nodeAgent, namespace: name }, pod, {}, { name: nodeAgent, role: nodeAgent });
 }
 
+/** Names what was checked: the settings, and the version of the Secret with the key. */
+const readRevision = `revision=$1-$(shift && "$@" get secret ${secretName} -o 'jsonpath={.metadata.resourceVersion}')\nshift`;
+
+const isCheckedScript = `${readRevision}\ntest "$("$@" get bsl default -o 'jsonpath={.metadata.annotations.barque/checked}')" = "$revision"`;
+
 /** Has Velero try the store again, and waits for the result. An earlier one may be about other settings. */
-const checkScript = String.raw`revision=$1
-shift
+const checkScript = String.raw`${readRevision}
 "$@" patch bsl default --type=merge -p '{"status":null}' >/dev/null || exit
 while sleep 2; do
   result=$("$@" get bsl default -o 'jsonpath={.status.phase}: {.status.message}')
@@ -74,8 +78,8 @@ function checkStore(revision: string): CommandResource {
     kind: 'command',
     unit: 'check-s3-store',
     argv: ['sh', '-c', checkScript, 'check-s3-store', revision, ...kubectl],
-    done: [...kubectl, 'get', 'bsl', 'default', '-o', 'jsonpath={.metadata.annotations.barque/checked}'],
-    donePrints: revision,
+    done: ['sh', '-c', isCheckedScript, 'check-s3-store', revision, ...kubectl],
+    dependsOnEarlier: true,
     diagnostics: [[...kubectl, 'logs', `deployment/${name}`, '--tail=3']],
     timeoutSeconds: 240,
     undo: 'none-needed',

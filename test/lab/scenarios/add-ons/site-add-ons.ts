@@ -79,6 +79,10 @@ export const siteAddOns: Scenario = {
     await withSiteServers(stage, async (received) => {
       await setSecrets('/mistyped', 'wrong');
       await deployWithMistakes(stage, operator, () => setSecrets('/mistyped', site.secretKey));
+      await stage.check('a wrong S3 key alone stops an apply too', async () => {
+        await setSecrets('/mistyped', 'wrong again');
+        await expectFailure(operator, /SignatureDoesNotMatch/);
+      });
       await stage.step('a new webhook address is applied without a change of the spec', async () => {
         await setSecrets('/robot?key=1', site.secretKey);
         await expectSuccess(operator.run('apply'));
@@ -110,18 +114,21 @@ async function addParts(stage: Stage, parts: readonly BundlePart[], blobs: Bundl
   return [...parts, ...manifests, script, ...(await addOnImages(stage, blobs, recipes))];
 }
 
+async function expectFailure(operator: Operator, evidence: RegExp): Promise<void> {
+  const ended = await operator.run('apply');
+  assert.match(ended.problems.flatMap((one) => one.evidence ?? []).join('\n'), evidence, describeExit(ended));
+}
+
 async function deployWithMistakes(
   { step, check, lab }: Stage,
   operator: Operator,
   correctKey: () => Promise<void>,
 ): Promise<void> {
-  const expectFailure = async (evidence: RegExp) => {
-    const ended = await operator.run('apply');
-    assert.match(ended.problems.flatMap((one) => one.evidence ?? []).join('\n'), evidence, describeExit(ended));
-  };
-  await step('a hook that fails stops the deployment, with its output', () => expectFailure(/the CMDB does not know w1/));
+  await step('a hook that fails stops the deployment, with its output', () =>
+    expectFailure(operator, /the CMDB does not know w1/),
+  );
   await onNode(lab, 'w1', 'touch /root/registered');
-  await step('a wrong S3 key stops it, with the answer of the store', () => expectFailure(/SignatureDoesNotMatch/));
+  await step('a wrong S3 key stops it, with the answer of the store', () => expectFailure(operator, /SignatureDoesNotMatch/));
   await correctKey();
   await step('apply', () => expectSuccess(operator.run('apply')));
   await check('each hook has run once, at its place', async () => {
