@@ -11,6 +11,7 @@ import {
   portSetting,
   removeFiles,
   removeInterfaces,
+  smallestMtu,
   vxlanPort,
 } from '../network.ts';
 import { ciliumManifest, cniConfigFile, healthPorts } from './manifest.ts';
@@ -78,7 +79,10 @@ export const cilium = network({
       return applyCniManifest(
         podNetwork,
         context,
-        ciliumManifest(context, port, { agent: image(images.agent), operator: image(images.operator) }),
+        ciliumManifest(context, port, smallestMtu(context.nodes), {
+          agent: image(images.agent),
+          operator: image(images.operator),
+        }),
       );
     },
   }),

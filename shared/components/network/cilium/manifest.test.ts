@@ -3,8 +3,9 @@ import { parseKubernetesObjects } from '../../../model/text/kubernetes-yaml.ts';
 import { ciliumManifest } from './manifest.ts';
 
 const images = { agent: 'quay.io/cilium/cilium:v1.20.6', operator: 'quay.io/cilium/operator-generic:v1.20.6' };
-const render = (address = '10.0.0.5', port = 8472) => ciliumManifest({ endpoint: { address, port: 6443 } }, port, images);
-const workloads = (text: string) => parseKubernetesObjects(text).filter(({ kind }) => kind === 'DaemonSet' || kind === 'Deployment');
+const render = (address = '10.0.0.5', port = 8472) => ciliumManifest({ endpoint: { address, port: 6443 } }, port, 1500, images);
+const workloads = (text: string) =>
+  parseKubernetesObjects(text).filter(({ kind }) => kind === 'DaemonSet' || kind === 'Deployment');
 
 test('Cilium’s manifest is the one that has run on real nodes', async () => {
   await expect(render()).toMatchFileSnapshot('golden/cilium.yaml.golden');

@@ -20,12 +20,15 @@ export interface CiliumImages {
 }
 
 /** The settings that differ from the programs' defaults. Agent and operator share them. */
-const settings = (port: number): Readonly<Record<string, string>> => ({
+const settings = (port: number, mtu: number): Readonly<Record<string, string>> => ({
   // Cilium's own pool is 10.0.0.0/8, whatever the pod subnet is
   ipam: 'kubernetes',
   'identity-allocation-mode': 'crd',
   'enable-ipv6': 'false',
   'tunnel-port': String(port),
+  // No programs on the hosts' NICs. Beside kube-proxy none is needed, and before Linux 6.6 one would outlive a reset, without its maps.
+  devices: '!+',
+  mtu: String(mtu),
   'enable-host-legacy-routing': 'true',
   // hostPort needs it beside kube-proxy
   'cni-chaining-mode': 'portmap',
@@ -90,8 +93,13 @@ const operatorRules = [
 ];
 
 /** The agent on every node, and one operator. No packet and no new pod depends on the operator once it has created the CRDs. */
-export function ciliumManifest(context: Pick<ComponentContext, 'endpoint'>, port: number, images: CiliumImages): string {
-  const data = settings(port);
+export function ciliumManifest(
+  context: Pick<ComponentContext, 'endpoint'>,
+  port: number,
+  mtu: number,
+  images: CiliumImages,
+): string {
+  const data = settings(port, mtu);
   const workload = (kind: string, name: string, pod: object, strategy: object): object => {
     const labels = { 'k8s-app': name };
     // the settings are read only at the start

@@ -20,7 +20,10 @@ const checkLogs = ({ check }: Stage, { kubectl }: MeshCluster): Promise<void> =>
     assert.match(logs, /level=info/);
     assert.deepEqual(logs.match(/.*(forbidden|level=fatal).*/gi), null);
     for (const pod of (await kubectl([...system, 'get', 'pods', '-l', 'k8s-app=cilium', '-o', 'name'])).trim().split('\n'))
-      assert.match(await kubectl([...system, 'exec', pod, '--', 'cilium-dbg', 'status']), /Modules Health:.* Degraded\(0\)/);
+      assert.match(
+        await kubectl([...system, 'exec', pod, '--', 'cilium-dbg', 'status']),
+        /Cilium: +Ok .*Controller Status: +(\d+)\/\1 healthy/s,
+      );
   });
 
 export const cilium: Scenario = {
@@ -35,6 +38,9 @@ export const cilium: Scenario = {
     const { operator, kubectl, nodes } = cluster;
     await checkPolicyDenies(stage, kubectl);
     await checkLogs(stage, cluster);
+    await stage.check('no program is attached to a NIC of the host', async () => {
+      assert.equal(await onNode(stage.lab, 'w1', 'ls /sys/fs/bpf/cilium/devices'), 'cilium_host\ncilium_net\ncilium_vxlan\n');
+    });
     await checkReapplyIsNoOp(stage, operator);
     await checkDrillAgainstClient(stage, cluster, 'keepalived');
     await stage.step('barque reboot of a master and the worker', () =>

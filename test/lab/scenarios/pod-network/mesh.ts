@@ -98,7 +98,8 @@ export const checkMesh = (
 async function assertPaths({ lab }: Stage, kubectl: Kubectl, nodes: readonly LabNode[]): Promise<void> {
   const names = nodes.map(({ name }) => name);
   const families = nodes.some(({ ipv6 }) => ipv6) ? 2 : 1;
-  const isRouted = !(await onNode(lab, names[0] ?? '', 'ip -o link show type vxlan')).trim();
+  const tunnels = (await onNode(lab, names[0] ?? '', 'ip -o link show type vxlan')).trim();
+  const mtu = tunnels === '' ? 1500 : families === 2 ? 1430 : 1450;
   const pods = await listPods(kubectl);
   assert.deepEqual(pods.map(({ node, ips }) => [node, ips.length]).sort(), names.map((name) => [name, families]).sort());
   const clusterIps = (await kubectl(['get', 'service', 'mesh', '-n', namespace, '-o', 'jsonpath={.spec.clusterIPs[*]}'])).split(
@@ -128,20 +129,25 @@ async function assertPaths({ lab }: Stage, kubectl: Kubectl, nodes: readonly Lab
   for (const pod of pods) {
     const answer = await pod.run(`nslookup mesh.${namespace}.svc.cluster.local.`);
     for (const ip of clusterIps) assert.ok(answer.split(/\s+/).includes(ip), answer);
-    await assertFullSizePackets(pod, pods, isRouted ? 1500 : families === 2 ? 1430 : 1450);
+    // Cilium lowers the MTU of the pod's route, not of its NIC
+    await assertFullSizePackets(pod, pods, mtu, tunnels.includes('cilium') ? 1500 : mtu);
   }
 }
 
 /** Packets of the pod's MTU arrive at the first try: none depends on a Packet Too Big, or on fragmentation by the tunnel. */
-async function assertFullSizePackets({ node, run }: MeshPod, pods: readonly MeshPod[], mtu: number): Promise<void> {
+async function assertFullSizePackets(
+  { node, run }: MeshPod,
+  pods: readonly MeshPod[],
+  mtu: number,
+  nicMtu: number,
+): Promise<void> {
   const pings = pods.flatMap(({ ips }) =>
     ips.map((ip) => `busybox ping -q -c 1 -W 2 -s ${mtu - (ip.includes(':') ? 48 : 28)} ${ip}`),
   );
   const output = await run(
-    // Cilium sets the MTU on the default route
-    `{ ip route | sed -n 's/^default.* mtu \\([0-9]*\\).*/\\1/p' | grep . || cat /sys/class/net/eth0/mtu; } && { ${pings.join(' && ')}; } >/dev/null && grep InPktTooBigs /proc/net/snmp6`,
+    `cat /sys/class/net/eth0/mtu && { ${pings.join(' && ')}; } >/dev/null && grep InPktTooBigs /proc/net/snmp6`,
   );
-  assert.match(output, new RegExp(`^${mtu}\\nIcmp6InPktTooBigs\\s+0\\n$`), `the pod on ${node}: ${output}`);
+  assert.match(output, new RegExp(`^${nicMtu}\\nIcmp6InPktTooBigs\\s+0\\n$`), `the pod on ${node}: ${output}`);
 }
 
 const denyAll = {
