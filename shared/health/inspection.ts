@@ -23,6 +23,7 @@ export interface PodSandbox {
   readonly pid: number;
   readonly namespace: string;
   readonly address: string;
+  /** That of its default route, where Cilium sets it, or else that of its NIC. */
   readonly mtu: number;
 }
 

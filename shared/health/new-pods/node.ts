@@ -33,8 +33,10 @@ const script = `while (($#)); do
       all=("\${!system[@]}" "\${!other[@]}")
       ((\${#all[@]} == 0)) || hash nsenter || echo no-nsenter
       for pid in "\${all[@]:0:3}"; do
-        [[ $(nsenter -t "$pid" -n ip -4 address show dev eth0) =~ mtu\\ ([0-9]+).*inet\\ ([0-9.]+) ]] &&
-          echo "pod $pid \${system[pid]-\${other[pid]}} \${BASH_REMATCH[2]} \${BASH_REMATCH[1]}"
+        [[ $(nsenter -t "$pid" -n ip -4 address show dev eth0) =~ mtu\\ ([0-9]+).*inet\\ ([0-9.]+) ]] || continue
+        mtu=\${BASH_REMATCH[1]} address=\${BASH_REMATCH[2]}
+        [[ $(nsenter -t "$pid" -n ip -4 route show default) =~ mtu\\ ([0-9]+) ]] && mtu=\${BASH_REMATCH[1]}
+        echo "pod $pid \${system[pid]-\${other[pid]}} $address $mtu"
       done ;;
   esac
 done 2>/dev/null

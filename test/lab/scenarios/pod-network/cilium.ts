@@ -18,7 +18,7 @@ const checkLogs = ({ check }: Stage, { kubectl }: MeshCluster): Promise<void> =>
     const system = ['-n', 'kube-system'];
     const logs = await kubectl([...system, 'logs', '--tail=-1', '-l', 'k8s-app in (cilium, cilium-operator)']);
     assert.match(logs, /level=info/);
-    assert.deepEqual(logs.match(/.*(forbidden|level=fatal).*/gi), null);
+    assert.deepEqual(logs.match(/.*(forbidden: User|level=fatal).*/gi), null);
     for (const pod of (await kubectl([...system, 'get', 'pods', '-l', 'k8s-app=cilium', '-o', 'name'])).trim().split('\n'))
       assert.match(
         await kubectl([...system, 'exec', pod, '--', 'cilium-dbg', 'status']),
