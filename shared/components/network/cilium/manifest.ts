@@ -148,15 +148,17 @@ const container = (name: string, image: string, program: string): object => ({
   terminationMessagePolicy: 'FallbackToLogsOnError',
 });
 
-const probe = (port: number, periodSeconds: number, failureThreshold: number, headers: Record<string, string> = {}): object => {
-  const httpHeaders = Object.entries({ brief: 'true', ...headers }).map(([name, value]) => ({ name, value }));
-  return {
-    httpGet: { host: '127.0.0.1', port, path: '/healthz', httpHeaders },
-    periodSeconds,
-    failureThreshold,
-    timeoutSeconds: 5,
-  };
-};
+const probe = (port: number, periodSeconds: number, failureThreshold: number): object => ({
+  httpGet: { host: '127.0.0.1', port, path: '/healthz', httpHeaders: [{ name: 'brief', value: 'true' }] },
+  ...{ periodSeconds, failureThreshold, timeoutSeconds: 5 },
+});
+
+/**
+ * A firewall reload may flush the agent's rules, without which no pod reaches anything outside the cluster. It would restore them
+ * only after half an hour, or when it starts.
+ */
+const isAgentAlive =
+  '[[ $(iptables -w -t nat -S POSTROUTING) == *CILIUM_POST_nat* ]] && cilium-dbg status --brief --require-k8s-connectivity=false';
 
 function agentPod(image: string): object {
   const hostPaths = [
@@ -185,7 +187,12 @@ function agentPod(image: string): object {
         // it compiles its BPF programs when it starts
         startupProbe: probe(healthPorts.agent, 2, 300),
         readinessProbe: probe(healthPorts.agent, 5, 6),
-        livenessProbe: probe(healthPorts.agent, 30, 10, { 'require-k8s-connectivity': 'false' }),
+        livenessProbe: {
+          exec: { command: ['bash', '-c', isAgentAlive] },
+          periodSeconds: 10,
+          failureThreshold: 3,
+          timeoutSeconds: 10,
+        },
         volumeMounts: [
           settingsMount,
           ...hostPaths.map(({ name, path, prefix = '', options }) => ({ name, mountPath: `${prefix}${path}`, ...options })),

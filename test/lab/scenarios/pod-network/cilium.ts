@@ -6,8 +6,8 @@ import { checkReapplyIsNoOp, expectSuccess } from '../deploy.ts';
 import { checkDrillAgainstClient } from '../drill/measured.ts';
 import { newestBackup } from '../operator.ts';
 import type { Scenario, Stage } from '../stage.ts';
+import { until } from '../until.ts';
 import { checkReset, checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
-import { checkFirewallReload } from './firewall-reload.ts';
 import { checkMesh, checkPolicyDenies } from './mesh.ts';
 
 const isCached: Scenario['isCached'] = (lab) => hasPrograms(lab, [ciliumRecipe]);
@@ -24,6 +24,14 @@ const checkLogs = ({ check }: Stage, { kubectl }: MeshCluster): Promise<void> =>
         await kubectl([...system, 'exec', pod, '--', 'cilium-dbg', 'status']),
         /Cilium: +Ok .*Controller Status: +(\d+)\/\1 healthy/s,
       );
+  });
+
+/** The operator's machine has no route to the pods, so this needs the agents' masquerading. */
+const checkEgress = ({ check, signal }: Stage, { kubectl }: MeshCluster, when: string): Promise<void> =>
+  check(`${when}: every pod reaches a host outside the cluster`, async () => {
+    const ping = (pod: string) => kubectl(['exec', '-n', 'mesh', pod, '--', 'busybox', 'ping', '-c1', '-W2', `${networks[0]}.1`]);
+    for (const pod of (await kubectl(['get', 'pods', '-n', 'mesh', '-o', 'name'])).trim().split('\n'))
+      await until(pod, 180, () => ping(pod), signal, 2000);
   });
 
 export const cilium: Scenario = {
@@ -71,7 +79,10 @@ export const ciliumOperations: Scenario = {
     const { operator, kubectl, nodes } = cluster;
     const operate = (...args: string[]) => step(`barque ${args[0] ?? ''}`, () => expectSuccess(operator.operate(args).ended));
 
-    await checkFirewallReload(stage, cluster);
+    await checkEgress(stage, cluster, 'after the deployment');
+    await step('firewalld reloads its rules', cluster.reloadFirewalls);
+    await checkEgress(stage, cluster, 'after the reload');
+    await checkMesh(stage, kubectl, nodes, 'after the reload');
 
     await operate('node', 'remove', 'w2');
     await cluster.checkRestored(['w2']);
