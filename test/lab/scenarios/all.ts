@@ -39,6 +39,7 @@ import { onSite } from './on-site.ts';
 import { calico, canal } from './pod-network/calico.ts';
 import { cilium, ciliumOperations } from './pod-network/cilium.ts';
 import { dualStackE2e, dualStackScenarios } from './pod-network/dual-stack.ts';
+import { firewallReload } from './pod-network/firewall-reload.ts';
 import { dualStackAddOns } from './pod-network/dual-stack-add-ons.ts';
 import { dualStackPreflight } from './pod-network/dual-stack-preflight.ts';
 import { ownNetwork } from './own-network.ts';
@@ -84,7 +85,7 @@ export const areas: Areas<SharingScenario> = {
   'pod network': [
     dualStackScenarios,
     [cilium, ciliumOperations],
-    ...each(calico, canal, dualStackPreflight, dualStackAddOns, dualStackE2e),
+    ...each(calico, canal, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e),
   ],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
   'bundles and applications': each(bundle, registry, applications, addOns, siteAddOns),

@@ -55,8 +55,8 @@ async function manageOldCluster(stage: Stage, oldProgram: string): Promise<void>
       await checkUnchanged();
     });
   await runScan(stage, cluster);
-  await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd, kubernetes: version }), hardening: 'standard' });
-  await whileWriting(stage, cluster, `${etcd} etcd gets standard hardening`, () => expectSuccess(operator.run('apply')));
+  await operator.writeSpec({ ...labSpec(cluster.nodes, { kubernetes: version }), hardening: 'standard' });
+  await whileWriting(stage, cluster, 'it gets standard hardening', () => expectSuccess(operator.run('apply')));
   await check('no listener accepts old ciphers', async () => {
     await scanAndAssertModernTls(stage, cluster);
   });

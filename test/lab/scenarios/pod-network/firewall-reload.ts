@@ -3,10 +3,21 @@ import { listFaults } from '../../../../shared/cluster/health-report.ts';
 import { onNode } from '../../lab.ts';
 import { expectSuccess } from '../deploy.ts';
 import { readHealth } from '../health/status.ts';
-import type { Stage } from '../stage.ts';
+import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
-import { checkStatus, type MeshCluster } from './cluster.ts';
+import { checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
 import { checkMesh } from './mesh.ts';
+
+export const firewallReload: Scenario = {
+  name: 'firewall-reload',
+  shows: 'after a firewalld reload, status names each node whose kube-proxy has lost its rules, and a repair restores them',
+  minutes: 15,
+  expectedSeconds: 180,
+  run: async (stage) => {
+    const cluster = await deployMeshCluster(stage, { cni: 'flannel', firewall: 'firewalld', masters: 1, workers: 1 });
+    await checkFirewallReload(stage, cluster);
+  },
+};
 
 /** Like a flush in the middle of kube-proxy's sync, this leaves its canary chain, and none of its NAT rules in force. */
 const missedFlush = `iptables -t nat -S | sed -n 's/^-A \\(PREROUTING\\|OUTPUT\\)\\(.* -j KUBE-SERVICES\\)$/-D \\1\\2/p' | xargs -r -L 1 iptables -t nat`;
