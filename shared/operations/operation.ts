@@ -51,6 +51,8 @@ export interface ObservedCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly secretsKey?: string | undefined;
   /** Whether the cluster was deleted. Only hosts that were unreachable during the reset remain. */
   readonly isDeleted?: boolean;
+  /** Whether an unfinished operation replaces etcd's data. */
+  readonly isRestoring?: boolean;
 }
 
 /**

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { fillFigures, handbookPages, operationRows } from './handbook-figures.ts';
 import type { Result, Results } from './result.ts';
 import { readResults } from './results.ts';
+import { wholeName } from './round.ts';
 import { scenarios } from './scenarios/all.ts';
 
 const page = readFileSync('docs/reference/downtime.md', 'utf8');
@@ -33,7 +34,7 @@ test.each(handbookPages)('the handbook (%s) shows the recorded lab measurements'
 
 test("each lab scenario in the handbook's table exists, and recorded the expected measurement if it passed", () => {
   const results = readResults();
-  const known = scenarios.map(({ name }) => name);
+  const known = scenarios.map(({ name }) => wholeName(name));
   const faulty = operationRows.flatMap(({ name, cases }) =>
     cases.flatMap(({ scenarios: names, line, partialLine }) =>
       names.flatMap((scenario) => {

@@ -11,7 +11,7 @@ export type Variants<S> = readonly S[];
 export type Areas<S> = Readonly<Record<string, readonly Variants<S>[]>>;
 
 /** The estimated time that a round is filled to. The rest of `roundLimitSeconds` is for failures and slow runs. */
-const roundSeconds = 150 * 60;
+const roundSeconds = 165 * 60;
 export const roundLimitSeconds = 3 * 60 * 60;
 /** What a scenario saves on a cluster that is already deployed. */
 const deploymentSeconds = 80;

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { ignoreDownNodesInChecks } from '../../../shared/operations/health-preflight.ts';
 import { identityOf, listRecordedSpecs } from '../../../shared/cluster/record.ts';
+import { changeOf, listOpenRuns } from '../../../shared/operations/unfinished/rules.ts';
 import type { NodeIdentity } from '../../../shared/model/identity.ts';
 import { type Finding, warning } from '../../../shared/preflight/check.ts';
 import {
@@ -112,6 +113,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     backups,
     secretsKey,
     isDeleted: deletedRecord !== undefined,
+    isRestoring: listOpenRuns(record).some((run) => changeOf(run) === 'data'),
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));

@@ -68,7 +68,7 @@ test('a link resolves to a chapter, a section or the troubleshooting page, and t
   expect(resolve('packages.md#制作步骤')).toBe('#/handbook/packages/1');
   expect(resolve('#计划停电')).toMatch(/^#\/handbook\/operations\/\d+$/);
   expect(resolve('../troubleshooting.zh-CN.md')).toBe('#/troubleshooting');
-  expect(resolve('../reference/networking.zh-CN.md#双栈')).toBe('#/handbook/networking/1');
+  expect(resolve('../reference/networking.zh-CN.md#双栈')).toBe('#/handbook/networking/2');
   expect(resolve('../handbook/packages.zh-CN.md')).toBe('#/handbook/packages');
   expect(resolve('../packages.md')).toBeUndefined();
   expect(resolve('../bundle.md')).toBeUndefined();

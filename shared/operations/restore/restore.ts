@@ -9,8 +9,7 @@ import { isLeftBehind } from '../../cluster/left-behind.ts';
 import { excludeNodes, type SiteNode } from '../../cluster/site.ts';
 import { type Backup, parseBackupTime } from '../../cluster/backups/backup.ts';
 import { excludeWipedHosts } from '../wiped-hosts.ts';
-import { type ObservedCluster, type Planner, refusalInState } from '../operation.ts';
-import { restoreOperation } from './definition.ts';
+import type { ObservedCluster, Planner } from '../operation.ts';
 import { findUnreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
 import { caPhaseQuery, haveCasChanged } from './changed-cas.ts';
 import type { RestoreRequest } from './request.ts';
@@ -239,7 +238,8 @@ function findBlockers(
   const { cluster, record } = observedCluster;
   if (backup.cluster !== cluster) return [problem('restore.other-cluster', { found: backup.cluster, expected: cluster })];
   // the restore would delete the Node objects by which the deployment knows that its joins have succeeded
-  if (!isDeployed(record)) return [refusalInState('restore', restoreOperation.titles, 'begun')];
+  if (!isDeployed(record))
+    return [problem('cluster.not-now', { operation: 'restore', state: 'begun', en: 'Restore', zh: '恢复' })];
   const immutableChanges = findImmutableChanges(backup, record);
   if (immutableChanges.length > 0) return [problem('restore.other-settings', { paths: immutableChanges })];
   if (masters.length === 0) return [problem('restore.no-master', {})];

@@ -11,7 +11,6 @@ import type { Resource } from '../../../plan/resources/resource.ts';
 import type { SiteNode } from '../../../cluster/site.ts';
 import * as steps from '../../../plan/steps/backup.ts';
 import { stepId } from '../../../plan/step-draft.ts';
-import { changeOf, listOpenRuns } from '../../unfinished/rules.ts';
 import { testRestore } from './test-restore.ts';
 import type { CleanupStep, ObservedCluster } from '../../operation.ts';
 import { snapshotTimeoutSeconds } from '../../../cluster/backups/backup.ts';
@@ -149,9 +148,10 @@ export function kubeSystemUid({
   observed,
   state,
   record,
-}: Pick<ObservedCluster, 'observed' | 'state' | 'record'>): string | undefined {
+  isRestoring,
+}: Pick<ObservedCluster, 'observed' | 'state' | 'record' | 'isRestoring'>): string | undefined {
   const served = observedUidAndRevision(observed)?.uid;
-  if (served === undefined && listOpenRuns(record).some((run) => changeOf(run) === 'data')) return undefined;
+  if (served === undefined && isRestoring === true) return undefined;
   return (state.kind === 'split' ? record.seen?.uid : undefined) ?? served ?? record.seen?.uid;
 }
 
