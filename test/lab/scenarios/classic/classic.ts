@@ -17,8 +17,8 @@ import { findMissingConda } from '../../kit/kit.ts';
 import { containerShims, componentsVersion, translateKubeadm, dockershimVersion, writePackages } from './stand-ins.ts';
 
 /**
- * Runs the script that `barque classic` writes, unchanged. Its steps are called points. Point 15 is skipped: Tiller needs APIs of
- * 2018.
+ * Runs the script that `barque classic` writes, unchanged. Its steps are called points. Point 15 is skipped: the kit does not
+ * build Helm 2.
  */
 export const classic: Scenario = {
   name: 'classic',
