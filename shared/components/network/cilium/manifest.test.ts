@@ -7,7 +7,7 @@ const render = (address = '10.0.0.5', port = 8472) => ciliumManifest({ endpoint:
 const workloads = (text: string) =>
   parseKubernetesObjects(text).filter(({ kind }) => kind === 'DaemonSet' || kind === 'Deployment');
 
-test('Cilium’s manifest is the one that has run on real nodes', async () => {
+test('Cilium’s manifest matches its golden file', async () => {
   await expect(render()).toMatchFileSnapshot('golden/cilium.yaml.golden');
 });
 
