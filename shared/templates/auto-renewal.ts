@@ -209,7 +209,9 @@ is_held() {
   [ "$(start_of "$(sed -n 4p "$1")")" != "$(sed -n 5p "$1")" ] || return 0
   # the commands of a run outlive its connection
   for command in ${layout.state}/commands/*; do
-    if [ -d "$command" ] && systemctl -q is-active "barque-\${command##*/}.service"; then return 0; fi
+    [ -d "$command" ] || continue
+    # systemd does not answer while it re-executes itself
+    case $(systemctl is-active "barque-\${command##*/}.service") in inactive | failed | unknown) ;; *) return 0 ;; esac
   done
   return 1
 }

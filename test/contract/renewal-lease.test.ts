@@ -84,13 +84,15 @@ function describeRenewalLease(shell: string): void {
     expect(await renew()).toBe('no certificate is due');
   });
 
-  it('a renewal does not start while a command of a disconnected run is still running', async () => {
+  it('a renewal does not start while a command of a disconnected run is still running, or systemd does not say', async () => {
     // the lease's PID was reused by another process
     await master.put('run/barque/leases/7', `ws-1\nrun-1\nann\n${process.pid}\n1\n`);
     await master.put('var/lib/barque/commands/kubeadm/argv', '');
-    await master.installStub('systemctl', '[ "$*" = "-q is-active barque-kubeadm.service" ]');
-    expect(await renew()).toBe('Barque is changing this master');
-    await master.installStub('systemctl', 'exit 3');
+    for (const answer of ['echo active', 'echo deactivating; exit 3', 'exit 1']) {
+      await master.installStub('systemctl', `[ "$*" = "is-active barque-kubeadm.service" ] || exec echo inactive; ${answer}`);
+      expect(await renew(), answer).toBe('Barque is changing this master');
+    }
+    await master.installStub('systemctl', 'echo inactive; exit 3');
     expect(await renew()).toBe('no certificate is due');
   });
 
