@@ -14,7 +14,7 @@ import { resolveHardening } from '../../shared/components/chosen.ts';
 import { runCommand } from '../../shared/operations/reboot/steps.ts';
 import { captureScreen, openUi, type UiSession } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
-import { plannedSteps, selectOption, trustHost } from './page-actions.ts';
+import { chooseAction, plannedSteps, selectOption, trustHost } from './page-actions.ts';
 import { provideBrowser } from './prerequisites.ts';
 
 const browser = await provideBrowser();
@@ -76,6 +76,24 @@ describe.skipIf(browser === undefined)('what a confirmation offers and says (nee
     // the bundle is now refused only for its content
     await page.getByRole('dialog').getByRole('article').filter({ hasNotText: 'bundle.unsigned' }).first().waitFor();
     await expect.poll(() => page.getByRole('dialog').innerText()).not.toContain('bundle.unsigned');
+    await click(commonMessages.en.cancel);
+  });
+
+  test('OS patches cannot be confirmed without a bundle, or with one that is refused', async () => {
+    const { page } = ui;
+    const bundle = await mkdtemp(join(tmpdir(), 'barque-patches-'));
+    onTestFinished(() => rm(bundle, { recursive: true }));
+    await smallDirectory(bundle);
+    await openStep(page, dir);
+    await chooseAction(page, operationButtonLabel('patch', 'en'));
+    const dialog = page.getByRole('dialog');
+    const confirm = dialog.getByRole('button', { name: 'Patch the OS', exact: true });
+    await captureScreen(page, 'operation-patch', '[role=dialog] input');
+    expect(await confirm.isDisabled()).toBe(true);
+    await dialog.getByRole('textbox', { name: 'Bundle with the patches' }).fill(bundle);
+    await page.keyboard.press('Tab');
+    await captureScreen(page, 'operation-patch-refused', '[role=dialog] article');
+    expect(await confirm.isDisabled()).toBe(true);
     await click(commonMessages.en.cancel);
   });
 

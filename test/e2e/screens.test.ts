@@ -1,4 +1,4 @@
-import type { Browser, Page } from 'playwright';
+import type { Browser, Locator, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addOnIds } from '../../shared/components/chosen.ts';
 import { listSettings } from '../../renderer/components/settings.ts';
@@ -306,6 +306,12 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       await captureScreen(page, 'add-ons', '[aria-invalid=true]', 'stage');
       await pool.fill('10.0.0.200-10.0.0.220');
       await pool.and(page.locator(':not([aria-invalid=true])')).waitFor();
+      const rightEdge = async (locator: Locator) => ((box) => (box?.x ?? 0) + (box?.width ?? 0))(await locator.boundingBox());
+      const panel = page.getByRole('region', { name: 'Applications' });
+      for (const input of await panel.getByRole('textbox').all())
+        expect(await rightEdge(input)).toBeLessThan(await rightEdge(panel));
+      await panel.getByRole('textbox', { name: 'Sender' }).evaluate((input) => input.scrollIntoView({ block: 'center' }));
+      await captureScreen(page, 'add-on-settings', '.whole-row .fields', 'stage');
       for (const box of boxes) await box.uncheck();
     },
     3 * minute,

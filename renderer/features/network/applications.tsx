@@ -28,6 +28,8 @@ const addOns = [
   { choice: metallb, field: 'addressPool', labels: metallb.fields['addresses'], defaultValue: '' },
 ] as const;
 
+const hasSettings = ({ fields }: Component): boolean => Object.keys(fields).length > 0;
+
 /** Selects which of the bundle's add-ons, manifests and charts to install. They are applied in the bundle's order. */
 export function Applications({ draft, edit, errors }: DraftEditing) {
   const messages = useMessages(networkMessages);
@@ -42,7 +44,9 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
   const configurableAddOns = addOns.filter(
     ({ choice, field }) => bundledAddOns.includes(choice.id) || draft[field] !== undefined,
   );
-  const otherAddOns = generatedAddOns.filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id));
+  const otherAddOns = generatedAddOns
+    .filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id))
+    .toSorted((a, b) => Number(hasSettings(a)) - Number(hasSettings(b)));
   if (all.length + configurableAddOns.length + otherAddOns.length === 0) return null;
   const toggleAddOn = (id: string, isEnabled: boolean) =>
     edit((previous) => ({
@@ -84,13 +88,13 @@ export function Applications({ draft, edit, errors }: DraftEditing) {
           );
         })}
         {otherAddOns.map((addOn) => (
-          <div key={addOn.id} className="stack">
+          <div key={addOn.id} className={hasSettings(addOn) ? 'stack whole-row' : 'stack'}>
             <Checkbox
               label={addOn.name[language]}
               checked={draft.addOns?.includes(addOn.id) ?? false}
               onChange={({ currentTarget: { checked } }) => toggleAddOn(addOn.id, checked)}
             />
-            {draft.addOns?.includes(addOn.id) && Object.keys(addOn.fields).length > 0 && (
+            {draft.addOns?.includes(addOn.id) && hasSettings(addOn) && (
               <AddOnSettings addOn={addOn} draft={draft} edit={edit} errors={errors} />
             )}
           </div>
