@@ -157,6 +157,7 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   ],
   health: [...shared('health', 'operations/repair'), ...engine('cluster/examine', 'operations/repair', 'operations/health.ts')],
   'old-release': clusterState,
+  released: [...clusterState, ...shared('operations', 'health', 'adopt'), ...engine('workspace', 'adopt')],
   power: units,
   shutdown: [...shared('operations/shutdown', 'operations/start'), ...engine('resources/no-containers.ts')],
   move: [

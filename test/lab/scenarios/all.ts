@@ -2,7 +2,7 @@ import type { Areas, Variants } from '../round.ts';
 import { access } from './access.ts';
 import { addOns } from './add-ons/add-ons.ts';
 import { addWorkers } from './add-workers.ts';
-import { adoptScenarios } from './adopt/adopt.ts';
+import { adoptScenarios, releasedAdopted } from './adopt/adopt.ts';
 import { allHostsLost } from './all-hosts-lost.ts';
 import { applications } from './applications.ts';
 import { autoRenewal, autoRenewalStacked } from './auto-renewal.ts';
@@ -52,6 +52,7 @@ import { reconnect } from './reconnect.ts';
 import { recover } from './recover.ts';
 import { refusals } from './refusals.ts';
 import { registry } from './registry.ts';
+import { released } from './released.ts';
 import { removeWorker } from './remove-worker.ts';
 import { renew } from './renew.ts';
 import { reset } from './reset.ts';
@@ -111,7 +112,7 @@ export const areas: Areas<SharingScenario> = {
 /** Every scenario that comes up in rounds, `smoke` first. */
 export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
 
-/** Scenarios that run only for a release: virtual machines, conformance, pairs of operations and the frozen classic procedure. */
+/** Scenarios that run only for a release: virtual machines, earlier releases, conformance, pairs of operations and the frozen classic procedure. */
 export const forRelease: readonly SharingScenario[] = [
   readme,
   readmeCluster,
@@ -119,6 +120,8 @@ export const forRelease: readonly SharingScenario[] = [
   selinux,
   patchVm,
   ...withLvs,
+  ...released,
+  releasedAdopted,
   conformanceUpgraded,
   pairs,
   classic,

@@ -7,6 +7,7 @@ import { findMissingConda } from '../../kit/kit.ts';
 import { argvInLab, type LabNode, off, on, onNode, password } from '../../lab.ts';
 import { program } from '../barque.ts';
 import { changesBetween, readFootprints, runtimePaths } from '../footprint.ts';
+import { buildRelease, findMissingCommit, releases } from '../releases.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { certificateTools, day } from './certificates.ts';
@@ -33,6 +34,20 @@ const killed: Scenario = {
   run: async (stage) => checkKilledRuns(await openSite(stage, withVip, await buildForeignCluster(stage, withVip))),
 };
 
+export const releasedAdopted: Scenario = {
+  name: 'released/adopted',
+  shows: 'a cluster that 0.4.0 has adopted, with its workspace and its backups: status, a restore, a renewal, a reboot, release',
+  minutes: 30,
+  expectedSeconds: 420,
+  lacks: () => findMissingCommit(releases.fourth),
+  run: async (stage) => {
+    const earlier = await buildRelease(stage, releases.fourth);
+    const nodes = await buildForeignCluster(stage, withVip);
+    const site = await openSite(stage, withVip, nodes);
+    await continueCare(site, await openSite(stage, withVip, nodes, { executable: earlier, directory: site.directory }));
+  },
+};
+
 export const adoptScenarios = [
   scenario(
     { layout: 'packages', masters: 1, workers: 1, hasVip: true },
@@ -49,14 +64,20 @@ export const adoptScenarios = [
 /** What the cluster itself changes all the time. */
 const runtimeData = [...runtimePaths, ...['containerd', 'docker', 'dockershim'].map((name) => `/var/lib/${name}`)];
 
-async function openSite(stage: Stage, cluster: ForeignCluster, nodes: readonly LabNode[]): Promise<AdoptedSite> {
+/** @param other another version of Barque, and the directory with the workspace that it shares */
+async function openSite(
+  stage: Stage,
+  cluster: ForeignCluster,
+  nodes: readonly LabNode[],
+  other?: { readonly executable: string; readonly directory: string },
+): Promise<AdoptedSite> {
   const { lab, signal } = stage;
-  const directory = await stage.directory();
+  const { executable, directory } = other ?? { executable: program, directory: await stage.directory() };
   const secrets = join(directory, 'secrets.json');
   await writeFile(secrets, JSON.stringify({ 'ssh.password': password }), { mode: 0o600 });
   const options = (workspace = 'shop.barque') => ['-w', join(directory, workspace), '--secrets', secrets, '--yes'];
   const barque: AdoptedSite['barque'] = (args, expected = 0, workspace?: string) => {
-    const [command, ...argv] = argvInLab(lab, [process.execPath, program, ...args, ...options(workspace), '--json']);
+    const [command, ...argv] = argvInLab(lab, [process.execPath, executable, ...args, ...options(workspace), '--json']);
     const { status, stdout, stderr } = spawnSync(command, argv, { encoding: 'utf8', timeout: 900_000, maxBuffer: 2 ** 26 });
     assert.ok(
       [expected].flat().includes(status ?? -1),
@@ -74,6 +95,40 @@ async function openSite(stage: Stage, cluster: ForeignCluster, nodes: readonly L
     Promise.all(hosts.map((host) => onNode(lab, host, script, { signal })));
   const onFirst = (script: string) => onNode(lab, 'm1', script, { signal });
   return { stage, cluster, nodes, barque, options, adopt, directory, onEach, onFirst };
+}
+
+async function continueCare(site: AdoptedSite, earlier: AdoptedSite): Promise<void> {
+  const { stage, nodes, barque, directory, onEach, onFirst } = site;
+  const masters = nodes.slice(0, site.cluster.masters).map(({ name }) => name);
+  const { age, renew } = certificateTools(site);
+  await stage.step('0.4.0 adopts, renews, backs up, and schedules backups', async () => {
+    earlier.adopt();
+    await age(Date.now() + 20 * day);
+    earlier.barque(['certs', 'renew']);
+    await onFirst(`${kubectl} create configmap before`);
+    earlier.barque(['backup']);
+    earlier.barque(['adopt', '--schedule-backup', '1h']);
+    await onEach(masters, 'systemctl start barque-backup.service');
+    await onFirst(`${kubectl} create configmap after`);
+  });
+  const listBackups = async () => (await readdir(join(directory, 'shop.barque/backups'))).sort();
+  const made = await listBackups();
+  await stage.check('status finds a working cluster, and a snapshot of the earlier timer is fetched', async () => {
+    assert.match(barque(['status'], [0, 1]), /"works":"yes"/);
+    barque(['backup', '--fetch']);
+    assert.equal((await listBackups()).length, made.length + 1);
+  });
+  await stage.step('the backup of 0.4.0 is restored', async () => {
+    barque(['restore', made.at(-1) ?? '', '--confirm', 'shop']);
+    assert.equal(await onFirst(`${kubectl} get configmap before after --ignore-not-found -o name`), 'configmap/before\n');
+    await awaitReady(stage, nodes);
+  });
+  await stage.check('certs renew takes one master at a time', async () => {
+    await age(Date.now() + 20 * day);
+    assert.equal(await renew('renew'), masters.length);
+  });
+  await checkReboot(site, masters.slice(-1));
+  await checkRelease(site);
 }
 
 export async function careFor(stage: Stage, cluster: ForeignCluster, nodes: readonly LabNode[]): Promise<void> {

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { layout } from '../../../shared/model/layout.ts';
+import { findMissingConda, hasKits } from '../kit/kit.ts';
+import { condaForgePath } from '../kit/recipes.ts';
+import { move as moveLab, networks, newNetwork, onNode } from '../lab.ts';
+import { checkPublished } from './ca-change.ts';
+import { expectSuccess } from './deploy.ts';
+import type { Topology } from './etcd.ts';
+import { checkHealthy, readHealth } from './health/status.ts';
+import { kubectlOutside } from './kubectl.ts';
+import { checkNothingToApply } from './move-checks.ts';
+import { findMissingCommit, releases } from './releases.ts';
+import type { Scenario, Stage } from './stage.ts';
+import { until } from './until.ts';
+import { deployForUpgrade, type Upgradable } from './upgrade/upgrade.ts';
+import { verifyClusterExternally } from './verify-cluster.ts';
+import { whileWriting } from './while-writing.ts';
+
+/** Every release supports both. */
+const [, , from, to] = condaForgePath;
+
+type Operation = (stage: Stage, cluster: Upgradable) => Promise<Upgradable>;
+
+const operations = {
+  repair: async (stage, cluster) => {
+    const { lab, step } = stage;
+    await step('a master and a worker lose files, and status names them', async () => {
+      await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
+      await onNode(lab, 'w1', `: >${layout.kubeletConfig} && rm ${layout.containerdConfig} && systemctl restart kubelet`);
+      const { findings } = await readHealth(stage, cluster.operator);
+      assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, 5);
+    });
+    await step('barque repair', () => expectSuccess(cluster.operator.operate(['repair']).ended));
+    return cluster;
+  },
+  move: async ({ lab, step, signal }, cluster) => {
+    const nodes = await step(`the nodes boot in ${newNetwork}.0/24`, () => moveLab(lab, { network: newNetwork, signal }));
+    const args = ['move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`];
+    await step('barque move', () => expectSuccess(cluster.operator.operate(args).ended));
+    return { ...cluster, nodes, vipHolderCount: 0 };
+  },
+  'CA rotation': async (stage, cluster) => {
+    for (const phase of ['trust', 'switch', 'drop'])
+      await stage.step(`rotate-ca ${phase}`, () => expectSuccess(cluster.operator.operate(['certs', 'rotate-ca', phase]).ended));
+    await checkPublished(stage, cluster);
+    return cluster;
+  },
+  upgrade: async (stage, cluster) => {
+    const { operator, path } = cluster;
+    await whileWriting(stage, cluster, 'barque upgrade', () => expectSuccess(operator.operate(['upgrade', '-b', path]).ended));
+    return { ...cluster, version: to, isUpgraded: true, operator: operator.with({ bundle: path }) };
+  },
+} as const satisfies Record<string, Operation>;
+
+const scenario = (release: string, commit: string, etcd: Topology, order: readonly (keyof typeof operations)[]): Scenario => ({
+  name: `released/${release}`,
+  shows: `a cluster and a workspace of ${release}, with ${etcd} etcd, are operated without an apply first: status, ${order.join(', ')}`,
+  minutes: 45,
+  expectedSeconds: 900,
+  isCached: hasKits(from, to),
+  lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(),
+  run: async (stage) => {
+    let cluster = await deployForUpgrade(stage, from, to, { workers: 2, etcd }, commit);
+    const kubectl = await kubectlOutside(stage, cluster.operator, from);
+    const readIdentities = () => kubectl(['get', 'nodes,deployments,services', '-A', '-o', 'jsonpath={.items[*].metadata.uid}']);
+    const before = await readIdentities();
+    await checkHealthy(stage, cluster, `made by ${release}`, 60);
+    for (const name of order) {
+      cluster = await operations[name](stage, cluster);
+      await checkHealthy(stage, cluster, `after the ${name}`, 120);
+    }
+    await stage.check('it is the same cluster, and its service runs', async () => {
+      assert.equal(await readIdentities(), before);
+      await until('the service', 60, () => kubectl(['rollout', 'status', 'deployment/shop', '--timeout=5s']), stage.signal);
+    });
+    await verifyClusterExternally(stage, cluster);
+    await checkNothingToApply(stage, cluster);
+  },
+});
+
+/** The first operation meets the cluster as the release left it, so the order differs. */
+export const released: readonly Scenario[] = [
+  scenario('0.2.0', releases.second, 'external', ['move', 'repair', 'CA rotation', 'upgrade']),
+  scenario('0.3.0', releases.third, 'stacked', ['repair', 'upgrade', 'move', 'CA rotation']),
+  scenario('0.4.0', releases.fourth, 'external', ['CA rotation', 'move', 'upgrade', 'repair']),
+];
