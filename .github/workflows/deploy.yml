@@ -1,5 +1,5 @@
-# The README's commands against the real upstreams: builds the default bundle, and deploys it over SSH to the runner as a one-node cluster.
-# It runs every week, because upstreams change without a commit here.
+# The README's commands against the real upstreams: builds the default bundle, and deploys it over SSH as a one-node cluster,
+# to the runner or to a virtual machine on it. It runs every week, because upstreams change without a commit here.
 name: deploy
 on:
   schedule: [{ cron: '17 3 * * 1' }]
@@ -8,6 +8,17 @@ permissions: { contents: read }
 defaults: { run: { shell: bash } }
 jobs:
   one-node:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - system: Ubuntu 24.04
+          - system: Rocky Linux 9
+            image: https://download.rockylinux.org/pub/rocky/9/images/x86_64/Rocky-9-GenericCloud-Base.latest.x86_64.qcow2
+          - system: openEuler 24.03
+            image: https://repo.openeuler.org/openEuler-24.03-LTS/virtual_machine_img/x86_64/openEuler-24.03-LTS-x86_64.qcow2.xz
+            settings: 'merge: { kubeadm: { kubelet: { failCgroupV1: false } } }'
+    name: ${{ matrix.system }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -17,23 +28,44 @@ jobs:
         with: { node-version: '22' }
       - name: Install Barque
         run: npm install -g "./$(npm pack --silent)"
-      - name: Make the runner a bare server
-        run: |
-          sudo systemctl disable --now docker.socket docker.service containerd.service
-          # Docker's policy and Podman's network; the SDKs take the disk space that the preflight checks ask for
-          sudo iptables -P FORWARD ACCEPT
-          sudo rm -rf /etc/cni/net.d /usr/local/lib/android /usr/share/dotnet
-          sudo apt-get update
-          sudo apt-get install -y openssh-server
-          sudo systemctl start ssh
-      - name: Create a login
+      - name: Create a key, and make room
         run: |
           ssh-keygen -q -t ed25519 -N '' -f ssh.key
+          (umask 077 && jq -n --rawfile key ssh.key '{"ssh-key": $key}' > secrets.json)
+          sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+          sudo apt-get update
+      - name: Make the runner a bare server
+        if: ${{ !matrix.image }}
+        run: |
+          sudo systemctl disable --now docker.socket docker.service containerd.service
+          # Docker's policy and Podman's network
+          sudo iptables -P FORWARD ACCEPT
+          sudo rm -rf /etc/cni/net.d
+          sudo apt-get install -y openssh-server
+          sudo systemctl start ssh
           sudo useradd --create-home --shell /bin/bash ops
           sudo -u ops mkdir -m 700 /home/ops/.ssh
           sudo install -o ops -m 600 ssh.key.pub /home/ops/.ssh/authorized_keys
           echo 'ops ALL=(ALL) NOPASSWD: ALL' | sudo tee /etc/sudoers.d/ops
-          (umask 077 && jq -n --rawfile key ssh.key '{"ssh-key": $key}' > secrets.json)
+          echo "ADDRESS=$(ip -json route show default | jq -r '.[0].prefsrc')" >> "$GITHUB_ENV"
+      - name: Start a virtual machine
+        if: ${{ matrix.image }}
+        env: { IMAGE: '${{ matrix.image }}', DISK: /var/lib/libvirt/images/node.qcow2 }
+        run: |
+          sudo apt-get install -y qemu-system-x86 libvirt-daemon-system virtinst guestfs-tools
+          curl --fail --location --retry 3 "$IMAGE" | xz --decompress --force --stdout | sudo dd of="$DISK" bs=1M conv=sparse
+          sudo qemu-img resize "$DISK" 60G
+          sudo virt-customize --add "$DISK" --no-network --run-command 'useradd --create-home ops' --ssh-inject ops:file:ssh.key.pub \
+            --write '/etc/sudoers.d/ops:ops ALL=(ALL) NOPASSWD: ALL'
+          # cloud-init, where the image has it, grows the root file system
+          sudo virt-install --name node --import --disk "$DISK" --memory 6144 --vcpus 3 --cpu host-passthrough \
+            --osinfo linux2022 --network network=default --cloud-init disable=on --noautoconsole
+          for _ in $(seq 60); do
+            sleep 5
+            address=$(sudo virsh domifaddr node | sed -n 's|.*ipv4 *\(.*\)/.*|\1|p')
+            if ssh -i ssh.key -o StrictHostKeyChecking=no "ops@$address" true; then break; fi
+          done
+          echo "ADDRESS=$address" >> "$GITHUB_ENV"
       - name: Build the bundle
         run: |
           barque bundle keygen ours
@@ -41,9 +73,9 @@ jobs:
           barque bundle trust ours.pub
       # in place of `barque spec new`, which asks questions
       - name: Write the spec
+        env: { SETTINGS: '${{ matrix.settings }}' }
         run: |
           version=$(barque bundle inspect site.barque --json | jq -r .kubernetes)
-          address=$(ip -json route show default | jq -r '.[0].prefsrc')
           cat > prod.yaml <<EOF
           apiVersion: barque/v1
           kind: Cluster
@@ -52,7 +84,8 @@ jobs:
           endpoint: { kind: node-local }
           access: { user: ops, auth: { kind: key, secret: ssh-key }, become: { kind: sudo } }
           nodes:
-            - { name: master01, address: $address, roles: [master, worker] }
+            - { name: master01, address: $ADDRESS, roles: [master, worker] }
+          $SETTINGS
           EOF
           barque spec check prod.yaml
       - run: barque plan -f prod.yaml -b site.barque --secrets secrets.json --yes
@@ -60,4 +93,4 @@ jobs:
       - run: barque verify -w prod.barque --secrets secrets.json
       - name: Show the logs of the node
         if: failure()
-        run: sudo journalctl --no-pager --lines=500 --unit=kubelet --unit='barque-*'
+        run: ssh -i ssh.key -o StrictHostKeyChecking=no "ops@$ADDRESS" "sudo journalctl --lines=500 --unit=kubelet --unit='barque-*'"

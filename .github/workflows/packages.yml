@@ -53,6 +53,12 @@ jobs:
           unpacked/barque spec check cluster.yaml
       - uses: actions/upload-artifact@v4
         with: { name: '${{ matrix.target }}', path: dist/packages, if-no-files-found: error, compression-level: 0 }
+      - name: Deploy a practice cluster in the window
+        if: runner.os != 'Linux'
+        run: npm run test:packages -- test/packages/window.test.ts
+      - if: ${{ !cancelled() && runner.os != 'Linux' }}
+        uses: actions/upload-artifact@v4
+        with: { name: 'window-${{ matrix.target }}', path: coverage/window.png }
   npm:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

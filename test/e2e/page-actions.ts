@@ -322,3 +322,11 @@ export async function resumeInterrupted(page: Page, before: RunSnapshot, onScree
   await onScreen('interrupted', '.matrix');
   await page.getByRole('button', { name: 'Resume', exact: true }).click();
 }
+
+/** From the first screen to a deployed practice cluster. */
+export async function deployInPractice(page: Page): Promise<void> {
+  await startPracticeCluster(page, { speed: 'Fifty times as fast' });
+  await openChecks(page);
+  await confirmDeployment(page);
+  await finishDeployment(page);
+}

@@ -5,7 +5,6 @@ import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { legalFiles } from '../../build/third-party.ts';
 import { startPracticeHosts } from '../../electron/engine/simulator/practice-hosts.ts';
@@ -14,7 +13,7 @@ import { openScreen } from '../desktop/screen.ts';
 import { launchBrowser, newPage } from '../e2e/browser.ts';
 import { version } from '../../package.json' with { type: 'json' };
 import { provideBrowser } from '../e2e/prerequisites.ts';
-import { openChecks, confirmDeployment, finishDeployment, startPracticeCluster } from '../e2e/page-actions.ts';
+import { deployInPractice } from '../e2e/page-actions.ts';
 import { waitUntilServing } from '../e2e/web-process.ts';
 import { createMinimalDebian, type MinimalDebian } from './minimal-debian.ts';
 
@@ -92,13 +91,6 @@ async function deployByCommand(name: string, program: readonly [string, ...strin
   const [out, errors] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   expect(child.exitCode, `${out}\n${errors}`).toBe(0);
   expect(await read(site, 'workspace/exports/admin.conf')).toContain('client-key-data');
-}
-
-async function deployInPractice(page: Page): Promise<void> {
-  await startPracticeCluster(page, { speed: 'Fifty times as fast' });
-  await openChecks(page);
-  await confirmDeployment(page);
-  await finishDeployment(page);
 }
 
 test(
