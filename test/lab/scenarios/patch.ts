@@ -4,7 +4,7 @@ import { run } from '../command.ts';
 import { onNode, signingKeys } from '../lab.ts';
 import { type BarqueResult, describeExit, program, startBarque } from './barque.ts';
 import { deploy, expectSuccess } from './deploy.ts';
-import { checkHealthy } from './health/status.ts';
+import { checkHealthy, waitForHealthyStatus } from './health/status.ts';
 import { modifyBundleCopy } from './changed-bundle.ts';
 import type { Scenario, Stage } from './stage.ts';
 import type { Cluster } from './verify-cluster.ts';
@@ -107,8 +107,8 @@ export const patch: Scenario = {
 export const patchVm: Scenario = {
   name: 'patch-vm',
   shows: 'a virtual machine gets Debian’s security updates, and boots the new kernel',
-  minutes: 60,
-  expectedSeconds: 900,
+  minutes: 90,
+  expectedSeconds: 1800,
   run: async (stage) => {
     const { lab, step, check, say } = stage;
     const cluster = await deploy(stage, { masters: 1, workers: 2, images: { w2: 'vm-unpatched' }, as: 'root' });
@@ -126,6 +126,12 @@ export const patchVm: Scenario = {
       assert.notEqual(after, before, 'does Debian have a newer kernel than that of its last point release?');
       assert.equal(await onNode(lab, 'w2', `dpkg --audit; ls /boot/vmlinuz-${before}`), `/boot/vmlinuz-${before}\n`);
     });
-    await checkHealthy(stage, cluster, 'the cluster is healthy', 300);
+    await check('the cluster is healthy, and every host would come back from a reboot', async () => {
+      const { reboots } = await waitForHealthyStatus(stage, cluster.operator, 300);
+      assert.deepEqual(
+        reboots.map(({ comesBack }) => comesBack),
+        ['yes', 'yes', 'yes'],
+      );
+    });
   },
 };
