@@ -310,7 +310,7 @@ describe.skipIf(browser === undefined)('the screens with a mock engine (needs ch
       const panel = page.getByRole('region', { name: 'Applications' });
       for (const input of await panel.getByRole('textbox').all())
         expect(await rightEdge(input)).toBeLessThan(await rightEdge(panel));
-      await panel.getByRole('textbox', { name: 'Sender' }).evaluate((input) => input.scrollIntoView({ block: 'center' }));
+      await panel.getByRole('textbox', { name: 'Sender' }).scrollIntoViewIfNeeded();
       await captureScreen(page, 'add-on-settings', '.whole-row .fields', 'stage');
       for (const box of boxes) await box.uncheck();
     },

@@ -16,7 +16,10 @@ test('the application, packed as for a release, deploys a simulated cluster in i
   onTestFinished(() => rm(home, { recursive: true, force: true, maxRetries: 10 }));
   const { program } = await packApplication(join(home, 'packed'), { runtime: electronRuntime() });
   const { page, kill, ended } = await startApplication(program, { display: screen.display, home, config: join(home, 'config') });
-  onTestFinished(async () => void (kill(), await ended));
+  onTestFinished(async () => {
+    kill();
+    await ended;
+  });
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   await deployInPractice(page).finally(() => page.screenshot({ path: join('coverage', 'window.png') }));
