@@ -150,7 +150,8 @@ function applications(site: Site): StepDraft[] {
     ...runtimeClasses(spec),
     ...spec.applications.flatMap((application) => resolveApplication(application).resources(context)),
   ];
-  const secrets = resources.filter(({ kind }) => kind === 'secret');
+  // a secret can change without the spec, and then the commands that test it must run too
+  const secrets = resources.filter((one) => one.kind === 'secret' || (one.kind === 'command' && one.dependsOnEarlier));
   const membership = { dependsOn: 'always', resources: secrets } as const;
   return hasApplications(spec) ? [{ ...applicationsStep(site), resources, ...(secrets.length > 0 && { membership }) }] : [];
 }

@@ -307,6 +307,8 @@ async function checkAlerts({ lab, say, signal }: Stage, kubectl: Kubectl, receiv
   };
   const test = ['alert', 'add', 'Test', 'node=test', '--annotation=summary=Test', '--alertmanager.url=http://127.0.0.1:9093'];
   await kubectl(['-n', 'alerts', 'exec', 'deployment/alerts', '-c', 'alertmanager', '--', 'amtool', ...test]);
+  // only one Alertmanager has this alert, and it may be the one on m3
+  await awaitMessage('a test alert', '[告警] Test');
   await checkRuleInputs(kubectl, signal);
   await off(lab, 'm3');
   await awaitMessage('the alert', '[告警] m3 无响应', '[告警] master m3 的').finally(() => on(lab, 'm3', { signal }));
@@ -318,7 +320,7 @@ async function checkAlerts({ lab, say, signal }: Stage, kubectl: Kubectl, receiv
     [],
     'false alerts',
   );
-  assert.ok(received.slice(earlier).some(({ body }) => body.includes('[告警] Test')));
   say(`        ${texts().length} messages to the robot`);
-  assert.ok(received.slice(earlier).some(({ to: path, body }) => path === 'mail' && body.includes('To: ops@example.test')));
+  const mails = received.slice(earlier).filter(({ to: path }) => path === 'mail');
+  assert.match(mails[0]?.body ?? 'no mail', /To: ops@example\.test/);
 }
