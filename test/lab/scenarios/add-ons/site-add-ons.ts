@@ -305,15 +305,9 @@ async function checkAlerts({ lab, say, signal }: Stage, kubectl: Kubectl, receiv
     });
     say(`        ${what}: after ${((performance.now() - from) / 1000).toFixed(0)} s`);
   };
-  const test = [
-    'alert',
-    'add',
-    'Test',
-    'cluster=lab',
-    'node=test',
-    '--annotation=summary=Test',
-    '--alertmanager.url=http://127.0.0.1:9093',
-  ];
+  // a new label each time, or Alertmanager would take it for a repetition
+  const labels = ['Test', 'cluster=lab', `node=test-${Date.now()}`];
+  const test = ['alert', 'add', ...labels, '--annotation=summary=Test', '--alertmanager.url=http://127.0.0.1:9093'];
   await kubectl(['-n', 'alerts', 'exec', 'deployment/alerts', '-c', 'alertmanager', '--', 'amtool', ...test]);
   // only one Alertmanager has this alert, and it may be the one on m3
   await awaitMessage('a test alert', '[告警] Test');
