@@ -93,7 +93,7 @@ export const healthFaults: readonly SharingScenario[] = [
     shows: 'one member goes on alone with --force-new-cluster, and one repair adds the other two again',
     minutes: 30,
     expectedSeconds: 300,
-    ...onStandardCluster('external', 'changed', (stage, cluster) => rejoinTwoMembers(stage, cluster, 'external')),
+    ...onStandardCluster('external', 'changed', rejoinTwoMembers),
   },
 ];
 

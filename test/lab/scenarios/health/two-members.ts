@@ -4,35 +4,19 @@ import { onNode } from '../../lab.ts';
 import { expectSuccess } from '../deploy.ts';
 import { etcdctl } from '../etcd.ts';
 import { kubectlOutside } from '../kubectl.ts';
-import type { EtcdTopology } from '../shared-cluster.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import type { Cluster } from '../verify-cluster.ts';
 import { checkHealthy, formatFinding, readHealth } from './status.ts';
 
-const [manifest, original] = [`${layout.staticPods}/etcd.yaml`, '/root/etcd.yaml'];
+const [stop, start] = [`systemctl stop ${layout.etcdUnit}`, `systemctl start ${layout.etcdUnit}`];
+const force = `systemctl set-environment ETCD_FORCE_NEW_CLUSTER=true && ${start}`;
+const stopForced = `${stop} && systemctl unset-environment ETCD_FORCE_NEW_CLUSTER`;
 
-/** Shell commands for a master's member. `force` starts it with --force-new-cluster. */
-const commands = {
-  external: {
-    stop: `systemctl stop ${layout.etcdUnit}`,
-    start: `systemctl start ${layout.etcdUnit}`,
-    force: `systemctl set-environment ETCD_FORCE_NEW_CLUSTER=true && systemctl start ${layout.etcdUnit}`,
-    stopForced: `systemctl stop ${layout.etcdUnit} && systemctl unset-environment ETCD_FORCE_NEW_CLUSTER`,
-  },
-  stacked: {
-    stop: `mv ${manifest} ${original}`,
-    start: `mv ${original} ${manifest}`,
-    force: `sed 's/^\\( *- \\)etcd$/&\\n\\1--force-new-cluster/' ${original} >${original}.new && mv ${original}.new ${manifest}`,
-    stopForced: `rm ${manifest}`,
-  },
-} as const;
-
-/** m1 is forced into a new etcd cluster while the others are stopped. One repair must make both of them members again. */
-export async function rejoinTwoMembers(stage: Stage, cluster: Cluster, topology: EtcdTopology): Promise<void> {
+/** m1 is forced into a new external etcd cluster while the others are stopped. One repair must make both of them members again. */
+export async function rejoinTwoMembers(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step, check, signal } = stage;
-  const { operator } = cluster;
-  const { stop, start, force, stopForced } = commands[topology];
+  const { operator, topology } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
   const eventually = (what: string, host: string, command: string) =>
     until(what, 120, async () => (await onNode(lab, host, command), true), signal, 1000);

@@ -13,9 +13,9 @@ import { readHealth } from '../health/status.ts';
 import { newestBackup } from '../operator.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
-import { bundleWithCni, type Cni, flannelStandIn, lacksCni } from './bundles.ts';
+import { bundleWithCni, flannelStandIn, lacksCni } from './bundles.ts';
 import { checkPowerCycle, checkReset, checkStatus, deployMeshCluster, type MeshCluster } from './cluster.ts';
-import { checkMesh, checkPolicyDenies } from './mesh.ts';
+import { checkMesh } from './mesh.ts';
 
 const previousVersion = '1.36.8';
 
@@ -53,25 +53,24 @@ async function checkDrillIsolatesIpv6(stage: Stage, { operator, nodes }: MeshClu
 }
 
 /** Behind each of the four firewalls. */
-const behindFirewalls = (cni: Cni): Scenario => ({
-  name: `dual-stack-${cni}`,
-  shows: `dual stack with ${cni}, without an IPv6 default route and behind four firewalls: both families answer, also after the drill and a power cut; a reset leaves no trace`,
+const behindFirewalls: Scenario = {
+  name: 'dual-stack-flannel',
+  shows:
+    'dual stack with flannel, without an IPv6 default route and behind four firewalls: both families answer, also after the drill and a power cut; a reset leaves no trace',
   minutes: 40,
   expectedSeconds: 600,
   isCached: (lab) => hasPrograms(lab, [flannelStandIn]),
-  ...(cni !== 'flannel' && { lacks: lacksCni(cni) }),
   run: async (stage) => {
-    const cluster = await deployMeshCluster(stage, { cni, ipv6: true, firewall: 'each' });
-    const { operator, kubectl, nodes } = cluster;
+    const cluster = await deployMeshCluster(stage, { cni: 'flannel', ipv6: true, firewall: 'each' });
+    const { operator, nodes } = cluster;
     await checkNodeAddresses(stage, cluster);
-    if (cni === 'calico') await checkPolicyDenies(stage, kubectl);
     await checkReapplyIsNoOp(stage, operator);
     await checkStatus(stage, cluster, 'after the deployment');
     await checkDrillIsolatesIpv6(stage, cluster);
     await checkPowerCycle(stage, cluster);
     await checkReset(stage, cluster, nodes);
   },
-});
+};
 
 /** Only a worker's IPv6 address changes, and the operator follows the advice of `status`. */
 async function checkIpv6Renumbered(stage: Stage, { operator, kubectl, nodes }: MeshCluster): Promise<void> {
@@ -95,17 +94,17 @@ async function checkIpv6Renumbered(stage: Stage, { operator, kubectl, nodes }: M
   await checkMesh(stage, kubectl, nodes, 'at the new IPv6 address');
 }
 
-const operations = (cni: Cni): Scenario => ({
-  name: `dual-stack-${cni}-operations`,
-  shows: `dual stack with ${cni} keeps working through a join, an upgrade from ${previousVersion}, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks`,
+const operations: Scenario = {
+  name: 'dual-stack-calico-operations',
+  shows: `dual stack with calico keeps working through a join, an upgrade from ${previousVersion}, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks`,
   minutes: 50,
   expectedSeconds: 800,
   isCached: async (lab) => (await hasKits(previousVersion)(lab)) && (await hasPrograms(lab, [flannelStandIn])),
-  ...(cni !== 'flannel' && { lacks: lacksCni(cni) }),
+  lacks: lacksCni('calico'),
   run: async (stage) => {
     const { lab, step, signal } = stage;
     const deployed = await deployMeshCluster(stage, {
-      ...{ cni, ipv6: true, firewall: 'nftables', version: previousVersion },
+      ...{ cni: 'calico', ipv6: true, firewall: 'nftables', version: previousVersion },
       ...{ masters: 1, workers: 2, etcd: 'stacked' },
     });
     const { operator, kubectl, nodes } = deployed;
@@ -116,7 +115,11 @@ const operations = (cni: Cni): Scenario => ({
     await step('w2 joins again', () => expectSuccess(operator.run('apply')));
     await checkMesh(stage, kubectl, nodes, 'after the join');
 
-    await operate('upgrade', '-b', await bundleWithCni(stage, await upgradeBundle(stage, previousVersion, defaultVersion), cni));
+    await operate(
+      'upgrade',
+      '-b',
+      await bundleWithCni(stage, await upgradeBundle(stage, previousVersion, defaultVersion), 'calico'),
+    );
     await checkMesh(stage, kubectl, nodes, 'after the upgrade');
 
     await operate('backup');
@@ -136,9 +139,9 @@ const operations = (cni: Cni): Scenario => ({
     await checkMesh(stage, kubectl, moved.nodes, 'after the move');
     await checkStatus(stage, moved, 'after the move');
   },
-});
+};
 
-export const dualStackScenarios: readonly Scenario[] = [behindFirewalls('flannel'), operations('calico')];
+export const dualStackScenarios: readonly Scenario[] = [behindFirewalls, operations];
 
 /** The kernel of the lab's machine may have no SCTP sockets. */
 const needsSctp = 'pod-Service: sctp';
