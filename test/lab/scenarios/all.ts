@@ -89,7 +89,7 @@ export const areas: Areas<SharingScenario> = {
     ...each(calico, canal, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e),
   ],
   'preflight and access': each(refusals, plantedFaults, preflightNetwork, access, bastion, bastionLogins, onSite, windows),
-  'bundles and applications': each(bundle, registry, applications, addOns, siteAddOns),
+  'bundles and applications': each(bundle, registry, applications, addOns),
   'interrupted deployments': [...each(killed, joinInterrupted, distribute, reconnect, kubeletFails), resumeRelease],
   UI: each(wizard),
   certificates: [[autoRenewal, autoRenewalStacked], ...each(renew, extendCa, rotateCa, companyCa, tenYears)],
@@ -112,7 +112,7 @@ export const areas: Areas<SharingScenario> = {
 /** Every scenario that comes up in rounds, `smoke` first. */
 export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
 
-/** Scenarios that run only for a release: virtual machines, earlier releases, conformance, pairs of operations and the frozen classic procedure. */
+/** Scenarios that run only for a release: virtual machines, earlier releases, the longest ones and the frozen classic procedure. */
 export const forRelease: readonly SharingScenario[] = [
   readme,
   readmeCluster,
@@ -122,6 +122,7 @@ export const forRelease: readonly SharingScenario[] = [
   ...withLvs,
   ...released,
   releasedAdopted,
+  siteAddOns,
   conformanceUpgraded,
   pairs,
   classic,
