@@ -63,9 +63,13 @@ jobs:
           for _ in $(seq 60); do
             sleep 5
             address=$(sudo virsh domifaddr node | sed -n 's|.*ipv4 *\(.*\)/.*|\1|p')
-            if ssh -i ssh.key -o StrictHostKeyChecking=no "ops@$address" true; then break; fi
+            if [ -n "$address" ] && ssh -i ssh.key -o StrictHostKeyChecking=no -o ConnectTimeout=5 "ops@$address" true; then
+              echo "ADDRESS=$address" >> "$GITHUB_ENV"
+              exit 0
+            fi
           done
-          echo "ADDRESS=$address" >> "$GITHUB_ENV"
+          echo "::error::The virtual machine does not answer on SSH (address: ${address:-none})"
+          exit 1
       - name: Build the bundle
         run: |
           barque bundle keygen ours
