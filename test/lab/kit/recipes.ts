@@ -221,6 +221,8 @@ export function goBuild(
   return [
     ...verb,
     '-trimpath',
+    // the linker drops the debug information anyway
+    '-gcflags=all=-dwarf=false',
     '-ldflags',
     linker,
     ...(tags.length ? ['-tags', tags.join(',')] : []),
