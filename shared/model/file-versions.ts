@@ -27,7 +27,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-project': 1,
   'barque-renewal': 1,
   'barque-ca-change': 1,
-  'barque-run': 4,
+  'barque-run': 5,
   'barque-scan': 1,
   'barque-seen-hosts': 1, // the results of a host survey
   'barque-signature': 1,

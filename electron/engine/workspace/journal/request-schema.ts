@@ -13,9 +13,12 @@ const commonFields = z.object({
 
 const runRequest = z.intersection(commonFields, anyRequest);
 
-/** `runs/<id>/order.json`: what a run was started with. v3 added `skipBackup` and defragmentation; v4 added repair, and `discardEdits` of an apply. */
+/**
+ * `runs/<id>/order.json`: what a run was started with. v3 added `skipBackup` and defragmentation; v4 repair, and `discardEdits` of an
+ * apply; v5 OS patches, and the operations of adopted clusters.
+ */
 export const runRequestFile = z.strictObject({
-  schema: z.enum(['barque-run/v2', 'barque-run/v3', 'barque-run/v4']),
+  schema: z.enum(['barque-run/v2', 'barque-run/v3', 'barque-run/v4', 'barque-run/v5']),
   /** The request, under its stored key. */
   order: runRequest,
 });

@@ -12,13 +12,13 @@ import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
 import { timeOfRun } from '../run-id.ts';
 import { type BundleFields, needsBundle } from '../../../../shared/operations/bundle-fields.ts';
 
-const anyRequest = z.looseObject({ schema: z.enum(['barque-run/v1', 'barque-run/v2', 'barque-run/v3', 'barque-run/v4']) });
+const anyRequest = z.looseObject({ schema: z.enum(['barque-run/v1', ...runRequestFile.shape.schema.options]) });
 
 const fileOf = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'order.json');
 
 /** Saves the request of a run beside its journal, under the key `order`. @throws {ProblemError} `workspace.unusable` */
 export const saveRunRequest = (workspace: Workspace, run: string, request: RunRequest): Promise<void> =>
-  writeDurably(fileOf(workspace, run), `${JSON.stringify({ schema: 'barque-run/v4', order: request }, undefined, 2)}\n`, 0o600);
+  writeDurably(fileOf(workspace, run), `${JSON.stringify({ schema: 'barque-run/v5', order: request }, undefined, 2)}\n`, 0o600);
 
 /** The request of a run; undefined if none was saved. @throws {ProblemError} `workspace.broken`, `workspace.link` */
 export async function readRunRequest(workspace: Workspace, run: string): Promise<RunRequest | undefined> {
