@@ -29,7 +29,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-ca-change': 1,
   'barque-run': 5,
   'barque-scan': 1,
-  'barque-seen-hosts': 1, // the results of a host survey
+  'barque-seen-hosts': 2, // the results of a host survey
   'barque-signature': 1,
   'barque-vault': 1,
   'barque-workspace': 2,

@@ -6,8 +6,9 @@ import { ProblemError } from '../../../shared/problems/problem.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 
-const surveyedHostsFile = z.strictObject({
-  schema: z.literal('barque-seen-hosts/v1'),
+export const surveyedHostsFile = z.strictObject({
+  /** v2 adds the facts `resolver.silent`, `syncOutcome` and `timeService`. */
+  schema: z.enum(['barque-seen-hosts/v1', 'barque-seen-hosts/v2']),
   hosts: z.array(probedHostSchema).max(limits.nodes),
 });
 
@@ -34,7 +35,7 @@ export async function saveSurveyedHosts(
   const unchanged = known.filter(({ host }) => allHosts.has(host) && !updated.has(host));
   await writeDurably(
     fileOf(dir),
-    `${JSON.stringify({ schema: 'barque-seen-hosts/v1', hosts: [...unchanged, ...surveyed] })}\n`,
+    `${JSON.stringify({ schema: 'barque-seen-hosts/v2', hosts: [...unchanged, ...surveyed] })}\n`,
     0o600,
   );
 }
