@@ -12,7 +12,7 @@ const supportedVersions: Readonly<Record<string, number>> = {
   'barque-bundle': 1,
   'barque-checks': 1, // saved preflight results
   'barque-cluster-record': 3,
-  'barque-draft': 1,
+  'barque-draft': 2,
   'barque-evicted': 1, // Ready replicas before a drain, in a Node annotation
   'barque-handed-over': 1, // a workspace's handover marker
   'barque-health': 1,

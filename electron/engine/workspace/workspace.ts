@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
-import { draft, type Draft } from '../../../shared/spec/draft/draft.ts';
+import { type Draft, draftFile } from '../../../shared/spec/draft/draft.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { FileVault, type FileVaultOptions } from '../secrets/file-vault.ts';
 import type { ProtectedVault } from '../secrets/vault.ts';
@@ -91,7 +91,7 @@ export async function createWorkspace(
       ...(initial.practice ? { practice: true } : {}),
     };
     if (initial.spec !== undefined) await writeDurably(join(path, 'cluster.yaml'), initial.spec, 0o600);
-    if (initial.draft !== undefined) await writeDurably(join(path, 'draft.json'), toJson(initial.draft), 0o600);
+    if (initial.draft !== undefined) await writeDurably(join(path, 'draft.json'), draftToJson(initial.draft), 0o600);
     // Written last, because this file makes the directory a workspace.
     await writeDurably(join(path, 'cluster.json'), toJson(cluster), 0o600);
     return new FolderWorkspace(path, cluster, vault);
@@ -165,12 +165,13 @@ class FolderWorkspace implements Workspace {
     this.#runs = join(dir, 'runs');
   }
 
-  readDraft(): Promise<Draft | undefined> {
-    return readOwnedJson(this.#draft, draft);
+  async readDraft(): Promise<Draft | undefined> {
+    const stored = await readOwnedJson(this.#draft, draftFile);
+    return stored && { ...stored, schema: 'barque-draft/v1' };
   }
 
   saveDraft(content: Draft): Promise<void> {
-    return writeDurably(this.#draft, toJson(content), 0o600);
+    return writeDurably(this.#draft, draftToJson(content), 0o600);
   }
 
   async readSpec(): Promise<string> {
@@ -205,6 +206,7 @@ class FolderWorkspace implements Workspace {
 }
 
 const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
+const draftToJson = (content: Draft): string => toJson({ ...content, schema: 'barque-draft/v2' });
 
 const listEntries = (path: string): Promise<string[]> =>
   readdir(path).catch((error: unknown) => Promise.reject(unusablePathError(path, error)));

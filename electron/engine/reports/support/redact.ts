@@ -1,5 +1,5 @@
 import { dump, load } from 'js-yaml';
-import { draft } from '../../../../shared/spec/draft/draft.ts';
+import { draftFile } from '../../../../shared/spec/draft/draft.ts';
 import { limits } from '../../../../shared/model/limits.ts';
 import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { specYaml } from '../../../../shared/spec/parse.ts';
@@ -33,7 +33,7 @@ export class Redactor {
   }
 
   draft(text: string): string {
-    const { data } = draft.safeParse(tryParseJson(text));
+    const { data } = draftFile.safeParse(tryParseJson(text));
     if (data === undefined) return unparsablePlaceholder;
     return this.#redactJson(data, draftExtraYamlKey, (yaml) => this.#redactExtraYaml(yaml));
   }
