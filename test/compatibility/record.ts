@@ -1,6 +1,7 @@
 // Records the working tree's interface and workspace as those of a release: `npx tsx test/compatibility/record.ts NAME`.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { formatDigests } from './formats.ts';
 import { interfaceText, readInterface, releaseNames, releasesFolder } from './interface.ts';
 import { presentInterface, withBuilt } from './present.ts';
 import { writeWorkspace } from './write-workspace.ts';
@@ -14,3 +15,4 @@ const folder = join(releasesFolder, name);
 await mkdir(folder);
 await writeFile(join(folder, 'interface.yaml'), interfaceText({ ...presentInterface(), entryFiles }, earlier));
 await writeWorkspace(join(folder, 'workspace'));
+await writeFile(join(import.meta.dirname, 'released-formats.json'), `${JSON.stringify(formatDigests(), null, 2)}\n`);
