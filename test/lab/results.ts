@@ -17,9 +17,20 @@ export const readResults = (): Results => z.record(z.string(), result).parse(JSO
 export const readRound = (): Round | undefined =>
   existsSync(roundFile) ? round.parse(JSON.parse(readFileSync(roundFile, 'utf8'))) : undefined;
 
+const git = (...args: string[]): string => execFileSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' }).trim();
+
+/** A commit and its descendants up to this checkout, as full hashes. @throws TypeError if the clone does not have it */
+export function commitsSince(base: string): string[] {
+  try {
+    const first = git('rev-parse', '--verify', '--quiet', '--end-of-options', `${base}^{commit}`);
+    return [first, ...git('rev-list', '--ancestry-path', `${first}..HEAD`).split('\n').filter(Boolean)];
+  } catch (cause) {
+    throw new TypeError(`this clone has no commit '${base}'`, { cause });
+  }
+}
+
 /** The commit of this checkout, for `Result.commit`, with a plus sign if files were changed since; other results do not count. */
 export function commitHere(): string {
-  const git = (...args: string[]) => execFileSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' }).trim();
   const recorded = [
     'test/lab/results.json',
     'test/lab/last-round.json',

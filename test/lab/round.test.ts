@@ -12,6 +12,7 @@ import {
   remainingAt,
   roundLimitSeconds,
   totalSeconds,
+  withoutPassAt,
 } from './round.ts';
 import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
 import type { Sharing, SharingScenario } from './scenarios/shared-cluster.ts';
@@ -103,6 +104,17 @@ test('a time-limited run picks the scenarios with changed code whose last automa
   };
   const hasChanged = (name: string) => name !== 'same';
   expect(names(candidatesWithin(all, results, hasChanged))).toEqual(['short', 'long']);
+});
+
+test('a run from a base commit leaves out only what has passed since, with everything committed', () => {
+  const results = {
+    passed: ran(1, { commit: 'bbbbbbbb' }),
+    older: ran(1, { commit: 'cccccccc' }),
+    failed: ran(1, { commit: 'aaaaaaaa', passed: false }),
+    uncommitted: ran(1, { commit: 'aaaaaaaa+' }),
+  };
+  const all = [...Object.keys(results), 'new'].map((name) => fake(name));
+  expect(names(withoutPassAt(['a'.repeat(40), 'b'.repeat(40)], all, results))).toEqual(['older', 'failed', 'uncommitted', 'new']);
 });
 
 describe('the scenarios of the lab', () => {

@@ -100,6 +100,13 @@ export function chooseRound<S extends Planned>(areas: Areas<S>, results: Results
 export const remainingAt = <S extends Planned>(commit: string, scenarios: readonly S[], results: Results): S[] =>
   scenarios.filter(({ name }) => results[name]?.commit !== commit);
 
+/** The scenarios that have not passed, with everything committed, at one of these commits (full hashes). */
+export const withoutPassAt = <S extends Planned>(commits: readonly string[], scenarios: readonly S[], results: Results): S[] =>
+  scenarios.filter(({ name }) => {
+    const last = results[name];
+    return !(last?.passed && commits.some((commit) => commit.startsWith(last.commit)));
+  });
+
 /** Only rounds and `--record` write `finished`. Other results do not show that a scenario passes without help. */
 export const hasPassedUnattended = (result: Result | undefined): boolean =>
   result?.passed === true && result.finished !== undefined;

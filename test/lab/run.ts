@@ -9,7 +9,7 @@ import { hasKits } from './kit/kit.ts';
 import { down, installNeeds, labFromEnvironment, list } from './lab.ts';
 import { listMissingPrerequisites, listUninstallable, type ScenarioOutcome, say, terminationSignal } from './play.ts';
 import { duration, type Result } from './result.ts';
-import { commitHere, describeRound, readResults, readRound, record, recordRound } from './results.ts';
+import { commitHere, commitsSince, describeRound, readResults, readRound, record, recordRound } from './results.ts';
 import { hasFileSystems, nodeTree } from './rootfs.ts';
 import {
   candidatesWithin,
@@ -23,6 +23,7 @@ import {
   remainingAt,
   roundLimitSeconds,
   totalSeconds,
+  withoutPassAt,
 } from './round.ts';
 import { areas, forRelease, rotating, scenarios, findScenarios } from './scenarios/all.ts';
 import type { SharingScenario } from './scenarios/shared-cluster.ts';
@@ -34,7 +35,7 @@ const usage = `npm run test:lab -- [OPTION...] [SCENARIO...]     a round, unless
   --release         a round, and the scenarios that no round has: virtual machines, conformance, classic
   --all             every scenario and variant; recorded and resumed like a round
   --within SECONDS  the scenarios whose code has changed since they passed, except smoke, as far as they fit into this time
-  --base COMMIT     with --within: changed since this commit
+  --base COMMIT     with --within: changed since this commit; with --all: not passed at this commit or a later one
   --prepare         install and build what smoke needs, and start nothing; exit status ${labUnavailableStatus} if this machine cannot run the lab
   --list            print what would be played, and start nothing
   --record          also record the results of named scenarios, or of --within
@@ -142,7 +143,7 @@ async function main(args: readonly string[]): Promise<number> {
   if ([names.length > 0, values.release, values.all, values.prepare, within !== undefined].filter(Boolean).length > 1)
     throw new TypeError('give only one of --release, --all, --prepare, --within and names');
   if (within !== undefined && !/^\d{1,6}$/.test(within)) throw new TypeError(`--within: '${within}' is no number of seconds`);
-  if (values.base !== undefined && within === undefined) throw new TypeError('--base needs --within');
+  if (values.base !== undefined && within === undefined && !values.all) throw new TypeError('--base needs --within or --all');
   if (values.prepare) return await prepare();
   const isResumable = names.length === 0 && within === undefined;
   const isFiltered = process.env['BARQUE_LAB_CASES'] !== undefined;
@@ -162,7 +163,8 @@ async function main(args: readonly string[]): Promise<number> {
             : inPlayingOrder(findScenarios(names)),
         }
       : await changedAndCached(values.base);
-  const remaining = isResumable && commit !== undefined ? remainingAt(commit, wanted, before) : wanted;
+  const due = values.all && values.base !== undefined ? withoutPassAt(commitsSince(values.base), wanted, before) : wanted;
+  const remaining = isResumable && commit !== undefined ? remainingAt(commit, due, before) : due;
   if (values.list || isResumable) {
     for (const one of remaining) say(`${one.name.padEnd(34)} ${duration(estimateSeconds(one, before)).padStart(7)}`);
     say(`${remaining.length} of ${wanted.length} to play, in about ${duration(totalSeconds(remaining, before))}\n`);
