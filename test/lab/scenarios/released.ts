@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { layout } from '../../../shared/model/layout.ts';
+import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
+import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { findMissingConda, hasKits } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
 import { move as moveLab, networks, newNetwork, onNode } from '../lab.ts';
@@ -18,6 +20,9 @@ import { whileWriting } from './while-writing.ts';
 
 /** Every release supports both. */
 const [, , from, to] = condaForgePath;
+
+/** The release installs scripts for these, which must keep working with new addresses, CAs and versions. */
+const timers = { certificates: { autoRenew: true }, backup: { interval: '24h', retention: 2 } } as const;
 
 type Operation = (stage: Stage, cluster: Upgradable) => Promise<Upgradable>;
 
@@ -60,7 +65,7 @@ const scenario = (release: string, commit: string, etcd: Topology, order: readon
   isCached: hasKits(from, to),
   lacks: async () => (await findMissingCommit(commit)) ?? findMissingConda(),
   run: async (stage) => {
-    let cluster = await deployForUpgrade(stage, from, to, { workers: 2, etcd }, commit);
+    let cluster = await deployForUpgrade(stage, from, to, { workers: 2, etcd }, commit, timers);
     const kubectl = await kubectlOutside(stage, cluster.operator, from);
     const readIdentities = () => kubectl(['get', 'nodes,deployments,services', '-A', '-o', 'jsonpath={.items[*].metadata.uid}']);
     const before = await readIdentities();
@@ -72,6 +77,11 @@ const scenario = (release: string, commit: string, etcd: Topology, order: readon
     await stage.check('it is the same cluster, and its service runs', async () => {
       assert.equal(await readIdentities(), before);
       await until('the service', 60, () => kubectl(['rollout', 'status', 'deployment/shop', '--timeout=5s']), stage.signal);
+    });
+    await stage.check('the services of both timers succeed, and their snapshot is fetched', async () => {
+      for (const master of ['m1', 'm2', 'm3'])
+        await onNode(stage.lab, master, `systemctl start ${autoRenewal.service} ${scheduledBackups.service}`);
+      await expectSuccess(cluster.operator.operate(['backup', '--fetch']).ended);
     });
     await verifyClusterExternally(stage, cluster);
     await checkNothingToApply(stage, cluster);

@@ -9,6 +9,7 @@ import { allButForwarding, labSpec, off, on, onNode } from '../../lab.ts';
 import { type Barque, type BarqueResult, describeExit } from '../barque.ts';
 import { checkReapplyIsNoOp, changedSteps, type DeployOptions, prepareLab, expectSuccess } from '../deploy.ts';
 import { kubectlOutside } from '../kubectl.ts';
+import type { Spec } from '../operator.ts';
 import { type Cluster, verifyClusterExternally } from '../verify-cluster.ts';
 import { buildRelease, findMissingCommit, releases } from '../releases.ts';
 import type { Scenario, Stage } from '../stage.ts';
@@ -41,6 +42,7 @@ export async function deployForUpgrade(
   to: string,
   options: DeployOptions,
   release?: string,
+  settings: Partial<Spec> = {},
 ): Promise<Upgradable> {
   const path = await stage.step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
   const runOptions = release === undefined ? {} : { program: await buildRelease(stage, release) };
@@ -50,7 +52,7 @@ export async function deployForUpgrade(
     ...(release !== undefined && { without: allButForwarding }),
   });
   const { operator, nodes } = cluster;
-  await operator.writeSpec({ ...labSpec(nodes, { ...options, kubernetes: to }), kubernetes: { version: from } });
+  await operator.writeSpec({ ...labSpec(nodes, { ...options, kubernetes: to }), ...settings, kubernetes: { version: from } });
   await stage.step(`deployed by ${release ?? 'this checkout'}`, () => expectSuccess(operator.run('apply', runOptions)));
   await deployService(await kubectlOutside(stage, operator, from));
   return { ...cluster, to, path, options };
