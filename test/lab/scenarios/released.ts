@@ -9,6 +9,7 @@ import { checkPublished } from './ca-change.ts';
 import { expectSuccess } from './deploy.ts';
 import type { Topology } from './etcd.ts';
 import { checkHealthy, readHealth } from './health/status.ts';
+import { readStartTimes } from './in-use/cluster-state.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply } from './move-checks.ts';
 import { findMissingCommit, releases } from './releases.ts';
@@ -29,13 +30,19 @@ type Operation = (stage: Stage, cluster: Upgradable) => Promise<Upgradable>;
 const operations = {
   repair: async (stage, cluster) => {
     const { lab, step } = stage;
-    await step('a master and a worker lose files, and status names them', async () => {
+    const isStacked = cluster.topology === 'stacked';
+    const started = await readStartTimes(lab, ['m1']);
+    await step('masters and a worker lose files, and status names them', async () => {
       await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
+      if (isStacked) await onNode(lab, 'm3', `: >${layout.staticPods}/etcd.yaml && rm ${layout.kubeletFlags}`);
       await onNode(lab, 'w1', `: >${layout.kubeletConfig} && rm ${layout.containerdConfig} && systemctl restart kubelet`);
       const { findings } = await readHealth(stage, cluster.operator);
-      assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, 5);
+      assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, isStacked ? 7 : 5);
     });
     await step('barque repair', () => expectSuccess(cluster.operator.operate(['repair']).ended));
+    await stage.check('the intact master was not restarted', async () =>
+      assert.deepEqual(await readStartTimes(lab, ['m1']), started),
+    );
     return cluster;
   },
   move: async ({ lab, step, signal }, cluster) => {
