@@ -38,7 +38,7 @@ is_unit_active() {
   case $(systemctl is-active "barque-$1.service" 2>/dev/null) in
     active | activating | deactivating | reloading) ;;
     # systemd does not answer while it re-executes itself, as after an update of its package
-    '') kill -0 "$(cat "$state/commands/$1/pid" 2>/dev/null)" 2>/dev/null ;;
+    '') { read -r unit_pid <"$state/commands/$1/pid" && kill -0 "$unit_pid"; } 2>/dev/null ;;
     *) return 1 ;;
   esac
 }
