@@ -109,8 +109,14 @@ describeWithSshd(`OpenSSH${skipReason === undefined ? '' : ` (skipped: ${skipRea
     expect((await collect(await transport.startRoot(rootScript('printf up'), neverAborted))).toString()).toBe('up');
   });
 
-  it('refuses a terminal with PermitTTY no', async () => {
+  it.skipIf(user !== 'root')('runs su without a terminal with PermitTTY no (needs root)', async () => {
     const transport = await login(await sshd('PermitTTY=no'), { become: { kind: 'su', secret: 'root' } });
+    expect((await collect(await transport.startRoot(rootScript('id -u'), neverAborted))).toString()).toBe('0\n');
+  });
+
+  it('reports PermitTTY no if sudo requires a terminal', async () => {
+    const requiretty = 'ForceCommand=echo "sudo: sorry, you must have a tty to run sudo" >&2; exit 1';
+    const transport = await login(await sshd('PermitTTY=no', requiretty), { become: { kind: 'sudo' } });
     expect(await problemOf(transport.startRoot(rootScript('echo'), neverAborted))).toMatchObject({
       code: 'ssh.request-refused',
       params: { request: 'terminal' },
