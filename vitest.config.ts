@@ -40,8 +40,17 @@ export default defineConfig({
           exclude: [...onHosts, isolated, e2e, packages],
         },
       },
-      // some repeat an operation dozens of times, beside a browser
-      { test: { ...sharingModules, name: 'hosts', include: onHosts, exclude: [isolated], testTimeout: 180_000 } },
+      {
+        test: {
+          ...sharingModules,
+          name: 'hosts',
+          include: onHosts,
+          exclude: [isolated],
+          globalSetup: './test/contract/prerequisites.ts',
+          // some repeat an operation dozens of times, beside a browser
+          testTimeout: 180_000,
+        },
+      },
       { test: { ...timeouts, name: 'isolated', include: [isolated], env: inMemory() } },
       {
         test: {
