@@ -2,6 +2,7 @@ import { extractVersion } from '../catalog/upgrade-path.ts';
 import type { Observed } from '../model/observed.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { effectiveEtcdQuota } from '../spec/etcd-quota.ts';
+import { resolveNode } from '../spec/resolve.ts';
 import { problem, type Problem } from '../problems/problem.ts';
 import {
   type ChangePolicy,
@@ -14,7 +15,7 @@ import {
 } from './mutability.ts';
 import { findMemberList, isListedMember, listLostJoiningMasters } from './etcd-lineage.ts';
 import { fitsQuota } from './health/etcd-space.ts';
-import { type ClusterRecord, identityOf, listJoiningNodes } from './record.ts';
+import { type ClusterRecord, identityOf, isRecorded, listJoiningNodes } from './record.ts';
 import { type Difference, diffSpecs } from './spec-differences.ts';
 import { type UnavailableNode, type ClusterState, isServing, isUnresponsive, unavailableNodes, wipedHosts } from './state.ts';
 
@@ -168,7 +169,7 @@ function reconcileExisting({ spec, state, observed, etcdVersion }: Situation, re
         ? // masters cannot join while nodes are unavailable
           [problem('cluster.master-waits', { nodes: joiningMasters, away: unreachableWithReasons })]
         : []),
-      ...refuseUncleanedHosts(observed, record),
+      ...refuseUncleanedHosts(spec, observed, record),
       ...refuseUnlistedMembers(observed, record),
       ...differences.flatMap((difference) => refuseIfImmutable(difference, findChangePolicy(difference))),
       ...(nodeSettings.length > 0 && unreachable.length > 0 && !isCausedByUnfinishedRun
@@ -268,15 +269,16 @@ function refuseDeletedNodes(spec: ClusterSpec, record: ClusterRecord, registered
  * removed, so their services still act as part of the cluster. Hosts without the marker belong to someone else, and preflight
  * refuses them.
  */
-function refuseUncleanedHosts({ hosts }: Observed, record: ClusterRecord): Problem[] {
+function refuseUncleanedHosts(spec: ClusterSpec, { hosts }: Observed, record: ClusterRecord): Problem[] {
   // a host's marker file holds the uid of its cluster
   const clusterUid = hosts.find(
     ({ host, mark: marker }) => marker !== undefined && identityOf(record, host)?.joined === true,
   )?.mark;
+  const added = new Set(spec.nodes.filter((node) => !isRecorded(record, resolveNode(spec, node))).map(({ name }) => name));
   return hosts
     .filter(
       ({ host, mark: marker, signs: nodeFiles }) =>
-        marker !== undefined && marker === clusterUid && nodeFiles.length > 0 && identityOf(record, host) === undefined,
+        marker !== undefined && marker === clusterUid && nodeFiles.length > 0 && added.has(host),
     )
     .map(({ host, signs: nodeFiles }) => problem('cluster.left-before', { paths: nodeFiles }, { host }));
 }

@@ -126,6 +126,10 @@ export function findUnfinishedSpec({ attempted = [], nodes }: ClusterRecord): Cl
 export const identityOf = (record: Pick<ClusterRecord, 'nodes'> | undefined, name: string): NodeIdentity | undefined =>
   record?.nodes.find((node) => node.name === name);
 
+/** Whether a node of a spec is in the record, by its name or, if it was renamed in the spec, by its address. */
+export const isRecorded = ({ nodes }: ClusterRecord, node: Pick<NodeIdentity, 'name' | 'nodeAddress'>): boolean =>
+  nodes.some(({ name, nodeAddress }) => name === node.name || nodeAddress === node.nodeAddress);
+
 /** Sorts the nodes of a spec in join order; nodes that are not in the record come last. */
 export function inRecordedOrder<T extends { readonly name: string }>(
   specNodes: readonly T[],

@@ -1,7 +1,15 @@
 import type { Scope } from './changes.ts';
 import { detectIpv6Address, withDetectedIpv6, withFrozenDualStack } from './dual-stack.ts';
 import type { BaselineViolations } from './pod-security.ts';
-import { type ClusterRecord, identityOf, inRecordedOrder, listRecordedSpecs, isDeployed, mayHaveData } from './record.ts';
+import {
+  type ClusterRecord,
+  identityOf,
+  inRecordedOrder,
+  listRecordedSpecs,
+  isDeployed,
+  isRecorded,
+  mayHaveData,
+} from './record.ts';
 import type { BundleManifest } from '../model/bundle.ts';
 import type { Nic, HostFacts } from '../model/facts.ts';
 import type { NodeIdentity } from '../model/identity.ts';
@@ -40,7 +48,7 @@ export interface SurveyedSite {
   readonly removedHostAddresses?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;
-  /** The names of the cluster's nodes, including those that have started to join; also absent until a deployment has finished. */
+  /** The names of those `nodes` that are in the cluster or have started to join; also absent until a deployment has finished. */
   readonly members?: ReadonlySet<string>;
 }
 
@@ -133,7 +141,10 @@ export function assembleSurveyedSite(
     nodes,
     masters: nodes.filter((n) => n.master),
     unreachable: [],
-    ...(isDeployed(record) && { deployed: record.spec, members: new Set(record.nodes.map(({ name }) => name)) }),
+    ...(isDeployed(record) && {
+      deployed: record.spec,
+      members: new Set(nodes.filter((node) => isRecorded(record, node)).map(({ name }) => name)),
+    }),
   };
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { runCheckSummary, type SiteOverrides } from '../../test/fixtures/findings.ts';
+import { buildNic, buildTestSite, runCheckSummary, type SiteOverrides } from '../../test/fixtures/findings.ts';
 import { buildTestRecord } from '../../test/fixtures/cluster.ts';
-import { buildTestSpec } from '../../test/fixtures/site.ts';
-import { identity } from './identity.ts';
+import { buildTestSpec, clusterUid } from '../../test/fixtures/site.ts';
+import { identity, refuseMistakenHosts } from './identity.ts';
 
 const existingCluster = (facts: NonNullable<SiteOverrides['facts']>): SiteOverrides => ({
   facts,
@@ -20,4 +20,17 @@ test('another machine at the same address is reported, and may be accepted', () 
 
 test('a host that is not in a cluster yet may have any name and machine-id', () => {
   expect(runCheckSummary(identity, { facts: { m1: { hostname: 'db-1' } } })).toEqual([]);
+});
+
+test.each([
+  ['is m1', { hostname: 'm1', machineId: 'id-of-m1' }, true],
+  ['is m1 with a new host name', { hostname: 'db-1', machineId: 'id-of-m1' }, true],
+  ['is m1, a clone with the same machine-id', { hostname: 'm1' }, true],
+  ['has only taken over the address', {}, false],
+  ['was reinstalled', { cluster: undefined, machineId: 'new' }, false],
+])('the host of w1 has the address of m1, and %s', (_, facts, isRefused) => {
+  const record = buildTestRecord(buildTestSpec());
+  const cards = [buildNic('eth0', record.nodes[0]?.nodeAddress ?? '')];
+  const site = buildTestSite(existingCluster({ w1: { cluster: clusterUid, cards, ...facts } }));
+  expect(refuseMistakenHosts(site, record)).toMatchObject(isRefused ? [{ host: 'w1', params: { node: 'm1' } }] : []);
 });

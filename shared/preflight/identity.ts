@@ -1,4 +1,6 @@
-import { problem } from '../problems/problem.ts';
+import { type ClusterRecord, identityOf } from '../cluster/record.ts';
+import type { SurveyedSite } from '../cluster/site.ts';
+import { problem, type Problem } from '../problems/problem.ts';
 import { blocker, type HostCheck, refusal } from './check.ts';
 
 /**
@@ -23,3 +25,19 @@ export const identity: HostCheck = {
       ];
     }),
 };
+
+/**
+ * Refuses the spec's nodes whose SSH address leads to another node of the cluster. An operation would drain the node that it names,
+ * and clean or reboot the other.
+ */
+export const refuseMistakenHosts = ({ cluster, nodes }: SurveyedSite, record: ClusterRecord): Problem[] =>
+  nodes.flatMap(({ name: host, address, facts }) => {
+    const held = new Set(facts.cards.flatMap(({ addresses }) => addresses.map((one) => one.address)));
+    const other = record.nodes.find(({ name, nodeAddress }) => name !== host && held.has(nodeAddress));
+    if (other === undefined || facts.cluster !== cluster) return [];
+    // the right host can have another node's address: before a move is recorded, or as a Service's external IP with IPVS
+    const own = identityOf(record, host);
+    const hasOwnId = own !== undefined && (own.machineId ?? facts.machineId) === facts.machineId;
+    const isRightHost = hasOwnId && facts.hostname.trim().toLowerCase() !== other.hostname;
+    return isRightHost ? [] : [problem('cluster.other-node', { address, node: other.name }, { host })];
+  });

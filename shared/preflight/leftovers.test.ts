@@ -51,3 +51,10 @@ test('a host that was removed while unreachable is a blocker when it is added ag
   expect(runCheckParams(residualFilesCheck, removed)).toEqual([{ paths: present.slice(0, 2) }]);
   expect(runCheckSummary(residualFilesCheck, { facts, known: { record: buildTestRecord(buildTestSpec()) } })).toEqual([]);
 });
+
+test('a node that was only renamed in the spec is no removed host', () => {
+  const record = buildTestRecord(buildTestSpec());
+  const nodes = record.nodes.map((node) => (node.name === 'w1' ? { ...node, name: 'former' } : node));
+  const facts = { w1: { cluster: clusterUid, present } };
+  expect(runCheckSummary(residualFilesCheck, { facts, known: { record: { ...record, nodes } } })).toEqual([]);
+});

@@ -2,6 +2,7 @@ import { type ClusterRecord, isDeployed, mayHaveData } from '../../../shared/clu
 import { answeringMasters, type ClusterState, deriveClusterState } from '../../../shared/cluster/state.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
+import { refuseMistakenHosts } from '../../../shared/preflight/identity.ts';
 import { problem, throwAll } from '../../../shared/problems/problem.ts';
 import { withCurrentAccess } from '../../../shared/spec/with-access.ts';
 import { type Site, assembleSite } from '../../../shared/cluster/site.ts';
@@ -100,7 +101,9 @@ export function surveyCluster(
   stage('survey');
   return retryWithoutFaultyHosts(connected, optionalHosts, async (fleet) => {
     const found = await findCluster(workspace, spec, fleet, signal, extraHosts, deletedRecord);
-    if ('record' in found) check?.(found);
+    if (!('record' in found)) return found;
+    if (isDeployed(found.record) && deletedRecord === undefined) throwAll(refuseMistakenHosts(found.site, found.record));
+    check?.(found);
     return found;
   });
 }

@@ -166,6 +166,29 @@ describe('a host that the operator declared permanently lost', () => {
   });
 });
 
+describe('a running worker under another name in the spec', () => {
+  async function withNames(names: Record<string, string>) {
+    // only SSH finds a host by its address
+    ({ practice } = await savedCluster(1, 2, { transport: 'SSH' }));
+    return { ...practice.spec, nodes: practice.spec.nodes.map((row) => ({ ...row, name: names[row.name] ?? row.name })) };
+  }
+
+  it('is not reported as a host to clean', async () => {
+    const spec = await withNames({ 'worker-2': 'renamed' });
+    expect(await refusals(practice.deploy({ spec }))).toEqual(['cluster.row-removed ']);
+  });
+
+  it.each([
+    ['reset', 'renamed', { 'worker-2': 'renamed' }],
+    ['leave', 'worker-1', { 'worker-2': 'worker-1', 'worker-1': 'worker-2' }],
+  ] as const)('is not cleaned by a %s of %s', async (operation, name, names) => {
+    const spec = await withNames(names);
+    const refused = await refusals(practice.operate({ operation, nodes: [name] }, { spec }));
+    expect(practice.onHost('worker-2').readFile(layout.kubeletConfig)).toBeDefined();
+    expect(refused).toContain(`cluster.other-node ${name}`);
+  });
+});
+
 describe('replacing a master', () => {
   const replaced = (name: string) => ({ ...removal(name), gone: 'replaced' }) as const;
   const keepalivedConfigOn = (host: string) => practice.onHost(host).readFile('/etc/barque/keepalived/keepalived.conf');

@@ -83,6 +83,21 @@ export const membershipProblems = {
       ],
     }),
   }),
+  'cluster.other-node': kind<{ address: string; node: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'The address in the spec leads to another node of the cluster',
+      found: `${p.node} at ${p.address}`,
+      expected: 'each node with the name and the host that it joined with',
+      remedies: ['Correct the address in the spec', `If you have renamed the node in the spec, restore the name ${p.node}`],
+    }),
+    zh: (p) => ({
+      what: '配置中的地址指向集群的另一个节点',
+      found: `${p.address} 是 ${p.node}`,
+      expected: '各节点的名称和主机与加入集群时一致',
+      remedies: ['请更正配置中的地址', `如果在配置中改过节点名称，请改回 ${p.node}`],
+    }),
+  }),
   'cluster.left-before': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({

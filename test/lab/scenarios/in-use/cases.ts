@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { describeExit } from '../barque.ts';
 import { expectSuccess } from '../deploy.ts';
 import type { Topology } from '../etcd.ts';
 import type { Spec } from '../operator.ts';
@@ -50,6 +51,15 @@ const renamedAndRestored = (node: string): Pick<Case, 'damage' | 'repair'> => ({
   repair: renameHost(node, node),
 });
 
+/** Runs a command that would clean a host which the changed spec lists under a wrong name. */
+const assertOtherNodeRefused =
+  (...command: string[]) =>
+  async ({ cluster: { operator } }: ClusterInUse): Promise<void> => {
+    const ended = await operator.operate([...command, '-f', operator.specFile]).ended;
+    assert.equal(ended.status, 2, describeExit(ended));
+    assert.deepEqual([...new Set(ended.problems.map(({ code }) => code))], ['cluster.other-node']);
+  };
+
 /** An API server whose etcd client certificate has expired fails /livez, so the kubelet eventually restarts it. */
 const lockedOut = ['kube-apiserver'];
 
@@ -81,7 +91,14 @@ export const cases: readonly Case[] = [
   {
     changed: 'name of a worker’s row',
     expect: 'refused',
-    spec: changeNodes((all) => all.map((one) => (one.name === 'w1' ? { ...one, name: 'w9' } : one))),
+    spec: changeNode('w1', { name: 'w9' }),
+    then: assertOtherNodeRefused('reset', '--node', 'w9'),
+  },
+  {
+    changed: 'names of two masters’ rows swapped',
+    expect: 'refused',
+    spec: changeNodes((all) => all.map((one) => ({ ...one, name: { m2: 'm3', m3: 'm2' }[one.name ?? ''] ?? one.name }))),
+    then: assertOtherNodeRefused('node', 'remove', 'm3'),
   },
   { changed: 'a worker’s host renamed', expect: 'refused', ...renamedAndRestored('w1') },
   { changed: 'a master’s host renamed', expect: 'refused', ...renamedAndRestored('m2') },
