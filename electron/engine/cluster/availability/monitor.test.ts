@@ -66,6 +66,20 @@ it.each([
   },
 );
 
+it('an API probe closes its connection before the server does, which leaves no port in TIME_WAIT there', async () => {
+  const pki = selfSigned();
+  const requested: unknown[] = [];
+  const server = createSecureServer({ ...pki, allowHTTP1: true }, (request, response) => {
+    requested.push(request.headers.connection);
+    response.end();
+  });
+  const closed = new Promise((resolve) => server.once('secureConnection', (socket) => socket.once('close', resolve)));
+  const probe = { id: 'api', kind: 'api', path: '/x', ...(await listen(server)) } as const;
+  expect(await createProber(probe, dial, createSecureContext(pki))?.send(signal)).toBe(true);
+  expect(requested).toEqual(['keep-alive']);
+  await closed;
+});
+
 /** Simulates API servers behind a load balancer, numbered in connection order. Those in `unresponsive` answer only `/api`. */
 async function startBalancedServers(unresponsive: Set<number>) {
   const pki = selfSigned();

@@ -71,7 +71,10 @@ function createApiProber(probe: Probe & { kind: 'api' }, dial: Dial, secureConte
   };
 }
 
-/** Sends an HTTP/1.1 request on this connection and returns the status code. */
+/**
+ * Sends an HTTP/1.1 request on this connection and returns the status code. The caller must be the first to close it. A master that
+ * closed first would keep the port in TIME_WAIT, and when the VIP returns to it, would not reset a later connection from that port.
+ */
 const fetchStatus = (
   socket: Duplex,
   { address: host, port }: Probe,
@@ -79,7 +82,8 @@ const fetchStatus = (
   signal: AbortSignal,
 ): Promise<number> =>
   new Promise((resolve, reject) => {
-    request({ host, port, ...head, signal, createConnection: () => socket }, (response) => {
+    const headers = { ...head.headers, connection: 'keep-alive' };
+    request({ host, port, ...head, headers, signal, createConnection: () => socket }, (response) => {
       response.on('error', reject).on('end', () => resolve(response.statusCode ?? 500));
       response.resume();
     })
