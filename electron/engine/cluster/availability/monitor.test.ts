@@ -73,7 +73,7 @@ it('an API probe closes its connection before the server does, which leaves no p
     requested.push(request.headers.connection);
     response.end();
   });
-  const closed = new Promise((resolve) => server.once('secureConnection', (socket) => socket.once('close', resolve)));
+  const closed = new Promise((resolve) => server.once('secureConnection', (socket: Duplex) => socket.once('close', resolve)));
   const probe = { id: 'api', kind: 'api', path: '/x', ...(await listen(server)) } as const;
   expect(await createProber(probe, dial, createSecureContext(pki))?.send(signal)).toBe(true);
   expect(requested).toEqual(['keep-alive']);

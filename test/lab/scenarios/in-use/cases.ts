@@ -97,7 +97,7 @@ export const cases: readonly Case[] = [
   {
     changed: 'names of two masters’ rows swapped',
     expect: 'refused',
-    spec: changeNodes((all) => all.map((one) => ({ ...one, name: { m2: 'm3', m3: 'm2' }[one.name ?? ''] ?? one.name }))),
+    spec: changeNodes((all) => all.map((one) => ({ ...one, name: { m2: 'm3', m3: 'm2' }[one.name] ?? one.name }))),
     then: assertOtherNodeRefused('node', 'remove', 'm3'),
   },
   { changed: 'a worker’s host renamed', expect: 'refused', ...renamedAndRestored('w1') },
