@@ -4,16 +4,18 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { queryCommand, startCommand } from '../../electron/engine/node/command-verbs.ts';
 import { openNode } from '../../electron/engine/node/node.ts';
+import { hasCommand } from '../lab/needs.ts';
 import { shellTransport } from './shell-transport.ts';
 
 /** A systemd that starts units and, as while it re-executes itself, prints no state. */
 const systemd = `systemctl() { return 1; }; alias systemd-run=start_unit; start_unit() { shift 2; "$@" </dev/null >/dev/null 2>&1 & }\n`;
 
-test.skipIf(process.getuid?.() !== 0)(
-  'a command is not lost while systemd is silent, unless its process is gone',
-  async ({ signal }) => {
+test.skipIf(process.getuid?.() !== 0).for(['dash', 'busybox'])(
+  'while systemd is silent, a command is running only as long as it has a process: %s',
+  async (shell, { signal, skip }) => {
+    skip(!(await hasCommand(shell)), `${shell} is not installed`);
     const dir = await mkdtemp(join(tmpdir(), 'barque-silent-'));
-    const real = shellTransport('dash');
+    const real = shellTransport(shell);
     const node = openNode(
       { ...real, startRoot: (script, abort) => real.startRoot({ ...script, text: systemd + script.text }, abort) },
       { state: join(dir, 'state'), run: join(dir, 'run') },
