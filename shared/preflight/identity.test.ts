@@ -23,6 +23,16 @@ test('a host that is not in a cluster yet may have any name and machine-id', () 
 });
 
 test.each([
+  ['the host name and the machine-id', { hostname: 'M1', machineId: 'id-of-m1' }, true],
+  ['only the host name', { hostname: 'm1' }, false],
+  ['only the machine-id, as a clone', { machineId: 'id-of-m1' }, false],
+])('the host of w1 lacks the address of m1, and has %s', (_, facts, isRefused) => {
+  const site = buildTestSite(existingCluster({ w1: { cluster: clusterUid, ...facts } }));
+  const refused = refuseMistakenHosts(site, buildTestRecord(buildTestSpec()));
+  expect(refused).toMatchObject(isRefused ? [{ host: 'w1', params: { node: 'm1' } }] : []);
+});
+
+test.each([
   ['is m1', { hostname: 'm1', machineId: 'id-of-m1' }, true],
   ['is m1 with a new host name', { hostname: 'db-1', machineId: 'id-of-m1' }, true],
   ['is m1, a clone with the same machine-id', { hostname: 'm1' }, true],

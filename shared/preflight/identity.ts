@@ -33,11 +33,16 @@ export const identity: HostCheck = {
 export const refuseMistakenHosts = ({ cluster, nodes }: SurveyedSite, record: ClusterRecord): Problem[] =>
   nodes.flatMap(({ name: host, address, facts }) => {
     const held = new Set(facts.cards.flatMap(({ addresses }) => addresses.map((one) => one.address)));
-    const other = record.nodes.find(({ name, nodeAddress }) => name !== host && held.has(nodeAddress));
+    const hostname = facts.hostname.trim().toLowerCase();
+    const others = record.nodes.filter(({ name }) => name !== host);
+    // cloned hosts share a machine-id, so that alone identifies none
+    const other =
+      others.find((node) => node.hostname === hostname && node.machineId === facts.machineId) ??
+      others.find(({ nodeAddress }) => held.has(nodeAddress));
     if (other === undefined || facts.cluster !== cluster) return [];
     // the right host can have another node's address: before a move is recorded, or as a Service's external IP with IPVS
     const own = identityOf(record, host);
     const hasOwnId = own !== undefined && (own.machineId ?? facts.machineId) === facts.machineId;
-    const isRightHost = hasOwnId && facts.hostname.trim().toLowerCase() !== other.hostname;
+    const isRightHost = hasOwnId && hostname !== other.hostname;
     return isRightHost ? [] : [problem('cluster.other-node', { address, node: other.name }, { host })];
   });

@@ -187,6 +187,16 @@ describe('a running worker under another name in the spec', () => {
     expect(practice.onHost('worker-2').readFile(layout.kubeletConfig)).toBeDefined();
     expect(refused).toContain(`cluster.other-node ${name}`);
   });
+
+  it('is not cleaned by a reset after it got a new IP address', async () => {
+    const renamed = await withNames({ 'worker-2': 'renamed' });
+    const nodeAddress = practice.hosts.all[0]?.nodeAddress.replace(/\d+$/, '77') ?? '';
+    await practice.hosts.readdress(new Map([['worker-2', nodeAddress]]), { keepsOthersRunning: true });
+    const spec = { ...renamed, nodes: renamed.nodes.map((row) => (row.name === 'renamed' ? { ...row, nodeAddress } : row)) };
+    const refused = await refusals(practice.operate({ operation: 'reset', nodes: ['renamed'] }, { spec }));
+    expect(practice.onHost('worker-2').readFile(layout.kubeletConfig)).toBeDefined();
+    expect(refused).toContain('cluster.other-node renamed');
+  });
 });
 
 describe('replacing a master', () => {

@@ -89,13 +89,21 @@ export const membershipProblems = {
       what: 'The address in the spec leads to another node of the cluster',
       found: `${p.node} at ${p.address}`,
       expected: 'each node with the name and the host that it joined with',
-      remedies: ['Correct the address in the spec', `If you have renamed the node in the spec, restore the name ${p.node}`],
+      remedies: [
+        'Correct the address in the spec',
+        `If you have renamed the node in the spec, restore the name ${p.node}`,
+        `If the host is not ${p.node}, correct its host name and IP addresses, or power it off and remove it as a lost node`,
+      ],
     }),
     zh: (p) => ({
       what: '配置中的地址指向集群的另一个节点',
       found: `${p.address} 是 ${p.node}`,
       expected: '各节点的名称和主机与加入集群时一致',
-      remedies: ['请更正配置中的地址', `如果在配置中改过节点名称，请改回 ${p.node}`],
+      remedies: [
+        '请更正配置中的地址',
+        `如果在配置中改过节点名称，请改回 ${p.node}`,
+        `如果该主机并非 ${p.node}，请更正其主机名和 IP 地址，或将其关机后按失效节点移除`,
+      ],
     }),
   }),
   'cluster.left-before': kind<{ paths: readonly string[] }>({
