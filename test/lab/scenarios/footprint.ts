@@ -43,7 +43,8 @@ const listFilesCommand = (except: readonly string[], format = '%p %y %m %U:%G %s
 const passingUnits = ['user', 'run-user', 'systemd-hostnamed', 'NetworkManager-dispatcher', 'NetworkManager-wait-online'];
 
 const stateCommands = {
-  addresses: 'ip -o address show | sed "s/valid_lft.*//"; ip route',
+  // an IPv6 address is tentative for some seconds after a boot
+  addresses: 'ip -o address show | sed "s/valid_lft.*//; s/ tentative//"; ip route',
   units: `systemctl list-units --type=service,socket,mount --state=active --plain --no-legend | sed 's/ .*//' | grep -vE '^(${passingUnits.join('|')})'`,
   settings: 'uname -n; cat /proc/sys/net/ipv4/ip_forward /proc/swaps; ls -A /var/lib/barque 2>&1 || :',
 };
