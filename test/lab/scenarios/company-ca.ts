@@ -46,7 +46,7 @@ export const companyCa: Scenario = {
 
     await check('kubeadm certs check-expiration finds no missing or invalid certificate', () => checkExpiration(stage, masters));
     await check('every key is ECDSA, and the corporate root signed all three CAs', () => checkKeyAlgorithms(stage, masters));
-    await check("no node has the company's own certificate or key", () => checkRootStaysOffNodes(stage, nodes, company));
+    await check("no node has the company's key, or trusts its certificate", () => checkRootStaysOffNodes(stage, nodes, company));
     await check('openssl and curl verify the chain with both trust anchors', () => checkTrustAnchors(stage, cluster, company));
     await check('a certificate of the company with O=system:masters is not accepted', () => impostor(stage, masters, company));
     await check("pods trust only the cluster's CA", () => checkPodTrustAnchor(kubectl));
@@ -139,10 +139,10 @@ async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[],
   const [rootMarkers, keyMarkers] = [extractMarkers(rootPem), extractMarkers(key)];
   assert.ok([...rootMarkers, ...keyMarkers].every((marker) => marker.length > 40));
   const directories = '/etc /opt/barque /run /root /tmp /var/lib/kubelet /var/lib/barque';
-  // the spec that the masters store contains the certificate, but nothing trusts it there
-  const anywhere = `grep -rlsF --exclude-dir=containerd --exclude=cluster.yaml ${grepPatterns([...rootMarkers, ...keyMarkers])} ${directories}`;
-  const inSpec = `grep -lsF ${grepPatterns(keyMarkers)} /var/lib/barque/cluster.yaml`;
-  const search = ({ name }: LabNode) => onNode(lab, name, `${anywhere}; ${inSpec}; true`);
+  const grep = (markers: readonly string[]) => `grep -rlsF --exclude-dir=containerd ${grepPatterns(markers)} ${directories}`;
+  // the masters store the spec, also in the cluster's record; nothing trusts the certificate there
+  const exceptSpecs = `grep -vxF ${grepPatterns(['/var/lib/barque/cluster.yaml', '/var/lib/barque/cluster-record.json'])}`;
+  const search = ({ name }: LabNode) => onNode(lab, name, `${grep(keyMarkers)}; ${grep(rootMarkers)} | ${exceptSpecs}; true`);
   assert.deepEqual(
     await Promise.all(nodes.map(search)),
     nodes.map(() => ''),
