@@ -69,7 +69,8 @@ export function totalSeconds(scenarios: readonly Planned[], results: Results): n
  * Chooses a round: one scenario of every area, and then others while the time lasts. Those that failed come first, then those that never
  * ran, then those that ran longest ago.
  */
-export function chooseRound<S extends Planned>(areas: Areas<S>, results: Results, seconds = roundSeconds): S[] {
+export function chooseRound<S extends Planned>(areas: Areas<S>, results: Results, maxSeconds?: number): S[] {
+  const [seconds, limit] = [maxSeconds ?? roundSeconds, maxSeconds ?? roundLimitSeconds];
   const all = Object.entries(areas).flatMap(([area, behaviours]) =>
     behaviours.flatMap((variants) => variants.map((scenario) => ({ area, variants, scenario }))),
   );
@@ -87,7 +88,8 @@ export function chooseRound<S extends Planned>(areas: Areas<S>, results: Results
     if (!open.has(one.area)) continue;
     const reserved = sum([...open].filter((area) => area !== one.area).map(shortest));
     const isShortest = estimateSeconds(one.scenario, results) === shortest(one.area);
-    if (!isShortest && totalWith(one.scenario) + reserved > seconds) continue;
+    // the most urgent one may use the margin, or a long scenario would never fit
+    if (!isShortest && totalWith(one.scenario) + reserved > (one === queue[0] ? limit : seconds)) continue;
     chosen.push(one);
     open.delete(one.area);
   }
