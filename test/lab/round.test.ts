@@ -54,6 +54,15 @@ describe('choosing the lab scenarios for a time-limited run', () => {
     expect(names(chooseRound(two, { short: ran(1), other: ran(2) }, 550))).toEqual(['short', 'other']);
   });
 
+  test.each<[string, number, Results, string]>([
+    ['the most urgent scenario may use the margin to the time limit', 200, { short: ran(1), other: ran(2) }, 'long'],
+    ['a less urgent scenario may not use the margin', 200, { short: ran(1), other: ran(2, { passed: false }) }, 'short'],
+    ['the most urgent scenario may not exceed the time limit', 50, { short: ran(1), other: ran(2) }, 'short'],
+  ])('%s', (_, secondsLeft, results, name) => {
+    const two = { x: [[fake('long', roundLimitSeconds - secondsLeft)], [fake('short')]], y: [[fake('other')]] };
+    expect(names(chooseRound(two, results))).toEqual([name, 'other']);
+  });
+
   test('resumes a lab run with the scenarios that have no result for the commit under test', () => {
     const results = { a: ran(1), b: ran(1, { passed: false }), c: ran(1, { commit: 'bbbb' }) };
     expect(
