@@ -21,7 +21,7 @@ import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 
 /** One and a half deployments. */
 const budgetMs = 112_000;
-const toNewNetwork = ['move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`];
+export const toNewNetwork: readonly string[] = ['move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`];
 const oldAddress = `${networks[0]}.`;
 
 const scenario = (
@@ -62,11 +62,10 @@ export const moves: readonly SharingScenario[] = [
   ),
 ];
 
-/** Cuts the power, and boots the nodes in the new network. Nobody has the lab's usual VIP then. */
-const relocate = async ({ lab, step, signal }: Stage, cluster: Cluster): Promise<Cluster> => ({
+/** Cuts the power, and boots the nodes in the new network. */
+export const relocate = async <C extends Cluster>({ lab, step, signal }: Stage, cluster: C): Promise<C> => ({
   ...cluster,
   nodes: await step(`the nodes boot in ${newNetwork}.0/24`, () => moveLab(lab, { network: newNetwork, signal })),
-  vipHolderCount: 0,
 });
 
 async function runMove({ step, say, budget }: Stage, { operator }: Cluster, args: readonly string[]): Promise<BarqueResult> {

@@ -4,7 +4,7 @@ import { autoRenewal } from '../../../shared/templates/auto-renewal.ts';
 import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts';
 import { findMissingConda, hasKits } from '../kit/kit.ts';
 import { condaForgePath } from '../kit/recipes.ts';
-import { move as moveLab, networks, newNetwork, onNode } from '../lab.ts';
+import { onNode } from '../lab.ts';
 import { checkPublished } from './ca-change.ts';
 import { expectSuccess } from './deploy.ts';
 import type { Topology } from './etcd.ts';
@@ -12,6 +12,7 @@ import { checkHealthy, readHealth } from './health/status.ts';
 import { readStartTimes } from './in-use/cluster-state.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply } from './move-checks.ts';
+import { relocate, toNewNetwork } from './move.ts';
 import { findMissingCommit, releases } from './releases.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
@@ -45,11 +46,10 @@ const operations = {
     );
     return cluster;
   },
-  move: async ({ lab, step, signal }, cluster) => {
-    const nodes = await step(`the nodes boot in ${newNetwork}.0/24`, () => moveLab(lab, { network: newNetwork, signal }));
-    const args = ['move', '--prefix', `${networks[0]}.0/24=${newNetwork}.0/24`];
-    await step('barque move', () => expectSuccess(cluster.operator.operate(args).ended));
-    return { ...cluster, nodes, vipHolderCount: 0 };
+  move: async (stage, cluster) => {
+    const moved = await relocate(stage, cluster);
+    await stage.step('barque move', () => expectSuccess(cluster.operator.operate(toNewNetwork).ended));
+    return moved;
   },
   'CA rotation': async (stage, cluster) => {
     for (const phase of ['trust', 'switch', 'drop'])

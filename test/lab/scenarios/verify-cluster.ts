@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type LabNode, onNode, vipAddress } from '../lab.ts';
+import { type LabNode, newNetwork, onNode, vipAddress } from '../lab.ts';
 import { readEtcdStatus, type Topology } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
@@ -67,7 +67,7 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
   });
   await step(`the VIP is on ${cluster.vipHolderCount} node`, async () => {
     const holders = await findVipHolders(stage, nodes, nic);
-    assert.equal(holders.length, cluster.vipHolderCount, `${holders.join(', ') || 'nobody'} holds ${vipAddress(nic)}`);
+    assert.equal(holders.length, cluster.vipHolderCount, `${holders.join(', ') || 'nobody'} holds the VIP`);
   });
   await step('every image is pinned, and workers have none of the control plane', async () => {
     for (const node of nodes) {
@@ -95,7 +95,9 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
 /** The nodes that have the VIP. */
 export async function findVipHolders({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], nic: 1 | 2): Promise<string[]> {
   const outputs = nodes.map(async ({ name }) => [name, await onNode(lab, name, 'ip -o -4 address show')] as const);
-  return (await Promise.all(outputs)).filter(([, text]) => text.includes(` ${vipAddress(nic)}/`)).map(([name]) => name);
+  // after a move, a node that also kept the old VIP counts twice
+  const vips = [vipAddress(nic), `${newNetwork}.5`];
+  return (await Promise.all(outputs)).flatMap(([name, text]) => vips.filter((vip) => text.includes(` ${vip}/`)).map(() => name));
 }
 
 /** The name of busybox on a node. */
