@@ -239,9 +239,9 @@ const safetyChecks: readonly Mutant[] = [
   },
   {
     name: 'scope-not-applied',
-    file: 'shared/operations/planner/plan.ts',
-    text: 'inScope(site, withHooks(site, drafts))',
-    replacement: 'withHooks(site, drafts)',
+    file: 'shared/operations/planner/scope.ts',
+    text: 'stepsForExistingCluster(site, scope, drafts)',
+    replacement: 'drafts',
     killers: ['shared/operations/planner/scope.test.ts', 'electron/engine/operations/deployment.test.ts'],
   },
   {

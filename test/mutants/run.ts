@@ -15,10 +15,10 @@ const excluded = ['.git', 'node_modules', 'dist', 'coverage'];
 
 const vitestReport = z.object({
   numPassedTests: z.number(),
-  numFailedTests: z.number(),
+  success: z.boolean(),
   testResults: z.array(z.object({ assertionResults: z.array(z.object({ status: z.string(), fullName: z.string() })) })),
 });
-/** The result of a test file: the number of passed tests, and the first failure. A file that cannot be loaded has neither. */
+/** The number of tests in a file that passes, or its first failed test. A file that fails outside its tests has neither. */
 interface TestResult {
   readonly passed: number;
   readonly failed: string | undefined;
@@ -44,9 +44,9 @@ async function runTestFile(copy: string, file: string): Promise<TestResult> {
   await once(vitest, 'exit');
   const parsed = vitestReport.safeParse(JSON.parse(await readFile(report, 'utf8').catch(() => 'null')));
   if (!parsed.success) return { passed: 0, failed: undefined };
-  const { numPassedTests: passed, testResults } = parsed.data;
+  const { numPassedTests, success, testResults } = parsed.data;
   const failed = testResults.flatMap(({ assertionResults }) => assertionResults).find(({ status }) => status === 'failed');
-  return { passed, failed: failed?.fullName };
+  return { passed: success ? numPassedTests : 0, failed: failed?.fullName };
 }
 
 /** Checks the tests themselves: one that fails without a mutation, or does not run on this machine, proves nothing. */
@@ -55,7 +55,7 @@ async function checkTestsPass(copy: string, files: Iterable<string>): Promise<st
   for (const file of files) {
     const { passed, failed } = await runTestFile(copy, file);
     if (failed !== undefined) errors.push(`${file} fails without a mutation: ${failed}`);
-    else if (passed === 0) errors.push(`${file} runs no test on this machine`);
+    else if (passed === 0) errors.push(`${file} runs no test on this machine, or fails outside its tests`);
   }
   return errors;
 }
@@ -75,7 +75,7 @@ async function tryMutant(copy: string, { name, file, text, replacement, killers 
     for (const killer of killers) {
       const { passed, failed } = await runTestFile(copy, killer);
       if (failed !== undefined) print(`${name} killed by ${killer}: ${failed}`);
-      else errors.push(`${name} ${passed > 0 ? 'survives' : 'does not load'}: ${killer}`);
+      else errors.push(`${name} ${passed > 0 ? 'survives' : 'causes a failure outside the tests'}: ${killer}`);
     }
     return errors;
   } finally {
