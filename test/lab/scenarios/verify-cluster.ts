@@ -66,8 +66,11 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
     assert.equal(members.filter((member) => member.leads).length, 1);
   });
   await step(`the VIP is on ${cluster.vipHolderCount} node`, async () => {
-    const holders = await findVipHolders(stage, nodes, nic);
-    assert.equal(holders.length, cluster.vipHolderCount, `${holders.join(', ') || 'nobody'} holds the VIP`);
+    const isMoved = nodes.some(({ addresses }) => addresses[nic - 1]?.startsWith(`${newNetwork}.`));
+    if (isMoved) assert.deepEqual(await findVipHolders(stage, nodes, nic), [], 'the old VIP is still held');
+    const vip = isMoved ? `${newNetwork}.5` : vipAddress(nic);
+    const holders = await findHolders(stage, nodes, vip);
+    assert.equal(holders.length, cluster.vipHolderCount, `${holders.join(', ') || 'nobody'} holds ${vip}`);
   });
   await step('every image is pinned, and workers have none of the control plane', async () => {
     for (const node of nodes) {
@@ -93,11 +96,12 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
 }
 
 /** The nodes that have the VIP. */
-export async function findVipHolders({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], nic: 1 | 2): Promise<string[]> {
+export const findVipHolders = (stage: Pick<Stage, 'lab'>, nodes: readonly LabNode[], nic: 1 | 2): Promise<string[]> =>
+  findHolders(stage, nodes, vipAddress(nic));
+
+async function findHolders({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], address: string): Promise<string[]> {
   const outputs = nodes.map(async ({ name }) => [name, await onNode(lab, name, 'ip -o -4 address show')] as const);
-  // after a move, a node that also kept the old VIP counts twice
-  const vips = [vipAddress(nic), `${newNetwork}.5`];
-  return (await Promise.all(outputs)).flatMap(([name, text]) => vips.filter((vip) => text.includes(` ${vip}/`)).map(() => name));
+  return (await Promise.all(outputs)).filter(([, text]) => text.includes(` ${address}/`)).map(([name]) => name);
 }
 
 /** The name of busybox on a node. */
