@@ -1,28 +1,15 @@
 // npm run mutants [-- NAME...]: mutation testing. Introduces one bug at a time in a copy of the repository;
 // the tests must detect each.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { z } from 'zod';
 import { type Mutant, mutants } from './mutants.ts';
+import { runTestFile } from './run-test-file.ts';
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 /** Directories that the copy does not need, or that are linked into it. */
 const excluded = ['.git', 'node_modules', 'dist', 'coverage'];
-
-const vitestReport = z.object({
-  numPassedTests: z.number(),
-  success: z.boolean(),
-  testResults: z.array(z.object({ assertionResults: z.array(z.object({ status: z.string(), fullName: z.string() })) })),
-});
-/** The number of tests in a file that passes, or its first failed test. A file that fails outside its tests has neither. */
-interface TestResult {
-  readonly passed: number;
-  readonly failed: string | undefined;
-}
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -31,22 +18,6 @@ async function copyRepository(): Promise<string> {
   await cp(root, copy, { recursive: true, filter: (path) => !excluded.includes(relative(root, path)) });
   await symlink(join(root, 'node_modules'), join(copy, 'node_modules'), 'dir');
   return copy;
-}
-
-/** Runs a test file in the copy until its first failure. */
-async function runTestFile(copy: string, file: string): Promise<TestResult> {
-  const report = join(copy, 'mutants-report.json');
-  await rm(report, { force: true });
-  const program = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  // a different snapshot has to fail and must not be updated
-  const args = [program, 'run', file, '--bail=1', '--no-cache', '--reporter=json', `--outputFile=${report}`];
-  const vitest = spawn(process.execPath, args, { cwd: copy, stdio: 'ignore', env: { ...process.env, CI: '1' } });
-  await once(vitest, 'exit');
-  const parsed = vitestReport.safeParse(JSON.parse(await readFile(report, 'utf8').catch(() => 'null')));
-  if (!parsed.success) return { passed: 0, failed: undefined };
-  const { numPassedTests, success, testResults } = parsed.data;
-  const failed = testResults.flatMap(({ assertionResults }) => assertionResults).find(({ status }) => status === 'failed');
-  return { passed: success ? numPassedTests : 0, failed: failed?.fullName };
 }
 
 /** Checks the tests themselves: one that fails without a mutation, or does not run on this machine, proves nothing. */
