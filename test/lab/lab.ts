@@ -22,7 +22,7 @@ export { prioritizeControlPlane } from './processor-time.ts';
 export { onNode, password, secretsFile, sshArgv } from './access.ts';
 export { labSpec, labSpecYaml, type SpecOptions } from './spec.ts';
 export { findMissingNeeds, installNeeds, type Need } from './needs.ts';
-export { firstNicAddresses, ipv6Address, networks, newNetwork, vipAddress, type LabNode } from './topology.ts';
+export { firstNicAddresses, ipv6Address, movedVip, networks, newNetwork, vipAddress, type LabNode } from './topology.ts';
 export { bundle } from './bundle/bundle.ts';
 export { signingKeys, trustedKeysOf } from './bundle/signing-keys.ts';
 export { kit, programPath } from './kit/kit.ts';

@@ -71,6 +71,8 @@ export const firstNicAddresses = ({ addresses: [address = ''], ipv6 }: LabNode):
 
 /** The VIP of the Kubernetes API, on the network of the given NIC. */
 export const vipAddress = (nic: 1 | 2): string => `${networks[nic === 1 ? 0 : 1]}.5`;
+/** The VIP after the lab has moved to `newNetwork`. */
+export const movedVip = `${newNetwork}.5`;
 /** The name of the bridge side of a node's link. */
 export const linkName = (node: string, nic: number): string => `${node}e${nic}`;
 export const linkNames = (node: LabNode): string[] => node.addresses.map((_, nic) => linkName(node.name, nic));

@@ -10,7 +10,7 @@ import { checkHealthy, waitForHealthyStatus } from './health/status.ts';
 import { checkNothingToApply, deploySiteWorkloads, runKilledInEachStep } from './move-checks.ts';
 import { newestBackup } from './operator.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
+import { type Cluster, verifyClusterExternally, verifyVip } from './verify-cluster.ts';
 import { whileWriting } from './while-writing.ts';
 
 const address = (host: number): string => `${networks[0]}.${host}`;
@@ -52,6 +52,7 @@ export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void>
   );
   await removeAddress(lab, 'w1', address(21));
   await checkSameCluster();
+  await verifyVip(stage, cluster, newVip);
   await check('status is healthy', async () => {
     await waitForHealthyStatus(stage, cluster.operator, 90);
   });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
-import { move as moveLab, networks, newNetwork, off, on, onNode } from '../lab.ts';
+import { move as moveLab, movedVip, networks, newNetwork, off, on, onNode } from '../lab.ts';
 import type { BarqueResult } from './barque.ts';
 import { deploy, expectSuccess } from './deploy.ts';
 import { checkHealthy, readHealth, waitForHealthyStatus } from './health/status.ts';
@@ -17,7 +17,7 @@ import { newestBackup } from './operator.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
-import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
+import { type Cluster, verifyClusterExternally, verifyVip } from './verify-cluster.ts';
 
 /** One and a half deployments. */
 const budgetMs = 112_000;
@@ -103,7 +103,7 @@ async function checkNoOldAddress(
   });
   await check('the API server’s certificate names no old address', async () => {
     const { subjectAltName = '' } = new X509Certificate(await onNode(lab, 'm1', `cat ${layout.kubernetesPki}/apiserver.crt`));
-    assert.ok(subjectAltName.includes(`${newNetwork}.5`) && !subjectAltName.includes(oldAddress), subjectAltName);
+    assert.ok(subjectAltName.includes(movedVip) && !subjectAltName.includes(oldAddress), subjectAltName);
   });
   const types = 'configmaps,daemonsets,deployments,controllerrevisions,endpointslices,nodes,pods';
   const listObjects = async () => {
@@ -135,6 +135,7 @@ async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
     await waitForHealthyStatus(stage, operator, 60);
   });
   await checkNoOldAddress(stage, cluster, ['ConfigMap nfs']);
+  await verifyVip(stage, cluster);
 }
 
 async function moveSwapped(stage: Stage, deployed: Cluster): Promise<void> {
@@ -197,6 +198,7 @@ async function moveWithoutMaster(stage: Stage, deployed: Cluster): Promise<void>
     assert.equal(await kubectl(get), uids.join(' '));
   });
   await checkHealthy(stage, cluster, 'after the move', 120);
+  await verifyVip(stage, cluster);
 }
 
 async function moveAfterRestore(stage: Stage, deployed: Cluster): Promise<void> {
@@ -209,7 +211,7 @@ async function moveAfterRestore(stage: Stage, deployed: Cluster): Promise<void> 
   const kubectl = await kubectlOutside(stage, operator, version);
   const create = async () => kubectl(['create', 'namespace', 'after-restore', '-o', 'jsonpath={.metadata.uid}']);
   const uid = await step('a namespace is created', () => until('the API at the VIP', 60, create, stage.signal));
-  await relocate(stage, deployed);
+  const cluster = await relocate(stage, deployed);
   const { events } = await step('barque move', () => expectSuccess(operator.operate(toNewNetwork).ended));
   for (const event of events)
     if (event.type === 'step-output' && event.step === 'restore-etcd/m1' && /^m\d: /.test(event.line))
@@ -217,5 +219,6 @@ async function moveAfterRestore(stage: Stage, deployed: Cluster): Promise<void> 
   await check('the namespace from after the restore is there', async () => {
     assert.equal(await kubectl(['get', 'namespace', 'after-restore', '-o', 'jsonpath={.metadata.uid}']), uid);
   });
-  await checkHealthy(stage, deployed, 'after the move', 120);
+  await checkHealthy(stage, cluster, 'after the move', 120);
+  await verifyVip(stage, cluster);
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type LabNode, newNetwork, onNode, vipAddress } from '../lab.ts';
+import { type LabNode, movedVip, newNetwork, onNode, vipAddress } from '../lab.ts';
 import { readEtcdStatus, type Topology } from './etcd.ts';
 import { getObjects, isReady, type Kubectl, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
@@ -65,13 +65,7 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
     );
     assert.equal(members.filter((member) => member.leads).length, 1);
   });
-  await step(`the VIP is on ${cluster.vipHolderCount} node`, async () => {
-    const isMoved = nodes.some(({ addresses }) => addresses[nic - 1]?.startsWith(`${newNetwork}.`));
-    if (isMoved) assert.deepEqual(await findVipHolders(stage, nodes, nic), [], 'the old VIP is still held');
-    const vip = isMoved ? `${newNetwork}.5` : vipAddress(nic);
-    const holders = await findHolders(stage, nodes, vip);
-    assert.equal(holders.length, cluster.vipHolderCount, `${holders.join(', ') || 'nobody'} holds ${vip}`);
-  });
+  await verifyVip(stage, cluster);
   await step('every image is pinned, and workers have none of the control plane', async () => {
     for (const node of nodes) {
       const images = await listImages(stage, node.name);
@@ -93,6 +87,19 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
   await verifyPodNetwork(stage, kubectl, { nodes: names, image: await findTestImage(stage, names[0] ?? '') });
   signal.throwIfAborted();
   return kubectl;
+}
+
+const expectedVip = ({ nodes, nic }: Cluster): string =>
+  nodes.some(({ addresses }) => addresses[nic - 1]?.startsWith(`${newNetwork}.`)) ? movedVip : vipAddress(nic);
+
+/** Counts the holders of the VIP. If it has changed, no node may hold the old one. */
+export function verifyVip(stage: Stage, cluster: Cluster, vip: string = expectedVip(cluster)): Promise<void> {
+  const { nodes, nic, vipHolderCount } = cluster;
+  return stage.step(`the VIP is on ${vipHolderCount} node`, async () => {
+    if (vip !== vipAddress(nic)) assert.deepEqual(await findVipHolders(stage, nodes, nic), [], 'the old VIP is still held');
+    const holders = await findHolders(stage, nodes, vip);
+    assert.equal(holders.length, vipHolderCount, `${holders.join(', ') || 'nobody'} holds ${vip}`);
+  });
 }
 
 /** The nodes that have the VIP. */

@@ -50,4 +50,6 @@ export const checkHealthy = (stage: Stage, { operator }: Cluster, what: string, 
     const { findings, tolerates, reboots } = await waitForHealthyStatus(stage, operator, seconds);
     assert.deepEqual([tolerates, reboots.filter(({ comesBack }) => comesBack !== 'yes')], [1, []]);
     stage.say(`        ${what}: ${findings.map(({ problem }) => problem.code).join(', ')}`);
+    // a probe that did not run is a gap in this check
+    for (const one of findings) if (one.problem.code === 'health.not-probed') stage.say(`        ${formatFinding(one)}`);
   });
