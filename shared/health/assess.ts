@@ -17,6 +17,7 @@ import { type DeliberateWork, explainByWork, listNodesInMaintenance, listNodesIn
 import { advice, critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import { detectDrift } from './drift.ts';
 import { missingAddressFindings, hostFindings } from './host.ts';
+import { imageFindings } from './images.ts';
 import { type ExaminedNode, isActive } from './inspection.ts';
 import {
   clockFindings,
@@ -261,6 +262,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     ...ofNewPods,
     ...accountKeyFindings(nodes),
     ...nodes.filter(({ node }) => readyNodes.has(node.hostname)).flatMap((one) => podStartFindings(one, !hasCustomCni)),
+    ...imageFindings(nodes, workloads),
     ...pathFindings(evidence, nodes, readyNodes),
     ...endpointHostFindings(status),
     ...singlePointFindings(evidence, controlPlane),

@@ -33,6 +33,13 @@ export interface PodStartState {
   readonly obstacles: readonly { readonly reason: StartObstacle; readonly what: string }[];
 }
 
+/** The images that a node has, and those that its own files name. */
+export interface NodeImages {
+  readonly present: ReadonlySet<string>;
+  readonly pause: readonly string[];
+  readonly ofStaticPods: readonly string[];
+}
+
 /** What the health check reads on a node, besides the facts. */
 export interface Inspection extends Partial<PodStartState> {
   /** The files tracked for drift, and the state marker files, that exist. */
@@ -44,6 +51,8 @@ export interface Inspection extends Partial<PodStartState> {
   readonly units: ReadonlyMap<string, UnitStatus>;
   /** The static pods that have a running container. */
   readonly running: ReadonlySet<string>;
+  /** Absent if containerd did not list them, or if the node can pull from a registry. */
+  readonly images?: NodeImages;
   /** The expiry of each certificate in ms since the epoch, by path; NaN if the file holds none. */
   readonly certificates: ReadonlyMap<string, number>;
   /** The keys and kubeconfigs that are of no use, by path. */

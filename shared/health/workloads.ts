@@ -23,6 +23,7 @@ export interface SystemPod {
   readonly isReady: boolean;
   /** The first `state.waiting.reason` of its containers, such as CrashLoopBackOff; empty if there is none. */
   readonly reason: string;
+  readonly images: readonly string[];
 }
 
 /** The system workloads and the nodes, as the API reports them. */
@@ -42,6 +43,7 @@ export interface Workloads {
   readonly claims?: readonly BoundClaim[];
 }
 
+const imagesField = '{.spec.initContainers[*].image} {.spec.containers[*].image}';
 const fields = [
   '{.kind}',
   '{.metadata.namespace}',
@@ -53,7 +55,7 @@ const fields = [
   '{.status.conditions[?(@.status=="True")].type}',
   '{.status.initContainerStatuses[*].state.waiting.reason} {.status.containerStatuses[*].state.waiting.reason}',
   // each kind has only one of these
-  `{.spec.template.spec.serviceAccountName}{.spec.renewTime}{.spec.taints[?(@.effect=="NoSchedule")].key} {.spec.taints[?(@.effect=="NoExecute")].key}${claimField}`,
+  `{.spec.template.spec.serviceAccountName}{.spec.renewTime}{.spec.taints[?(@.effect=="NoSchedule")].key} {.spec.taints[?(@.effect=="NoExecute")].key}${claimField}${imagesField}`,
   '{.status.conditions[?(@.status=="False")].type}',
   // last, because it is free text
   '{.status.conditions[?(@.type=="Ready")].message}',
@@ -104,7 +106,7 @@ export function parseSystemWorkloads(answer: string): Workloads {
     if (message === undefined || !isName(name)) continue;
     const conditions: string[] = trueConditions.match(/\b[A-Za-z]{1,60}\b/g) ?? [];
     const [reason = ''] = waitReasons.match(/\b(?!PodInitializing)[A-Za-z]{1,60}\b/g) ?? [];
-    const words = detail.match(/[\w./:-]{1,317}/g)?.slice(0, 20) ?? [];
+    const words = detail.match(/[\w./:@-]{1,400}/g)?.slice(0, 20) ?? [];
     if (kind === 'Node')
       nodes.set(name, { conditions: conditions.slice(0, 20), message: hostText().parse(message), taints: words });
     else if (kind === 'Lease') leases.set(name, Date.parse(words[0] ?? ''));
@@ -114,7 +116,14 @@ export function parseSystemWorkloads(answer: string): Workloads {
       objects.set(`${kind.toLowerCase()}/${name}`, /^\d{1,6}$/.test(replicas) ? Number(replicas) : undefined);
       accounts.set(`${kind.toLowerCase()}/${name}`, words[0] ?? '');
     } else if (deleted === '' && phase !== 'Succeeded' && phase !== 'Failed' && isName(namespace))
-      pods.push({ namespace, name, node: isName(node) ? node : '', isReady: conditions.includes('Ready'), reason });
+      pods.push({
+        namespace,
+        name,
+        node: isName(node) ? node : '',
+        isReady: conditions.includes('Ready'),
+        reason,
+        images: words,
+      });
   }
   return { pods, objects, nodes, accounts, leases, claims, unavailableApis: unavailableApis.slice(0, 20) };
 }

@@ -38,6 +38,7 @@ export interface FaultInjector {
   /** The names of the host's container images. */
   readonly images: () => string[];
   readonly importImage: (name: string) => void;
+  readonly removeImage: (name: string) => void;
   /** Joins the cluster without Barque, with the kubelet, the credentials and the images of a worker. */
   readonly joinWithCredentialsOf: (worker: string) => void;
   readonly cutPower: () => void;
@@ -107,6 +108,7 @@ export const createFaultInjector = (host: Host): FaultInjector => {
     rename: (hostname) => change(() => void machine.sysctls.set('kernel/hostname', hostname)),
     images: () => [...machine.images.keys()],
     importImage: (name) => change(() => void machine.images.set(name, { digest: `sha256:${'0'.repeat(64)}`, pinned: false })),
+    removeImage: (name) => change(() => void machine.images.delete(name)),
     joinWithCredentialsOf: (worker) => change(() => joinWithoutBarque(host, worker)),
     cutPower: () => cutPower(cluster, machine),
     start: () => powerOn(host),

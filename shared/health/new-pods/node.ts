@@ -1,13 +1,13 @@
 // What a node needs to start a pod, and the pods from which paths can be tried.
-import { resolveNetwork, resolveRegistry } from '../../components/chosen.ts';
-import { containerBundles, ctr } from '../../model/host-layout.ts';
+import { resolveNetwork } from '../../components/chosen.ts';
+import { containerBundles } from '../../model/host-layout.ts';
 import { hostText } from '../../model/host-text.ts';
 import { problem } from '../../problems/problem.ts';
 import { critical, type Diagnosis } from '../diagnosis.ts';
 import type { ExaminedNode, PodStartState } from '../inspection.ts';
 import { type StartObstacle, startObstacles } from '../problems/paths.ts';
 
-/** Each argument is `CHECK:PATH`, but `pause`, which is followed by ctr's command. Sandboxes of Kata and gVisor are left out. */
+/** Each argument is `CHECK:PATH`. Sandboxes of Kata and gVisor are left out. */
 const script = `while (($#)); do
   check=\${1%%:*} path=\${1#*:}; shift
   case $check in
@@ -16,11 +16,6 @@ const script = `while (($#)); do
     subnet) [[ -s $path ]] && read -rd '' text <"$path"; [[ $text =~ SUBNET=([0-9.]+/([0-9]+)) ]] && subnet=\${BASH_REMATCH[1]} bits=\${BASH_REMATCH[2]} || echo "no-subnet $path" ;;
     bridge) text=$(ip -o -4 address show dev "$path"); [[ ! $subnet || ! $text || $text == *" $subnet "* ]] || echo "bridge-address $path" ;;
     reserved) all=("$path/\${subnet%.*.*}".*); [[ ! $subnet ]] || ((\${#all[@]} < 2 ** (32 - bits) - 3)) || echo "no-addresses $path" ;;
-    pause)
-      read -rd '' text <"$path"
-      [[ $text =~ sandbox\\ =\\ \\"([^/\\"]*[.:][^\\"]*/[^\\"@]*)\\" ]] && name=\${BASH_REMATCH[1]} &&
-        text=$(timeout 4 "$@" images ls -q "name==\\"$name\\"") && [[ ! $text ]] && echo "no-pause-image $name"
-      break ;;
     pods)
       system=() other=()
       while IFS= read -r file; do
@@ -51,7 +46,6 @@ export function podStartQuery({ spec, node, tracked }: Pick<ExaminedNode, 'spec'
   const programs = tracked.files.filter(
     ({ kind, consumer, path }) => kind === 'program' && (consumer === 'CNI' || /runc/.test(path)),
   );
-  const runtimeConfig = tracked.files.find(({ path }) => path.endsWith('.toml'))?.path ?? '';
   const { logs, kubelet, containerd } = node.storage;
   return [
     ...['bash', '--norc', '-c', script, podStartScriptName],
@@ -59,8 +53,6 @@ export function podStartQuery({ spec, node, tracked }: Pick<ExaminedNode, 'spec'
     ...[logs, `${kubelet}/pods`, containerd].map((path) => `write:${path}`),
     ...(bridge ? [`subnet:${bridge.subnetFile}`, `bridge:${bridge.name}`, `reserved:${bridge.reservations}`] : []),
     `pods:${containerBundles(node.layout)}`,
-    // a registry may have the image
-    ...(resolveRegistry(spec.registry).mirror ? [] : [`pause:${runtimeConfig}`, ...ctr(node.layout)]),
   ];
 }
 
@@ -99,6 +91,5 @@ export const podStartFindings = (
       critical('works', problem('health.pods-cannot-start', params, { host: node.name }), {
         affects: 'new-pods',
         ...(params.reason === 'no-subnet' && { mayBeTransient: true }),
-        ...(params.reason === 'no-pause-image' && { fix: { kind: 'images' } }),
       }),
     );

@@ -139,6 +139,7 @@ const probes = {
   'pod-paths': { en: 'connections from pods', zh: '从 Pod 发起的连接' },
   'large-packets': { en: 'packets of full size between pods', zh: 'Pod 之间的大包传输' },
   'pod-start': { en: 'whether a pod could start', zh: 'Pod 能否启动' },
+  images: { en: 'whether the system pods’ images are present', zh: '系统 Pod 的镜像是否存在' },
   keys: { en: 'whether the keys are intact', zh: '密钥是否完好' },
   admission: { en: 'whether a pod would be admitted', zh: 'Pod 能否通过准入' },
   permissions: { en: 'the controllers’ permissions', zh: '各控制器的权限' },
@@ -259,6 +260,20 @@ export const pathProblems = {
       `${p.what} ${obstacles[p.reason].zh[0]}`,
       '节点仍为 Ready，Pod 会被调度到此节点并停留在 ContainerCreating。',
       obstacles[p.reason].zh[1],
+    ],
+  ),
+  'health.image-missing': finding<{ image: string }>(
+    (p) => [
+      'The image of a system pod is missing',
+      `${p.image} is not on the node.`,
+      'Without a registry, its container cannot start again after a crash or a reboot.',
+      repairRemedy.en,
+    ],
+    (p) => [
+      '系统 Pod 的镜像缺失',
+      `${p.image} 不在此节点上。`,
+      '没有镜像仓库时，其容器在崩溃或主机重启后无法再次启动。',
+      repairRemedy.zh,
     ],
   ),
   'health.webhook-failing': finding<{ webhook: string; kinds: readonly string[] }>(

@@ -120,6 +120,7 @@ export const healthSamples = {
   'health.kubelet-access': [{}],
   'health.proxy-stalled': [{}],
   'health.pods-cannot-start': startObstacles.map((reason) => ({ reason, what: '/opt/barque/bin/runc' })),
+  'health.image-missing': [{ image: 'registry.k8s.io/kube-proxy:v1.37.3' }],
   'health.webhook-failing': [{ webhook: 'policy.example.com', kinds: ['Pod'] }],
   'health.no-default-account': [{}],
   'health.permission-lost': [{ user: 'system:kube-scheduler', actions: ['create pods/binding'] }],

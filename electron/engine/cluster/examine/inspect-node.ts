@@ -1,9 +1,10 @@
 import { isServing } from '../../../../shared/cluster/state.ts';
-import { resolveEndpoint } from '../../../../shared/components/chosen.ts';
+import { resolveEndpoint, resolveRegistry } from '../../../../shared/components/chosen.ts';
 import { maxCopyBytes } from '../../../../shared/health/baseline.ts';
 import { contentQuery, parseCorruption, publicFileOf } from '../../../../shared/health/corruption.ts';
 import { baselineEntries, editedFiles, strayManifests } from '../../../../shared/health/drift.ts';
 import { swapSources } from '../../../../shared/health/host.ts';
+import { configuredImagesQuery, parseNodeImages, presentImagesQuery } from '../../../../shared/health/images.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
 import { parsePodStart, podStartQuery } from '../../../../shared/health/new-pods/node.ts';
 import type { NotProbed } from '../../../../shared/health/not-probed.ts';
@@ -159,7 +160,20 @@ async function readNodeState(target: NodeToInspect, host: Node, signal: AbortSig
   const unread = tracked.files.filter(({ kind, certificate, path }) =>
     kind === 'config' ? entries[path]?.digest === undefined : kind === 'credential' && certificate !== 'pem',
   );
-  const [contents] = await host.request([run(15, contentQuery(unread, pieces))], signal);
+  const units = new Map(tracked.units.flatMap((unit, index) => (unitStates[index] ? [[unit, unitStates[index]] as const] : [])));
+  // a registry may have a missing image, and an emptied ctr succeeds without listing any
+  const listsImages =
+    !resolveRegistry(spec.registry).mirror &&
+    inspection.isActive({ units }, node.layout.containerdUnit) &&
+    stored.files.get(node.layout.ctr)?.size !== 0;
+  const imageQueries = listsImages ? [presentImagesQuery(node.layout), configuredImagesQuery(target)] : [];
+  const [contents, present, configured] = await host.request(
+    [run(15, contentQuery(unread, pieces)), ...imageQueries.map((query) => run(10, query))] as const,
+    signal,
+  );
+  // grep exits with 2 if a manifest is missing, which has its own finding
+  const images =
+    present?.status === 0 && configured && configured.status <= 2 && parseNodeImages(present.output, configured.output);
   const [corrupt, start] = [parseCorruption(contents.output), parsePodStart(podStart.output)];
   const skipped = (probe: ProbeName, { status }: Pick<CommandResult, 'status'>): NotProbed[] => [
     { probe, reason: status === notFoundStatus ? 'no-tool' : 'failed', host: node.name },
@@ -167,16 +181,18 @@ async function readNodeState(target: NodeToInspect, host: Node, signal: AbortSig
   return {
     ...stored,
     ...(corrupt && { corrupt }),
+    ...(images && { images }),
     ...(start && { obstacles: start.obstacles }),
     ...(start?.canEnterPods && { sandboxes: start.sandboxes }),
     accountKeys: pieces.get(accountKeyFile) ?? [],
     notProbed: [
       ...(corrupt ? [] : skipped('keys', contents)),
+      ...(present && !images ? skipped('images', present) : []),
       ...(start ? [] : skipped('pod-start', podStart)),
       ...(start?.canEnterPods === false ? skipped('pod-paths', { status: notFoundStatus }) : []),
     ],
     manifests: manifests.split('\n').filter((name) => name !== ''),
-    units: new Map(tracked.units.flatMap((unit, index) => (unitStates[index] ? [[unit, unitStates[index]]] : []))),
+    units,
     running: inspection.parseRunningStaticPods(running, hostname),
     certificates: new Map(certificates.map(([path, pem]) => [path, parseExpiry(pem)])),
     ...(isRotationBundle(linesOfFile(texts, `${node.layout.kubernetesPki}/ca.crt`).join('\n')) && { isRotatingCa: true }),

@@ -97,6 +97,10 @@ const ctr: Program = ({ argv, machine, print, printError }) => {
     print('TYPE                     ID     PLATFORMS    STATUS    \nio.containerd.grpc.v1    cri    -            ok        \n');
     return 0;
   }
+  if (argv.includes('images') && argv.includes('ls')) {
+    for (const name of machine.images.keys()) print(`${name}\n`);
+    return 0;
+  }
   if (argv.includes('info')) {
     print('{}\n');
     return 0;

@@ -60,6 +60,13 @@ const unitFault = (on: string, verb: 'stop' | 'disable', name: string): Fault =>
   isGone: `systemctl is-enabled ${name} && systemctl is-active ${name}`,
 });
 
+/** The pod keeps running, unless `then` ends it. */
+const deletedImage = (on: string, name: string, then = 'true'): Fault => ({
+  ...{ what: `${name}'s image deleted`, on, code: 'health.image-missing' },
+  plant: `${crictl} rmi $(${crictl} images | awk '/${name}/ { print $3 }') && ${then}`,
+  isGone: `${crictl} images | grep ${name} && pgrep -x ${name}`,
+});
+
 const deletedObject = (namespace: string, object: string): Fault => ({
   ...{ what: `${object} deleted`, on: 'm1', ofCluster: true, code: 'health.add-on-missing', params: { object } },
   plant: `${kubectl} -n ${namespace} delete ${object}`,
@@ -164,11 +171,8 @@ export function faultGroups(topology: Topology): FaultGroup[] {
     repair(
       'a stopped member, an image and a Service',
       isStacked ? lostFile('m3', manifest('etcd'), 'missing') : unitFault('m3', 'stop', layout.etcdUnit),
-      {
-        ...{ what: "kube-proxy's image deleted", on: 'w1', code: 'health.system-pod', params: { namespace: 'kube-system' } },
-        plant: `${crictl} rmi $(${crictl} images | awk '/kube-proxy/ { print $3 }') && ${kill('kube-proxy')}`,
-        isGone: 'pgrep -x kube-proxy',
-      },
+      deletedImage('w1', 'kube-proxy', kill('kube-proxy')),
+      deletedImage('m2', 'kube-scheduler'),
       deletedObject('kube-system', 'service/kube-dns'),
       {
         ...{ what: "the scheduler's certificate expired", on: 'm1', plant: { expires: '/etc/kubernetes/scheduler.conf' } },
