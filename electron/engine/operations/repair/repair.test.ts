@@ -116,6 +116,26 @@ describe('a cluster with no Keepalived or scheduler on two masters, and a disabl
 });
 
 describe('a repair', () => {
+  it.each([
+    [w1, 'pause', 'health.pods-cannot-start'],
+    [m2, 'kube-apiserver', 'health.image-missing'],
+    [m3, 'keepalived', 'health.image-missing'],
+  ])('imports an image that was deleted from %s, before a pod reports it: %s', async (host, repository, code) => {
+    const { bundleFields, health, faults, operate, on } = await setUpCluster();
+    const image =
+      on(host)
+        .images()
+        .find((name) => name.includes(`/${repository}:`)) ?? expect.unreachable();
+    on(host).removeImage(image);
+    expect(await faults()).toContain(`${host} ${code}`);
+    expect((await health()).reboots).toContainEqual({ host, comesBack: 'no' });
+    expect(await operate({ operation: 'repair', ...bundleFields })).toMatchObject({
+      ...succeeded,
+      steps: [`repair-node/${host}`],
+    });
+    expect(on(host).images()).toContain(image);
+  });
+
   it('recovers the API when all kubelets and etcd members are stopped and the API server manifests are deleted', async () => {
     const { bundleFields, faults, operate, refusal, on } = await setUpCluster();
     for (const host of [m1, m2, m3]) {
