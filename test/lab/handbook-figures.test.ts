@@ -38,7 +38,8 @@ test("each lab scenario in the handbook's table exists, and recorded the expecte
   const faulty = operationRows.flatMap(({ name, cases }) =>
     cases.flatMap(({ scenarios: names, line, partialLine }) =>
       names.flatMap((scenario) => {
-        const { passed = false, measured = [] } = results[scenario] ?? {};
+        const runs = scenarios.filter((one) => wholeName(one.name) === scenario).map((one) => results[one.name]);
+        const [passed, measured] = [runs.every((one) => one?.passed), runs.flatMap((one) => one?.measured ?? [])];
         const lacksLine = passed && line !== undefined && !measured.some((one) => line.test(one) || partialLine?.test(one));
         return lacksLine || !known.includes(scenario) ? `${name.en} ${scenario}` : [];
       }),
@@ -54,7 +55,7 @@ test('a handbook row shows the range of durations and the longest downtime of it
     ...written('replaced at another address', 83, 450),
     'replaced at another address: median 337 ms of 417, 291',
   ];
-  expect(findRow({ members: run('2026-01-02', measured) }, 'replace:')).toContain('| 56 to 83 s | 0.5 s |');
+  expect(findRow({ 'members-stacked/replace': run('2026-01-02', measured) }, 'replace:')).toContain('| 56 to 83 s | 0.5 s |');
 });
 
 test('a failed lab run contributes no measurement to the handbook', () => {

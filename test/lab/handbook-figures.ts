@@ -25,8 +25,6 @@ interface OperationRow {
   readonly downtime?: LocalizedText;
 }
 
-const members = ['members', 'members-stacked'];
-
 export const operationRows: readonly OperationRow[] = [
   {
     name: { en: 'add workers:', zh: '增加 worker：' },
@@ -42,8 +40,12 @@ export const operationRows: readonly OperationRow[] = [
   {
     name: { en: 'add masters:', zh: '增加 master：' },
     cases: [
-      { label: { en: 'one to three', zh: '一台到三台' }, scenarios: members, line: /^1 to 3 masters: (\d+) s/ },
-      { label: { en: 'three to five', zh: '三台到五台' }, scenarios: members, line: /^3 to 5 masters: (\d+) s/ },
+      {
+        label: { en: 'one to three', zh: '一台到三台' },
+        scenarios: ['members', 'members-stacked'],
+        line: /^1 to 3 masters: (\d+) s/,
+      },
+      { label: { en: 'three to five', zh: '三台到五台' }, scenarios: ['members'], line: /^3 to 5 masters: (\d+) s/ },
     ],
   },
   { name: { en: 'change settings:', zh: '更改设置：' }, cases: [{ scenarios: ['reconfigure'], line: /^.+: (\d+) s$/ }] },
@@ -77,10 +79,10 @@ export const operationRows: readonly OperationRow[] = [
     name: { en: 'remove:', zh: '移除：' },
     cases: [
       { label: { en: 'a worker', zh: '一台 worker' }, scenarios: ['remove-worker'], line: /^w2 leaves \(\d+\): (\d+) s/ },
-      { label: { en: 'two masters', zh: '两台 master' }, scenarios: members, line: /^5 to 3 masters: (\d+) s/ },
+      { label: { en: 'two masters', zh: '两台 master' }, scenarios: ['members'], line: /^5 to 3 masters: (\d+) s/ },
     ],
   },
-  { name: { en: 'replace:', zh: '替换：' }, cases: [{ scenarios: members, line: /^replaced at [\w ]+: (\d+) s/ }] },
+  { name: { en: 'replace:', zh: '替换：' }, cases: [{ scenarios: ['members-stacked'], line: /^replaced at [\w ]+: (\d+) s/ }] },
   {
     name: { en: 'renew certificates:', zh: '证书续期：' },
     cases: [
