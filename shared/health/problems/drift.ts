@@ -191,24 +191,33 @@ export const driftProblems = {
       '先恢复其他 master，再重新修复',
     ],
   ),
-  'repair.needs-bundle': finding<{ what: readonly string[]; version: string }>(
-    ({ what: skippedItems, version }) => [
+  'repair.needs-bundle': finding<{ what: readonly string[]; version: string; during?: 'upgrade' }>(
+    ({ what: skippedItems, version, during }) => [
       'Part of the repair requires the bundle',
       list(skippedItems),
-      'Without the bundle, these items are skipped.',
-      {
-        cli: `Run the repair again with the bundle for Kubernetes ${version}: \`barque repair -b BUNDLE\``,
-        ui: `Select the bundle for Kubernetes ${version} in the settings, then run the repair again`,
-      },
+      during
+        ? 'These items are skipped, because no one bundle fits a partly upgraded cluster.'
+        : 'Without the bundle, these items are skipped.',
+      during
+        ? {
+            cli: 'Finish the upgrade with `barque resume`, then run the repair again',
+            ui: 'Resume the upgrade, then run the repair again',
+          }
+        : {
+            cli: `Run the repair again with the bundle for Kubernetes ${version}: \`barque repair -b BUNDLE\``,
+            ui: `Select the bundle for Kubernetes ${version} in the settings, then run the repair again`,
+          },
     ],
-    ({ what: skippedItems, version }) => [
+    ({ what: skippedItems, version, during }) => [
       '部分修复需要离线包',
       list(skippedItems, '、'),
-      '没有离线包，这些内容保持现状。',
-      {
-        cli: `使用 Kubernetes ${version} 的离线包重新修复：\`barque repair -b 离线包\``,
-        ui: `在设置中选择 Kubernetes ${version} 的离线包，再重新修复`,
-      },
+      during ? '集群只升级了一部分，没有哪个离线包与之完全匹配，这些内容保持现状。' : '没有离线包，这些内容保持现状。',
+      during
+        ? { cli: '先执行 `barque resume` 完成升级，再重新修复', ui: '先继续完成升级，再重新修复' }
+        : {
+            cli: `使用 Kubernetes ${version} 的离线包重新修复：\`barque repair -b 离线包\``,
+            ui: `在设置中选择 Kubernetes ${version} 的离线包，再重新修复`,
+          },
     ],
   ),
   'repair.restore-unfinished': finding(

@@ -268,12 +268,14 @@ export const pathProblems = {
       `${p.image} is not on the node.`,
       'Without a registry, its container cannot start again after a crash or a reboot.',
       repairRemedy.en,
+      'If the pod was changed to an image that is not in the bundle, undo that change, or import the image on the node',
     ],
     (p) => [
       '系统 Pod 的镜像缺失',
       `${p.image} 不在此节点上。`,
       '没有镜像仓库时，其容器在崩溃或主机重启后无法再次启动。',
       repairRemedy.zh,
+      '如果该 Pod 被改为使用离线包中没有的镜像，请撤销该修改，或在节点上导入该镜像',
     ],
   ),
   'health.webhook-failing': finding<{ webhook: string; kinds: readonly string[] }>(

@@ -33,7 +33,10 @@ export const healthSamples = {
   'health.removal-unfinished': [{ node: 'm3', findings: ['health.etcd-member-damaged'] }],
   'repair.skips-host': [{ reasons: ['health.host-renamed'] }],
   'repair.risks-quorum': [{ what: ['/etc/etcd/etcd.env'] }],
-  'repair.needs-bundle': [{ what: ['/opt/barque/bin/runc'], version: '1.37.3' }],
+  'repair.needs-bundle': [
+    { what: ['/opt/barque/bin/runc'], version: '1.37.3' },
+    { what: ['images'], version: '1.37.3', during: 'upgrade' },
+  ],
   'repair.restore-unfinished': [{}],
   'repair.keeps-etcd-data': [{ path: '/var/lib/etcd/barque-before-20260131-093005' }],
   'health.not-healthy': [{ count: 2 }],

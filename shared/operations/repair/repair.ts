@@ -107,7 +107,9 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     .filter((host) => fixesOn(host).length > 0)
     .map((host) => problem('repair.skips-host', { reasons: blockersOn(host) }, { host }));
   const warnNeedsBundle = (what: readonly string[], host?: string): void => {
-    if (what.length > 0) warnings.push(problem('repair.needs-bundle', { what, version: site.spec.kubernetes.version }, { host }));
+    const params = { what: [...new Set(what)], version: site.spec.kubernetes.version };
+    if (what.length > 0)
+      warnings.push(problem('repair.needs-bundle', hasUniformVersion ? params : { ...params, during: 'upgrade' }, { host }));
   };
   const hasAllMasters = !site.unreachable.some(({ master }) => master);
 
