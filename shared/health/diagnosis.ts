@@ -22,7 +22,9 @@ export type Fix =
   | { readonly kind: 'add-on'; readonly object: string }
   /** Deletes a node's kube-proxy pod, because its replacement writes all rules again. */
   | { readonly kind: 'restart-kube-proxy'; readonly pod: string }
-  | { readonly kind: 'hosts-entry' | 'images' | 'scale-dns' | 'spread-dns' };
+  /** `staticPods` run now, and could not start again without the image. */
+  | { readonly kind: 'images'; readonly staticPods?: readonly string[] }
+  | { readonly kind: 'hosts-entry' | 'scale-dns' | 'spread-dns' };
 
 /** A finding, with internal details for repairs and preflight checks. */
 export interface Diagnosis extends Omit<HealthFinding, 'repair'> {

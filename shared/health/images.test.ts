@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildObservedHosts, buildTestRecord } from '../../test/fixtures/cluster.ts';
 import { buildEvidence } from '../../test/fixtures/health.ts';
 import { buildTestSpec } from '../../test/fixtures/site.ts';
-import { imageFindings, parseNodeImages } from './images.ts';
+import { imageFindings, parseImageInventory } from './images.ts';
 import { parseSystemWorkloads } from './workloads.ts';
 
 const spec = buildTestSpec();
@@ -11,7 +11,7 @@ const observations = { record, vipHolders: ['m1'], problems: [], skipped: [], ba
 const { nodes } = buildEvidence(spec, record, { ...observations, observed: buildObservedHosts(spec, {}) });
 
 function missing(present: string, configured: string) {
-  const images = parseNodeImages(present, configured);
+  const images = parseImageInventory(present, configured.replace(/^(?=.)/gm, '/etc/file:'));
   const examined = nodes.slice(0, 1).map((one) => ({ ...one, inspection: { ...one.inspection, images } }));
   return imageFindings(examined, undefined).map(({ problem: { params } }) => params['image'] ?? params['what']);
 }
@@ -48,7 +48,7 @@ test("an add-on's image is missing on the node of its pod, though the pod gives 
     pod('coredns-5d78c9869d-aaaaa', 'm1', `example.com/dns:1@sha256:${'a'.repeat(64)}`),
     pod('agent-aaaaa', 'w1', 'example.com/agent:1'),
   ];
-  const images = parseNodeImages('example.com/present:1\n', '');
+  const images = parseImageInventory('example.com/present:1\n', '');
   const examined = nodes.map((one) => ({ ...one, inspection: { ...one.inspection, images } }));
   expect(imageFindings(examined, parseSystemWorkloads(pods.join('\n')))).toMatchObject([
     { problem: { host: 'm2', params: { image: 'example.com/init:1' } }, fix: { kind: 'images' } },

@@ -6,7 +6,7 @@ import { hostText } from '../model/host-text.ts';
 import { problem } from '../problems/problem.ts';
 import { coreDns, networkDaemonSet } from './add-ons.ts';
 import { critical, type Diagnosis, warning } from './diagnosis.ts';
-import type { ExaminedNode, NodeImages } from './inspection.ts';
+import type { ExaminedNode, ImageInventory } from './inspection.ts';
 import { findWorkloadPods, type Workloads } from './workloads.ts';
 
 const maxFindings = 20;
@@ -14,26 +14,28 @@ const maxFindings = 20;
 /** Prints the names of the images that containerd has. */
 export const presentImagesQuery = (layout: HostLayout): string[] => ctr(layout, 'images', 'ls', '-q');
 
-/** Prints the lines of containerd's configuration and the static pods' manifests that name an image. */
+/** Prints the lines of containerd's configuration and the static pods' manifests that name an image, after their paths. */
 export const configuredImagesQuery = ({ node, tracked }: Pick<ExaminedNode, 'node' | 'tracked'>): string[] => [
-  ...['grep', '-h', '-E', '^[ -]*(image:|sandbox =) '],
+  ...['grep', '-H', '-E', '^[ -]*(image:|sandbox =) '],
   tracked.files.find(({ path }) => path.endsWith('.toml'))?.path ?? '',
   ...tracked.staticPods.map((pod) => manifestPath(node.layout, pod)),
 ];
 
 /** Parses the outputs of `presentImagesQuery` and `configuredImagesQuery`. */
-export function parseNodeImages(present: string, configured: string): NodeImages {
-  const lines = [...configured.matchAll(/^[ -]*(image:|sandbox =) +["']?(\w[\w./:@-]{0,400})/gm)];
-  const after = (key: string): string[] => lines.flatMap(([, found, name = '']) => (found === key ? [name] : []));
-  return { present: new Set(present.split(/\s+/)), pause: after('sandbox ='), ofStaticPods: after('image:') };
+export function parseImageInventory(present: string, configured: string): ImageInventory {
+  const lines = [...configured.matchAll(/^(\/[^:\n]{1,400}):[ -]*(image:|sandbox =) +["']?(\w[\w./:@-]{0,400})/gm)];
+  return {
+    present: new Set(present.split(/\s+/)),
+    pause: lines.flatMap(([, , key, image = '']) => (key === 'sandbox =' ? [image] : [])),
+    ofStaticPods: lines.flatMap(([, manifest = '', key, image = '']) => (key === 'image:' ? [{ manifest, image }] : [])),
+  };
 }
 
 /** The images that a node lacks for its sandboxes, its static pods, and its pods of CoreDNS, kube-proxy and the CNI. */
 export function imageFindings(nodes: readonly ExaminedNode[], workloads: Workloads | undefined): Diagnosis[] {
   const addOns = [coreDns, 'daemonset/kube-proxy', nodes[0] && networkDaemonSet(nodes[0].spec)];
   const pods = addOns.flatMap((object) => (workloads && object !== undefined ? findWorkloadPods(workloads, object) : []));
-  const fix = { kind: 'images' } as const;
-  return nodes.flatMap(({ node: { name: host, hostname }, inspection: { images } }) => {
+  return nodes.flatMap(({ node: { name: host, hostname, layout }, inspection: { images, running } }) => {
     if (images === undefined) return [];
     // an image that is named by its digest may be stored under any name
     const missing = (names: readonly string[]): string[] =>
@@ -42,16 +44,23 @@ export function imageFindings(nodes: readonly ExaminedNode[], workloads: Workloa
         .slice(0, maxFindings)
         .map((name) => hostText().parse(name));
     const ofAddOns = pods.flatMap((pod) => (pod.node === hostname ? pod.images : []));
+    const usersOf = (image: string): string[] => {
+      const manifests = images.ofStaticPods.flatMap((one) => (normalizeImageName(one.image) === image ? [one.manifest] : []));
+      return [...running].filter((pod) => manifests.includes(manifestPath(layout, pod)));
+    };
     return [
       ...missing(images.pause).map((what) =>
         critical('works', problem('health.pods-cannot-start', { reason: 'no-pause-image', what }, { host }), {
           affects: 'new-pods',
           blocksReboot: true,
-          fix,
+          fix: { kind: 'images', staticPods: [...running] },
         }),
       ),
-      ...missing([...images.ofStaticPods, ...ofAddOns]).map((image) =>
-        warning('reboot', problem('health.image-missing', { image }, { host }), { mayBeTransient: true, fix }),
+      ...missing([...images.ofStaticPods.map(({ image }) => image), ...ofAddOns]).map((image) =>
+        warning('reboot', problem('health.image-missing', { image }, { host }), {
+          mayBeTransient: true,
+          fix: { kind: 'images', staticPods: usersOf(image) },
+        }),
       ),
     ];
   });

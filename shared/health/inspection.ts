@@ -34,10 +34,10 @@ export interface PodStartState {
 }
 
 /** The images that a node has, and those that its own files name. */
-export interface NodeImages {
+export interface ImageInventory {
   readonly present: ReadonlySet<string>;
   readonly pause: readonly string[];
-  readonly ofStaticPods: readonly string[];
+  readonly ofStaticPods: readonly { readonly manifest: string; readonly image: string }[];
 }
 
 /** What the health check reads on a node, besides the facts. */
@@ -52,7 +52,7 @@ export interface Inspection extends Partial<PodStartState> {
   /** The static pods that have a running container. */
   readonly running: ReadonlySet<string>;
   /** Absent if containerd did not list them, or if the node can pull from a registry. */
-  readonly images?: NodeImages;
+  readonly images?: ImageInventory;
   /** The expiry of each certificate in ms since the epoch, by path; NaN if the file holds none. */
   readonly certificates: ReadonlyMap<string, number>;
   /** The keys and kubeconfigs that are of no use, by path. */

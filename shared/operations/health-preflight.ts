@@ -124,6 +124,14 @@ function startsWithoutFile(
   return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved-path' && one.to === path));
 }
 
+/** Whether the changes reboot the host or restart one of these static pods, and import no images. */
+const restartsWithoutImage = (staticPods: readonly string[], changes: readonly Resource[]): boolean =>
+  !changes.some(({ kind }) => kind === 'images') &&
+  changes.some(
+    (one) =>
+      one.kind === 'rebooted' || (one.kind === 'static-pods' && one.pods.some(({ component }) => staticPods.includes(component))),
+  );
+
 /** Whether the changes stop a static pod before they start the kubelet. A stopped kubelet would not restart that pod. */
 const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean =>
   changes.find((one) => one.kind === 'static-pods' || (one.kind === 'service' && one.unit === layout.kubeletUnit))?.kind ===
@@ -144,6 +152,7 @@ function blocksOperation(
   isEndpointDown: boolean,
 ): boolean {
   const [changes, layout] = [changesOn(host), layoutOn(host)];
+  if (fix?.kind === 'images' && fix.staticPods && restartsWithoutImage(fix.staticPods, changes)) return true;
   const isUnusableFile = fix?.kind === 'file' && fix.reason !== 'edited';
   if (
     layout &&

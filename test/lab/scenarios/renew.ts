@@ -4,6 +4,7 @@ import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { inLab, onNode } from '../lab.ts';
 import { type BarqueResult, describeExit, program, startBarque } from './barque.ts';
 import { checkReapplyIsNoOp, expectSuccess } from './deploy.ts';
+import { deletedImage } from './health/faults.ts';
 import { kubectlOutside } from './kubectl.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
@@ -33,6 +34,15 @@ async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
     await Promise.resolve();
     const mismatched = [...before].filter(([, one]) => !['same', 'not-kept', 'rotated'].includes(one.match));
     assert.deepEqual(mismatched, []);
+  });
+  await step("a renewal is refused while an API server's image is missing, and a repair imports it", async () => {
+    const { operator } = cluster;
+    const { on, plant, code, isGone } = deletedImage('m2', 'kube-apiserver');
+    await onNode(lab, on, plant);
+    const ended = await startRenewal(stage, cluster).ended;
+    assert.deepEqual([ended.status, ...ended.problems.map((one) => one.code)], [2, code], describeExit(ended));
+    await expectSuccess(operator.operate(['repair', '-b', operator.bundle]).ended);
+    await onNode(lab, on, isGone);
   });
   await kubectl(['create', 'namespace', namespace]);
   const writer = startWriter(lab, cluster.operator.adminConf, namespace);

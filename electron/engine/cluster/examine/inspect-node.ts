@@ -4,7 +4,7 @@ import { maxCopyBytes } from '../../../../shared/health/baseline.ts';
 import { contentQuery, parseCorruption, publicFileOf } from '../../../../shared/health/corruption.ts';
 import { baselineEntries, editedFiles, strayManifests } from '../../../../shared/health/drift.ts';
 import { swapSources } from '../../../../shared/health/host.ts';
-import { configuredImagesQuery, parseNodeImages, presentImagesQuery } from '../../../../shared/health/images.ts';
+import { configuredImagesQuery, parseImageInventory, presentImagesQuery } from '../../../../shared/health/images.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
 import { parsePodStart, podStartQuery } from '../../../../shared/health/new-pods/node.ts';
 import type { NotProbed } from '../../../../shared/health/not-probed.ts';
@@ -173,7 +173,7 @@ async function readNodeState(target: NodeToInspect, host: Node, signal: AbortSig
   );
   // grep exits with 2 if a manifest is missing, which has its own finding
   const images =
-    present?.status === 0 && configured && configured.status <= 2 && parseNodeImages(present.output, configured.output);
+    present?.status === 0 && configured && configured.status <= 2 && parseImageInventory(present.output, configured.output);
   const [corrupt, start] = [parseCorruption(contents.output), parsePodStart(podStart.output)];
   const skipped = (probe: ProbeName, { status }: Pick<CommandResult, 'status'>): NotProbed[] => [
     { probe, reason: status === notFoundStatus ? 'no-tool' : 'failed', host: node.name },

@@ -1,9 +1,11 @@
+import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { listFaults } from '../../../../shared/cluster/health-report.ts';
 import { isHealthy, toleratedFailures } from '../../../../shared/cluster/status.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import type { AnyRequest } from '../../../../shared/operations/requests.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
+import { makePracticeBundle } from '../../simulator/practice-bundle.ts';
 import type { OperateOptions, Practice } from '../../simulator/practice.fixture.ts';
 import { type ClusterOptions, savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { listChangingSteps, type Deployment } from '../deployment.ts';
@@ -115,20 +117,23 @@ describe('a cluster with no Keepalived or scheduler on two masters, and a disabl
   });
 });
 
-describe('a repair', () => {
+describe('an image that was deleted while its container runs', () => {
+  async function setUpWithout(host: string, repository: string) {
+    const testCluster = await setUpCluster();
+    const { images, removeImage } = testCluster.on(host);
+    const image = images().find((name) => name.includes(`/${repository}:`)) ?? expect.unreachable();
+    removeImage(image);
+    return { ...testCluster, image };
+  }
+
   it.each([
     [w1, 'pause', 'health.pods-cannot-start'],
     [m2, 'kube-apiserver', 'health.image-missing'],
     [m3, 'keepalived', 'health.image-missing'],
-  ])('imports an image that was deleted from %s, before a pod reports it: %s', async (host, repository, code) => {
-    const { bundleFields, health, faults, operate, on } = await setUpCluster();
-    const image =
-      on(host)
-        .images()
-        .find((name) => name.includes(`/${repository}:`)) ?? expect.unreachable();
-    on(host).removeImage(image);
-    expect(await faults()).toContain(`${host} ${code}`);
+  ])('blocks a reboot of %s, and a repair imports it: %s', async (host, repository, code) => {
+    const { bundleFields, health, image, operate, refusal, on } = await setUpWithout(host, repository);
     expect((await health()).reboots).toContainEqual({ host, comesBack: 'no' });
+    expect(await refusal({ operation: 'reboot', ordered: '20270101-000000', nodes: [host] })).toEqual([`${host} ${code}`]);
     expect(await operate({ operation: 'repair', ...bundleFields })).toMatchObject({
       ...succeeded,
       steps: [`repair-node/${host}`],
@@ -136,6 +141,19 @@ describe('a repair', () => {
     expect(on(host).images()).toContain(image);
   });
 
+  it('blocks a renewal that would restart its static pod, and not that of other masters', async () => {
+    const { operate, refusal } = await setUpWithout(m2, 'kube-apiserver');
+    expect(await refusal({ operation: 'renew' })).toEqual([`${m2} health.image-missing`]);
+    expect(await operate({ operation: 'renew', nodes: [m1] })).toMatchObject(succeeded);
+  });
+
+  it('does not block a renewal that leaves its static pod running', async () => {
+    const { operate } = await setUpWithout(m2, 'keepalived');
+    expect(await operate({ operation: 'renew' })).toMatchObject(succeeded);
+  });
+});
+
+describe('a repair', () => {
   it('recovers the API when all kubelets and etcd members are stopped and the API server manifests are deleted', async () => {
     const { bundleFields, faults, operate, refusal, on } = await setUpCluster();
     for (const host of [m1, m2, m3]) {
@@ -174,6 +192,25 @@ describe('a repair', () => {
     expect(outcome).toBe('failed');
     expect(warnings.find(({ code }) => code === 'repair.needs-bundle')?.params['what']).toEqual([`${layout.bin}/runc`]);
     expect(problems.map(({ code }) => code)).toEqual(['health.not-healthy', 'drift.file-lost']);
+  });
+
+  it('does not ask for a bundle that it cannot use during an upgrade; resuming that upgrade leads on', async () => {
+    const { practice, spec, bundleFields, operate, on } = await setUpCluster();
+    const next = { bundle: join(practice.folder, 'next'), accepted: [] };
+    await makePracticeBundle(next.bundle, '1.35.12');
+    const [upgrade, abort] = [{ operation: 'upgrade', ...next } satisfies AnyRequest, new AbortController()];
+    const observer: OperateOptions['observer'] = (event) => {
+      if (event.type === 'step-finished' && event.step.startsWith('upgrade-node/')) abort.abort();
+    };
+    expect((await practice.operate(upgrade, { spec, observer, signal: abort.signal })).outcome).toBe('cancelled');
+    for (const image of on(m2).images()) on(m2).removeImage(image);
+    const { warnings } = await operate({ operation: 'repair', ...bundleFields });
+    expect(warnings.find(({ code }) => code === 'repair.needs-bundle')?.params).toMatchObject({
+      what: ['images'],
+      during: 'upgrade',
+    });
+    expect(await operate(upgrade)).toMatchObject(succeeded);
+    expect(await operate({ operation: 'repair', ...next })).toMatchObject(succeeded);
   });
 
   it.each([w1, m2])('leaves %s alone while it is under maintenance, unless it is named', async (host) => {

@@ -61,7 +61,7 @@ const unitFault = (on: string, verb: 'stop' | 'disable', name: string): Fault =>
 });
 
 /** The pod keeps running, unless `then` ends it. */
-const deletedImage = (on: string, name: string, then = 'true'): Fault => ({
+export const deletedImage = (on: string, name: string, then = 'true'): Fault & { readonly plant: string } => ({
   ...{ what: `${name}'s image deleted`, on, code: 'health.image-missing' },
   plant: `${crictl} rmi $(${crictl} images | awk '/${name}/ { print $3 }') && ${then}`,
   isGone: `${crictl} images | grep ${name} && pgrep -x ${name}`,
