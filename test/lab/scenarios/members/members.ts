@@ -1,5 +1,6 @@
+import assert from 'node:assert/strict';
 import { type LabNode, labSpec, list } from '../../lab.ts';
-import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
+import { changedSteps, checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
 import { readFullFootprints } from '../footprint.ts';
 import { kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
@@ -72,5 +73,9 @@ async function changeMembers(stage: Stage, etcd: 'external' | 'stacked', changes
     stage.budget(`${change}: median API downtime`, median, medianBudgetMs);
   }
   await verifyClusterExternally(stage, membership.cluster());
+  if (changes === 'resize')
+    await step('the apply after a removal only tests the pod network of the remaining nodes', async () => {
+      assert.match(changedSteps(await expectSuccess(operator.run('apply'))).join(), /^pod-network\/m\d$/);
+    });
   await checkReapplyIsNoOp(stage, operator);
 }
