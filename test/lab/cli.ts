@@ -74,7 +74,7 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
     return stillMissing.length ? 1 : 0;
   },
   outdated: async () => {
-    const [{ findOutdatedReason }, { readResults }, { estimateSeconds, lastRun }, { forRelease, rotating }] = await Promise.all([
+    const [{ findOutdatedReason }, { readResults }, { estimateSeconds }, { forRelease, rotating }] = await Promise.all([
       import('./covered.ts'),
       import('./results.ts'),
       import('./round.ts'),
@@ -84,7 +84,7 @@ const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<nu
     const scenarios = [...rotating, ...forRelease];
     const found = scenarios.flatMap((scenario) => {
       const { name } = scenario;
-      const reason = findOutdatedReason(name, lastRun(name, results));
+      const reason = findOutdatedReason(name, results[name]);
       return reason === undefined ? [] : [{ name, reason, minutes: Math.ceil(estimateSeconds(scenario, results) / 60) }];
     });
     for (const { name, reason, minutes } of found) say(`${name.padEnd(34)} ${String(minutes).padStart(3)} min  ${reason}`);

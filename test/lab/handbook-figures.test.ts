@@ -69,34 +69,24 @@ test('a row names only the scenarios that measured it', () => {
   expect(findRow({}, 'extend the CAs:')).toMatch(/\| – \|$/);
 });
 
-test('a run on an overloaded machine gives no time, and the next run does', () => {
-  const joined = run('2026-01-02', written('two workers join', 40, 300));
-  expect(findRow({ 'add-workers': { ...joined, commit: '43f70eda' } }, 'add workers:')).toContain('| not measured | 0.3 s |');
-  expect(findRow({ 'add-workers': joined }, 'add workers:')).toContain('| two: 40 s | 0.3 s |');
-});
-
 test('a resumed operation contributes its downtime to the handbook, but not its duration', () => {
   const hardening = run('2026-01-02', [...written('resumed', 20, 700), ...written('back to standard', 379, 260)]);
   expect(findRow({ hardening }, 'change `hardening`')).toContain('| 379 s | 0.7 s |');
 });
 
-test('a sub-scenario replaces only the measurements that it repeated, and only if it is newer and passed', () => {
-  const reconfigure = run('2026-01-02', [...written('time', 8, 200), ...written('network.nodePorts', 156, 900)]);
-  const withPart = (date: string, passed?: boolean) =>
-    findRow(
-      { reconfigure, 'reconfigure/api-server': run(date, written('network.nodePorts', 90, 300), passed) },
-      'change settings:',
-    );
-  expect(withPart('2026-01-03')).toContain('| 8 to 90 s | 0.3 s |');
-  expect(withPart('2026-01-01')).toContain('| 8 to 156 s | 0.9 s |');
-  expect(withPart('2026-01-03', false)).toContain('| 8 to 156 s | 0.9 s |');
+test('a handbook row combines the parts of a scenario that passed', () => {
+  const results = {
+    'reconfigure/a': run('2026-01-02', written('time', 8, 200)),
+    'reconfigure/b': run('2026-01-03', written('network.nodePorts', 90, 300)),
+    'reconfigure/c': run('2026-01-04', written('network.nodePorts', 156, 900), false),
+  };
+  expect(findRow(results, 'change settings:')).toContain('| 8 to 90 s | 0.3 s |');
 });
 
-test('the failover row shows the worse downtime of the etcd faults, from the newest drill with that endpoint', () => {
+test('the failover row shows the worse downtime of the etcd faults, from the drill with that endpoint', () => {
   const fault = (what: string, writes: string, reused: string) =>
     `nginx, ${what}: writes ${writes} s (independent client none), reused ${reused}, DNS 0.00, Service 0.00, pod to pod 0.00`;
   const results = {
-    drill: run('2026-01-02', [fault('etcd-leader on m1', '9.00', '9.00')]),
     'drill/nginx': run('2026-01-03', [fault('etcd-member on m1', '0.31', '5.35'), fault('etcd-leader on m3', '1.21', '3.13')]),
   };
   expect(findRow(results, 'with NGINX')).toBe(

@@ -1,7 +1,7 @@
 // The figures in the tables of docs/reference/downtime.md and its translation. They come from the lines that scenarios record.
 import type { Language, LocalizedText } from '../../shared/model/language.ts';
 import type { Results } from './result.ts';
-import { finishedAt, wholeName } from './round.ts';
+import { wholeName } from './round.ts';
 
 /** One way in which an operation is measured. */
 interface Case {
@@ -12,8 +12,6 @@ interface Case {
   readonly line?: RegExp;
   /** The line of a run that did only part of the operation: its downtime counts, and its time does not. */
   readonly partialLine?: RegExp;
-  /** A run at this commit shared the machine with other heavy work: its downtime counts, and its time does not. */
-  readonly overloadedAt?: string;
 }
 
 /** A row of the table of operations. */
@@ -33,7 +31,6 @@ export const operationRows: readonly OperationRow[] = [
         label: { en: 'two', zh: '两台' },
         scenarios: ['add-workers'],
         line: /^two workers join: (\d+) s/,
-        overloadedAt: '43f70eda',
       },
     ],
   },
@@ -220,8 +217,6 @@ export const parseDowntimes = (lines: readonly string[]): number[] =>
   [...lines.join('\n').matchAll(/\baway (\d+) ms at most/g)].map(([, ms]) => Number(ms));
 
 interface Measurement {
-  /** The matched text without its figures and host, which is the same in every run. */
-  readonly key: string;
   readonly figures: readonly number[];
   readonly downtimesMs: readonly number[];
 }
@@ -233,31 +228,24 @@ function parseMeasurements(lines: readonly string[], pattern: RegExp): Measureme
     const following = lines.slice(index + 1);
     const end = following.findIndex((next) => !/^(\w+ connections: .*)?away \d/.test(next));
     return {
-      key: text.replace(/ on \S+:.*|[\d.]+ s\b.*/, ''),
       figures: groups.map(Number),
       downtimesMs: parseDowntimes([line, ...(end === -1 ? following : following.slice(0, end))]),
     };
   });
 }
 
-/** The measurements of passed runs. A part that ran after its scenario replaces what it has measured again, and the rest stays. */
+/** The measurements of the passed runs of these scenarios and their parts. */
 function findMeasurements(results: Results, scenarios: readonly string[], pattern: RegExp | undefined): Measurement[] {
   if (pattern === undefined) return [];
-  return scenarios.flatMap((scenario) => {
-    const whole = results[scenario]?.passed ? results[scenario] : undefined;
-    const fromParts = Object.entries(results)
-      .filter(([name, run]) => name !== scenario && wholeName(name) === scenario && run.passed)
-      .flatMap(([, run]) => (finishedAt(run) >= finishedAt(whole) ? parseMeasurements(run.measured, pattern) : []));
-    const fromWhole = parseMeasurements(whole?.measured ?? [], pattern);
-    return [...fromParts, ...fromWhole.filter(({ key }) => !fromParts.some((newer) => newer.key === key))];
-  });
+  return Object.entries(results).flatMap(([name, { passed, measured }]) =>
+    passed && scenarios.includes(wholeName(name)) ? parseMeasurements(measured, pattern) : [],
+  );
 }
 
 const formatTenths = (ms: number): string => (Math.round(ms / 100) / 10).toFixed(1);
 
-function formatTime({ scenarios, line, overloadedAt }: Case, results: Results, language: Language): string | undefined {
-  const timed = scenarios.filter((scenario) => overloadedAt === undefined || results[scenario]?.commit !== overloadedAt);
-  const seconds = findMeasurements(results, timed, line).flatMap(({ figures }) => figures.map(Math.round));
+function formatTime({ scenarios, line }: Case, results: Results, language: Language): string | undefined {
+  const seconds = findMeasurements(results, scenarios, line).flatMap(({ figures }) => figures.map(Math.round));
   if (seconds.length === 0) return undefined;
   const [shortest, longest] = [Math.min(...seconds), Math.max(...seconds)];
   const { to, unit } = texts[language];

@@ -1,5 +1,5 @@
 import { parseDowntimes } from './handbook-figures.ts';
-import type { Results } from './result.ts';
+import type { Result, Results } from './result.ts';
 import { finishedAt, wholeName } from './round.ts';
 
 const faults: readonly (readonly [happens: string, mustHold: string, scenario: string])[] = [
@@ -51,19 +51,16 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ['An attacker is root on a worker', 'the worker gets no secret, and is named', 'hostile'],
 ];
 
-/** The newer results of a scenario's parts, or else its own; the newest first. */
-function currentRuns(name: string, results: Results) {
-  const runs = Object.entries(results)
-    .filter(([one, run]) => wholeName(one) === name && finishedAt(run) >= finishedAt(results[name]))
+/** The results of a scenario or its parts, the newest first. */
+const listRuns = (name: string, results: Results): [string, Result][] =>
+  Object.entries(results)
+    .filter(([one]) => wholeName(one) === name)
     .sort(([, a], [, b]) => finishedAt(b).localeCompare(finishedAt(a), 'en'));
-  const parts = runs.filter(([one]) => one !== name);
-  return parts.length > 0 ? parts : runs;
-}
 
 /** docs/reliability.md */
 export function reliabilityOf(results: Results): string {
   const rows = faults.map(([happens, mustHold, name]) => {
-    const runs = currentRuns(name, results);
+    const runs = listRuns(name, results);
     const [shown, last] = runs.find(([, { passed }]) => !passed) ?? runs[0] ?? [];
     const part = shown === undefined || shown === name ? '' : ` (part ${shown.slice(name.length + 1)})`;
     const ended = last === undefined ? 'not recorded' : `${last.passed ? 'passed' : '**failed**'} at ${last.commit}${part}`;

@@ -12,7 +12,7 @@ const passed = { commit: '0123abcd', date: '2026-01-02', seconds: 600, passed: t
 
 test('the lab results page shows the recorded results of existing scenarios', async () => {
   const results = readResults();
-  expect(Object.keys(results).filter((name) => !names.includes(name))).toEqual([]);
+  expect(Object.keys(results).filter((name) => !scenarios.some((one) => one.name === name))).toEqual([]);
   await expect(pageOf(results, readRound())).toMatchFileSnapshot('../../docs/lab-results.md');
 });
 
@@ -52,12 +52,11 @@ test("the lab results page has a row with each scenario's last result, and leave
   expect(page).not.toContain('547');
 });
 
-test('the reliability table shows sub-scenarios that ran after their parent scenario, failures first', () => {
-  const later = { ...passed, commit: '4567cdef', date: '2026-01-03' };
-  const results = { members: passed, 'members/resize': later, 'members/replace': { ...later, passed: false } };
-  expect(reliabilityOf(results)).toContain('| `members` | **failed** at 4567cdef (part replace) |');
-  expect(reliabilityOf({ ...results, members: { ...passed, date: '2026-01-04' } })).toContain(
-    '| `members` | passed at 0123abcd |',
+test('the reliability table shows a failed part of a scenario, or else the newest', () => {
+  const results = { 'members/replace': passed, 'members/resize': { ...passed, commit: '4567cdef', date: '2026-01-03' } };
+  expect(reliabilityOf(results)).toContain('| `members` | passed at 4567cdef (part resize) |');
+  expect(reliabilityOf({ ...results, 'members/replace': { ...passed, passed: false } })).toContain(
+    '| `members` | **failed** at 0123abcd (part replace) |',
   );
 });
 

@@ -7,7 +7,6 @@ import {
   chooseRound,
   estimateSeconds,
   inPlayingOrder,
-  lastRun,
   neededSeconds,
   remainingAt,
   roundLimitSeconds,
@@ -86,11 +85,6 @@ describe('choosing the lab scenarios for a time-limited run', () => {
     expect(names(inPlayingOrder(some))).toEqual(['smoke', 'keeps', 'breaks', 'stacked', 'alone']);
     expect(totalSeconds(some, {})).toBe(500 - 80);
   });
-});
-
-test('a sub-scenario counts as run when its parent scenario has run', () => {
-  const results = { whole: ran(2), 'whole/older': ran(1), 'whole/newer': ran(3) };
-  expect(['older', 'newer', 'never'].map((part) => lastRun(`whole/${part}`, results))).toEqual([ran(2), ran(3), ran(2)]);
 });
 
 test("a scenario's duration is estimated from its last passing run, including the deployment time", () => {

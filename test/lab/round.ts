@@ -29,12 +29,6 @@ export const wholeName = (name: string): string => name.replace(/\/.*/, '');
 /** Sorts in the order of time. */
 export const finishedAt = (result: Result | undefined): string => result?.finished ?? result?.date ?? '';
 
-/** The last run that included a scenario: its own, or that of the whole of which it is a part. */
-export function lastRun(name: string, results: Results): Result | undefined {
-  const [own, whole] = [results[name], results[wholeName(name)]];
-  return finishedAt(whole) > finishedAt(own) ? whole : own;
-}
-
 /** How long a scenario takes with its own deployment. A failed run does not tell: it ends early, or waits for a time limit. */
 export function estimateSeconds({ name, minutes, expectedSeconds }: Planned, results: Results): number {
   const last = results[name];
@@ -75,7 +69,7 @@ export function chooseRound<S extends Planned>(areas: Areas<S>, results: Results
     behaviours.flatMap((variants) => variants.map((scenario) => ({ area, variants, scenario }))),
   );
   const urgency = ({ name }: S): string => {
-    const last = lastRun(name, results);
+    const last = results[name];
     return `${last?.passed === false ? 0 : 1} ${finishedAt(last)}`;
   };
   const queue = all.toSorted((a, b) => urgency(a.scenario).localeCompare(urgency(b.scenario), 'en'));
@@ -119,7 +113,7 @@ export function candidatesWithin<S extends Planned>(
   results: Results,
   hasChanged: (name: string) => boolean,
 ): S[] {
-  const passed = ({ name }: S): boolean => hasPassedUnattended(lastRun(name, results));
+  const passed = ({ name }: S): boolean => hasPassedUnattended(results[name]);
   return scenarios
     .filter((scenario) => passed(scenario) && hasChanged(scenario.name))
     .sort((a, b) => estimateSeconds(a, results) - estimateSeconds(b, results));

@@ -18,7 +18,6 @@ import {
   hasPassedUnattended,
   inPlayingOrder,
   labUnavailableStatus,
-  lastRun,
   neededSeconds,
   remainingAt,
   roundLimitSeconds,
@@ -81,14 +80,14 @@ async function roundAt(commit: string): Promise<SharingScenario[]> {
 async function changedAndCached(base: string | undefined): Promise<{ wanted: SharingScenario[]; cold: number }> {
   const results = readResults();
   const hasChanged = (name: string) =>
-    (base === undefined ? findOutdatedReason(name, lastRun(name, results)) : changedSince(name, base)) !== undefined;
+    (base === undefined ? findOutdatedReason(name, results[name]) : changedSince(name, base)) !== undefined;
   // CI has run smoke by then, whatever changed
   const candidates = candidatesWithin(
     rotating.filter(({ name }) => name !== 'smoke'),
     results,
     hasChanged,
   );
-  const unproven = rotating.filter(({ name }) => !hasPassedUnattended(lastRun(name, results))).map(({ name }) => name);
+  const unproven = rotating.filter(({ name }) => !hasPassedUnattended(results[name])).map(({ name }) => name);
   if (unproven.length > 0) say(`not tried, because no pass is recorded: ${unproven.join(' ')}`);
   const isWarm = (await hasFileSystems(lab)) && (await hasKits(defaultVersion)(lab));
   const wanted: SharingScenario[] = [];
