@@ -22,9 +22,14 @@ export type Fix =
   | { readonly kind: 'add-on'; readonly object: string }
   /** Deletes a node's kube-proxy pod, because its replacement writes all rules again. */
   | { readonly kind: 'restart-kube-proxy'; readonly pod: string }
-  /** `staticPods` run now, and could not start again without the image. */
-  | { readonly kind: 'images'; readonly staticPods?: readonly string[] }
+  | { readonly kind: 'images'; readonly missing?: MissingImage }
   | { readonly kind: 'hosts-entry' | 'scale-dns' | 'spread-dns' };
+
+export interface MissingImage {
+  readonly name: string;
+  /** They run now, and could not start again without the image. */
+  readonly staticPods: readonly string[];
+}
 
 /** A finding, with internal details for repairs and preflight checks. */
 export interface Diagnosis extends Omit<HealthFinding, 'repair'> {

@@ -53,13 +53,13 @@ export function imageFindings(nodes: readonly ExaminedNode[], workloads: Workloa
         critical('works', problem('health.pods-cannot-start', { reason: 'no-pause-image', what }, { host }), {
           affects: 'new-pods',
           blocksReboot: true,
-          fix: { kind: 'images', staticPods: [...running] },
+          fix: { kind: 'images', missing: { name: what, staticPods: [...running] } },
         }),
       ),
       ...missing([...images.ofStaticPods.map(({ image }) => image), ...ofAddOns]).map((image) =>
         warning('reboot', problem('health.image-missing', { image }, { host }), {
           mayBeTransient: true,
-          fix: { kind: 'images', staticPods: usersOf(image) },
+          fix: { kind: 'images', missing: { name: image, staticPods: usersOf(image) } },
         }),
       ),
     ];

@@ -67,3 +67,25 @@ test.each<[string, Resource, boolean, 'refused' | 'warnings']>([
   });
   expect(result).toEqual({ refused: [], warnings: [], [expected]: [finding] });
 });
+
+const [schedulerImage, schedulerManifest] = ['registry.k8s.io/kube-scheduler:v1.37.3', scheduler[0]];
+const importImage = (name: string): Resource => ({ kind: 'images', images: [{ name, digest: '', blobs: [] }] });
+const writeManifest: Resource = { ...writeConfig, path: schedulerManifest };
+const moveManifest: Resource = { kind: 'moved-path', from: schedulerManifest, to: '/stopped.yaml' };
+
+test.each<[string, Resource[], boolean, 'refused' | 'warnings']>([
+  ['blocks a change of its manifest', [writeManifest], false, 'refused'],
+  ['blocks its restart after the import of another', [importImage('a:1'), awaitStaticPod('kube-scheduler')], false, 'refused'],
+  ['only warns if it is imported', [importImage(schedulerImage), writeManifest], false, 'warnings'],
+  ['only warns if the pod is removed', [{ kind: 'absent', path: schedulerManifest }], false, 'warnings'],
+  ['only warns if a paused upgrade replaces it', [writeManifest, moveManifest], true, 'warnings'],
+  ['blocks a paused upgrade that restarts the pod before it replaces it', [moveManifest, writeManifest], true, 'refused'],
+])("a static pod's missing image %s", (_, changes, continuesUpgrade, expected) => {
+  const finding = problem('health.image-missing', { image: schedulerImage }, { host: 'm1' });
+  const fix = { kind: 'images', missing: { name: schedulerImage, staticPods: ['kube-scheduler'] } } as const;
+  const result = healthPreflight([warning('reboot', finding, { fix })], {
+    ...{ layoutOn: () => layout, changesOn: () => changes, continuesUpgrade },
+    ...{ isResumed: false, protectsEdits: false },
+  });
+  expect(result).toEqual({ refused: [], warnings: [], [expected]: [finding] });
+});

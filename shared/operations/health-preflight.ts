@@ -1,4 +1,4 @@
-import { type Diagnosis, uncover } from '../health/diagnosis.ts';
+import { type Diagnosis, type MissingImage, uncover } from '../health/diagnosis.ts';
 import type { TrackedFile } from '../health/tracked.ts';
 import { type HealthCheckHost, isHealthCheck } from '../plan/resources/health-check.ts';
 import type { Resource } from '../plan/resources/resource.ts';
@@ -16,6 +16,8 @@ export interface PendingOperation extends Pick<Operation<unknown>, 'restarts'> {
   readonly layoutOn: (host: string) => HostLayout | undefined;
   /** Whether the run is resumed. The earlier attempt may itself have moved files. */
   readonly isResumed: boolean;
+  /** Whether it continues a paused upgrade: the manifests that it rewrites then name other images. */
+  readonly continuesUpgrade?: boolean;
   /** Whether overwriting a manual edit blocks the operation. Otherwise it is a warning. */
   readonly protectsEdits: boolean;
   /** Whether it may start the services of a node under maintenance; by default it may not. */
@@ -124,13 +126,25 @@ function startsWithoutFile(
   return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved-path' && one.to === path));
 }
 
-/** Whether the changes reboot the host or restart one of these static pods, and import no images. */
-const restartsWithoutImage = (staticPods: readonly string[], changes: readonly Resource[]): boolean =>
-  !changes.some(({ kind }) => kind === 'images') &&
-  changes.some(
-    (one) =>
-      one.kind === 'rebooted' || (one.kind === 'static-pods' && one.pods.some(({ component }) => staticPods.includes(component))),
-  );
+/** Whether the changes reboot the host or restart a static pod that needs the image, and do not import it. */
+function restartsWithoutImage(
+  layout: HostLayout,
+  { name, staticPods }: MissingImage,
+  changes: readonly Resource[],
+  isSuperseded: boolean,
+): boolean {
+  if (changes.some((one) => one.kind === 'images' && one.images.some((image) => image.name === name))) return false;
+  const restartsAsItIs = (pod: string): boolean => {
+    const manifest = manifestPath(layout, pod);
+    const stops = (one: Resource): boolean =>
+      (one.kind === 'moved-path' && one.from === manifest) ||
+      (one.kind === 'static-pods' && one.pods.some(({ component }) => component === pod));
+    // the kubelet replaces a pod whose manifest changes
+    const first = changes.find((one) => stops(one) || (one.kind !== 'absent' && writesFile(layout, one, manifest)));
+    return first !== undefined && (stops(first) || !isSuperseded);
+  };
+  return changes.some(({ kind }) => kind === 'rebooted') || staticPods.some(restartsAsItIs);
+}
 
 /** Whether the changes stop a static pod before they start the kubelet. A stopped kubelet would not restart that pod. */
 const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean =>
@@ -148,11 +162,14 @@ function undoesMaintenance({ problem: { code, host = '' }, covers = [] }: Diagno
 
 function blocksOperation(
   { question: category, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
-  { restarts, changesOn, layoutOn, isResumed }: PendingOperation,
+  { restarts, continuesUpgrade, changesOn, layoutOn, isResumed }: PendingOperation,
   isEndpointDown: boolean,
 ): boolean {
   const [changes, layout] = [changesOn(host), layoutOn(host)];
-  if (fix?.kind === 'images' && fix.staticPods && restartsWithoutImage(fix.staticPods, changes)) return true;
+  // a rollback needs the old image too, but a repair can import it only before the upgrade has begun
+  const isSuperseded = continuesUpgrade === true && code === 'health.image-missing';
+  if (layout && fix?.kind === 'images' && fix.missing && restartsWithoutImage(layout, fix.missing, changes, isSuperseded))
+    return true;
   const isUnusableFile = fix?.kind === 'file' && fix.reason !== 'edited';
   if (
     layout &&

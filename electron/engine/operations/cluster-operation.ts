@@ -139,6 +139,7 @@ export async function prepareClusterOperation<Request extends AnyRequest, Planne
     { ...checked, site },
     {
       ...(operation.restarts && { restarts: operation.restarts }),
+      continuesUpgrade: operation.installsBundle === true && health?.status.condition?.kind === 'upgrade-paused',
       isResumed: firstAttempt !== undefined,
       overridesMaintenanceOf: (host) => operation.overridesMaintenance ?? buildRunName(request).nodes?.includes(host) === true,
       protectsEdits: operation.restarts === 'kubelets' && !('discardEdits' in request && request.discardEdits === true),

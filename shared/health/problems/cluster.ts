@@ -1,6 +1,6 @@
 import { formatMissingComponents, clusterStateLabels } from '../../cluster/problems/labels.ts';
 import { list } from '../../problems/define.ts';
-import { finding, repairRemedy } from './define.ts';
+import { finding, missingImageRemedies, repairRemedy } from './define.ts';
 
 const stateRemedies = {
   en: {
@@ -300,13 +300,17 @@ export const clusterHealthProblems = {
       'A system pod is not Ready',
       `${p.namespace}/${p.pod}${p.reason === '' ? '' : `: ${p.reason}`}`,
       'DNS, Services or the pod network may fail on this node.',
-      p.reason.includes('Image') ? repairRemedy.en : `Inspect the pod: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+      ...(p.reason.includes('Image')
+        ? missingImageRemedies.en
+        : [`Inspect the pod: \`kubectl -n ${p.namespace} describe pod ${p.pod}\``]),
     ],
     (p) => [
       '系统 Pod 未就绪',
       `${p.namespace}/${p.pod}${p.reason === '' ? '' : `：${p.reason}`}`,
       '此节点上的 DNS、Service 或 Pod 网络可能无法工作。',
-      p.reason.includes('Image') ? repairRemedy.zh : `查看详情：\`kubectl -n ${p.namespace} describe pod ${p.pod}\``,
+      ...(p.reason.includes('Image')
+        ? missingImageRemedies.zh
+        : [`查看详情：\`kubectl -n ${p.namespace} describe pod ${p.pod}\``]),
     ],
   ),
   'health.daemon-absent': finding<{ namespace: string; daemonSet: string }>(

@@ -1,4 +1,5 @@
 import type { FrontEndMessage } from '../../model/front-end-message.ts';
+import { layout } from '../../model/layout.ts';
 import { kind, type ProblemKind, type ProblemParams, type ProblemMessages } from '../../problems/define.ts';
 
 /** A finding of the health check: its cause as a title, what was observed, the consequence, and the remedies. */
@@ -23,6 +24,23 @@ export const finding = <P extends ProblemParams = Record<string, never>>(
 export const repairRemedy = {
   en: { cli: 'Run `barque repair`', ui: 'Click “Repair” on the “Overview” page' },
   zh: { cli: '执行 `barque repair`', ui: '在“概览”页面选择“修复”' },
+} as const;
+
+const ctrImages = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
+const [exportImage, importImage] = [`${ctrImages} export image.tar IMAGE`, `${ctrImages} import image.tar`];
+
+/** A repair needs the bundle, valid certificates, and a host at its recorded address. A manual copy needs none of them. */
+export const missingImageRemedies = {
+  en: [
+    repairRemedy.en,
+    `If a repair cannot import the image, run \`${exportImage}\` on a node that has it, copy the file, and run \`${importImage}\` on this one`,
+    'If the image was changed to one that is not in the bundle, undo that change',
+  ],
+  zh: [
+    repairRemedy.zh,
+    `如果修复无法导入该镜像，请在有该镜像的节点上执行 \`${exportImage}\`，复制该文件，再在此节点上执行 \`${importImage}\``,
+    '如果镜像被改为离线包中没有的镜像，请撤销该修改',
+  ],
 } as const;
 
 export const discardEditsRemedy = {

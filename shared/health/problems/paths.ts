@@ -1,5 +1,6 @@
+import type { FrontEndMessage } from '../../model/front-end-message.ts';
 import { list } from '../../problems/define.ts';
-import { finding, repairRemedy } from './define.ts';
+import { finding, missingImageRemedies } from './define.ts';
 
 type Texts<Key extends string, Value> = Readonly<Record<Key, Readonly<Record<'en' | 'zh', Value>>>>;
 
@@ -100,10 +101,7 @@ export const startObstacles = [
 ] as const;
 export type StartObstacle = (typeof startObstacles)[number];
 
-const obstacles: Texts<
-  StartObstacle,
-  readonly [observed: string, remedy: string | typeof repairRemedy.en | typeof repairRemedy.zh]
-> = {
+const obstacles: Texts<StartObstacle, readonly [observed: string, ...remedies: FrontEndMessage[]]> = {
   'not-executable': {
     en: ['cannot be executed.', 'Give the file the mode 0755, and mount its file system without `noexec`'],
     zh: ['无法执行。', '将该文件的权限设为 0755，并且挂载其文件系统时不使用 `noexec`'],
@@ -113,8 +111,8 @@ const obstacles: Texts<
     zh: ['不可写。', '检查其文件系统的挂载方式，并用 `lsattr -d` 查看该目录'],
   },
   'no-pause-image': {
-    en: ['is not on the node. Every pod needs this image.', repairRemedy.en],
-    zh: ['不在此节点上。每个 Pod 都需要该镜像。', repairRemedy.zh],
+    en: ['is not on the node. Every pod needs this image.', ...missingImageRemedies.en],
+    zh: ['不在此节点上。每个 Pod 都需要该镜像。', ...missingImageRemedies.zh],
   },
   'no-subnet': {
     en: ['is missing, or names no subnet.', 'Delete the pod network’s pod on this node: its replacement writes the file'],
@@ -253,13 +251,13 @@ export const pathProblems = {
       'No new pod can start on this node',
       `${p.what} ${obstacles[p.reason].en[0]}`,
       'The node is Ready, so pods are scheduled to it and stay in ContainerCreating.',
-      obstacles[p.reason].en[1],
+      ...obstacles[p.reason].en.slice(1),
     ],
     (p) => [
       '此节点无法启动新的 Pod',
       `${p.what} ${obstacles[p.reason].zh[0]}`,
       '节点仍为 Ready，Pod 会被调度到此节点并停留在 ContainerCreating。',
-      obstacles[p.reason].zh[1],
+      ...obstacles[p.reason].zh.slice(1),
     ],
   ),
   'health.image-missing': finding<{ image: string }>(
@@ -267,15 +265,13 @@ export const pathProblems = {
       'The image of a system pod is missing',
       `${p.image} is not on the node.`,
       'Without a registry, its container cannot start again after a crash or a reboot.',
-      repairRemedy.en,
-      'If the pod was changed to an image that is not in the bundle, undo that change, or import the image on the node',
+      ...missingImageRemedies.en,
     ],
     (p) => [
       '系统 Pod 的镜像缺失',
       `${p.image} 不在此节点上。`,
       '没有镜像仓库时，其容器在崩溃或主机重启后无法再次启动。',
-      repairRemedy.zh,
-      '如果该 Pod 被改为使用离线包中没有的镜像，请撤销该修改，或在节点上导入该镜像',
+      ...missingImageRemedies.zh,
     ],
   ),
   'health.webhook-failing': finding<{ webhook: string; kinds: readonly string[] }>(

@@ -117,6 +117,19 @@ describe('a cluster with no Keepalived or scheduler on two masters, and a disabl
   });
 });
 
+async function prepareUpgrade({ practice, spec }: Awaited<ReturnType<typeof setUpCluster>>) {
+  const next = { bundle: join(practice.folder, 'next'), accepted: [] };
+  await makePracticeBundle(next.bundle, '1.35.12');
+  const [upgrade, abort] = [{ operation: 'upgrade', ...next } satisfies AnyRequest, new AbortController()];
+  const pauseAfter = async (step: string) => {
+    const observer: OperateOptions['observer'] = (event) => {
+      if (event.type === 'step-finished' && event.step.startsWith(step)) abort.abort();
+    };
+    expect((await practice.operate(upgrade, { spec, observer, signal: abort.signal })).outcome).toBe('cancelled');
+  };
+  return { next, upgrade, pauseAfter };
+}
+
 describe('an image that was deleted while its container runs', () => {
   async function setUpWithout(host: string, repository: string) {
     const testCluster = await setUpCluster();
@@ -145,6 +158,29 @@ describe('an image that was deleted while its container runs', () => {
     const { operate, refusal } = await setUpWithout(m2, 'kube-apiserver');
     expect(await refusal({ operation: 'renew' })).toEqual([`${m2} health.image-missing`]);
     expect(await operate({ operation: 'renew', nodes: [m1] })).toMatchObject(succeeded);
+  });
+
+  it('blocks an upgrade, which could not go back to it, until a repair has imported it', async () => {
+    const testCluster = await setUpWithout(m2, 'kube-apiserver');
+    const { bundleFields, operate, refusal } = testCluster;
+    const { upgrade } = await prepareUpgrade(testCluster);
+    expect(await refusal(upgrade)).toEqual([`${m2} health.image-missing`]);
+    expect(await operate({ operation: 'repair', ...bundleFields })).toMatchObject(succeeded);
+    expect(await operate(upgrade)).toMatchObject(succeeded);
+  });
+
+  it.each(['external', 'stacked'] as const)('does not block a paused upgrade that replaces it: %s etcd', async (topology) => {
+    const testCluster = await setUpCluster({ topology });
+    const { operate, on } = testCluster;
+    const old = on(m1)
+      .images()
+      .filter((name) => /kube-(apiserver|scheduler)/.test(name));
+    const { upgrade, pauseAfter } = await prepareUpgrade(testCluster);
+    await pauseAfter('upgrade-control-plane');
+    for (const host of [m1, m2, m3]) for (const image of old) on(host).removeImage(image);
+    const end = await operate(upgrade);
+    expect(end).toMatchObject(succeeded);
+    expect(end.warnings.map(({ code }) => code)).toContain('health.image-missing');
   });
 
   it('does not block a renewal that leaves its static pod running', async () => {
@@ -195,14 +231,10 @@ describe('a repair', () => {
   });
 
   it('does not ask for a bundle that it cannot use during an upgrade; resuming that upgrade leads on', async () => {
-    const { practice, spec, bundleFields, operate, on } = await setUpCluster();
-    const next = { bundle: join(practice.folder, 'next'), accepted: [] };
-    await makePracticeBundle(next.bundle, '1.35.12');
-    const [upgrade, abort] = [{ operation: 'upgrade', ...next } satisfies AnyRequest, new AbortController()];
-    const observer: OperateOptions['observer'] = (event) => {
-      if (event.type === 'step-finished' && event.step.startsWith('upgrade-node/')) abort.abort();
-    };
-    expect((await practice.operate(upgrade, { spec, observer, signal: abort.signal })).outcome).toBe('cancelled');
+    const testCluster = await setUpCluster();
+    const { bundleFields, operate, on } = testCluster;
+    const { next, upgrade, pauseAfter } = await prepareUpgrade(testCluster);
+    await pauseAfter('upgrade-node/');
     for (const image of on(m2).images()) on(m2).removeImage(image);
     const { warnings } = await operate({ operation: 'repair', ...bundleFields });
     expect(warnings.find(({ code }) => code === 'repair.needs-bundle')?.params).toMatchObject({
