@@ -115,6 +115,7 @@ work=${layout.run}/renewing
 root=$work/root/etc/kubernetes
 # exists from the first changed file until the programs run with all of them
 begun=${autoRenewal.inProgressMarker}
+programs='kube-apiserver kube-controller-manager kube-scheduler'
 
 etcd() { ${commandLine(['etcdctl', ...etcdctl(pki)])} "$@"; }
 kube() { kubectl --kubeconfig ${layout.adminConf} --cache-dir "$work/cache" --request-timeout=5s "$@"; }
@@ -192,6 +193,15 @@ running() {
 }
 is_replaced() { now=$(running "$1") && [ -n "$now" ] && [ "$now" != "$2" ]; }
 has_ended() { [ "$(running "$1")" != "$2" ]; }
+# A container outlives its image. Only the images that kubeadm names are checked: others may be stored under another name.
+require_images() {
+  present=$(containers images ls --quiet) || fail "containerd does not answer"
+  for program in $programs; do
+    for image in $(sed -n 's|^ *image: \\(registry.k8s.io/[a-z-]*:v[0-9.]*\\)$|\\1|p' ${layout.staticPods}/"$program.yaml"); do
+      echo "$present" | grep -qxF "$image" || fail "the image $image is missing: run barque repair"
+    done
+  done
+}
 restart() {
   old=$(running "$1")
   if [ -n "$old" ]; then
@@ -226,6 +236,7 @@ take_lease() {
 take_turn() {
   take_lease
   within 120 others_are_well || fail "another master is not well"
+  ${resolveRegistry(spec.registry).mirror ? ':' : 'require_images'}
   if [ ! -e "$begun" ]; then
     each make
     sync
@@ -240,7 +251,7 @@ take_turn() {
   if [ "$(masters)" != ${node.nodeAddress} ]; then
   ${releaseVip}
   fi
-  for program in kube-apiserver kube-controller-manager kube-scheduler; do restart "$program"; done
+  for program in $programs; do restart "$program"; done
   ${resolveRegistry(spec.registry).tls ? `systemctl try-restart ${layout.registryUnit}` : ':'}
   within 240 is_ready ${node.nodeAddress} || fail "the API server is not ready with its new certificates"
   rm "$begun"

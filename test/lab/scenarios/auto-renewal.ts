@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { missingImageRemedies } from '../../../shared/health/problems/define.ts';
 import { autoRenewal as files } from '../../../shared/templates/auto-renewal.ts';
 import { labSpec, onNode } from '../lab.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from './deploy.ts';
 import { readEtcdStatus } from './etcd.ts';
+import { deletedImage } from './health/faults.ts';
 import { type Kubectl, kubectlOutside } from './kubectl.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { listCertificates } from './renew.ts';
@@ -14,7 +16,8 @@ import { whileWriting } from './while-writing.ts';
 
 const DAY = 86_400_000;
 /** How long the backdated certificates remain valid. */
-const expiresInMs = 240_000;
+const expiresInMs = 270_000;
+const start = `systemctl start ${files.service} 2>/dev/null || echo failed`;
 
 /** Masters whose certificates are about to expire renew them without the operator. */
 export const autoRenewal: Scenario = {
@@ -61,11 +64,21 @@ async function testAutoRenewal(stage: Stage, etcd: 'external' | 'stacked'): Prom
   await step('a master that cannot renew changes nothing, and its Node condition gives the reason', async () => {
     const before = await readChecksums();
     const key = '/etc/kubernetes/pki/front-proxy-ca.key';
-    const start = `systemctl start ${files.service} 2>/dev/null || echo failed`;
     assert.equal(await onNode(lab, 'm1', `cp -p ${key} /root/key; echo >${key}; ${start}; mv /root/key ${key}`), 'failed\n');
     assert.deepEqual(await readChecksums(), before);
     assert.deepEqual(await readConditions(kubectl, 'status'), ['True', 'False', 'False']);
     assert.match((await readConditions(kubectl, 'message'))[0] ?? '', /front-proxy-client\.crt/);
+  });
+  await step('a master does not stop a pod whose image is deleted; the image is then copied as advised', async () => {
+    const { on, plant, isGone } = deletedImage('m2', 'kube-scheduler');
+    const [before, image] = [await readChecksums(), `registry.k8s.io/kube-scheduler:v${version}`];
+    await onNode(lab, on, plant);
+    assert.equal(await onNode(lab, on, start), 'failed\n');
+    assert.deepEqual(await readChecksums(), before);
+    assert.equal((await readConditions(kubectl, 'message'))[1], `the image ${image} is missing: run barque repair`);
+    const [, exportImage = '', , importImage = ''] = missingImageRemedies.en[1].split('`');
+    const input = await onNode(lab, 'm3', `${exportImage.replace('IMAGE', image)} >&2 && base64 image.tar`);
+    await onNode(lab, on, `base64 -d >image.tar && ${importImage} && ${isGone}`, { input });
   });
 
   await whileWriting(stage, cluster, 'the timers of all masters fire at once', async () => {

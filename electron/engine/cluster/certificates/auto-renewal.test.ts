@@ -52,6 +52,8 @@ describe.skipIf(process.platform !== 'linux')('the certificate auto-renewal scri
     ['another master is not well', { SILENT: '10.0.0.13:6443' }],
     ['another master is not well', { SILENT_LATER: '10.0.0.13:6443' }],
     ['controller-manager.conf could not be renewed', { FAILS: 'scheduler.conf' }],
+    ['registry.k8s.io/kube-apiserver:v1.37.3 is missing', { DELETED: 'apiserver' }],
+    ['registry.k8s.io/kube-scheduler:v1.37.3 is missing', { DELETED: 'scheduler' }],
   ])('changes nothing, and sets a Node condition saying that %s: %j', async (reason, env) => {
     const result = await runWith(10, env);
     expect(result).toMatchObject({ status: 1, ...untouched });
@@ -60,6 +62,11 @@ describe.skipIf(process.platform !== 'linux')('the certificate auto-renewal scri
         conditions: [{ type: autoRenewal.condition, status: 'True', message: expect.stringContaining(reason) as unknown }],
       },
     });
+  });
+
+  test('does not call an image missing that is named by its digest', async () => {
+    await put('/etc/kubernetes/manifests/kube-scheduler.yaml', '    image: registry.k8s.io/kube-scheduler:v1.37.3@sha256:0a\n');
+    expect(await runWith(10, { DELETED: 'scheduler' })).toMatchObject(renewed);
   });
 
   test('finishes a renewal that a power failure interrupted, although the new certificates are not due', async () => {
