@@ -27,7 +27,10 @@ export const repairRemedy = {
 } as const;
 
 const ctrImages = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
-const [exportImage, importImage] = [`${ctrImages} export image.tar IMAGE`, `${ctrImages} import image.tar`];
+const [exportImage, importImage] = [
+  `${ctrImages} export image.tar IMAGE`,
+  `${ctrImages} import --label io.cri-containerd.pinned=pinned image.tar`,
+];
 
 /** A repair needs the bundle, valid certificates, and a host at its recorded address. A manual copy needs none of them. */
 export const missingImageRemedies = {
