@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { dump } from 'js-yaml';
 import { parseSpecOrThrow } from '../../../electron/engine/workspace/spec-text.ts';
 import { labSpec, list, networks, readdress, removeAddress, vipAddress } from '../lab.ts';
@@ -44,9 +45,13 @@ export async function moveRolling(stage: Stage, cluster: Cluster): Promise<void>
       site.kubectl(`--server=https://${vipAddress(1)}:6443`, '--request-timeout=3s', 'get', '--raw', '/readyz'),
     );
   });
-  await whileWriting(stage, cluster, 'a master', async () =>
-    run(stage, cluster, 'move', await giveAddress(stage, cluster, 'm2', 112, false)),
-  );
+  await whileWriting(stage, cluster, 'a master', async () => {
+    const addresses = await giveAddress(stage, cluster, 'm2', 112, false);
+    // m2 receives no more adverts, so it must not claim the VIP once any failover is over
+    await sleep(8000, undefined, { signal: stage.signal });
+    await verifyVip(stage, cluster, newVip);
+    return run(stage, cluster, 'move', addresses);
+  });
   await whileWriting(stage, cluster, 'a worker', async () =>
     run(stage, cluster, 'move', await giveAddress(stage, cluster, 'w1', 121, true)),
   );

@@ -12,6 +12,8 @@ import { sampleCluster } from '../../../../shared/templates/sample.fixture.ts';
 
 type Server = 'api' | 'haproxy';
 
+const { nodeAddress } = sampleCluster().first;
+
 let dir: string;
 /** The checks' process groups, which also contain their background pollers. */
 let groups: number[];
@@ -20,6 +22,7 @@ beforeEach(async () => {
   groups = [];
   await writeCheck();
   await setUptime('100.00');
+  await setAddress(nodeAddress);
   await fakeBinary('date', 'echo 1000');
   await fakeBinary('sleep', ':');
   // the fake curl prints the lines that a test appends to the server's file
@@ -50,10 +53,12 @@ const writeCheck = (haproxy?: HealthPage) =>
     join(dir, 'check-api'),
     keepalivedCheck({ address: '10.0.0.5', port: 6443, virtualRouterId: 51 }, sampleCluster().first, haproxy)
       .replaceAll('/run/barque/keepalived', dir)
+      .replaceAll('/proc/net/fib_trie', join(dir, 'fib_trie'))
       .replaceAll('/proc/uptime', join(dir, 'uptime')),
   );
 const fakeBinary = (name: string, body: string) => writeFile(join(dir, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
 const setUptime = (seconds: string) => writeFile(join(dir, 'uptime'), `${seconds} 1.00\n`);
+const setAddress = (address: string) => writeFile(join(dir, 'fib_trie'), `Local:\n  |-- ${address}\n     /32 host LOCAL\n`);
 const read = (name: string) => readFile(join(dir, name), 'utf8');
 const eventually = (assertion: () => Promise<void>) => vi.waitFor(assertion, { timeout: 20_000, interval: 10 });
 
@@ -97,6 +102,22 @@ describe("Keepalived's check script", () => {
     expect(await passes()).toBe(true);
     await setUptime('105.00');
     expect(await passes()).toBe(false);
+  });
+
+  test('holds Keepalived in FAULT while the node address is gone', async () => {
+    await respond('api', '200');
+    await setUptime('101.10');
+    await setAddress(`${nodeAddress}1`);
+    expect([await passes(), await passes(), await read('api-ended')]).toEqual([false, false, '2\n']);
+    await setAddress(nodeAddress);
+    expect([await passes(), await read('api-ended')]).toEqual([true, '0\n']);
+  });
+
+  test('does not take addresses that it cannot read for gone', async () => {
+    await respond('api', '200');
+    await setUptime('101.10');
+    await rm(join(dir, 'fib_trie'));
+    expect([await passes(), await read('api-ended')]).toEqual([true, '0\n']);
   });
 
   test('starts a single curl poller however often it runs, and a new poller after that exits', async () => {
@@ -174,6 +195,12 @@ describe("Keepalived's check script with HAProxy", () => {
     await respond('haproxy', '000');
     expect(await passes()).toBe(true);
     expect(await read('haproxy-revision')).toBe('f00\n');
+  });
+
+  test('fails without the node address, although HAProxy reaches an API server', async () => {
+    await respond('haproxy', 'f00 up 200');
+    await setAddress('10.9.9.9');
+    expect([await passes(), await read('api-ended')]).toEqual([false, '2\n']);
   });
 
   test("fails while the master releases the VIP, and still records HAProxy's revision", async () => {

@@ -20,7 +20,7 @@ export const keepalivedPaths = {
   vipRelease: `${run}/aside`,
   /** The VIP release file of earlier Barque versions. The master releases the VIP while this file exists. */
   legacyVipRelease: `${directory}/aside`,
-  /** Contains 1 for a moment when the API server has exited, and otherwise 0. */
+  /** Contains 1 for a moment when the API server has exited, 2 while the node address is gone, and otherwise 0. */
   apiExited: `${run}/api-ended`,
   /** The revision of the configuration that Keepalived is using, written by the health check. */
   revision: `${run}/revision`,
