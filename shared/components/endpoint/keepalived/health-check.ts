@@ -23,7 +23,7 @@ const requestsPerPoller = 6000;
  * - Files are overwritten in place, so that they are never empty. A poller is known by its PID and its start time, since the
  *   directory outlives the container.
  *
- * The functions (changing the script's text would be drift on existing masters):
+ * The functions:
  * - `clock` sets `now` to the uptime. `runs PID` tests that a process is alive, and sets `born` to its start time.
  * - `polled FILE` tests that the recorded poller is alive. `poll NAME URL` starts one if it is not.
  * - `requests` prints a line per response; `left` counts the remaining requests.
