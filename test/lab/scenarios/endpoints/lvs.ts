@@ -3,7 +3,7 @@ import { isVm } from '../../topology.ts';
 import { z } from 'zod';
 import { endpointHostName } from '../../../../shared/spec/endpoint-hosts.ts';
 import { run } from '../../command.ts';
-import { inLab, type LabNode, labSpec, list, off, on, onNode, vipAddress } from '../../lab.ts';
+import { inLab, type LabNode, labSpec, list, networks, off, on, onNode, vipAddress } from '../../lab.ts';
 import { files } from '../../settings.ts';
 import { describeExit, program } from '../barque.ts';
 import { checkReapplyIsNoOp, prepareLab, expectSuccess } from '../deploy.ts';
@@ -124,6 +124,26 @@ async function assertCleaned({ lab }: Stage, { name }: LabNode): Promise<void> {
   assert.equal(await onNode(lab, name, listLeftovers), '');
 }
 
+/** Gives the backup director another address for a while. SSH cannot reach it meanwhile, so it records its addresses itself. */
+async function checkLostAddress(stage: Stage, { withDirectors, directors }: Site): Promise<void> {
+  const { lab, signal } = stage;
+  const holder = await findVipHolder(stage, withDirectors);
+  const backup = directors.find(({ name }) => name !== holder);
+  assert.ok(backup);
+  const [own, other] = [backup.addresses[0] ?? '', `${networks[0]}.122`];
+  const input = `set -- $(ip -o -4 address show to ${own})
+    echo 1 >/proc/sys/net/ipv4/conf/$2/promote_secondaries
+    ip address add ${other}/24 dev $2 && ip address delete ${own}/24 dev $2
+    sleep 10
+    seen=$(ip -br -4 address show dev $2)
+    ip address add ${own}/24 dev $2 && ip address delete ${other}/24 dev $2
+    echo "$seen" >/run/addresses`;
+  await onNode(lab, backup.name, 'cat >/run/readdress && systemd-run --no-block sh /run/readdress', { input });
+  const seen = await until('it has its address again', 60, () => onNode(lab, backup.name, 'grep . /run/addresses'), signal);
+  assert.deepEqual(seen.match(/[\d.]+(?=\/24)/g), [other]);
+  assert.equal(await findVipHolder(stage, withDirectors), holder);
+}
+
 const all = ['m1', 'm2', 'm3'];
 
 async function checkMembershipChanges(stage: Stage, site: Site): Promise<void> {
@@ -192,6 +212,7 @@ const lvs: Scenario = {
     });
     await step('apply', () => expectSuccess(operator.run('apply')));
     await check('requests spread over three masters', () => checkLoadSpread(stage, cluster));
+    await step('a director that has lost its address does not keep the VIP', () => checkLostAddress(stage, site));
     await cutPower(stage, cluster, 'lvs', 'behind');
     await cutPower(stage, withDirectors, 'lvs', 'holder');
     await prioritizeDirectors(stage);
