@@ -88,16 +88,22 @@ healthy() {
 const triggerFailover = `echo 1 1<>${keepalivedPaths.apiExited}; sleep 0.3; echo 0 1<>${keepalivedPaths.apiExited}`;
 
 /**
- * Holds Keepalived in FAULT while the host lacks its node address. Such a master sends adverts but receives none, so it would claim
+ * Holds Keepalived in FAULT while the host lacks its node address. Such a host sends adverts but receives none, so it would claim
  * the VIP beside another, whatever its priority. `track_src_ip` has no effect in Keepalived 2.2.7 if the NIC has other addresses.
- * grep starts only if the API server has not just answered at that address; only its status 1 means that the address is gone.
+ * Only grep's status 1 means that the address is gone.
+ * @param when a shell condition, for a caller that can tell without starting grep that the address is there
  */
-const addressCheck = ({ nodeAddress }: ComponentNode): string => `if ! healthy api || [ $((now - last)) -gt 100 ]; then
-  grep -qwF -e '-- ${nodeAddress}' /proc/net/fib_trie
-  [ $? = 1 ] && echo 2 1<>${keepalivedPaths.apiExited} && exit 1
-fi
-read -r fault <${keepalivedPaths.apiExited} && [ "$fault" = 2 ] && echo 0 1<>${keepalivedPaths.apiExited}
+export function addressCheck({ nodeAddress }: ComponentNode, when?: string): string {
+  const file = keepalivedPaths.apiExited;
+  const lookup = [`grep -qwF -e '-- ${nodeAddress}' /proc/net/fib_trie`, `[ $? = 1 ] && echo 2 1<>${file} && exit 1`];
+  const lines = when === undefined ? lookup : [`if ${when}; then`, ...lookup.map((line) => `  ${line}`), 'fi'];
+  return `${lines.join('\n')}
+read -r fault <${file} && [ "$fault" = 2 ] && echo 0 1<>${file}
 `;
+}
+
+/** Whether the API server has not just answered at the node address. */
+const isApiSilent = '! healthy api || [ $((now - last)) -gt 100 ]';
 
 /** Fails a check while its host releases the VIP ("stands aside"). A deadline too far in the future is ignored. */
 export const vipReleaseCheck = `# a clock that was set back makes nobody stand aside for long
@@ -131,7 +137,7 @@ note() {
 
 note ${keepalivedPaths.revision} "$1"
 poll api https://${node.nodeAddress}:${port}/readyz --output /dev/null --cacert ${layout.kubernetesPki}/ca.crt
-${haproxy ? haproxyPoll(haproxy) : ''}${addressCheck(node)}${vipReleaseCheck}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
+${haproxy ? haproxyPoll(haproxy) : ''}${addressCheck(node, isApiSilent)}${vipReleaseCheck}${haproxy ? `[ "$backends" = up ] && exit 0\n` : ''}# after one failure the next answer decides; a line that was read while it was written is read again
 healthy api && [ "$failures" = 0 ] && exit 0
 [ "$failures" != 1 ] || sleep ${periodSeconds}
 healthy api

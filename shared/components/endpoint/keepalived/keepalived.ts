@@ -96,6 +96,12 @@ export function unicastLines(peerList: readonly string[], { nodeAddress }: Peer,
   return block && `${sources}    unicast_src_ip ${nodeAddress}\n    unicast_peer {\n${block}    }\n`;
 }
 
+/** The blocks that let a check script put Keepalived into FAULT. A host without peers has neither, and keeps the VIP. */
+export const faultTracking = {
+  file: `track_file ended {\n    file "${keepalivedPaths.apiExited}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
+  tracked: '    track_file {\n        ended\n    }\n',
+} as const;
+
 function renderConfig(settings: Settings, peerList: readonly Peer[], node: ComponentNode, revision: string): string {
   if (!node.nic) throw new Error(`no NIC has the node address of ${node.name}: the checks refuse that`);
   const nic = node.nic.name;
@@ -103,10 +109,6 @@ function renderConfig(settings: Settings, peerList: readonly Peer[], node: Compo
   const unicast = unicastLines(addresses, node, settings.peersOnly === true);
   // a healthy master has priority 150 either way, so the VIP stays where it is while `peersOnly` is being switched
   const weight = settings.peersOnly && unicast !== '' ? 0 : 50;
-  const exitTracking = unicast && {
-    file: `track_file ended {\n    file "${keepalivedPaths.apiExited}"\n    weight 0\n    init_file 0 overwrite\n}\n\n`,
-    tracked: '    track_file {\n        ended\n    }\n',
-  };
   const addressBlock = (name: string, address: string | undefined): string =>
     address === undefined ? '' : `    ${name} {\n        ${address}/${node.prefix} dev ${nic}\n    }\n`;
   return `global_defs {
@@ -126,7 +128,7 @@ vrrp_script api {
     init_fail
 }
 
-${exitTracking && exitTracking.file}vrrp_instance api {
+${unicast && faultTracking.file}vrrp_instance api {
     state BACKUP
     interface ${nic}
     virtual_router_id ${settings.virtualRouterId}
@@ -135,7 +137,7 @@ ${exitTracking && exitTracking.file}vrrp_instance api {
 ${unicast}${addressBlock('virtual_ipaddress', settings.address)}${addressBlock('virtual_ipaddress_excluded', settings.additionalVip)}    track_script {
         api
     }
-${exitTracking && exitTracking.tracked}}
+${unicast && faultTracking.tracked}}
 `;
 }
 

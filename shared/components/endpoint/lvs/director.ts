@@ -2,8 +2,8 @@ import type { Configuration } from '../balancer-pod.ts';
 import { hashRevision } from '../../../model/text/revision.ts';
 import type { ComponentNode } from '../../component.ts';
 import type { VirtualService } from '../endpoint.ts';
-import { garpSettings, keepalivedRun, unicastLines } from '../keepalived/keepalived.ts';
-import { vipReleaseCheck } from '../keepalived/health-check.ts';
+import { faultTracking, garpSettings, keepalivedRun, unicastLines } from '../keepalived/keepalived.ts';
+import { addressCheck, vipReleaseCheck } from '../keepalived/health-check.ts';
 import { ipvsName, ipvsTable } from './ipvs.ts';
 import { directorPaths } from './hosts.ts';
 
@@ -45,6 +45,7 @@ export function directorConfiguration(service: VirtualService, members: Director
   const { address, port, virtualRouterId } = service;
   const { nic } = node;
   if (!nic) throw new Error(`cannot configure Keepalived on ${node.name}: no NIC has its address`);
+  const unicast = unicastLines(members.directors.toSorted(), node, members.peersOnly);
   const realServer = (master: string): string => `    real_server ${master} ${port} {
         TCP_CHECK {
             delay_loop 0.25
@@ -84,19 +85,19 @@ vrrp_script forwards {
     init_fail
 }
 
-vrrp_instance api {
+${unicast && faultTracking.file}vrrp_instance api {
     state BACKUP
     interface ${nic.name}
     virtual_router_id ${virtualRouterId}
     priority 100
     advert_int 0.2
-${unicastLines(members.directors.toSorted(), node, members.peersOnly)}    virtual_ipaddress {
+${unicast}    virtual_ipaddress {
         ${address}/${node.prefix} dev ${nic.name}
     }
     track_script {
         forwards
     }
-}
+${unicast && faultTracking.tracked}}
 
 virtual_server ${address} ${port} {
     protocol TCP
@@ -114,9 +115,10 @@ ${members.masters.toSorted().map(realServer).join('')}}
  * Every check restores the masquerading rule and the kernel settings, which a reload of the host's firewall or sysctls removes.
  * In the script, `masquerades` tests for that rule, `forward` restores it and the sysctls, and `noted` is the recorded revision.
  */
-export function directorScript(service: VirtualService): string {
+export function directorScript(service: VirtualService, node: ComponentNode): string {
   const { address, port } = service;
   const { config, revision, program } = directorPaths;
+  const indent = (lines: string): string => lines.replace(/^(?=.)/gm, '    ');
   return `# An LVS director: start | check REVISION | ready | stopped
 rule='POSTROUTING -p tcp -m conntrack --ctorigdst ${address} --ctorigdstport ${port} -j MASQUERADE'
 if command -v iptables >/dev/null; then
@@ -154,8 +156,8 @@ case $1 in
     exec 2>/dev/null
     read -r noted <${revision}
     [ "$noted" = "$2" ] || echo "$2" >${revision}
-    forward || exit
-${vipReleaseCheck.replace(/^(?=.)/gm, '    ')}    # whether a real server follows the service's line
+${indent(addressCheck(node))}    forward || exit
+${indent(vipReleaseCheck)}    # whether a real server follows the service's line
     while read -r line; do
       case $line in '${ipvsName(service)} '*) read -r arrow _ && [ "$arrow" = '->' ] && exit ;; esac
     done <${ipvsTable}

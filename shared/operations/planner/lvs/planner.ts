@@ -155,7 +155,7 @@ function configResources(site: Site, node: EndpointHost, removedDirectors: reado
   const isFirewallUnmanaged = spec.firewall === 'leave';
   return [
     ...(isFirewallUnmanaged ? [] : firewallResources(node.facts.firewalls, firewallRules(virtualService, members, node))),
-    { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService) },
+    { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService, node) },
     { kind: 'file', path: config, mode: 0o644, content: text },
     { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },
     {
