@@ -197,7 +197,8 @@ has_ended() { [ "$(running "$1")" != "$2" ]; }
 require_images() {
   present=$(containers images ls --quiet) || fail "containerd does not answer"
   for program in $programs; do
-    for image in $(sed -n 's|^ *image: \\(registry.k8s.io/[a-z-]*:v[0-9.]*\\)$|\\1|p' ${layout.staticPods}/"$program.yaml"); do
+    for image in $(tr '\\r' '\\n' <${layout.staticPods}/"$program.yaml" | tr -d "\\"'" |
+      sed -nE 's|^[ -]*image:[[:space:]]+(registry.k8s.io/[a-z-]*:v[0-9.]*)([[:space:]].*)?$|\\1|p'); do
       echo "$present" | grep -qxF "$image" || fail "the image $image is missing: run barque repair"
     done
   done

@@ -64,6 +64,14 @@ describe.skipIf(process.platform !== 'linux')('the certificate auto-renewal scri
     });
   });
 
+  test.each(['    image: "@"\n', "  - image: '@'\n", '    image: @\r\n', '    image:  @ # pinned\n', 'spec:\r    image: @\r'])(
+    'finds the missing image in a manifest that was edited by hand: %j',
+    async (text) => {
+      await put('/etc/kubernetes/manifests/kube-scheduler.yaml', text.replace('@', 'registry.k8s.io/kube-scheduler:v1.37.3'));
+      expect(await runWith(10, { DELETED: 'scheduler' })).toMatchObject({ status: 1, ...untouched });
+    },
+  );
+
   test('does not call an image missing that is named by its digest', async () => {
     await put('/etc/kubernetes/manifests/kube-scheduler.yaml', '    image: registry.k8s.io/kube-scheduler:v1.37.3@sha256:0a\n');
     expect(await runWith(10, { DELETED: 'scheduler' })).toMatchObject(renewed);
