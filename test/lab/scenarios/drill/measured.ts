@@ -74,10 +74,12 @@ export async function checkDrillAgainstClient(
     .filter(({ fault }) => fault === 'master-network' || fault === 'backend-network')
     .flatMap(({ probes }) => probes.filter(({ probe }) => probe.startsWith('api-')).map((one) => longestOutage(one)));
   const hasFailover = endpoint !== 'external';
+  const isMeasured = differences.length > 0 && (failovers.length > 0 || !hasFailover);
   await stage.check(`${endpoint}: downtimes were measured`, () => {
-    assert.ok(differences.length > 0 && (failovers.length > 0 || !hasFailover));
+    assert.ok(isMeasured, 'the drill ended before it had measured a failover');
     return Promise.resolve();
   });
+  if (!isMeasured) return;
   stage.budget(`${endpoint}: difference between the drill and an independent client`, Math.max(0, ...differences), toleranceMs);
   if (hasFailover) stage.budget(`${endpoint}: API downtime when a master is isolated`, Math.max(0, ...failovers), failoverMs);
 }
