@@ -79,7 +79,7 @@ async function underLoad(
     return Promise.resolve();
   });
   const dns = measured.filter(({ probe }) => probe === 'dns').map((one) => longestOutage(one));
-  stage.budget(`${title}: DNS downtime`, Math.max(0, ...dns), 3000);
+  if (dns.length > 0) stage.budget(`${title}: DNS downtime`, Math.max(...dns), 3000);
 }
 
 /** Tests an upgraded cluster as a new one is tested, and returns it with its new version and bundle. */
