@@ -133,10 +133,12 @@ async function checkLostAddress(stage: Stage, { withDirectors, directors }: Site
   const [own, other] = [backup.addresses[0] ?? '', `${networks[0]}.122`];
   const input = `set -- $(ip -o -4 address show to ${own})
     echo 1 >/proc/sys/net/ipv4/conf/$2/promote_secondaries
-    ip address add ${other}/24 dev $2 && ip address delete ${own}/24 dev $2
+    # NetworkManager's subnet route is deleted with the address
+    swap() { ip address add $3/24 dev $1 && ip address delete $2/24 dev $1 && ip route replace ${networks[0]}.0/24 dev $1; }
+    swap $2 ${own} ${other}
     sleep 10
     seen=$(ip -br -4 address show dev $2)
-    ip address add ${own}/24 dev $2 && ip address delete ${other}/24 dev $2
+    swap $2 ${other} ${own}
     echo "$seen" >/run/addresses`;
   await onNode(lab, backup.name, 'cat >/run/readdress && systemd-run --no-block sh /run/readdress', { input });
   const seen = await until('it has its address again', 60, () => onNode(lab, backup.name, 'grep . /run/addresses'), signal);
