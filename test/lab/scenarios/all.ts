@@ -38,7 +38,7 @@ import { oldRelease } from './old-release.ts';
 import { onSite } from './on-site.ts';
 import { calico, canal } from './pod-network/calico.ts';
 import { cilium, ciliumOperations } from './pod-network/cilium.ts';
-import { dualStackE2e, dualStackScenarios } from './pod-network/dual-stack.ts';
+import { dualStackE2e, dualStackFlannel, dualStackOperations } from './pod-network/dual-stack.ts';
 import { firewallReload } from './pod-network/firewall-reload.ts';
 import { dualStackAddOns } from './pod-network/dual-stack-add-ons.ts';
 import { dualStackPreflight } from './pod-network/dual-stack-preflight.ts';
@@ -84,7 +84,7 @@ export const areas: Areas<SharingScenario> = {
   deployment: each(smoke),
   'versions and combinations': [[stacked, oldestVersion], matrix, ...each(ownNetwork, manifests)],
   'pod network': [
-    dualStackScenarios,
+    [dualStackFlannel],
     [cilium, ciliumOperations],
     ...each(calico, canal, firewallReload, dualStackPreflight, dualStackAddOns, dualStackE2e),
   ],
@@ -123,6 +123,7 @@ export const forRelease: readonly SharingScenario[] = [
   ...released,
   releasedAdopted,
   siteAddOns,
+  dualStackOperations,
   conformanceUpgraded,
   pairs,
   classic,

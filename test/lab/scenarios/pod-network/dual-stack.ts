@@ -53,7 +53,7 @@ async function checkDrillIsolatesIpv6(stage: Stage, { operator, nodes }: MeshClu
 }
 
 /** Behind each of the four firewalls. */
-const behindFirewalls: Scenario = {
+export const dualStackFlannel: Scenario = {
   name: 'dual-stack-flannel',
   shows:
     'dual stack with flannel, without an IPv6 default route and behind four firewalls: both families answer, also after the drill and a power cut; a reset leaves no trace',
@@ -94,7 +94,7 @@ async function checkIpv6Renumbered(stage: Stage, { operator, kubectl, nodes }: M
   await checkMesh(stage, kubectl, nodes, 'at the new IPv6 address');
 }
 
-const operations: Scenario = {
+export const dualStackOperations: Scenario = {
   name: 'dual-stack-calico-operations',
   shows: `dual stack with calico keeps working through a join, an upgrade from ${previousVersion}, a restore, a new IPv6 address, and a move to other IPv4 and IPv6 networks`,
   minutes: 50,
@@ -140,8 +140,6 @@ const operations: Scenario = {
     await checkStatus(stage, moved, 'after the move');
   },
 };
-
-export const dualStackScenarios: readonly Scenario[] = [behindFirewalls, operations];
 
 /** The kernel of the lab's machine may have no SCTP sockets. */
 const needsSctp = 'pod-Service: sctp';
