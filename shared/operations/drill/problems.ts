@@ -175,6 +175,7 @@ export const drillProblems = {
       expected: 'a working probe, to measure downtime',
       remedies: [
         'Verify the cluster',
+        'Check the CPU load of this node, the masters and the load balancers: a late answer counts as a failure',
         'A node sends the probes by Perl or Python in a second SSH session, unless its sshd forwards connections: check that it has one of them',
       ],
     }),
@@ -184,6 +185,7 @@ export const drillProblems = {
       expected: '探测正常，否则测试没有意义',
       remedies: [
         '请验证集群',
+        '请检查此节点、master 和负载均衡器的 CPU 负载：响应超时也算作失败',
         '如果节点的 sshd 不转发连接，探测由第二个 SSH 会话中的 Perl 或 Python 发出：请确认节点上有其中之一',
       ],
     }),
