@@ -11,7 +11,7 @@ const observations = { record, vipHolders: ['m1'], problems: [], skipped: [], ba
 const { nodes } = buildEvidence(spec, record, { ...observations, observed: buildObservedHosts(spec, {}) });
 
 function missing(present: string, configured: string) {
-  const images = parseImageInventory(present, configured.replace(/^(?=.)/gm, '/etc/file:'));
+  const images = parseImageInventory(present, configured.replace(/(?<=^|\n)(?=.)/g, '/etc/file:'));
   const examined = nodes.slice(0, 1).map((one) => ({ ...one, inspection: { ...one.inspection, images } }));
   return imageFindings(examined, undefined).map(({ problem: { params } }) => params['image'] ?? params['what']);
 }
@@ -20,6 +20,7 @@ test.each([
   '    image: docker.io/library/nginx:1.29\n',
   '  - image: nginx:1.29 # edited\r\n',
   '    image:   "library/nginx:1.29"\n    image: nginx:1.29',
+  'spec:\r    image: nginx:1.29\r',
   "  sandbox = 'nginx:1.29'",
 ])('without the API, an image is missing unless the node has that tag: %j', (configured) => {
   expect(missing('docker.io/library/nginx:1.29\n', configured)).toEqual([]);

@@ -3,6 +3,7 @@
 import { normalizeImageName } from '../bundle/image-mentions.ts';
 import { ctr, type HostLayout, manifestPath } from '../model/host-layout.ts';
 import { hostText } from '../model/host-text.ts';
+import { parseImages } from '../model/text/edited-settings.ts';
 import { problem } from '../problems/problem.ts';
 import { coreDns, networkDaemonSet } from './add-ons.ts';
 import { critical, type Diagnosis, warning } from './diagnosis.ts';
@@ -16,18 +17,18 @@ export const presentImagesQuery = (layout: HostLayout): string[] => ctr(layout, 
 
 /** Prints the lines of containerd's configuration and the static pods' manifests that name an image, after their paths. */
 export const configuredImagesQuery = ({ node, tracked }: Pick<ExaminedNode, 'node' | 'tracked'>): string[] => [
-  ...['grep', '-H', '-E', '^[ -]*(image:|sandbox =) '],
+  ...['grep', '-H', '-E', 'image:|sandbox ='],
   tracked.files.find(({ path }) => path.endsWith('.toml'))?.path ?? '',
   ...tracked.staticPods.map((pod) => manifestPath(node.layout, pod)),
 ];
 
 /** Parses the outputs of `presentImagesQuery` and `configuredImagesQuery`. */
 export function parseImageInventory(present: string, configured: string): ImageInventory {
-  const lines = [...configured.matchAll(/^(\/[^:\n]{1,400}):[ -]*(image:|sandbox =) +["']?(\w[\w./:@-]{0,400})/gm)];
+  const lines = [...configured.matchAll(/^(\/[^:\n]{1,400}):([^\n]*)/gm)];
   return {
     present: new Set(present.split(/\s+/)),
-    pause: lines.flatMap(([, , key, image = '']) => (key === 'sandbox =' ? [image] : [])),
-    ofStaticPods: lines.flatMap(([, manifest = '', key, image = '']) => (key === 'image:' ? [{ manifest, image }] : [])),
+    pause: lines.flatMap(([, , text = '']) => /^[ \t]*sandbox = +["']?(\w[\w./:@-]{0,400})/.exec(text)?.[1] ?? []),
+    ofStaticPods: lines.flatMap(([, manifest = '', text = '']) => parseImages(text).map((image) => ({ manifest, image }))),
   };
 }
 

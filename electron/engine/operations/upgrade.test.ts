@@ -219,3 +219,21 @@ it('manual edits block an upgrade, but a static pod manifest that a repair resto
   await repair();
   expect(await upgrade('1.35.12')).toMatchObject(success);
 });
+
+it('upgrades a static pod whose manifest has the new image in a comment', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  const [host, path] = [practice.onHost('master-2'), `${layout.staticPods}/kube-scheduler.yaml`];
+  const line = 'image: registry.k8s.io/kube-scheduler:v1.35.12';
+  host.writeFile(path, `${host.readFile(path)}# ${line}\n`);
+  const request = { operation: 'upgrade', bundle: await buildBundle('1.35.12'), accepted: [] } satisfies AnyRequest;
+  expect(await collectProblemCodes(practice.operate(request, { spec }))).toEqual(['drift.edit-overwritten']);
+  expect(await practice.operate({ ...request, discardEdits: true }, { spec })).toMatchObject(success);
+  expect(host.readFile(path)?.match(/(# )?image: .*/g)).toEqual([line]);
+});
+
+it('sees no unfinished upgrade in an image that is commented out', async () => {
+  ({ practice, spec } = await savedCluster(3, 1));
+  const [host, path] = [practice.onHost('master-2'), `${layout.staticPods}/kube-scheduler.yaml`];
+  host.writeFile(path, `${host.readFile(path)}# image: registry.k8s.io/kube-scheduler:v1.33.1\n`);
+  expect(await practice.deploy({ spec })).toMatchObject({ result: success, changes: 0 });
+});

@@ -2,10 +2,11 @@
 // finds the old address by its place in the file, so applying it twice changes nothing, even if two hosts have swapped addresses.
 import type { NamedNode, Peer } from '../../spec/resolve.ts';
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
+import { replaceSetting, withoutComments } from '../../model/text/edited-settings.ts';
 
 /** Replaces every occurrence of the address that `pattern` captures; undefined if the text has none. */
 function replaceOwnAddress(text: string, pattern: RegExp, address: string): string | undefined {
-  const old = pattern.exec(text)?.[1];
+  const old = pattern.exec(withoutComments(text))?.[1];
   return old === undefined
     ? undefined
     : text.replace(/(?<![\d.])\d+(?:\.\d+){3}(?![\d.])/g, (one) => (one === old ? address : one));
@@ -13,34 +14,35 @@ function replaceOwnAddress(text: string, pattern: RegExp, address: string): stri
 
 /** The API server's manifest: its flag, its probes, and kubeadm's annotation. Without the flag it detects its address. */
 export const readdressApiServer = (manifest: string, { nodeAddress }: Peer): string =>
-  replaceOwnAddress(manifest, /^[^#\n]*--advertise-address=([\d.]+)/m, nodeAddress) ?? manifest;
+  replaceOwnAddress(manifest, /--advertise-address=([\d.]+)/, nodeAddress) ?? manifest;
 
 /** kubeadm-flags.env. */
-export const readdressKubeletFlags = (
+export function readdressKubeletFlags(
   flags: string,
   { nodeAddress, nodeAddressV6 }: Peer & Pick<NamedNode, 'nodeAddressV6'>,
-): string | undefined =>
-  replaceOwnAddress(flags, /--node-ip=([\d.]+)/, nodeAddress)?.replace(
-    /(?<=--node-ip=[\d.]+,)[\da-f:]+/i,
-    (old) => nodeAddressV6 ?? old,
-  );
+): string | undefined {
+  const withV6 = replaceSetting(flags, /(?<=--node-ip=[\d.]+,)[\da-f:]+/i, (old) => nodeAddressV6 ?? old);
+  return replaceOwnAddress(withV6, /--node-ip=([\d.]+)/, nodeAddress);
+}
 
-const etcdAddress = /(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=https:\/\/([\d.]+)/;
+const etcdAddress = /(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=["']?https:\/\/([\d.]+)/;
 
 /** The address that a member advertises to its peers. */
-export const parseEtcdAddress = (settings: string): string | undefined => etcdAddress.exec(settings)?.[1];
+export const parseEtcdAddress = (settings: string): string | undefined => etcdAddress.exec(withoutComments(settings))?.[1];
 
 /** A stacked member's manifest, or the environment file of an external member. */
-export const readdressEtcd = (settings: string, { nodeAddress }: Peer, masters: readonly Peer[]): string | undefined =>
-  replaceOwnAddress(settings, etcdAddress, nodeAddress)
-    // a member with data ignores the list, but it must stay valid
-    ?.replace(/(?<=--initial-cluster=|^ETCD_INITIAL_CLUSTER=)[^\s"']+/m, (members) =>
-      members
-        .split(',')
-        .flatMap((member) => masters.filter(({ hostname }) => member.startsWith(`${hostname}=`)))
-        .map((master) => `${master.hostname}=${etcdPeerUrl(master.nodeAddress)}`)
-        .join(','),
-    );
+export function readdressEtcd(settings: string, { nodeAddress }: Peer, masters: readonly Peer[]): string | undefined {
+  const readdressed = replaceOwnAddress(settings, etcdAddress, nodeAddress);
+  if (readdressed === undefined) return undefined;
+  // a member with data ignores the list, but it must stay valid
+  return replaceSetting(readdressed, /(?<=--initial-cluster=|^ETCD_INITIAL_CLUSTER=["']?)[^\s"']+/m, (members) =>
+    members
+      .split(',')
+      .flatMap((member) => masters.filter(({ hostname }) => member.startsWith(`${hostname}=`)))
+      .map((master) => `${master.hostname}=${etcdPeerUrl(master.nodeAddress)}`)
+      .join(','),
+  );
+}
 
 /** A CNI's manifest: the API's address, as a container's variable or in a ConfigMap. */
 export const readdressCniManifest = (manifest: string, endpoint: string): string =>
@@ -49,6 +51,3 @@ export const readdressCniManifest = (manifest: string, endpoint: string): string
 /** The kubelet's configuration, with another resolv.conf for pods if it has one of `replaceable`. */
 export const withResolvConf = (config: string, path: string, replaceable: readonly string[]): string =>
   config.replace(/(?<=^resolvConf: )\S+/m, (current) => (replaceable.includes(current) ? path : current));
-
-/** The image of a static pod. */
-export const parseImage = (manifest: string): string | undefined => /^[ -]*image: "?(\w[\w./:@-]*)/m.exec(manifest)?.[1];

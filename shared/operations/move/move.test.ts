@@ -9,7 +9,7 @@ import { nameOf } from '../../plan/resources/kind-of.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { parseAddressList } from './address-list.ts';
-import { readdressApiServer, readdressEtcd } from './kubeadm-files.ts';
+import { readdressApiServer, readdressEtcd, readdressKubeletFlags } from './kubeadm-files.ts';
 import { move } from './move.ts';
 import { applyEntries, locationOf, recordWithTargets } from './targets.ts';
 
@@ -155,5 +155,23 @@ describe('kubeadm’s files', () => {
     const expected = etcdManifest('10.0.0.12', 'm1=https://10.0.0.12:2380,m2=https://10.0.0.11:2380');
     expect(readdressEtcd(etcdManifest('10.0.0.11', oldMembers), m1, [m1, m2])).toBe(expected);
     expect(readdressEtcd(expected, m1, [m1, m2])).toBe(expected);
+  });
+
+  test('get the address in the settings that are in effect, not in those that are commented out', () => {
+    const members = 'm1=https://10.0.0.12:2380,m2=https://10.0.0.11:2380';
+    const environment = (address: string, all: string) =>
+      `ETCD_INITIAL_ADVERTISE_PEER_URLS=https://${address}:2380\nETCD_INITIAL_CLUSTER=${all}\n`;
+    const quoted = (address: string, all: string) => environment(address, all).replace(/=(.*)/g, '="$1"');
+    for (const settings of [etcdManifest, environment, quoted]) {
+      const comments = settings('10.9.0.1', 'm1=https://10.9.0.1:2380').replace(/^(?=.)/gm, '# ');
+      expect(readdressEtcd(comments + settings('10.0.0.11', oldMembers), m1, [m1, m2])).toBe(
+        comments + settings('10.0.0.12', members),
+      );
+    }
+    const flags = (addresses: string) =>
+      `#KUBELET_KUBEADM_ARGS="--node-ip=10.9.0.1,fd09::1"\nKUBELET_KUBEADM_ARGS="--node-ip=${addresses}"\n`;
+    expect(readdressKubeletFlags(flags('10.0.0.11,fd00::11'), { ...m1, nodeAddressV6: 'fd00::12' })).toBe(
+      flags('10.0.0.12,fd00::12'),
+    );
   });
 });

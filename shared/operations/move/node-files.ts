@@ -15,6 +15,7 @@ import { time } from '../../components/preparation/time/definition.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import { layout, stoppedManifestPath } from '../../model/layout.ts';
+import { parseImages } from '../../model/text/edited-settings.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -41,7 +42,6 @@ import { registryResources } from '../renew/resources.ts';
 
 import {
   parseEtcdAddress,
-  parseImage,
   readdressApiServer,
   readdressCniManifest,
   readdressEtcd,
@@ -101,7 +101,7 @@ export const readdressedEtcdSettings = ({ spec, masters }: Site, node: SiteNode,
   readdressEtcd(readFile(node, etcdSettingsPath(spec, layout), answerTo).text, node, masters) ?? '';
 
 export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>
-  parseImage(readFile(node, manifestPath(layout, 'etcd'), answerTo).text);
+  parseImages(readFile(node, manifestPath(layout, 'etcd'), answerTo).text)[0];
 
 /** Gives the files that kubeadm wrote, and etcd's settings, the new addresses. `refused` has those that are missing or damaged. */
 export function readdressFiles(

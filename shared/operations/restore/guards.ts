@@ -5,6 +5,7 @@ import { encryptedPrefix } from '../../components/hardening/strict/encryption.ts
 import type { NodeIdentity } from '../../model/identity.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import { stoppedManifestPath } from '../../model/layout.ts';
+import { hasSettingQuery } from '../../model/text/edited-settings.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
 import { encryptionConfigPath, encryptsSecrets } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -64,7 +65,7 @@ export const movedFilesQueries = ({ record, masters }: ObservedCluster): HostQue
     .filter(({ name }) => listMovingMasters(record).some((node) => node.name === name))
     .map(({ name: host, layout, nodeAddress }) => ({
       host,
-      argv: ['grep', '-q', `advertise-address=${nodeAddress}\\b`, manifestPath(layout, 'kube-apiserver')],
+      argv: hasSettingQuery(manifestPath(layout, 'kube-apiserver'), `advertise-address=${nodeAddress}`),
     }));
 
 /** Refuses masters whose files a move has not rewritten yet: the restore would stop the cluster, and they could not start. */

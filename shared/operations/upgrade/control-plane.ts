@@ -5,6 +5,7 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { resolveEndpoint } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
+import { hasSettingQuery } from '../../model/text/edited-settings.ts';
 import type { BinaryResource } from '../../plan/resources/binary.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -48,7 +49,7 @@ export const versionedKubeadmBinary = ({ bundle }: Site, node: SiteNode, version
   );
 
 /** Succeeds if a static pod's manifest has the image with this tag. */
-const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}:${tag}$`, manifestPath(layout, pod)];
+const hasImage = (pod: string, tag: string): string[] => hasSettingQuery(manifestPath(layout, pod), `/${pod}:${tag}`);
 
 /**
  * Brings the control plane to one version, master by master. That version's kubeadm writes the manifests from the spec, as it would

@@ -4,6 +4,7 @@ import type { SiteNode } from '../../cluster/site.ts';
 import { parseBaseline } from '../../health/baseline.ts';
 import { layout } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
+import { imagesQuery, parseImageTags } from '../../model/text/edited-settings.ts';
 import type { ObservedCluster } from '../operation.ts';
 import { manifestCommandUnit } from '../planner/reconfigure/kubeadm-manifests.ts';
 import type { QueryResultLookup, HostQuery, HostQueryResult } from '../queries.ts';
@@ -58,7 +59,10 @@ const baselineQuery = ['cat', layout.baseline];
 const manifestsQuery = ['sha256sum', ...controlPlanePods.map((pod) => manifestPath(layout, pod))];
 
 const etcdQuery = ({ spec }: ObservedCluster): string[] =>
-  spec.etcd.topology === 'stacked' ? ['grep', '-h', 'image:', manifestPath(layout, 'etcd')] : [`${layout.bin}/etcd`, '--version'];
+  spec.etcd.topology === 'stacked' ? imagesQuery([manifestPath(layout, 'etcd')]) : [`${layout.bin}/etcd`, '--version'];
+
+const parseEtcdVersion = (output: string): string | undefined =>
+  extractVersion(parseImageTags(output, ['etcd'])[0] ?? /^etcd Version: (\S+)/m.exec(output)?.[1] ?? '');
 
 const findReportedEtcdVersion = ({ observed }: ObservedCluster, name: string): string | undefined =>
   extractVersion(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
@@ -110,9 +114,7 @@ export function parseInstalledVersions(
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : parseControlPlaneVersions(images.output),
     isControlPlaneUnfinished: workFiles.status === 0 && controlPlanePods.some((pod) => workFiles.output.includes(pod)),
     edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],
-    etcd:
-      reportedEtcdVersion ??
-      extractVersion(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(resultOf(etcdQuery(cluster)).output)?.[1] ?? ''),
+    etcd: reportedEtcdVersion ?? parseEtcdVersion(resultOf(etcdQuery(cluster)).output),
     isEtcdUnresponsive: node.master && reportedEtcdVersion === undefined,
   };
 }

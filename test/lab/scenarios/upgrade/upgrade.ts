@@ -224,10 +224,13 @@ export const upgradeStacked: Scenario = {
       );
       return ended;
     });
+    const scheduler = `${layout.staticPods}/kube-scheduler.yaml`;
+    const newImage = `image: registry.k8s.io/kube-scheduler:v${v137}`;
+    await step('a manifest gets the new image in a comment', () => onNode(lab, 'm3', `echo '# ${newImage}' >>${scheduler}`));
     await checkReapplyIsNoOp(stage, operator);
     await step('a master loses power while it is upgraded', async () => {
       const { events } = await killAtChange(
-        (onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }),
+        (onEvent) => operator.operate(['upgrade', '-b', path, '--discard-edits', ...monitored], { onEvent }),
         'upgrade-control-plane',
         3,
       );
@@ -238,6 +241,9 @@ export const upgradeStacked: Scenario = {
       await on(lab, host);
     });
     await underLoad(stage, cluster, 'barque resume', () => expectSuccess(operator.operate(['resume']).ended));
+    await stage.check('the manifest with the comment was upgraded', async () => {
+      assert.equal((await onNode(lab, 'm3', `grep image: ${scheduler}`)).trim(), newImage);
+    });
     await stage.check('each backup states the versions that ran', async () => {
       const backups = await listBackups({ dir: operator.workspace });
       const versions = backups.map(({ kubernetes = [], etcd }) => `${kubernetes.join()} ${etcd.version.slice(0, 3)}`);

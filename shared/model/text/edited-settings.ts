@@ -1,0 +1,33 @@
+// Reads settings from a node's manifests and environment files line by line, so that a damaged file or the output of grep will do.
+// An operator may have edited them: a value may be in quotes, and an earlier one is often kept in a comment.
+
+const imageLine = /^[ -]*image:[ \t]+["']?(\w[\w./:@-]{0,400})/gm;
+
+/** Prints the lines of these manifests that `parseImages` needs. */
+export const imagesQuery = (manifests: readonly string[]): string[] => ['grep', '-h', 'image:', ...manifests];
+
+/** The images that manifests name, in order. */
+export const parseImages = (manifests: string): string[] => [...manifests.matchAll(imageLine)].map(([, image = '']) => image);
+
+/** The tags of the images with one of these names, from any registry. */
+export const parseImageTags = (manifests: string, names: readonly string[]): string[] =>
+  parseImages(manifests).flatMap((image) => {
+    const [, name = '', tag = ''] = /(?:^|\/)([\w.-]+):([\w.-]+)(?:@|$)/.exec(image) ?? [];
+    return names.includes(name) ? [tag] : [];
+  });
+
+/** Blanks the comments. All other text keeps its position. */
+export const withoutComments = (text: string): string => text.replace(/(?<!\S)#.*/g, (comment) => ' '.repeat(comment.length));
+
+/** Replaces the first match of `pattern` that is not in a comment. */
+export function replaceSetting(text: string, pattern: RegExp, change: (value: string) => string): string {
+  const match = pattern.exec(withoutComments(text));
+  return match ? text.slice(0, match.index) + change(match[0]) + text.slice(match.index + match[0].length) : text;
+}
+
+/** Succeeds if a file has a word that ends in `ending` (an image's tag, or a flag's value) outside of its comments. */
+export const hasSettingQuery = (path: string, ending: string): string[] => [
+  ...['grep', '-q', '-E'],
+  `^[^#]*${ending.replace(/[.+]/g, '[$&]')}([^0-9A-Za-z._-]|$)`,
+  path,
+];
