@@ -23,6 +23,7 @@ test.each([
   ['image: registry.k8s.io/etcd:3.6.5', true],
   ['image: "hub:5000/etcd:3.6.5" # was 3.6.4\r', true],
   [`image: a/etcd:3.6.5@sha256:${'a'.repeat(64)}`, true],
+  ['\timage: a/etcd:3.6.5', true],
   ['#image: a/etcd:3.6.5', false],
   ['image: a/etcd:3.6.4 # a/etcd:3.6.5', false],
   ['image: a/etcd:3.6.50', false],

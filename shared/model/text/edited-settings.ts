@@ -1,7 +1,7 @@
 // Reads settings from a node's manifests and environment files line by line, so that a damaged file or the output of grep will do.
 // An operator may have edited them: a value may be in quotes, and an earlier one is often kept in a comment.
 
-const imageLine = /^[ -]*image:[ \t]+["']?(\w[\w./:@-]{0,400})/gm;
+const imageLine = /^[ \t-]*image:[ \t]+["']?(\w[\w./:@-]{0,400})/gm;
 
 /** Prints the lines of these manifests that `parseImages` needs. */
 export const imagesQuery = (manifests: readonly string[]): string[] => ['grep', '-h', 'image:', ...manifests];
