@@ -129,7 +129,7 @@ export const diagnostics: Scenario = {
         'missing image',
         pods,
         ['Open Diagnostics', 'no-image'],
-        `The image ${missingImage} is not on the node`,
+        'The node cannot connect to the registry registry.invalid',
         'so there is no log',
       );
       await trace(
