@@ -25,7 +25,14 @@ export const dualStackPreflight: Scenario = {
   isCached: (lab) => hasPrograms(lab, [flannelStandIn]),
   run: async (stage) => {
     const { lab, step, check, signal } = stage;
-    const cluster = await prepareLab(stage, { masters: 1, workers: 2, ipv6: true, choose: (all) => all.slice(0, 2) });
+    const cluster = await prepareLab(stage, {
+      masters: 1,
+      workers: 2,
+      ipv6: true,
+      choose: (all) => all.slice(0, 2),
+      // with it, the kernel accepts no router advertisements
+      without: ['network-manager'],
+    });
     const operator = cluster.operator.with({ bundle: await bundleWithCni(stage, cluster.operator.bundle, 'flannel') });
     await operator.writeSpec({ ...labSpec(cluster.nodes, { as: 'root' }), network: { dualStack: true } });
     const onWorker = (command: string) => onNode(lab, 'w1', command);
