@@ -143,8 +143,8 @@ describe('the scenarios of the lab', () => {
 test('with the recorded durations, each lab run covers all feature areas in time, and every scenario eventually runs', () => {
   const results: Record<string, Result> = { ...readResults() };
   const unplayed = new Set(rotating);
-  const rounds = 21;
-  for (let round = 1; round <= rounds; round++) {
+  // each round plays the scenario that has waited longest, unless that is too long for any round
+  for (let round = 1; round <= rotating.length && unplayed.size > 0; round++) {
     const chosen = chooseRound(areas, results);
     const absent = Object.entries(areas).filter(([, behaviours]) => !behaviours.flat().some((one) => chosen.includes(one)));
     expect(absent.map(([area]) => area)).toEqual([]);
