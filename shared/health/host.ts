@@ -5,6 +5,7 @@ import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
 import { listBootSwapEntries } from '../model/swap.ts';
 import { assignmentPattern } from '../plan/resources/sysctl-conf.ts';
+import { parseKubeletFlags } from '../model/text/kubelet-extra-args.ts';
 import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { listIpv6Addresses } from '../cluster/dual-stack.ts';
@@ -206,7 +207,7 @@ function checkKernel({ spec, node: { facts }, inspection }: ExaminedNode): Diagn
 }
 
 function checkKubeletFlags({ spec, node }: ExaminedNode): Diagnosis[] {
-  const configured = new Set(node.facts.kubeletArguments?.match(/(?<=(?:^|[\s"'])--)[a-z0-9-]+/g));
+  const configured = new Map(parseKubeletFlags(node.facts.kubeletArguments ?? ''));
   const removed = removals.filter((one) => one.minor <= minor(spec)).flatMap(({ flags }) => flags.kubelet);
   const flags = removed.filter((flag) => configured.has(flag)).map((flag) => `--${flag}`);
   return when(flags.length > 0, () => warning('reboot', problem('health.kubelet-flags', { flags }), { blocksRestart: true }));

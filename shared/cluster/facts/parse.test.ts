@@ -34,6 +34,12 @@ it.each([
   expect(facts({ 'time-services': units }).timeService).toBe(expected);
 });
 
+it('has all of KUBELET_EXTRA_ARGS, also if it is long or continues in the next line', () => {
+  const labels = `--node-labels=${'a=b,'.repeat(100)}c=d`;
+  const file = ` KUBELET_EXTRA_ARGS="${labels} \\\n\t--fail-swap-on=false"\r\n`;
+  expect(facts({ 'kubelet-arguments': file }).kubeletArguments).toBe(`${labels} --fail-swap-on=false`);
+});
+
 describe('the host’s clock', () => {
   it('is parsed with or without nanoseconds', () => {
     expect(parseClockMs('1795358624123456789\n')).toBe(1_795_358_624_123);

@@ -1,5 +1,6 @@
 import { firewalls } from '../../components/firewall/resources.ts';
 import type { HostFacts } from '../../model/facts.ts';
+import { parseExtraArgs } from '../../model/text/kubelet-extra-args.ts';
 import { parseAddressProbes, parseNics, parseDefaultRoute, parseListeners, routedNetworks } from './network.ts';
 import { parseIpv6Facts } from './ipv6.ts';
 import { parseNewHostFacts } from './new-host.ts';
@@ -32,7 +33,7 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
   const defaultRoute = parseDefaultRoute(sections);
   const machine = oneLine(sections.get('machine'));
   const cgroup = detectCgroupVersion(sections);
-  const kubeletArguments = oneLine(parseAssignments(sections, 'kubelet-arguments').get('KUBELET_EXTRA_ARGS'));
+  const kubeletArguments = parseExtraArgs(sections.get('kubelet-arguments') ?? '')?.slice(0, 4096) ?? '';
   return {
     hostname: oneLine(sections.get('hostname')),
     ...(sections.has('transient-name') && { transientName: true as const }),

@@ -1,12 +1,13 @@
 import { z } from 'zod';
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import { tryParseJson } from '../../model/text/json.ts';
+import { findExtraArgs, kubeletEnvironmentFiles, parseKubeletFlags } from '../../model/text/kubelet-extra-args.ts';
 import { layout } from '../../model/layout.ts';
 import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { ObservedCluster, PlannedOperation } from '../operation.ts';
 import type { InstalledVersions } from './installed.ts';
-import { type Entry, removedKubeletFlags } from './removed-settings.ts';
+import { removedKubeletFlags } from './removed-settings.ts';
 import type { QueryResultLookup, HostQuery } from '../queries.ts';
 
 // What the user must do by hand before an upgrade: Kubernetes' urgent upgrade notes, and kubelet flags set outside the spec.
@@ -32,15 +33,12 @@ const objectsQuery = ({ first: respondingMaster }: ObservedCluster, api: string,
 });
 const nonEmptyList = z.object({ items: z.array(z.unknown()).min(1) });
 
-/** In the order in which the kubelet's unit reads them. */
-const environmentFiles = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
-
 /** The read-only commands whose results `requiredActions` needs. */
 export const requiredActionQueries = (cluster: ObservedCluster): HostQuery[] => [
   ...alphaApis
     .filter(({ minor }) => crossesMinor(cluster, minor))
     .flatMap(({ api, resources }) => resources.map((resource) => objectsQuery(cluster, api, resource))),
-  ...cluster.nodes.flatMap(({ name: host }) => environmentFiles.map((path) => ({ host, argv: ['cat', path] }))),
+  ...cluster.nodes.flatMap(({ name: host }) => kubeletEnvironmentFiles.map((path) => ({ host, argv: ['cat', path] }))),
 ];
 
 /** Finds what blocks the upgrade (`refused`), and what deserves a warning. */
@@ -79,28 +77,9 @@ function removedExtraArgs(
   { node, kubelet = spec.kubernetes.version }: InstalledVersions,
   queryResult: QueryResultLookup,
 ): Problem[] {
-  const assigned = environmentFiles.map((path) => ({
-    path,
-    flags: parseExtraArgs(queryResult({ host: node.name, argv: ['cat', path] }).output),
-  }));
-  const { path = '', flags = [] } = assigned.findLast((file) => file.flags !== undefined) ?? {};
+  const { path = '', args = '' } = findExtraArgs((file) => queryResult({ host: node.name, argv: ['cat', file] }).output) ?? {};
+  const flags = parseKubeletFlags(args);
   return removedKubeletFlags(flags, minorOf(kubelet), minorOf(bundle?.kubernetes ?? '')).map(({ kind, name, minor }) =>
     problem('upgrade.kubelet-extra-args', { kind, name, path, version: `1.${minor}` }, { host: node.name }),
   );
-}
-
-/** The flags in the last assignment of KUBELET_EXTRA_ARGS in an EnvironmentFile of systemd; undefined if it has none. */
-function parseExtraArgs(text: string): Entry[] | undefined {
-  // quotes and backslashes continue a value in the next line
-  const assignments = text
-    .slice(0, 65_536)
-    .matchAll(/^[ \t]*KUBELET_EXTRA_ARGS[ \t]*=[ \t]*((?:"[^"]*"|'[^']*')?(?:\\\r?\n|[^\n])*)/gm);
-  const words = [...assignments]
-    .at(-1)?.[1]
-    ?.replace(/\\\r?\n|["'\\]/g, '')
-    .split(/\s+/);
-  return words?.flatMap((word, index): Entry[] => {
-    const [, name, value = words[index + 1] ?? ''] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
-    return name === undefined ? [] : [[name, value]];
-  });
 }

@@ -52,7 +52,7 @@ verb_facts() {
   heading addresses && ip -o -4 addr show 2>/dev/null
   heading firewalls && systemctl show -p Id -p ActiveState firewalld.service ufw.service nftables.service iptables.service netfilter-persistent.service 2>/dev/null
   heading resolver && print_resolver
-  heading kubelet-arguments && cat /etc/sysconfig/kubelet /etc/default/kubelet 2>/dev/null
+  heading kubelet-arguments && { cat /etc/sysconfig/kubelet; echo; cat /etc/default/kubelet; } 2>/dev/null
   heading no-file-types && list_xfs_without_ftype
   heading cni && ls /etc/cni/net.d 2>/dev/null
   heading sysctl-files && ls /etc/sysctl.d 2>/dev/null

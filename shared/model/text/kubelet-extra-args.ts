@@ -1,0 +1,35 @@
+// KUBELET_EXTRA_ARGS: the site's own kubelet flags. They override kubeadm's, and Barque never writes them.
+
+/** In the order in which the kubelet's unit reads them. */
+export const kubeletEnvironmentFiles: readonly string[] = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
+
+/** The last assignment in an EnvironmentFile of systemd, on one line and without quotes; undefined if it has none. */
+export function parseExtraArgs(text: string): string | undefined {
+  // quotes and backslashes continue a value in the next line
+  const assignments = text
+    .slice(0, 65_536)
+    .replace(/\r\n?/g, '\n')
+    .matchAll(/^[ \t]*KUBELET_EXTRA_ARGS[ \t]*=[ \t]*((?:"[^"]*"|'[^']*')?(?:\\\n|[^\n])*)/gm);
+  return [...assignments]
+    .at(-1)?.[1]
+    ?.replace(/\\\n|["'\\]/g, '')
+    .replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
+    .trim();
+}
+
+/** The arguments that are in effect, and the file that assigns them. */
+export function findExtraArgs(read: (path: string) => string): { readonly path: string; readonly args: string } | undefined {
+  return kubeletEnvironmentFiles
+    .flatMap((path) => {
+      const args = parseExtraArgs(read(path));
+      return args === undefined ? [] : [{ path, args }];
+    })
+    .at(-1);
+}
+
+/** Splits arguments into flags. As for the kubelet, `_` in a name means `-`, and a value may be the next word. */
+export const parseKubeletFlags = (args: string): (readonly [name: string, value: string])[] =>
+  args.split(' ').flatMap((word, index, words) => {
+    const [, name, value = words[index + 1] ?? ''] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
+    return name === undefined ? [] : [[name.replaceAll('_', '-'), value] as const];
+  });
