@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { hasSettingQuery, parseImages, parseImageTags, replaceSetting } from './edited-settings.ts';
+import { hasSettingQuery, parseImages, parseImageTags, replaceSettings } from './edited-settings.ts';
 
 const image = fc.constantFrom('etcd', 'registry.k8s.io/etcd:3.6.5-0', `hub:5000/a/etcd:3.7.0@sha256:${'a'.repeat(64)}`);
 const comment = image.map((name) => `# image: ${name}`);
@@ -40,5 +40,5 @@ test.each([
   ['url=x#y a=1', 'url=x#y a=$&'],
   ['# a=1', '# a=1'],
 ])('replaces only the value that is in effect: %j', (text, expected) => {
-  expect(replaceSetting(text, /(?<=a=)\d/, () => '$&')).toBe(expected);
+  expect(replaceSettings(text, /(?<=a=)\d/g, () => '$&')).toBe(expected);
 });

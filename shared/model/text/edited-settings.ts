@@ -17,13 +17,17 @@ export const parseImageTags = (manifests: string, names: readonly string[]): str
   });
 
 /** Blanks the comments. All other text keeps its position. */
-export const withoutComments = (text: string): string => text.replace(/(?<!\S)#.*/g, (comment) => ' '.repeat(comment.length));
+const withoutComments = (text: string): string => text.replace(/(?<!\S)#.*/g, (comment) => ' '.repeat(comment.length));
 
-/** Replaces the first match of `pattern` that is not in a comment. */
-export function replaceSetting(text: string, pattern: RegExp, change: (value: string) => string): string {
-  const match = pattern.exec(withoutComments(text));
-  return match ? text.slice(0, match.index) + change(match[0]) + text.slice(match.index + match[0].length) : text;
-}
+/** The matches of a global pattern outside of comments. Of a repeated setting, the last is in effect. */
+export const findSettings = (text: string, pattern: RegExp): string[] => withoutComments(text).match(pattern) ?? [];
+
+/** Replaces the matches of a global pattern outside of comments. */
+export const replaceSettings = (text: string, pattern: RegExp, change: (value: string) => string): string =>
+  [...withoutComments(text).matchAll(pattern)].reduceRight(
+    (changed, { 0: value, index }) => changed.slice(0, index) + change(value) + changed.slice(index + value.length),
+    text,
+  );
 
 /** Succeeds if a file has a word that ends in `ending` (an image's tag, or a flag's value) outside of its comments. */
 export const hasSettingQuery = (path: string, ending: string): string[] => [

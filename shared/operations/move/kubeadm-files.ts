@@ -2,11 +2,11 @@
 // finds the old address by its place in the file, so applying it twice changes nothing, even if two hosts have swapped addresses.
 import type { NamedNode, Peer } from '../../spec/resolve.ts';
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
-import { replaceSetting, withoutComments } from '../../model/text/edited-settings.ts';
+import { findSettings, replaceSettings } from '../../model/text/edited-settings.ts';
 
-/** Replaces every occurrence of the address that `pattern` captures; undefined if the text has none. */
+/** Replaces every occurrence of the address that `pattern` finds; undefined if the text has none. */
 function replaceOwnAddress(text: string, pattern: RegExp, address: string): string | undefined {
-  const old = pattern.exec(withoutComments(text))?.[1];
+  const old = findSettings(text, pattern).at(-1);
   return old === undefined
     ? undefined
     : text.replace(/(?<![\d.])\d+(?:\.\d+){3}(?![\d.])/g, (one) => (one === old ? address : one));
@@ -14,28 +14,41 @@ function replaceOwnAddress(text: string, pattern: RegExp, address: string): stri
 
 /** The API server's manifest: its flag, its probes, and kubeadm's annotation. Without the flag it detects its address. */
 export const readdressApiServer = (manifest: string, { nodeAddress }: Peer): string =>
-  replaceOwnAddress(manifest, /--advertise-address=([\d.]+)/, nodeAddress) ?? manifest;
+  replaceOwnAddress(manifest, /(?<=--advertise-address=)[\d.]+/g, nodeAddress) ?? manifest;
 
 /** kubeadm-flags.env. */
 export function readdressKubeletFlags(
   flags: string,
   { nodeAddress, nodeAddressV6 }: Peer & Pick<NamedNode, 'nodeAddressV6'>,
 ): string | undefined {
-  const withV6 = replaceSetting(flags, /(?<=--node-ip=[\d.]+,)[\da-f:]+/i, (old) => nodeAddressV6 ?? old);
-  return replaceOwnAddress(withV6, /--node-ip=([\d.]+)/, nodeAddress);
+  const withV6 = replaceSettings(flags, /(?<=--node-ip=[\d.]+,)[\da-f:]+/gi, (old) => nodeAddressV6 ?? old);
+  return replaceOwnAddress(withV6, /(?<=--node-ip=)[\d.]+/g, nodeAddress);
 }
 
-const etcdAddress = /(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=["']?https:\/\/([\d.]+)/;
+/** The node's IPv4 address in kubeadm-flags.env, and then its IPv6 address if it has one. */
+export const parseNodeIps = (flags: string): string[] =>
+  findSettings(flags, /(?<=--node-ip=)[\da-f.:,]+/gi)
+    .at(-1)
+    ?.split(',') ?? [];
+
+/** The addresses that flags, or the kubelet's configuration, tell a component to listen on or to register. */
+export const parseBoundAddresses = (settings: string): string[] =>
+  findSettings(
+    settings,
+    /\b(?<=(?:--(?:node[-_]ip|(?:healthz[-_])?(?:bind[-_])?address)[= ]|^(?:address|healthzBindAddress):[ \t]+)["']?)[\da-f.:,]+/gim,
+  ).flatMap((value) => value.split(','));
+
+const etcdAddress = /(?<=(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=["']?https:\/\/)[\d.]+/g;
 
 /** The address that a member advertises to its peers. */
-export const parseEtcdAddress = (settings: string): string | undefined => etcdAddress.exec(withoutComments(settings))?.[1];
+export const parseEtcdAddress = (settings: string): string | undefined => findSettings(settings, etcdAddress).at(-1);
 
 /** A stacked member's manifest, or the environment file of an external member. */
 export function readdressEtcd(settings: string, { nodeAddress }: Peer, masters: readonly Peer[]): string | undefined {
   const readdressed = replaceOwnAddress(settings, etcdAddress, nodeAddress);
   if (readdressed === undefined) return undefined;
   // a member with data ignores the list, but it must stay valid
-  return replaceSetting(readdressed, /(?<=--initial-cluster=|^ETCD_INITIAL_CLUSTER=["']?)[^\s"']+/m, (members) =>
+  return replaceSettings(readdressed, /(?<=--initial-cluster=|^ETCD_INITIAL_CLUSTER=["']?)[^\s"']+/gm, (members) =>
     members
       .split(',')
       .flatMap((member) => masters.filter(({ hostname }) => member.startsWith(`${hostname}=`)))
@@ -46,8 +59,10 @@ export function readdressEtcd(settings: string, { nodeAddress }: Peer, masters: 
 
 /** A CNI's manifest: the API's address, as a container's variable or in a ConfigMap. */
 export const readdressCniManifest = (manifest: string, endpoint: string): string =>
-  manifest.replace(/(?<=name: KUBERNETES_SERVICE_HOST\s+value: |KUBERNETES_SERVICE_HOST: )\S+/g, endpoint);
+  replaceSettings(manifest, /\b(?<=KUBERNETES_SERVICE_HOST["']?(?:\s+value)?:[ \t]+["']?)[\w.-]+/g, () => endpoint);
 
 /** The kubelet's configuration, with another resolv.conf for pods if it has one of `replaceable`. */
 export const withResolvConf = (config: string, path: string, replaceable: readonly string[]): string =>
-  config.replace(/(?<=^resolvConf: )\S+/m, (current) => (replaceable.includes(current) ? path : current));
+  replaceSettings(config, /(?=\/)(?<=^resolvConf:[ \t]+["']?)[^\s"']+/gm, (current) =>
+    replaceable.includes(current) ? path : current,
+  );

@@ -4,12 +4,18 @@ import { buildAllFacts, buildTestBundle, buildTestSpec, clusterUid, type Fixture
 import { assembleSite } from '../../cluster/site.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import type { HostFacts } from '../../model/facts.ts';
-import { layout } from '../../model/layout.ts';
+import { layout, stoppedManifestPath } from '../../model/layout.ts';
 import { nameOf } from '../../plan/resources/kind-of.ts';
 import { buildPlan } from '../planner/plan.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { parseAddressList } from './address-list.ts';
-import { readdressApiServer, readdressEtcd, readdressKubeletFlags } from './kubeadm-files.ts';
+import {
+  readdressApiServer,
+  readdressCniManifest,
+  readdressEtcd,
+  readdressKubeletFlags,
+  withResolvConf,
+} from './kubeadm-files.ts';
 import { move } from './move.ts';
 import { applyEntries, locationOf, recordWithTargets } from './targets.ts';
 
@@ -141,6 +147,36 @@ describe('the plan of a move', () => {
   });
 });
 
+describe('a setting that was made by hand', () => {
+  const [extraArgs, scheduler] = ['/etc/default/kubelet', `${layout.staticPods}/kube-scheduler.yaml`];
+  const refusals = (path: string, output: string, list = newSite) =>
+    planMove({ list, respond: ({ host, argv }) => (host === 'm1' && argv[1] === path ? { status: 0, output } : undefined) })
+      .planned.refused;
+
+  test.each([
+    [extraArgs, 'KUBELET_EXTRA_ARGS=--node-ip=10.0.0.11,fd00::11'],
+    ['/etc/sysconfig/kubelet', 'KUBELET_EXTRA_ARGS="--v=2 \\\n --node_ip 10.0.0.11"\r\n'],
+    [layout.kubeletConfig, 'healthzBindAddress: "10.0.0.11"\n'],
+    [scheduler, '    - --bind-address=10.0.0.11\n'],
+    [stoppedManifestPath('kube-controller-manager'), '    - --bind-address=10.0.0.11\n'],
+  ])('is refused if it binds to the old address: %s', (path, text) => {
+    expect(refusals(path, text)).toMatchObject([
+      { code: 'move.bound-address', host: 'm1', params: { path, from: '10.0.0.11', to: '10.2.0.11' } },
+    ]);
+    expect(refusals(path, text.replace('10.0.0.11', '10.2.0.11'))).toEqual([]);
+    expect(refusals(path, text, 'vip 10.0.0.6')).toEqual([]);
+  });
+
+  test.each([
+    [extraArgs, 'KUBELET_EXTRA_ARGS=--node-ip=10.0.0.11\nKUBELET_EXTRA_ARGS=--node-labels=address=10.0.0.11'],
+    [extraArgs, 'KUBELET_EXTRA_ARGS=--address=10.0.0.110'],
+    [scheduler, '    - --bind-address=0.0.0.0 # --bind-address=10.0.0.11\n'],
+    [scheduler, '    - name: NO_PROXY\n      value: 10.0.0.11\n'],
+  ])('is accepted if it does not: %s with %j', (path, text) => {
+    expect(refusals(path, text)).toEqual([]);
+  });
+});
+
 describe('kubeadm’s files', () => {
   const [m1, m2] = [
     { hostname: 'm1', nodeAddress: '10.0.0.12' },
@@ -149,6 +185,20 @@ describe('kubeadm’s files', () => {
 
   test('keep manual edits, and addresses that only begin like the old one', () => {
     expect(readdressApiServer(apiServerManifest('10.0.0.11'), m1)).toBe(apiServerManifest('10.0.0.12'));
+  });
+
+  test('get the address in the last of two flags, which the program uses', () => {
+    const flags = (address: string) => `KUBELET_KUBEADM_ARGS="--node-ip=10.9.0.1 --node-ip=${address}"\n`;
+    expect(readdressKubeletFlags(flags('10.0.0.11'), m1)).toBe(flags('10.0.0.12'));
+  });
+
+  test.each([' %', '  "%" # note', " '%'\r"])('get a value that is written as %j', (style) => {
+    const line = (key: string, value: string) => `# ${key}: old\n${key}:${style.replace('%', value)}\n`;
+    expect(withResolvConf(line('resolvConf', '/a'), '/b', ['/a'])).toBe(line('resolvConf', '/b'));
+    expect(withResolvConf(line('resolvConf', '/own'), '/b', ['/a'])).toBe(line('resolvConf', '/own'));
+    const cni = (address: string) =>
+      `${line('KUBERNETES_SERVICE_HOST', address)}name: KUBERNETES_SERVICE_HOST\n${line('value', address)}`;
+    expect(readdressCniManifest(cni('10.0.0.5'), 'api.example.com')).toBe(cni('api.example.com'));
   });
 
   test('get swapped addresses once, however often they are changed', () => {

@@ -1,6 +1,7 @@
 // The files of a node that hold an address. Barque's own come from the planners of a deployment.
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import { kubeletClientCertPath } from '../../cluster/certificates/leaves.ts';
+import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import {
   endpointChoices,
@@ -16,11 +17,13 @@ import { etcdSettingsPath } from '../../health/tracked.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import { layout, stoppedManifestPath } from '../../model/layout.ts';
 import { parseImages } from '../../model/text/edited-settings.ts';
+import { findExtraArgs, kubeletEnvironmentFiles } from '../../model/text/kubelet-extra-args.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import * as core from '../../plan/steps/core.ts';
 import { problem, type Problem } from '../../problems/problem.ts';
+import { nodeIps } from '../../spec/dual-stack.ts';
 import { autoRenewal } from '../../templates/auto-renewal.ts';
 import { buildKubeletPatch, kubeadmInit, kubeadmJoin } from '../../templates/kubeadm.ts';
 import { kubeletKubeconfig } from '../../templates/kubelet.ts';
@@ -41,7 +44,9 @@ import type { QueryResultLookup, HostQuery } from '../queries.ts';
 import { registryResources } from '../renew/resources.ts';
 
 import {
+  parseBoundAddresses,
   parseEtcdAddress,
+  parseNodeIps,
   readdressApiServer,
   readdressCniManifest,
   readdressEtcd,
@@ -73,10 +78,18 @@ export const listEditedInPlace = (spec: Site['spec'], { master }: SiteNode): str
   ...(master ? [manifestPath(layout, 'kube-apiserver'), etcdSettingsPath(spec, layout)] : []),
 ];
 
+const staticPods = [...controlPlanePods, 'etcd'];
+
+/** kubeadm writes no node address into these manifests. */
+const controllerManifests = ({ master }: SiteNode): string[] =>
+  master ? ['kube-controller-manager', 'kube-scheduler'].map((pod) => manifestPath(layout, pod)) : [];
+
 export const nodeFileQueries = ({ spec }: Pick<Site, 'spec'>, node: SiteNode): HostQuery[] => [
   ...[
     ...listEditedInPlace(spec, node),
-    ...(node.master ? ['kube-apiserver', 'etcd'].map(stoppedManifestPath) : []),
+    ...kubeletEnvironmentFiles,
+    ...controllerManifests(node),
+    ...(node.master ? staticPods.map(stoppedManifestPath) : []),
     ...(node.master ? [...cniManifestPaths(spec), ...endpointManifestPaths(spec)] : []),
   ].map((path) => readQuery(node, path)),
   ...mirroredQueries(spec, node),
@@ -84,7 +97,7 @@ export const nodeFileQueries = ({ spec }: Pick<Site, 'spec'>, node: SiteNode): H
 
 /** Reads a file of `nodeFileQueries`. A static pod's manifest may have been moved, to stop the pod. */
 function readFile(node: SiteNode, wanted: string, answerTo: QueryResultLookup): { readonly path: string; readonly text: string } {
-  const pod = ['kube-apiserver', 'etcd'].find((name) => manifestPath(layout, name) === wanted);
+  const pod = staticPods.find((name) => manifestPath(layout, name) === wanted);
   const paths = [wanted, ...(pod === undefined ? [] : [stoppedManifestPath(pod)])];
   const path = paths.find((one) => answerTo(readQuery(node, one)).status === 0);
   return path === undefined ? { path: wanted, text: '' } : { path, text: answerTo(readQuery(node, path)).output };
@@ -103,14 +116,31 @@ export const readdressedEtcdSettings = ({ spec, masters }: Site, node: SiteNode,
 export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>
   parseImages(readFile(node, manifestPath(layout, 'etcd'), answerTo).text)[0];
 
-/** Gives the files that kubeadm wrote, and etcd's settings, the new addresses. `refused` has those that are missing or damaged. */
+/** Refuses the site's own settings that bind a component to an address which the node gives up. */
+function checkBoundAddresses(node: SiteNode, answerTo: QueryResultLookup): Problem[] {
+  const read = (path: string) => readFile(node, path, answerTo);
+  const extra = findExtraArgs((path) => read(path).text);
+  const files = [
+    ...[layout.kubeletConfig, ...controllerManifests(node)].map(read),
+    ...(extra ? [{ path: extra.path, text: extra.args }] : []),
+  ];
+  const oldAddresses = parseNodeIps(read(layout.kubeletFlags).text);
+  return nodeIps(node).flatMap((to, family) => {
+    const from = oldAddresses[family] ?? to;
+    return files
+      .filter(({ text }) => from !== to && parseBoundAddresses(text).includes(from))
+      .map(({ path }) => problem('move.bound-address', { path, from, to }, { host: node.name }));
+  });
+}
+
+/** Gives the files that kubeadm wrote, and etcd's settings, the new addresses. `refused` has those that need the operator. */
 export function readdressFiles(
   site: Site,
   node: SiteNode,
   answerTo: QueryResultLookup,
 ): { files: FileResource[]; refused: Problem[] } {
   const { spec, masters } = site;
-  const [files, refused]: [FileResource[], Problem[]] = [[], []];
+  const [files, refused]: [FileResource[], Problem[]] = [[], checkBoundAddresses(node, answerTo)];
   const edit = (wanted: string, mode: number, change: (text: string) => string | undefined) => {
     const { path, text } = readFile(node, wanted, answerTo);
     const content = text === '' ? undefined : change(text);

@@ -402,6 +402,21 @@ export const moveProblems = {
       remedies: ['用同一主机上 /var/lib/barque/baseline.json 中的副本恢复该文件'],
     }),
   }),
+  'move.bound-address': kind<{ path: string; from: string; to: string }>({
+    retry: false,
+    en: (p) => ({
+      what: 'A custom setting binds a component to the node’s old address',
+      found: `${p.from} in ${p.path}`,
+      expected: `the new address, ${p.to}`,
+      remedies: [`Replace ${p.from} with ${p.to} in that file, and run the move again`],
+    }),
+    zh: (p) => ({
+      what: '自定义配置将组件绑定到了节点的原有 IP',
+      found: `${p.path} 中有 ${p.from}`,
+      expected: `新 IP ${p.to}`,
+      remedies: [`将该文件中的 ${p.from} 替换为 ${p.to}，然后重新执行此操作`],
+    }),
+  }),
   'move.unfinished': kind<{ addresses: readonly string[] }>({
     retry: false,
     en: (p) => ({
@@ -632,6 +647,7 @@ export const moveSamples: SamplesOf<typeof moveProblems> = {
   'move.skipped': [{}],
   'move.not-joined': [{}],
   'move.file-unreadable': [{ path: '/var/lib/kubelet/kubeadm-flags.env' }],
+  'move.bound-address': [{ path: '/etc/default/kubelet', from: '10.77.0.11', to: '10.78.0.11' }],
   'move.unfinished': [{ addresses: ['10.78.0.11', '10.78.0.12', '10.78.0.13'] }],
   'move.begun-elsewhere': [{ by: 'ops@laptop' }],
   'move.no-majority': [

@@ -141,6 +141,9 @@ async function moveInUse(stage: Stage, deployed: Cluster): Promise<void> {
 async function moveSwapped(stage: Stage, deployed: Cluster): Promise<void> {
   const { lab, step, check, say, signal } = stage;
   const { operator } = deployed;
+  const extraArgs = '/etc/default/kubelet';
+  const address = deployed.nodes.find(({ name }) => name === 'm1')?.addresses[0] ?? '';
+  await onNode(lab, 'm1', `echo KUBELET_EXTRA_ARGS=--node-ip=${address} >${extraArgs}`);
   const inUse = await startClusterUse(stage, deployed);
   const acknowledged = () => inUse.writer.writes.filter(({ ok }) => ok).length;
   const nodes = await step('the power is cut under writes, and m1 and m2 boot with each other’s address', async () => {
@@ -154,6 +157,15 @@ async function moveSwapped(stage: Stage, deployed: Cluster): Promise<void> {
   });
   const list = join(operator.directory, 'addresses.txt');
   await writeFile(list, `\ufeffaddress\r\n${nodes.map(({ addresses }) => addresses[0]).join('\r\n')}\r\n`);
+  await step('the old address in KUBELET_EXTRA_ARGS is refused, and replaced as advised', async () => {
+    const { problems } = await operator.operate(['move', list]).ended;
+    assert.deepEqual(
+      problems.map(({ code, host }) => `${host ?? ''} ${code}`),
+      ['m1 move.bound-address'],
+    );
+    const { path, from, to } = z.record(z.enum(['path', 'from', 'to']), z.string()).parse(problems[0]?.params);
+    await onNode(lab, 'm1', `sed -i s/${from}/${to}/ ${path}`);
+  });
   await runMove(stage, cluster, ['move', list]);
   await check('no acknowledged write is lost', async () => {
     const lost = await lostWrites(inUse, inUse.masters);

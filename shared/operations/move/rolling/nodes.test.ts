@@ -4,6 +4,7 @@ import { buildAllFacts, buildTestBundle, buildTestSpec, clusterUid } from '../..
 import { assembleSite } from '../../../cluster/site.ts';
 import { firewallPaths } from '../../../components/firewall/resources.ts';
 import type { HostFacts } from '../../../model/facts.ts';
+import { layout } from '../../../model/layout.ts';
 import type { HostView } from '../../../model/observed.ts';
 import { buildPlan } from '../../planner/plan.ts';
 import { planWith } from '../../queries.fixture.ts';
@@ -40,7 +41,8 @@ function planMove(name: string, hasOldAddress: boolean, views: Readonly<Record<s
   const cluster = { ...site, bundle: undefined, record, state: { kind: 'standing' as const }, observed, backups: [] };
   const request = { operation: 'move-nodes', ordered: '20260131-103005', hosts } as const;
   const planned = planWith(moveNodes, cluster, request, ({ argv }) => {
-    const files = '--node-ip=10.9.9.9 ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.9.9.9 /run/barque/keepalived';
+    if (argv.includes(layout.kubeletFlags)) return { status: 0, output: '--node-ip=10.9.9.9' };
+    const files = 'ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.9.9.9 /run/barque/keepalived';
     return { status: 0, output: argv[0] === 'cat' ? files : '{"kind":"List","items":[]}' };
   });
   const { steps } = planned.refused.length > 0 ? { steps: [] } : buildPlan(planned.site, planned.steps);
