@@ -6,6 +6,7 @@ import { statusLine } from '../../../electron/cli/status-json.ts';
 import { inLab, labSpec, onNode } from '../lab.ts';
 import { program } from './barque.ts';
 import { changedSteps, prepareLab, expectSuccess } from './deploy.ts';
+import { findVipHolder } from './endpoints/masters.ts';
 import { etcdctl, readEtcdStatus } from './etcd.ts';
 import { type Kubectl, kubectlOutside } from './kubectl.ts';
 import type { Operator } from './operator.ts';
@@ -72,10 +73,11 @@ export const etcdFull: Scenario = {
     await check('status reports no warning', () => assertHealthy(stage, operator, 64));
 
     const leader = (await readEtcdStatus(lab, 'm1', 'external')).members.find(({ leads }) => leads)?.name;
+    const last = [...new Set([leader ?? '', await findVipHolder(stage, cluster)])];
     const secondDefrag = await whileWriting(stage, cluster, 'barque etcd defrag of a healthy cluster', defrag);
-    await check('every member was defragmented, the leader last', () => {
+    await check('every member was defragmented, the leader and the VIP’s holder last', () => {
       const defragSteps = changedSteps(secondDefrag).filter((id) => id.startsWith('defragment/'));
-      assert.deepEqual([defragSteps.length, defragSteps.at(-1)], [3, `defragment/${leader ?? ''}`]);
+      assert.deepEqual([defragSteps.length, defragSteps.slice(-last.length)], [3, last.map((name) => `defragment/${name}`)]);
       return Promise.resolve();
     });
 
