@@ -2,6 +2,7 @@
 // finds the old address by its place in the file, so applying it twice changes nothing, even if two hosts have swapped addresses.
 import type { NamedNode, Peer } from '../../spec/resolve.ts';
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
+import { canonicalIpv6 } from '../../model/ipv6.ts';
 import { findSettings, replaceSettings } from '../../model/text/edited-settings.ts';
 
 /** Replaces every occurrence of the address that `pattern` finds; undefined if the text has none. */
@@ -29,14 +30,15 @@ export function readdressKubeletFlags(
 export const parseNodeIps = (flags: string): string[] =>
   findSettings(flags, /(?<=--node-ip=)[\da-f.:,]+/gi)
     .at(-1)
-    ?.split(',') ?? [];
+    ?.split(',')
+    .map(canonicalIpv6) ?? [];
 
 /** The addresses that flags, or the kubelet's configuration, tell a component to listen on or to register. */
 export const parseBoundAddresses = (settings: string): string[] =>
   findSettings(
     settings,
     /\b(?<=(?:--(?:node[-_]ip|(?:healthz[-_])?(?:bind[-_])?address)[= ]|^(?:address|healthzBindAddress):[ \t]+)["']?)[\da-f.:,]+/gim,
-  ).flatMap((value) => value.split(','));
+  ).flatMap((value) => value.split(',').map(canonicalIpv6));
 
 const etcdAddress = /(?<=(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=["']?https:\/\/)[\d.]+/g;
 

@@ -10,6 +10,8 @@ import { buildPlan } from '../planner/plan.ts';
 import { planWith, type Respond } from '../queries.fixture.ts';
 import { parseAddressList } from './address-list.ts';
 import {
+  parseBoundAddresses,
+  parseNodeIps,
   readdressApiServer,
   readdressCniManifest,
   readdressEtcd,
@@ -165,6 +167,11 @@ describe('a setting that was made by hand', () => {
     ]);
     expect(refusals(path, text.replace('10.0.0.11', '10.2.0.11'))).toEqual([]);
     expect(refusals(path, text, 'vip 10.0.0.6')).toEqual([]);
+  });
+
+  test('has its IPv6 address recognized in any spelling', () => {
+    expect(parseNodeIps('--node-ip=10.0.0.11,FD00:0::11')).toEqual(['10.0.0.11', 'fd00::11']);
+    expect(parseBoundAddresses('address: "fd00::0011"\n- --bind-address=FD00::12')).toEqual(['fd00::11', 'fd00::12']);
   });
 
   test.each([
