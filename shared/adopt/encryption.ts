@@ -1,7 +1,7 @@
 // Whether the API servers can decrypt a backup. A key's name does not identify it: an installer may give every key the same.
 import { z } from 'zod';
 import { type Problem, problem } from '../problems/problem.ts';
-import { tryParseYaml } from './probe.ts';
+import { parseFirstDocument } from '../model/text/yaml-documents.ts';
 
 /** A master's configuration for encryption at rest. */
 export interface EncryptionConfig {
@@ -23,7 +23,7 @@ const configuration = z.object({
 
 /** The keys of an EncryptionConfiguration. A KMS plugin has only a name. */
 export function parseEncryptionKeys(text: string, fingerprint: (secret: string) => string): string[] {
-  const providers = (configuration.safeParse(tryParseYaml(text)).data?.resources ?? []).flatMap((one) => one.providers);
+  const providers = (configuration.safeParse(parseFirstDocument(text)).data?.resources ?? []).flatMap((one) => one.providers);
   const keys = providers
     .flatMap((one) => Object.entries(one))
     .flatMap(([kind, settings]) =>

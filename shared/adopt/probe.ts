@@ -1,7 +1,7 @@
-import { load } from 'js-yaml';
 import { z } from 'zod';
 import type { Answer } from '../cluster/health-report.ts';
 import { address } from '../model/scalars.ts';
+import { parseFirstDocument } from '../model/text/yaml-documents.ts';
 import { listBootSwapEntries, parseSwapUnits } from '../model/swap.ts';
 
 /** A program's settings by flag name, without the dashes. */
@@ -245,7 +245,7 @@ const pod = z.object({
 
 /** Parses a static pod's manifest; a text that is not a pod has no containers. */
 export function parseStaticPod(manifest: string): StaticPod[] {
-  const { containers = [], volumes = [] } = pod.safeParse(tryParseYaml(manifest)).data?.spec ?? {};
+  const { containers = [], volumes = [] } = pod.safeParse(parseFirstDocument(manifest)).data?.spec ?? {};
   return containers.slice(0, 10).map(({ name, image, command, args, env, volumeMounts }) => {
     const mounts = volumeMounts.map((mount) => ({
       source: volumes.find((volume) => volume.name === mount.name)?.hostPath?.path,
@@ -263,14 +263,6 @@ export function parseStaticPod(manifest: string): StaticPod[] {
       hostPath: throughVolumes(mounts),
     };
   });
-}
-
-export function tryParseYaml(text: string): unknown {
-  try {
-    return load(text, { maxAliases: 0, maxDepth: 50 });
-  } catch {
-    return undefined;
-  }
 }
 
 /** A file that `certificatesScript` has read. */

@@ -1,7 +1,7 @@
-import { load } from 'js-yaml';
 import { z } from 'zod';
 import { adviceThresholdDays } from '../cluster/advice.ts';
 import { unitPath } from '../model/layout.ts';
+import { parseFirstDocument } from '../model/text/yaml-documents.ts';
 import { hostText } from '../model/host-text.ts';
 import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 import { diagnosticLines } from '../causes/diagnostic-lines.ts';
@@ -114,13 +114,7 @@ function lostFileFindings(examined: ExaminedNode, unparsable: readonly TrackedFi
 
 const pod = z.object({ metadata: z.object({ name: z.string() }) });
 
-function parsePodName(text = ''): string | undefined {
-  try {
-    return pod.safeParse(load(text, { maxAliases: 0, maxDepth: 50 })).data?.metadata.name;
-  } catch {
-    return undefined;
-  }
-}
+const parsePodName = (text = ''): string | undefined => pod.safeParse(parseFirstDocument(text)).data?.metadata.name;
 
 const strayManifestFindings = ({ node, tracked, inspection }: ExaminedNode): Diagnosis[] =>
   strayManifests(node.layout, tracked, inspection).map((path) => {

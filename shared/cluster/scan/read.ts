@@ -1,6 +1,6 @@
-import { load } from 'js-yaml';
 import { z } from 'zod';
 import { isObject, type JsonObject } from '../../model/merge.ts';
+import { parseFirstDocument } from '../../model/text/yaml-documents.ts';
 import { json } from '../../model/scalars.ts';
 
 const pod = z.looseObject({
@@ -9,7 +9,7 @@ const pod = z.looseObject({
 
 /** Parses the command-line flags in a static pod manifest; undefined if the text is not a pod. */
 export function parseManifestFlags(manifest: string): ReadonlyMap<string, string> | undefined {
-  const [container] = pod.safeParse(parseYaml(manifest)).data?.spec.containers ?? [];
+  const [container] = pod.safeParse(parseFirstDocument(manifest)).data?.spec.containers ?? [];
   if (container === undefined) return undefined;
   return new Map(
     container.command.slice(1).flatMap((argument) => {
@@ -30,14 +30,6 @@ export const parseEtcdEnvFlags = (text: string): ReadonlyMap<string, string> =>
 
 /** Parses a KubeletConfiguration; undefined if the text is not one. */
 export function parseKubeletConfiguration(text: string): JsonObject | undefined {
-  const { data } = json.safeParse(parseYaml(text));
+  const { data } = json.safeParse(parseFirstDocument(text));
   return data !== undefined && isObject(data) && data['kind'] === 'KubeletConfiguration' ? data : undefined;
-}
-
-function parseYaml(text: string): unknown {
-  try {
-    return load(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -66,6 +66,15 @@ describe('the CIS scan', () => {
     expect(Object.keys(deviationReasons).length).toBeGreaterThan(5);
   });
 
+  test.each([
+    'failSwapOn: no',
+    'failSwapOn: true\nfailSwapOn: false',
+    'failSwapOn: false\n---\n',
+    'a: &off false\nfailSwapOn: *off',
+  ])('reads a configuration that was edited by hand: %j', (text) => {
+    expect(parseKubeletConfiguration(`kind: KubeletConfiguration\n${text}`)).toMatchObject({ failSwapOn: false });
+  });
+
   test('rejects text that is not a pod manifest or a KubeletConfiguration', () => {
     for (const text of ['', 'null', '- a', '{', 'kind: Pod', 'spec: {containers: []}']) {
       expect(parseManifestFlags(text)).toBeUndefined();

@@ -101,6 +101,15 @@ export function parseYamlDocuments(input: string): YamlDocument[] {
   });
 }
 
+/** The object in a node's static pod manifest or component configuration; undefined if the text cannot be parsed. */
+export function parseFirstDocument(text: string): unknown {
+  try {
+    return parseYamlDocuments(text)[0]?.value;
+  } catch {
+    return undefined;
+  }
+}
+
 const countLines = (text: string): number => text.split('\n').length;
 
 /**
