@@ -8,7 +8,7 @@ import type { Problem } from '../problems/problem.ts';
 import { type Assessment, assessment, type FindingCode, findingKinds, type Observation, severityOf } from './assessment.ts';
 import { countEtcdMembers, findSplit, isMemberUnknown, isOwnAddress, listUnknownMembers, quorumOf } from './etcd.ts';
 import { reportHealth } from './health.ts';
-import { controlPlanePods, etcdQuotaOf, kubeletUnit } from './layout.ts';
+import { etcdQuotaOf, kubeletUnit } from './layout.ts';
 import {
   findPodsToRestart,
   findScheduledSnapshots,
@@ -25,6 +25,7 @@ import { criAdapters, endpointPrograms } from './scripts.ts';
 import { adviceThresholdDays, evictionFreeFraction, lowSpaceFraction } from '../cluster/advice.ts';
 import { medianSkew, toleratedSkewMs } from '../cluster/clock-skew.ts';
 import { isNearlyFull } from '../cluster/status.ts';
+import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 
 /** What the workspace adds to the observation. Times are in ms since the epoch. */
 export interface AssessmentContext {

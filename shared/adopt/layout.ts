@@ -1,11 +1,11 @@
 import type { HostLayout } from '../model/host-layout.ts';
+import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
 import { path as absolutePath } from '../model/scalars.ts';
 import { type Flags, type HostProbe, type HostProcess, type HostUnit, parseStaticPod, type StaticPod } from './probe.ts';
 
 // Where a host keeps what, derived from its processes, units and manifests. Only names that kubeadm itself fixes are constants.
 
-export const controlPlanePods = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 export const staticPodNames = [...controlPlanePods, 'etcd'] as const;
 export type PodName = (typeof staticPodNames)[number];
 export type Component = PodName | 'kubelet';

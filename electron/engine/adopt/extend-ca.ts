@@ -1,6 +1,7 @@
-import { type Component, controlPlanePods } from '../../../shared/adopt/layout.ts';
+import type { Component } from '../../../shared/adopt/layout.ts';
 import { type HostCertificate, isMaster, isNewerThan, type ObservedHost, processesOf } from '../../../shared/adopt/observed.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
+import { controlPlanePods } from '../../../shared/cluster/control-plane-versions.ts';
 import { type Problem, problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { extendAuthority } from '../secrets/pki/authority.ts';
 import { DAY } from '../secrets/pki/certificate.ts';

@@ -1,5 +1,5 @@
 import { isMemberUnknown } from '../../../shared/adopt/etcd.ts';
-import { controlPlanePods, type PodName } from '../../../shared/adopt/layout.ts';
+import type { PodName } from '../../../shared/adopt/layout.ts';
 import {
   isMaster,
   type ObservedCluster,
@@ -16,6 +16,7 @@ import { run } from '../node/verbs.ts';
 import { extractEvidence } from '../ssh/evidence.ts';
 import { queryEtcd } from './etcd.ts';
 import { inspectSetup, ownServerFlag, queryReady } from './inspect-host.ts';
+import { controlPlanePods } from '../../../shared/cluster/control-plane-versions.ts';
 
 // The commands and waits with which tasks change an adopted cluster's hosts.
 

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { maxSkewMs } from '../../../shared/adopt/assess.ts';
 import { listUnrecognisedMembers, planRestarts } from '../../../shared/adopt/etcd.ts';
-import { controlPlanePods, type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
+import { type Component, kubeletUnit } from '../../../shared/adopt/layout.ts';
 import {
   findPodsToRestart,
   findStaleComponents,
@@ -35,6 +35,7 @@ import type { AdoptedHost } from '../../../shared/adopt/stored.ts';
 import { controlPlaneRestarts, everythingKept, podsKeepRunning, sentences } from '../../../shared/operations/impact.ts';
 import { rollOver } from '../../../shared/operations/planner/rolling-update.ts';
 import type { StepKind } from '../../../shared/plan/step-kind.ts';
+import { controlPlanePods } from '../../../shared/cluster/control-plane-versions.ts';
 
 /** A CA whose private key is on a host. */
 interface Signer {
