@@ -1,11 +1,12 @@
 import { removals } from '../catalog/removals.ts';
 import { evictionFreeFraction, lowSpaceFraction } from '../cluster/advice.ts';
 import { findMount } from '../cluster/facts/find-mount.ts';
+import { parseKubeletConfiguration } from '../cluster/scan/read.ts';
 import { hostText } from '../model/host-text.ts';
 import { barqueFiles } from '../model/layout.ts';
-import { listBootSwapEntries } from '../model/swap.ts';
+import { failsOnSwap, listBootSwapEntries } from '../model/swap.ts';
 import { assignmentPattern } from '../plan/resources/sysctl-conf.ts';
-import { parseKubeletFlags } from '../model/text/kubelet-extra-args.ts';
+import { parseKubeadmArgs, parseKubeletFlags } from '../model/text/kubelet-extra-args.ts';
 import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
 import { listIpv6Addresses } from '../cluster/dual-stack.ts';
@@ -153,13 +154,11 @@ export function swapSources(examined: ExaminedNode): string[] {
 function checkSwap(examined: ExaminedNode): Diagnosis[] {
   const { node, inspection } = examined;
   const sources = swapSources(examined);
-  const isTolerated =
-    /^failSwapOn: *false/m.test(inspection.texts.get(node.layout.kubeletConfig) ?? '') ||
-    examined.spec.merge.kubeadm.kubelet['failSwapOn'] === false ||
-    `${node.facts.kubeletArguments ?? ''} ${inspection.texts.get(node.layout.kubeletFlags) ?? ''}`.includes(
-      '--fail-swap-on=false',
-    );
-  return when(sources.length > 0 && !isTolerated, () =>
+  const read = (path: string): string => inspection.texts.get(path) ?? '';
+  const flags = [parseKubeadmArgs(read(node.layout.kubeletFlags)), node.facts.kubeletArguments ?? ''].flatMap(parseKubeletFlags);
+  // a repair writes a damaged configuration from the spec
+  const configuration = parseKubeletConfiguration(read(node.layout.kubeletConfig)) ?? examined.spec.merge.kubeadm.kubelet;
+  return when(sources.length > 0 && failsOnSwap(flags, configuration), () =>
     warning('reboot', problem('health.swap', { sources }), {
       fix: { kind: 'host', resources: [{ kind: 'swap-off' }] },
       revertsManualEdit: true,

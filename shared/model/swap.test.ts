@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { disableBootSwap, listBootSwapEntries, parseSwapUnits } from './swap.ts';
+import { disableBootSwap, failsOnSwap, listBootSwapEntries, parseSwapUnits } from './swap.ts';
 
 describe('a line of /etc/fstab', () => {
   test.each([
@@ -55,4 +55,15 @@ describe('a GPT swap partition', () => {
 test('a service that sets up swap counts only if it is enabled', () => {
   const service = (state: string) => parseSwapUnits(`Id=zramswap.service\nLoadState=loaded\nUnitFileState=${state}\n`);
   expect(['enabled', 'disabled', 'masked', ''].map(service)).toEqual([[{ name: 'zramswap.service' }], [], [], []]);
+});
+
+test.each([
+  [[], undefined, true],
+  [[], { failSwapOn: false }, false],
+  [['true'], { failSwapOn: false }, true],
+  [['0'], { failSwapOn: true }, false],
+  [['false', ''], {}, true],
+])('a kubelet with --fail-swap-on %j and the configuration %j fails on swap: %s', (values, configuration, fails) => {
+  const flags = values.map((value) => ['fail-swap-on', value] as const);
+  expect(failsOnSwap(flags, configuration)).toBe(fails);
 });

@@ -3,6 +3,14 @@
 // Sources: fstab(5), systemd.swap(5), systemd.generator(7). systemd-gpt-auto-generator(8) activates a swap partition on the root's
 // disk unless /etc/fstab has a swap entry, even one with `noauto`. So an entry is never commented out.
 
+import type { JsonObject } from './merge.ts';
+
+/** Whether a kubelet refuses to start with swap on. Its flag, a boolean as Go spells it, overrides its configuration. */
+export function failsOnSwap(flags: Iterable<readonly [string, string]>, configuration: JsonObject | undefined): boolean {
+  const flag = new Map(flags).get('fail-swap-on');
+  return flag === undefined ? configuration?.['failSwapOn'] !== false : !/^(0|f|F|false|False|FALSE)$/.test(flag);
+}
+
 /** The options that mark Barque's changes to /etc/fstab, so that a reset can undo them. Other programs ignore `x-` options. */
 export const swapMarkers = {
   /** Appended to the options of an existing entry. */

@@ -15,6 +15,11 @@ test('reports reverted settings and deleted binaries on an existing node', () =>
   ]);
 });
 
+test('accepts swap that the node’s own kubelet flags allow', () => {
+  const w1 = { ...healthy, swapBytes: 1e9, kubeletArguments: '--fail_swap_on=False' };
+  expect(runCheckParams(drift, { facts: { w1 }, known: { record: buildTestRecord(buildTestSpec()) } })).toEqual([]);
+});
+
 test('ignores a host that is not deployed yet', () => {
   expect(runCheckParams(drift, { facts })).toEqual([]);
 });

@@ -3,6 +3,8 @@ import { type HostCheck, warning } from './check.ts';
 import { isJoined, kubeletConf } from './joined.ts';
 import { kubernetesBinaries, runtimeBinaries } from '../catalog/binaries.ts';
 import { layout } from '../model/layout.ts';
+import { failsOnSwap } from '../model/swap.ts';
+import { parseKubeletFlags } from '../model/text/kubelet-extra-args.ts';
 
 const binaries = [...runtimeBinaries, ...kubernetesBinaries].map((name) => `${layout.bin}/${name}`);
 
@@ -17,7 +19,8 @@ export const drift: HostCheck = {
     nodes.flatMap(({ name: host, identity, facts }) => {
       // `switchedOff` lists the required sysctls that are disabled; an older probe without it did not look for the binaries either
       if (identity === undefined || facts.switchedOff === undefined || !isJoined(facts, cluster)) return [];
-      const hasSwap = facts.swapBytes > 0 && spec.merge.kubeadm.kubelet['failSwapOn'] !== false;
+      const hasSwap =
+        facts.swapBytes > 0 && failsOnSwap(parseKubeletFlags(facts.kubeletArguments ?? ''), spec.merge.kubeadm.kubelet);
       const settings = [...facts.switchedOff, ...(hasSwap ? ['swap'] : [])];
       const paths = binaries.filter((path) => !facts.present.includes(path));
       return [

@@ -46,6 +46,7 @@ import { evaluateBenchmark, scannedFiles } from '../../../shared/cluster/scan/it
 import { parseKubeletConfiguration } from '../../../shared/cluster/scan/read.ts';
 import type { ScannedItem } from '../../../shared/cluster/scan/scan.ts';
 import { kubectl } from '../../../shared/model/host-layout.ts';
+import { failsOnSwap } from '../../../shared/model/swap.ts';
 import type { JsonObject } from '../../../shared/model/merge.ts';
 import { address } from '../../../shared/model/scalars.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -186,7 +187,7 @@ export async function inspectHost(node: Node, entry: AdoptedHost, signal: AbortS
     ...setup,
     ...paths,
     entry,
-    failsOnSwap: kubelet?.['failSwapOn'] !== false && kubeletFlags(probe).get('fail-swap-on') !== 'false',
+    failsOnSwap: failsOnSwap(kubeletFlags(probe), kubelet),
     certificates,
     embeddedAuthorities: describeEmbeddedAuthorities(files),
     authority: pinOf(`${layout.kubernetesPki}/ca.crt`),

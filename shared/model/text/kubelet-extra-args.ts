@@ -4,18 +4,23 @@
 export const kubeletEnvironmentFiles: readonly string[] = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
 
 /** The last assignment in an EnvironmentFile of systemd, on one line and without quotes; undefined if it has none. */
-export function parseExtraArgs(text: string): string | undefined {
+function parseVariable(text: string, name: string): string | undefined {
   // quotes and backslashes continue a value in the next line
   const assignments = text
     .slice(0, 65_536)
     .replace(/\r\n?/g, '\n')
-    .matchAll(/^[ \t]*KUBELET_EXTRA_ARGS[ \t]*=[ \t]*((?:"[^"]*"|'[^']*')?(?:\\\n|[^\n])*)/gm);
+    .matchAll(/^[ \t]*(\w+)[ \t]*=[ \t]*((?:"[^"]*"|'[^']*')?(?:\\\n|[^\n])*)/gm);
   return [...assignments]
-    .at(-1)?.[1]
+    .findLast((assignment) => assignment[1] === name)?.[2]
     ?.replace(/\\\n|["'\\]/g, '')
     .replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
     .trim();
 }
+
+export const parseExtraArgs = (text: string): string | undefined => parseVariable(text, 'KUBELET_EXTRA_ARGS');
+
+/** kubeadm's own flags, from kubeadm-flags.env. */
+export const parseKubeadmArgs = (text: string): string => parseVariable(text, 'KUBELET_KUBEADM_ARGS') ?? '';
 
 /** The arguments that are in effect, and the file that assigns them. */
 export function findExtraArgs(read: (path: string) => string): { readonly path: string; readonly args: string } | undefined {

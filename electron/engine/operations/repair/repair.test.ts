@@ -510,6 +510,19 @@ describe('a host that would not rejoin the cluster after a reboot', () => {
     expect(await refusal(reboot)).toEqual([`${w1} ${code}`]);
     expect(await operate({ operation: 'repair', discardEdits: true })).toMatchObject(succeeded);
   });
+
+  it.each([
+    ['a comment', '# KUBELET_KUBEADM_ARGS=--fail-swap-on=false\n', ''],
+    ['a flag that a later one overrides', 'KUBELET_KUBEADM_ARGS="--fail-swap-on=false --fail-swap-on"\n', ''],
+    ['a setting that a flag overrides', 'KUBELET_KUBEADM_ARGS=--fail-swap-on=true\n', 'failSwapOn: false\n'],
+  ])('is refused a reboot if only %s allows its swap', async (_, flags, config) => {
+    const { refusal, on } = await setUpCluster();
+    const append = (path: string, text: string) => on(w1).writeFile(path, `${on(w1).readFile(path) ?? ''}${text}`);
+    append('/etc/fstab', '/swap.img none swap sw 0 0\n');
+    append(layout.kubeletFlags, flags);
+    append(layout.kubeletConfig, config);
+    expect(await refusal(reboot)).toContain(`${w1} health.swap`);
+  });
 });
 
 describe('the health check', () => {
