@@ -1,10 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { covered, coveredBy, findOutdatedReason } from './covered.ts';
+import { newRepository } from './repository.fixture.ts';
 import { scenarios } from './scenarios/all.ts';
 
 test('every lab scenario names the code that it covers, and that code exists', () => {
@@ -14,19 +12,9 @@ test('every lab scenario names the code that it covers, and that code exists', (
 });
 
 test('a lab result becomes outdated when covered code changes, but not when other code or a test changes', async () => {
-  const cwd = await mkdtemp(join(tmpdir(), 'barque-covered-'));
-  onTestFinished(() => rm(cwd, { recursive: true, force: true }));
-  const git = (...args: string[]) =>
-    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd, encoding: 'utf8' });
-  const commit = async (path: string) => {
-    await writeFile(join(cwd, path), path);
-    git('add', '.');
-    git('commit', '--quiet', '--no-gpg-sign', '-m', path);
-  };
-  git('init', '--quiet');
-  await mkdir(join(cwd, 'shared/reports/classic'), { recursive: true });
-  await commit('shared/reports/classic/first.ts');
-  const last = { commit: git('rev-parse', 'HEAD').trim(), date: '2026-01-02', seconds: 1, passed: true, measured: [] };
+  const { cwd, commit } = await newRepository();
+  const first = await commit('shared/reports/classic/first.ts');
+  const last = { commit: first, date: '2026-01-02', seconds: 1, passed: true, measured: [] };
 
   await commit('shared/other.ts');
   await commit('shared/reports/classic/first.test.ts');

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -16,35 +15,6 @@ export const readResults = (): Results => z.record(z.string(), result).parse(JSO
 
 export const readRound = (): Round | undefined =>
   existsSync(roundFile) ? round.parse(JSON.parse(readFileSync(roundFile, 'utf8'))) : undefined;
-
-const git = (...args: string[]): string => execFileSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' }).trim();
-
-/** A commit and its descendants up to this checkout, as full hashes. @throws TypeError if the clone does not have it */
-export function commitsSince(base: string): string[] {
-  try {
-    const first = git('rev-parse', '--verify', '--quiet', '--end-of-options', `${base}^{commit}`);
-    return [first, ...git('rev-list', '--ancestry-path', `${first}..HEAD`).split('\n').filter(Boolean)];
-  } catch (cause) {
-    throw new TypeError(`this clone has no commit '${base}'`, { cause });
-  }
-}
-
-/** The commit of this checkout, for `Result.commit`, with a plus sign if files were changed since; other results do not count. */
-export function commitHere(): string {
-  const recorded = [
-    'test/lab/results.json',
-    'test/lab/last-round.json',
-    'test/ci/results.json',
-    'docs/lab-results.md',
-    'docs/reliability.md',
-    ...handbookPages.map(([, path]) => path),
-    'test/bench/table/results.json',
-    'docs/performance.md',
-  ];
-  const own = recorded.map((path) => `:(top,exclude)${path}`);
-  const changed = git('status', '--porcelain', '--untracked-files=no', '--', ':/', ...own);
-  return `${git('rev-parse', '--short=8', 'HEAD')}${changed === '' ? '' : '+'}`;
-}
 
 /** A kill leaves the old file or the new one. */
 function writeJson(path: string, value: object): void {

@@ -3,13 +3,14 @@ import { parseArgs } from 'node:util';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { bundle } from './bundle/bundle.ts';
 import { claimLab } from './claim.ts';
+import { commitHere, commitsSince } from './commits.ts';
 import { changedSince, findOutdatedReason } from './covered.ts';
 import { labDriver, logFile } from './driver.ts';
 import { hasKits } from './kit/kit.ts';
 import { down, installNeeds, labFromEnvironment, list } from './lab.ts';
 import { listMissingPrerequisites, listUninstallable, type ScenarioOutcome, say, terminationSignal } from './play.ts';
 import { duration, type Result } from './result.ts';
-import { commitHere, commitsSince, describeRound, readResults, readRound, record, recordRound } from './results.ts';
+import { describeRound, readResults, readRound, record, recordRound } from './results.ts';
 import { hasFileSystems, nodeTree } from './rootfs.ts';
 import {
   candidatesWithin,

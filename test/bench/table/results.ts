@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { commitHere } from '../../lab/results.ts';
+import { commitHere } from '../../lab/commits.ts';
 import { renderPerformancePage } from './page.ts';
 import { type Result, result } from './part.ts';
 
