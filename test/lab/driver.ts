@@ -58,7 +58,7 @@ export function labDriver(
           await expectSuccess(operator.run('apply'));
         })
         .catch(() => undefined);
-      return stage.failures() === 0 && !timeout.aborted;
+      return stage.failures().length === 0 && !timeout.aborted;
     },
     clear: async () => {
       // processes that are still ending may keep a directory busy

@@ -10,6 +10,8 @@ export interface ScenarioOutcome {
   /** Whether the scenario was aborted before any check had failed. */
   readonly interrupted: boolean;
   readonly seconds: number;
+  /** The titles of the steps and checks that failed. */
+  readonly failed: readonly string[];
   /** The time budgets that it exceeded. */
   readonly missed: readonly string[];
   /** The measurements that it reported. */
@@ -44,7 +46,7 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
   });
   let passed = false;
   const stop = { isClean: false };
-  const noteInterruption = () => void (stop.isClean = stage.failures() === 0);
+  const noteInterruption = () => void (stop.isClean = stage.failures().length === 0);
   options.signal.addEventListener('abort', noteInterruption, { once: true });
   let abandon = (): void => undefined;
   let grace: NodeJS.Timeout | undefined;
@@ -54,7 +56,7 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
   signal.addEventListener('abort', abandon, { once: true });
   try {
     await Promise.race([run(stage), abandoned]);
-    passed = stage.failures() === 0;
+    passed = stage.failures().length === 0;
   } catch (error) {
     if (!(error instanceof ReportedFailure))
       print(`  FAIL  ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
@@ -73,7 +75,7 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
   }
   const outcome = passed ? 'passed' : interrupted ? 'interrupted' : 'FAILED';
   print(`${outcome} ${name} (${seconds} s)\n`);
-  return { passed, interrupted, seconds, missed: stage.missed(), measured };
+  return { passed, interrupted, seconds, failed: stage.failures(), missed: stage.missed(), measured };
 }
 
 /** Runs a scenario and removes its lab afterwards; with `keep`, a lab with a failure stays. */

@@ -13,6 +13,8 @@ export const result = z.object({
   seconds: z.number().int(),
   /** It got a deployed cluster, so `seconds` has no deployment in it. */
   reusedCluster: z.literal(true).optional(),
+  /** The titles of the steps and checks that failed. The log with the causes stays on the machine that ran them. */
+  failed: z.array(z.string()).optional(),
   /** The time budgets that it exceeded. They do not fail it. */
   missed: z.array(z.string()).optional(),
   /** The lines with which the scenario reported what it measured. */

@@ -127,11 +127,13 @@ function printTable(wanted: readonly Scenario[], outcomes: ReadonlyMap<string, O
   say(`${duration([...outcomes.values()].reduce((total, { seconds }) => total + seconds, 0))} in all`);
 }
 
-function resultOf(commit: string, { passed, seconds, missed, measured }: ScenarioOutcome, reusedCluster: boolean): Result {
+function resultOf(commit: string, outcome: ScenarioOutcome, reusedCluster: boolean): Result {
+  const { passed, seconds, failed, missed, measured } = outcome;
   const finished = new Date().toISOString();
   return {
     ...{ commit, date: finished.slice(0, 10), finished, passed, seconds },
     ...(reusedCluster && { reusedCluster }),
+    ...(failed.length > 0 && { failed: [...failed] }),
     ...(missed.length > 0 && { missed: [...missed] }),
     measured: [...measured],
   };

@@ -113,6 +113,7 @@ test('a failed check fails a scenario, and evidence is collected', async () => {
   expect(await runFake(({ check }) => check('no write is lost', fail), signal, onFailure)).toMatchObject({
     passed: false,
     interrupted: false,
+    failed: ['no write is lost'],
   });
   expect(onFailure).toHaveBeenCalledOnce();
 });

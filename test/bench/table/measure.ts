@@ -27,7 +27,7 @@ export async function measureTable(selectors: readonly string[], runs: number): 
       for (const [name, all = []] of Object.entries(figures))
         say(`        ${name}: ${all.map((one) => one.toFixed(2)).join(', ')} s`);
       saveResult(nameOf(part), { ...origin, figures });
-      failures += stage.failures();
+      failures += stage.failures().length;
     } catch (error) {
       if (!(error instanceof ReportedFailure)) throw error;
       failures++;

@@ -44,8 +44,8 @@ export class ReportedFailure extends Error {
 }
 
 export interface OpenStage extends Stage {
-  /** The number of failed checks. */
-  readonly failures: () => number;
+  /** The titles of the steps and checks that failed. */
+  readonly failures: () => readonly string[];
   /** The budgets that were exceeded. */
   readonly missed: () => readonly string[];
   readonly close: () => Promise<void>;
@@ -58,7 +58,7 @@ export interface OpenStage extends Stage {
 export function openStage(signal: AbortSignal, print: (line: string) => void, say = print): OpenStage {
   const directories: string[] = [];
   const missed: string[] = [];
-  let failures = 0;
+  const failures: string[] = [];
   const runStep = async <T>(title: string, work: () => Promise<T>): Promise<T> => {
     const from = performance.now();
     const seconds = () => `${((performance.now() - from) / 1000).toFixed(1)} s`;
@@ -68,7 +68,7 @@ export function openStage(signal: AbortSignal, print: (line: string) => void, sa
       print(`  ok    ${title} (${seconds()})`);
       return result;
     } catch (error) {
-      failures++;
+      failures.push(title);
       print(`  FAIL  ${title} (${seconds()})`);
       for (const line of formatCauses(error).split('\n').slice(0, 60)) print(`        ${line.slice(0, 400)}`);
       throw new ReportedFailure(title, { cause: error });
