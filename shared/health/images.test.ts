@@ -21,6 +21,7 @@ test.each([
   '  - image: nginx:1.29 # edited\r\n',
   '    image:   "library/nginx:1.29"\n    image: nginx:1.29',
   'spec:\r    image: nginx:1.29\r',
+  '        "image": "nginx:1.29",\n',
   "  sandbox = 'nginx:1.29'",
 ])('without the API, an image is missing unless the node has that tag: %j', (configured) => {
   expect(missing('docker.io/library/nginx:1.29\n', configured)).toEqual([]);

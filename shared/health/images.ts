@@ -3,7 +3,7 @@
 import { normalizeImageName } from '../bundle/image-mentions.ts';
 import { ctr, type HostLayout, manifestPath } from '../model/host-layout.ts';
 import { hostText } from '../model/host-text.ts';
-import { parseImages } from '../model/text/edited-settings.ts';
+import { imageLines, parseImages } from '../model/text/edited-settings.ts';
 import { problem } from '../problems/problem.ts';
 import { coreDns, networkDaemonSet } from './add-ons.ts';
 import { critical, type Diagnosis, warning } from './diagnosis.ts';
@@ -17,7 +17,7 @@ export const presentImagesQuery = (layout: HostLayout): string[] => ctr(layout, 
 
 /** Prints the lines of containerd's configuration and the static pods' manifests that name an image, after their paths. */
 export const configuredImagesQuery = ({ node, tracked }: Pick<ExaminedNode, 'node' | 'tracked'>): string[] => [
-  ...['grep', '-H', '-E', 'image:|sandbox ='],
+  ...['grep', '-H', '-E', `${imageLines}|sandbox =`],
   tracked.files.find(({ path }) => path.endsWith('.toml'))?.path ?? '',
   ...tracked.staticPods.map((pod) => manifestPath(node.layout, pod)),
 ];

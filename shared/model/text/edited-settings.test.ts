@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import { load } from 'js-yaml';
+import { dump, load } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { hasSettingQuery, parseImages, parseImageTags, replaceSettings } from './edited-settings.ts';
+import { hasSettingQuery, imagesQuery, parseImages, parseImageTags, replaceSettings } from './edited-settings.ts';
 
 const image = fc.constantFrom('etcd', 'registry.k8s.io/etcd:3.6.5-0', `hub:5000/a/etcd:3.7.0@sha256:${'a'.repeat(64)}`);
 const comment = image.map((name) => `# image: ${name}`);
@@ -19,12 +19,31 @@ test('finds the images that a YAML parser finds', () => {
   );
 });
 
+test.each<[string, (pod: object) => string]>([
+  ['JSON', (pod) => JSON.stringify(pod, null, 2)],
+  ['JSON on one line', (pod) => JSON.stringify(pod)],
+  ['JSON with a space before each colon', (pod) => JSON.stringify(pod, null, 2).replaceAll('":', '" :')],
+  ['flow style', (pod) => dump(pod, { flowLevel: 2 })],
+])("finds the images in grep's lines of a manifest in %s", (_, format) => {
+  const pattern = new RegExp(imagesQuery([]).at(-1) ?? '');
+  fc.assert(
+    fc.property(fc.array(image), (images) => {
+      const containers = images.map((name) => ({ name: 'image', image: name, imagePullPolicy: 'Never' }));
+      const lines = format({ metadata: { annotations: { 'example.com/image': 'other' } }, spec: { containers } }).split('\n');
+      expect(parseImages(lines.filter((line) => pattern.test(line)).join('\n'))).toEqual(images);
+    }),
+    { seed: 78 },
+  );
+});
+
 test.each([
   ['image: registry.k8s.io/etcd:3.6.5', true],
   ['image: "hub:5000/etcd:3.6.5" # was 3.6.4\r', true],
   [`image: a/etcd:3.6.5@sha256:${'a'.repeat(64)}`, true],
   ['\timage: a/etcd:3.6.5', true],
+  ['{"name":"etcd","image":"a/etcd:3.6.5"}', true],
   ['#image: a/etcd:3.6.5', false],
+  ['# - {name: etcd, image: a/etcd:3.6.5}', false],
   ['image: a/etcd:3.6.4 # a/etcd:3.6.5', false],
   ['image: a/etcd:3.6.50', false],
   ['image: a/etcd:3.6.5-1', false],

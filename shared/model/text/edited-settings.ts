@@ -1,13 +1,29 @@
 // Reads settings from a node's manifests and environment files line by line, so that a damaged file or the output of grep will do.
-// An operator may have edited them: a value may be in quotes, and an earlier one is often kept in a comment.
+// An operator may have edited them: a value may be in quotes, an earlier one is often kept in a comment, and a tool may have
+// written the file again in JSON or in YAML's flow style.
 
-const imageLine = /^[ \t-]*image:[ \t]+["']?(\w[\w./:@-]{0,400})/gm;
+/** Blanks the comments. All other text keeps its position. */
+const withoutComments = (text: string): string => text.replace(/(?<!\S)#.*/g, (comment) => ' '.repeat(comment.length));
 
-/** Prints the lines of these manifests that `parseImages` needs. */
-export const imagesQuery = (manifests: readonly string[]): string[] => ['grep', '-h', 'image:', ...manifests];
+/** A pattern for all that comes before the value of one of these keys. It needs the flag `m`. */
+export const beforeValueOf = (...keys: readonly string[]): string =>
+  String.raw`(?:^|[{,])[ \t-]*["']?(?:${keys.join('|')})["']?[ \t]*:[ \t]*["']?`;
+
+const imageSetting = new RegExp(String.raw`${beforeValueOf('image')}(\w[\w./:@-]{0,400})`, 'gm');
+
+/** grep's pattern for the lines that `parseImages` needs. */
+export const imageLines = `image["' ]*:`;
+
+/** Prints those lines of these manifests. */
+export const imagesQuery = (manifests: readonly string[]): string[] => ['grep', '-h', imageLines, ...manifests];
 
 /** The images that manifests name, in order. */
-export const parseImages = (manifests: string): string[] => [...manifests.matchAll(imageLine)].map(([, image = '']) => image);
+export const parseImages = (manifests: string): string[] =>
+  [...withoutComments(manifests).matchAll(imageSetting)].map(([, image = '']) => image);
+
+/** Whether a manifest names its image in a way that `parseImages` cannot read, such as an alias or a folded scalar. */
+export const hasUnreadableImage = (manifest: string): boolean =>
+  parseImages(manifest).length === 0 && new RegExp(beforeValueOf('image'), 'm').test(withoutComments(manifest));
 
 /** The tags of the images with one of these names, from any registry. */
 export const parseImageTags = (manifests: string, names: readonly string[]): string[] =>
@@ -15,9 +31,6 @@ export const parseImageTags = (manifests: string, names: readonly string[]): str
     const [, name = '', tag = ''] = /(?:^|\/)([\w.-]+):([\w.-]+)(?:@|$)/.exec(image) ?? [];
     return names.includes(name) ? [tag] : [];
   });
-
-/** Blanks the comments. All other text keeps its position. */
-const withoutComments = (text: string): string => text.replace(/(?<!\S)#.*/g, (comment) => ' '.repeat(comment.length));
 
 /** The matches of a global pattern outside of comments. Of a repeated setting, the last is in effect. */
 export const findSettings = (text: string, pattern: RegExp): string[] => withoutComments(text).match(pattern) ?? [];

@@ -3,7 +3,7 @@
 import type { NamedNode, Peer } from '../../spec/resolve.ts';
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
 import { canonicalIpv6 } from '../../model/ipv6.ts';
-import { findSettings, replaceSettings } from '../../model/text/edited-settings.ts';
+import { beforeValueOf, findSettings, replaceSettings } from '../../model/text/edited-settings.ts';
 
 /** Replaces every occurrence of the address that `pattern` finds; undefined if the text has none. */
 function replaceOwnAddress(text: string, pattern: RegExp, address: string): string | undefined {
@@ -33,12 +33,15 @@ export const parseNodeIps = (flags: string): string[] =>
     ?.split(',')
     .map(canonicalIpv6) ?? [];
 
+const beforeBindingFlagValue = `--(?:node[-_]ip|(?:healthz[-_])?(?:bind[-_])?address)[= ]["']?`;
+const boundAddress = new RegExp(
+  String.raw`\b(?<=${beforeBindingFlagValue}|${beforeValueOf('address', 'healthzBindAddress')})[\da-f.:,]+`,
+  'gim',
+);
+
 /** The addresses that flags, or the kubelet's configuration, tell a component to listen on or to register. */
 export const parseBoundAddresses = (settings: string): string[] =>
-  findSettings(
-    settings,
-    /\b(?<=(?:--(?:node[-_]ip|(?:healthz[-_])?(?:bind[-_])?address)[= ]|^(?:address|healthzBindAddress):[ \t]+)["']?)[\da-f.:,]+/gim,
-  ).flatMap((value) => value.split(',').map(canonicalIpv6));
+  findSettings(settings, boundAddress).flatMap((value) => value.split(',').map(canonicalIpv6));
 
 const etcdAddress = /(?<=(?:--initial-advertise-peer-urls|ETCD_INITIAL_ADVERTISE_PEER_URLS)=["']?https:\/\/)[\d.]+/g;
 
@@ -63,8 +66,8 @@ export function readdressEtcd(settings: string, { nodeAddress }: Peer, masters: 
 export const readdressCniManifest = (manifest: string, endpoint: string): string =>
   replaceSettings(manifest, /\b(?<=KUBERNETES_SERVICE_HOST["']?(?:\s+value)?:[ \t]+["']?)[\w.-]+/g, () => endpoint);
 
+const resolvConfPath = new RegExp(String.raw`(?=/)(?<=${beforeValueOf('resolvConf')})[^\s"',}]+`, 'gm');
+
 /** The kubelet's configuration, with another resolv.conf for pods if it has one of `replaceable`. */
 export const withResolvConf = (config: string, path: string, replaceable: readonly string[]): string =>
-  replaceSettings(config, /(?=\/)(?<=^resolvConf:[ \t]+["']?)[^\s"']+/gm, (current) =>
-    replaceable.includes(current) ? path : current,
-  );
+  replaceSettings(config, resolvConfPath, (current) => (replaceable.includes(current) ? path : current));

@@ -1,3 +1,4 @@
+import { load } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { buildObservedHosts, buildTestRecord } from '../../../test/fixtures/cluster.ts';
 import { buildAllFacts, buildTestBundle, buildTestSpec, clusterUid, type FixtureOptions } from '../../../test/fixtures/site.ts';
@@ -117,6 +118,21 @@ describe('the plan of a move', () => {
     expect(steps.find(({ id }) => id === 'start-etcd/m1')?.needs).toContain('restore-etcd/m1');
   });
 
+  const withEtcdManifest = (change: (manifest: string) => string): Case => ({
+    topology: 'stacked',
+    respond: ({ host, argv }) =>
+      host === 'm2' && argv[1] === `${layout.staticPods}/etcd.yaml`
+        ? { status: 0, output: change(etcdManifest('10.0.0.12', oldMembers)) }
+        : undefined,
+  });
+
+  test('recovers a stacked member from its image, also if its manifest is JSON', () => {
+    const recovery = (given: Case) => planMove(given).steps.find(({ id }) => id === 'recover-etcd/m2')?.resources;
+    const fromJson = recovery(withEtcdManifest((manifest) => JSON.stringify(load(manifest), null, 2)));
+    expect(JSON.stringify(fromJson)).toContain('registry.k8s.io/etcd:3.6.5-0');
+    expect(fromJson).toEqual(recovery({ topology: 'stacked' }));
+  });
+
   test('says what is interrupted, kept and lost', () => {
     const notes = planMove().planned.notes?.(0) ?? [];
     expect(notes.flatMap(({ en }) => /^\w+(?=:)|barque-before/.exec(en) ?? [])).toEqual([
@@ -144,6 +160,11 @@ describe('the plan of a move', () => {
     ['a VIP that is in use', { facts: { m1: { answering: [{ address: '10.2.0.5', answers: true }] } } }, 'check.vip'],
     ['a master without network namespaces', { respond: failing('m3', 'unshare') }, 'm3 move.unsupported'],
     ['a node without the kubelet’s flags', { respond: failing('w1', layout.kubeletFlags) }, 'w1 move.file-unreadable'],
+    [
+      'a stacked member whose image cannot be read',
+      withEtcdManifest((manifest) => manifest.replace(/image: .*/, 'image: *alias')),
+      'm2 move.file-unreadable',
+    ],
   ])('refuses %s', (_, given, code) => {
     expect(planMove(given).codes[0]).toContain(code);
   });
@@ -159,6 +180,8 @@ describe('a setting that was made by hand', () => {
     [extraArgs, 'KUBELET_EXTRA_ARGS=--node-ip=10.0.0.11,fd00::11'],
     ['/etc/sysconfig/kubelet', 'KUBELET_EXTRA_ARGS="--v=2 \\\n --node_ip 10.0.0.11"\r\n'],
     [layout.kubeletConfig, 'healthzBindAddress: "10.0.0.11"\n'],
+    [layout.kubeletConfig, '{\n  "kind": "KubeletConfiguration",\n  "address": "10.0.0.11"\n}\n'],
+    [layout.kubeletConfig, '{kind: KubeletConfiguration, address: 10.0.0.11, port: 10250}'],
     [scheduler, '    - --bind-address=10.0.0.11\n'],
     [stoppedManifestPath('kube-controller-manager'), '    - --bind-address=10.0.0.11\n'],
   ])('is refused if it binds to the old address: %s', (path, text) => {
@@ -207,6 +230,11 @@ describe('kubeadm’s files', () => {
       `${line('KUBERNETES_SERVICE_HOST', address)}name: KUBERNETES_SERVICE_HOST\n${line('value', address)}`;
     expect(readdressCniManifest(cni('10.0.0.5'), 'api.example.com')).toBe(cni('api.example.com'));
   });
+
+  test.each(['{"kind":"KubeletConfiguration","resolvConf":"%"}', '{\n  "resolvConf": "%",\n', '{resolvConf: %, port: 1}'])(
+    'get a value in JSON and in flow style: %j',
+    (style) => expect(withResolvConf(style.replace('%', '/a'), '/b', ['/a'])).toBe(style.replace('%', '/b')),
+  );
 
   test('get swapped addresses once, however often they are changed', () => {
     const expected = etcdManifest('10.0.0.12', 'm1=https://10.0.0.12:2380,m2=https://10.0.0.11:2380');

@@ -16,7 +16,7 @@ import { time } from '../../components/preparation/time/definition.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import { layout, stoppedManifestPath } from '../../model/layout.ts';
-import { parseImages } from '../../model/text/edited-settings.ts';
+import { hasUnreadableImage, parseImages } from '../../model/text/edited-settings.ts';
 import { findExtraArgs, kubeletEnvironmentFiles } from '../../model/text/kubelet-extra-args.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -157,8 +157,9 @@ export function readdressFiles(
   if (!node.master) return { files, refused };
 
   edit(manifestPath(layout, 'kube-apiserver'), 0o600, (text) => readdressApiServer(text, node));
+  // a stacked member's data is recovered by the binary in its image
   edit(etcdSettingsPath(spec, layout), spec.etcd.topology === 'stacked' ? 0o600 : 0o644, (text) =>
-    readdressEtcd(text, node, masters),
+    hasUnreadableImage(text) ? undefined : readdressEtcd(text, node, masters),
   );
   for (const path of cniManifestPaths(spec))
     if (readFile(node, path, answerTo).text !== '')

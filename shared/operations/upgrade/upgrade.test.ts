@@ -253,7 +253,7 @@ describe('upgrading a customised cluster', () => {
     expect(planUpgrade({ change }).refused).toMatchObject([
       { code: 'upgrade.apply-unfinished', params: { paths: ['hardening'] } },
     ]);
-    const paused = planUpgrade({ change, answers: { 'm1 grep -h image:': 'image: a/kube-apiserver:v1.35.12\n' } });
+    const paused = planUpgrade({ change, answers: { 'm1 grep -h image': 'image: a/kube-apiserver:v1.35.12\n' } });
     expect([paused.refused, codes(paused.warnings).includes('upgrade.apply-unfinished')]).toEqual([[], true]);
   });
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { load } from 'js-yaml';
 import { z } from 'zod';
 import { containerBundles } from '../../../shared/model/host-layout.ts';
 import { layout } from '../../../shared/model/layout.ts';
@@ -56,7 +57,7 @@ export const moves: readonly SharingScenario[] = [
   scenario('move-stacked/power-cut', `with stacked etcd, ${swapped}`, 280, onStandardCluster('stacked', 'changed', moveSwapped)),
   scenario(
     'move-stacked/killed',
-    'with stacked etcd; Barque is killed in each step',
+    'with stacked etcd, whose manifests are JSON; Barque is killed in each step',
     420,
     onStandardCluster('stacked', 'changed', moveKilled),
   ),
@@ -178,6 +179,13 @@ async function moveSwapped(stage: Stage, deployed: Cluster): Promise<void> {
 }
 
 async function moveKilled(stage: Stage, deployed: Cluster): Promise<void> {
+  await stage.step('a tool writes etcd’s manifest and the kubelet’s configuration again as JSON', async () => {
+    for (const { name } of deployed.nodes.filter(({ role }) => role === 'master'))
+      for (const path of [`${layout.staticPods}/etcd.yaml`, layout.kubeletConfig]) {
+        const input = JSON.stringify(load(await onNode(stage.lab, name, `cat ${path}`)), null, 2);
+        await onNode(stage.lab, name, `cat >${path} && sync`, { input });
+      }
+  });
   const cluster = await relocate(stage, deployed);
   await runKilledInEachStep(stage, cluster, toNewNetwork);
   await checkHealthy(stage, cluster, 'after the move', 60);
