@@ -58,6 +58,7 @@ export async function up(
     cards: nics = 1,
     images = {},
     cpus,
+    slowClock,
     bare = false,
     ipv6 = false,
     without = [],
@@ -65,7 +66,7 @@ export async function up(
     tell = () => undefined,
   }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = buildLabNodes({ masters, workers, cards: nics, images, cpus }).map((node): LabNode =>
+  const nodes = buildLabNodes({ masters, workers, cards: nics, images, cpus, slowClock }).map((node): LabNode =>
     ipv6 ? { ...node, ipv6 } : node,
   );
   const image = bare ? 'node-bare' : 'node';

@@ -22,6 +22,7 @@ export const labNode = z.strictObject({
   /** Its file system, unless that is the one of the lab's other containers. */
   image: nodeImage.optional(),
   cpus: z.int().optional(),
+  slowClock: z.literal(true).optional(),
   /** The first NIC also has an IPv6 address (`ipv6Address`), and no IPv6 default route. Only for containers. */
   ipv6: z.literal(true).optional(),
 });
@@ -39,6 +40,8 @@ export interface Size {
   readonly images?: Readonly<Record<string, NodeImage>>;
   /** The CPUs of each VM; by default two. With one, QEMU 7.2 never panics a kernel that patches its own code. */
   readonly cpus?: number | undefined;
+  /** Every VM gets the slow clock that a master's always has (`vm.ts`). */
+  readonly slowClock?: boolean | undefined;
 }
 
 /** The networks of the first and the second NIC; the operator's machine is host 1 on both. */
@@ -82,7 +85,7 @@ export const macAddress = (address: string): string =>
   ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
 
 /** Builds the node list: masters m1, m2, … from host address 11, workers w1, w2, … from 21. */
-export function buildLabNodes({ masters, workers, cards: nics, images = {}, cpus }: Size): LabNode[] {
+export function buildLabNodes({ masters, workers, cards: nics, images = {}, cpus, slowClock }: Size): LabNode[] {
   if (!(masters >= 1 && masters <= 9 && workers >= 0 && workers <= 200))
     throw new Error('a lab has 1 to 9 masters and 0 to 200 workers');
   const node = (role: LabNode['role'], host: number, index: number): LabNode => ({
@@ -98,6 +101,10 @@ export function buildLabNodes({ masters, workers, cards: nics, images = {}, cpus
   if (unknown !== undefined) throw new Error(`no node '${unknown}' that could have its own image`);
   return nodes.map((one) => {
     const image = images[one.name];
-    return { ...one, ...(image && { image }), ...(isVmImage(image) && cpus !== undefined && { cpus }) };
+    const machine = {
+      ...(cpus !== undefined && { cpus }),
+      ...((slowClock === true || one.role === 'master') && { slowClock: true as const }),
+    };
+    return { ...one, ...(image && { image }), ...(isVmImage(image) && machine) };
   });
 }

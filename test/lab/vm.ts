@@ -44,7 +44,7 @@ const machineOf = ({ image }: LabNode): (typeof machines)[keyof typeof machines]
 
 /**
  * Tells the kernel that the TSC runs at 7.5 GHz, which slows its clock to about a third. A control plane has more periodic work than
- * two emulated CPUs can do in real time. Periodic ticks are not affected.
+ * two emulated CPUs can do in real time, and so has an LVS director on a share of a slow core. Periodic ticks are not affected.
  */
 const slowClock = ' nohz=off tsc=reliable tsc_early_khz=7500000';
 
@@ -72,7 +72,7 @@ export async function createNode(lab: Lab, node: LabNode, tree: string): Promise
   if (isSelinux) await run('setfiles', ['-r', root, contexts, root]);
   // coarse timers let Go programs wake less often, and a context switch is what costs the most under emulation;
   // a program at random addresses is translated anew at each start
-  const options = `root=/dev/vda2 rw console=${machineOf(node).console} mitigations=off highres=off init_on_alloc=0 norandmaps${node.name.startsWith('m') ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
+  const options = `root=/dev/vda2 rw console=${machineOf(node).console} mitigations=off highres=off init_on_alloc=0 norandmaps${node.slowClock ? slowClock : ''}${isSelinux ? ' security=selinux' : ''}`;
   await writeFile(file('cmdline'), options);
   const boot = await readdir(join(tree, 'boot'));
   for (const name of ['vmlinuz', 'initrd.img'])

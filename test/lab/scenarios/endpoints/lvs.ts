@@ -36,11 +36,12 @@ interface Site {
 
 const directorName = ({ addresses }: LabNode): string => endpointHostName('lvs', addresses[0] ?? '');
 
-async function prepareLvsSite(stage: Stage): Promise<Site> {
+/** @param slowClock spares the directors most of their health checks' work, where no downtime is measured */
+async function prepareLvsSite(stage: Stage, { slowClock = false } = {}): Promise<Site> {
   const { lab } = stage;
   const endpoint = endpointSettings('lvs');
   const choose = (all: readonly LabNode[]) => all.filter((node) => !isVm(node));
-  const cluster = await prepareLab(stage, { workers: 3, images: { w2: 'vm', w3: 'vm' }, cpus: 1, endpoint, choose });
+  const cluster = await prepareLab(stage, { workers: 3, images: { w2: 'vm', w3: 'vm' }, cpus: 1, slowClock, endpoint, choose });
   const directors = (await list(lab)).filter(isVm);
   const writeSpec = (chosen: readonly LabNode[]) =>
     cluster.operator.writeSpec({
@@ -234,7 +235,7 @@ const members: Scenario = {
   minutes: 50,
   run: async (stage) => {
     const { lab, step } = stage;
-    const site = await prepareLvsSite(stage);
+    const site = await prepareLvsSite(stage, { slowClock: true });
     const { cluster, directors } = site;
     const { operator } = cluster;
     await step('a Kubernetes node is refused as a director', async () => {
