@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parseStaticPod } from '../model/text/static-pod.ts';
 import { deriveLayout, findEtcdMember, findRuntime, findStaticPods } from './layout.ts';
-import { parseCertificateFiles, parseObjects, parseProbe, parseStaticPod } from './probe.ts';
+import { parseCertificateFiles, parseObjects, parseProbe } from './probe.ts';
 import { parseHostAddresses } from './stored.ts';
 
 function probeOf(...lines: readonly string[]) {

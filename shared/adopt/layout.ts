@@ -2,7 +2,8 @@ import type { HostLayout } from '../model/host-layout.ts';
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import { isObject, type JsonObject } from '../model/merge.ts';
 import { path as absolutePath } from '../model/scalars.ts';
-import { type Flags, type HostProbe, type HostProcess, type HostUnit, parseStaticPod, type StaticPod } from './probe.ts';
+import { type Flags, parseStaticPod, type StaticPod } from '../model/text/static-pod.ts';
+import type { HostProbe, HostProcess, HostUnit } from './probe.ts';
 
 // Where a host keeps what, derived from its processes, units and manifests. Only names that kubeadm itself fixes are constants.
 

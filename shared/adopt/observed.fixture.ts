@@ -1,6 +1,7 @@
+import { parseFlags, type StaticPod } from '../model/text/static-pod.ts';
 import { deriveLayout, findEtcdMember, findRuntime, type StaticPods } from './layout.ts';
 import type { EtcdStatus, HostCertificate, ObservedCluster, ObservedHost, Outcome } from './observed.ts';
-import { parseFlags, parseProbe, type StaticPod } from './probe.ts';
+import { parseProbe } from './probe.ts';
 
 export const now = Date.parse('2026-12-30T08:00:00Z');
 export const day = 86_400_000;

@@ -2,9 +2,10 @@ import { findNewestSnapshot, type ScheduledSnapshots } from '../cluster/backups/
 import type { MemberData } from '../cluster/etcd-lineage.ts';
 import type { ScannedItem } from '../cluster/scan/scan.ts';
 import type { HostLayout } from '../model/host-layout.ts';
+import { isWithin, type StaticPod } from '../model/text/static-pod.ts';
 import type { Problem } from '../problems/problem.ts';
 import { type CertificateUse, type EtcdMember, type PodName, type Runtime, staticPodNames, type StaticPods } from './layout.ts';
-import { type ApiObjects, type HostProbe, type HostProcess, isWithin, type StaticPod } from './probe.ts';
+import type { ApiObjects, HostProbe, HostProcess } from './probe.ts';
 import type { AdoptedHost } from './stored.ts';
 
 /** A certificate on a host. Times are in ms since the epoch. */

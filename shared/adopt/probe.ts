@@ -1,11 +1,7 @@
-import { z } from 'zod';
 import type { Answer } from '../cluster/health-report.ts';
 import { address } from '../model/scalars.ts';
-import { parseFirstDocument } from '../model/text/yaml-documents.ts';
+import { type Flags, parseFlags, type StaticPod, throughVolumes, withoutSlash } from '../model/text/static-pod.ts';
 import { listBootSwapEntries, parseSwapUnits } from '../model/swap.ts';
-
-/** A program's settings by flag name, without the dashes. */
-export type Flags = ReadonlyMap<string, string>;
 
 export interface HostProcess {
   readonly pid: string;
@@ -102,20 +98,6 @@ function splitWord(line: string): readonly [string, string] {
   return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + 1)];
 }
 
-/** Parses `--name=value`, `--name value` and `--name`, after etcd's `ETCD_NAME=value`, which flags override. */
-export function parseFlags(words: readonly string[]): Flags {
-  const variables = words.flatMap((word) => {
-    const [, name, value = ''] = /^ETCD_([A-Z_]+)=(.*)$/.exec(word) ?? [];
-    return name === undefined ? [] : [[name.toLowerCase().replaceAll('_', '-'), value] as const];
-  });
-  const flags = words.flatMap((word, index) => {
-    const [, name, value] = /^--([a-z0-9-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    const next = words[index + 1] ?? '-';
-    return name === undefined ? [] : [[name, value ?? (/^(-|ETCD_)/.test(next) ? 'true' : next)] as const];
-  });
-  return new Map([...variables, ...flags]);
-}
-
 /** Parses the output of `probeScript`; undefined if it is incomplete. */
 export function parseProbe(output: string): HostProbe | undefined {
   const lines = output.split('\n').map(splitWord);
@@ -195,74 +177,6 @@ function parseUnitSettings(lines: readonly string[]): Pick<HostUnit, 'flags' | '
   // the flags before the image are the runtime's, which has a --name too
   const flags = parseFlags(words.filter((word, index) => index > at || word.startsWith('ETCD_')));
   return { flags, container: { image: words[at] ?? '', hostPath: throughVolumes(volumes) } };
-}
-
-const withoutSlash = (path: string): string => path.replace(/\/$/, '');
-export const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${withoutSlash(directory)}/`);
-
-const throughVolumes =
-  (volumes: readonly { readonly source: string | undefined; readonly target: string }[]): StaticPod['hostPath'] =>
-  (path) => {
-    const [volume] = volumes.filter(({ target }) => isWithin(path, target)).sort((a, b) => b.target.length - a.target.length);
-    if (volume?.source === undefined) return undefined;
-    return withoutSlash(withoutSlash(volume.source) + path.slice(withoutSlash(volume.target).length));
-  };
-
-/** A container of a static pod. */
-export interface StaticPod {
-  readonly name: string;
-  /** The names of the programs that its command may run; without a command, the name of its image. */
-  readonly programs: readonly string[];
-  readonly image: string;
-  readonly flags: Flags;
-  /** The host's paths that it mounts. */
-  readonly mounts: readonly string[];
-  /** Translates a path in the container to the host's; undefined if no volume of the host contains it. */
-  readonly hostPath: (path: string) => string | undefined;
-}
-
-/** Go writes an empty list as null. */
-const listOf = <T extends z.ZodType>(item: T) =>
-  z
-    .array(item)
-    .nullish()
-    .transform((items) => items ?? []);
-const pod = z.object({
-  spec: z.object({
-    containers: listOf(
-      z.object({
-        name: z.string().default(''),
-        image: z.string(),
-        command: listOf(z.string()),
-        args: listOf(z.string()),
-        env: listOf(z.object({ name: z.string(), value: z.unknown().optional() })),
-        volumeMounts: listOf(z.object({ name: z.string(), mountPath: z.string() })),
-      }),
-    ),
-    volumes: listOf(z.object({ name: z.string(), hostPath: z.object({ path: z.string() }).optional() })),
-  }),
-});
-
-/** Parses a static pod's manifest; a text that is not a pod has no containers. */
-export function parseStaticPod(manifest: string): StaticPod[] {
-  const { containers = [], volumes = [] } = pod.safeParse(parseFirstDocument(manifest)).data?.spec ?? {};
-  return containers.slice(0, 10).map(({ name, image, command, args, env, volumeMounts }) => {
-    const mounts = volumeMounts.map((mount) => ({
-      source: volumes.find((volume) => volume.name === mount.name)?.hostPath?.path,
-      target: mount.mountPath,
-    }));
-    const isShell = /(^|\/)(ba)?sh$/.test(command[0] ?? '');
-    const words = [...command, ...args].flatMap((word) => (isShell ? word.split(/[\s"';\\]+/) : [word]));
-    const programs = command.length > 0 ? words : [image.replace(/(:[^:/@]*)?(@.*)?$/, ''), ...words];
-    return {
-      name,
-      programs: programs.filter((word) => !word.startsWith('-')).map((word) => word.replace(/^.*\//, '')),
-      image,
-      flags: parseFlags([...env.map((variable) => `${variable.name}=${String(variable.value)}`), ...words]),
-      mounts: mounts.flatMap(({ source }) => (source === undefined ? [] : [withoutSlash(source)])),
-      hostPath: throughVolumes(mounts),
-    };
-  });
 }
 
 /** A file that `certificatesScript` has read. */

@@ -6,7 +6,10 @@ import { isServing } from '../cluster/state.ts';
 import { findCauses } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
 import type { EtcdMember } from '../model/observed.ts';
+import { findEtcdContainer, parseStaticPod, withoutSlash } from '../model/text/static-pod.ts';
+import { parseVariable } from '../model/text/unit.ts';
 import { problem } from '../problems/problem.ts';
+import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import { logEvidence, isExpected } from './drift.ts';
@@ -95,18 +98,28 @@ export function componentFindings(
   });
 }
 
+/** A file that no member can start from counts as missing: a repair replaces it. */
+const isUsable = ({ etcd }: ClusterSpec, settings: string): boolean =>
+  etcd.topology === 'stacked' ? parseStaticPod(settings).length > 0 : settings !== '';
+
 /** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest in its marker file. */
 export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), stateMarkerFiles.repair]
     .map((path) => inspection.texts.get(path))
-    .find((text) => text !== undefined && text !== '');
+    .find((text = '') => isUsable(spec, text));
+
+/** The member's data directory on its host. */
+function parseDataDirectory({ etcd }: ClusterSpec, settings: string): string | undefined {
+  if (etcd.topology === 'external') return parseVariable(settings, 'ETCD_DATA_DIR');
+  const container = findEtcdContainer(settings);
+  const directory = container?.flags.get('data-dir');
+  // simulated hosts have no volumes
+  return directory !== undefined && container?.mounts.length ? container.hostPath(directory) : directory;
+}
 
 /** Whether a member with these settings still uses the data directory in the spec; its data may have been moved by hand. */
-export function usesRecordedDirectory({ storage }: SiteNode, text: string | undefined): boolean {
-  if (text === undefined) return true;
-  const has = (key: string): boolean => text.split('\n').some((line) => line.trim().endsWith(`${key}${storage.etcd}`));
-  return has('ETCD_DATA_DIR=') || (has('--data-dir=') && (!text.includes('hostPath') || has('path: ')));
-}
+export const usesRecordedDirectory = (spec: ClusterSpec, { storage }: Pick<SiteNode, 'storage'>, settings = ''): boolean =>
+  !isUsable(spec, settings) || withoutSlash(parseDataDirectory(spec, settings) ?? '') === storage.etcd;
 
 const damageByCause: Readonly<Record<string, EtcdDamage>> = {
   'etcd-data-damaged': 'damaged',
@@ -121,7 +134,7 @@ const damageByCause: Readonly<Record<string, EtcdDamage>> = {
  */
 export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly EtcdMember[] | undefined): EtcdDamage | undefined {
   const { spec, node, view, inspection } = examined;
-  if (!node.master || !usesRecordedDirectory(node, findEtcdSettings(examined))) return undefined;
+  if (!node.master || !usesRecordedDirectory(spec, node, findEtcdSettings(examined))) return undefined;
   if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
   if (members && !isListedMember(members, node) && !isServing(view.etcd)) return 'removed';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;

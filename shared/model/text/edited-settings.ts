@@ -21,10 +21,6 @@ export const imagesQuery = (manifests: readonly string[]): string[] => ['grep', 
 export const parseImages = (manifests: string): string[] =>
   [...withoutComments(manifests).matchAll(imageSetting)].map(([, image = '']) => image);
 
-/** Whether a manifest names its image in a way that `parseImages` cannot read, such as an alias or a folded scalar. */
-export const hasUnreadableImage = (manifest: string): boolean =>
-  parseImages(manifest).length === 0 && new RegExp(beforeValueOf('image'), 'm').test(withoutComments(manifest));
-
 /** The tags of the images with one of these names, from any registry. */
 export const parseImageTags = (manifests: string, names: readonly string[]): string[] =>
   parseImages(manifests).flatMap((image) => {

@@ -1,21 +1,8 @@
 // KUBELET_EXTRA_ARGS: the site's own kubelet flags. They override kubeadm's, and Barque never writes them.
+import { parseVariable } from './unit.ts';
 
 /** In the order in which the kubelet's unit reads them. */
 export const kubeletEnvironmentFiles: readonly string[] = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
-
-/** The last assignment in an EnvironmentFile of systemd, on one line and without quotes; undefined if it has none. */
-function parseVariable(text: string, name: string): string | undefined {
-  // quotes and backslashes continue a value in the next line
-  const assignments = text
-    .slice(0, 65_536)
-    .replace(/\r\n?/g, '\n')
-    .matchAll(/^[ \t]*(\w+)[ \t]*=[ \t]*((?:"[^"]*"|'[^']*')?(?:\\\n|[^\n])*)/gm);
-  return [...assignments]
-    .findLast((assignment) => assignment[1] === name)?.[2]
-    ?.replace(/\\\n|["'\\]/g, '')
-    .replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
-    .trim();
-}
 
 export const parseExtraArgs = (text: string): string | undefined => parseVariable(text, 'KUBELET_EXTRA_ARGS');
 

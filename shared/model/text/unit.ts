@@ -17,3 +17,17 @@ export const noProxyEnvironment = `Environment=${proxyVariables.map((name) => `$
 
 /** Prevents a unit from starting on an empty mount point before its disk is mounted. */
 export const requiresMounts = (...paths: readonly string[]): string => `RequiresMountsFor=${paths.map(unitValue).join(' ')}`;
+
+/** The last assignment in an EnvironmentFile of systemd, on one line and without quotes; undefined if it has none. */
+export function parseVariable(text: string, name: string): string | undefined {
+  // quotes and backslashes continue a value in the next line
+  const assignments = text
+    .slice(0, 65_536)
+    .replace(/\r\n?/g, '\n')
+    .matchAll(/^[ \t]*(\w+)[ \t]*=[ \t]*((?:"[^"]*"|'[^']*')?(?:\\\n|[^\n])*)/gm);
+  return [...assignments]
+    .findLast((assignment) => assignment[1] === name)?.[2]
+    ?.replace(/\\\n|["'\\]/g, '')
+    .replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
+    .trim();
+}

@@ -126,11 +126,15 @@ describe('the plan of a move', () => {
         : undefined,
   });
 
-  test('recovers a stacked member from its image, also if its manifest is JSON', () => {
+  test.each<[string, (manifest: string) => string]>([
+    ['is JSON', (manifest) => JSON.stringify(load(manifest), null, 2)],
+    ['folds the image', (manifest) => manifest.replace('image: ', 'image: >-\n      ')],
+    ['has a sidecar first', (manifest) => manifest.replace('containers:\n', '$&  - image: example.test/backup:1\n')],
+  ])('recovers a stacked member from its image, also if its manifest %s', (_, edit) => {
     const recovery = (given: Case) => planMove(given).steps.find(({ id }) => id === 'recover-etcd/m2')?.resources;
-    const fromJson = recovery(withEtcdManifest((manifest) => JSON.stringify(load(manifest), null, 2)));
-    expect(JSON.stringify(fromJson)).toContain('registry.k8s.io/etcd:3.6.5-0');
-    expect(fromJson).toEqual(recovery({ topology: 'stacked' }));
+    const fromEdited = recovery(withEtcdManifest(edit));
+    expect(JSON.stringify(fromEdited)).toContain('registry.k8s.io/etcd:3.6.5-0');
+    expect(fromEdited).toEqual(recovery({ topology: 'stacked' }));
   });
 
   test('says what is interrupted, kept and lost', () => {
@@ -161,7 +165,7 @@ describe('the plan of a move', () => {
     ['a master without network namespaces', { respond: failing('m3', 'unshare') }, 'm3 move.unsupported'],
     ['a node without the kubelet’s flags', { respond: failing('w1', layout.kubeletFlags) }, 'w1 move.file-unreadable'],
     [
-      'a stacked member whose image cannot be read',
+      'a stacked member whose manifest is no valid YAML',
       withEtcdManifest((manifest) => manifest.replace(/image: .*/, 'image: *alias')),
       'm2 move.file-unreadable',
     ],

@@ -16,8 +16,8 @@ import { time } from '../../components/preparation/time/definition.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 import { layout, stoppedManifestPath } from '../../model/layout.ts';
-import { hasUnreadableImage, parseImages } from '../../model/text/edited-settings.ts';
 import { findExtraArgs, kubeletEnvironmentFiles } from '../../model/text/kubelet-extra-args.ts';
+import { findEtcdContainer } from '../../model/text/static-pod.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -114,7 +114,7 @@ export const readdressedEtcdSettings = ({ spec, masters }: Site, node: SiteNode,
   readdressEtcd(readFile(node, etcdSettingsPath(spec, layout), answerTo).text, node, masters) ?? '';
 
 export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>
-  parseImages(readFile(node, manifestPath(layout, 'etcd'), answerTo).text)[0];
+  findEtcdContainer(readFile(node, manifestPath(layout, 'etcd'), answerTo).text)?.image || undefined;
 
 /** Refuses the site's own settings that bind a component to an address which the node gives up. */
 function checkBoundAddresses(node: SiteNode, answerTo: QueryResultLookup): Problem[] {
@@ -157,9 +157,10 @@ export function readdressFiles(
   if (!node.master) return { files, refused };
 
   edit(manifestPath(layout, 'kube-apiserver'), 0o600, (text) => readdressApiServer(text, node));
+  const isStacked = spec.etcd.topology === 'stacked';
   // a stacked member's data is recovered by the binary in its image
-  edit(etcdSettingsPath(spec, layout), spec.etcd.topology === 'stacked' ? 0o600 : 0o644, (text) =>
-    hasUnreadableImage(text) ? undefined : readdressEtcd(text, node, masters),
+  edit(etcdSettingsPath(spec, layout), isStacked ? 0o600 : 0o644, (text) =>
+    isStacked && findEtcdContainer(text) === undefined ? undefined : readdressEtcd(text, node, masters),
   );
   for (const path of cniManifestPaths(spec))
     if (readFile(node, path, answerTo).text !== '')

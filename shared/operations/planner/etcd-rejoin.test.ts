@@ -1,5 +1,8 @@
+import { dump } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { formatContent } from '../../model/content.ts';
+import { findEtcdContainer } from '../../model/text/static-pod.ts';
+import { parseVariable } from '../../model/text/unit.ts';
 import { withJoinSettings } from './etcd-rejoin.ts';
 
 const members = '<etcd.members>';
@@ -19,4 +22,27 @@ it.each([
 ])('configures a rebuilt etcd member to join the existing cluster and keeps manual edits, in %s', (_, before, after) => {
   expect(rewrite(before)).toBe(after);
   expect(rewrite(after)).toBe(after);
+});
+
+it.each([
+  ['CRLF', 'ETCD_INITIAL_CLUSTER=m1=x\r\nETCD_INITIAL_CLUSTER_STATE=new\r\n'],
+  ['no final newline', 'ETCD_INITIAL_CLUSTER=m1=x\nETCD_INITIAL_CLUSTER_STATE=new'],
+  ['a repeated variable', 'ETCD_INITIAL_CLUSTER=m1=x\n ETCD_INITIAL_CLUSTER="m1=y"\n ETCD_INITIAL_CLUSTER_STATE = new\n'],
+])('leaves no setting in effect that bootstraps a new cluster, in an environment file with %s', (_, before) => {
+  const inEffect = ['ETCD_INITIAL_CLUSTER', 'ETCD_INITIAL_CLUSTER_STATE'].map((name) => parseVariable(rewrite(before), name));
+  expect(inEffect).toEqual([members, 'existing']);
+});
+
+it.each<[string, (pod: object) => string]>([
+  ['JSON', (pod) => JSON.stringify(pod, null, 2)],
+  ['flow style', (pod) => dump(pod, { flowLevel: 4 })],
+  ['CRLF', (pod) => dump(pod).replaceAll('\n', '\r\n')],
+])('leaves no flag in effect that bootstraps a new cluster, in a manifest in %s', (_, write) => {
+  const command = ['--initial-advertise-peer-urls=x', '--initial-cluster=m1=x,m2=y', '--initial-cluster-state=new', '--edited=1'];
+  const { flags = [] } = findEtcdContainer(rewrite(write({ spec: { containers: [{ command, image: 'etcd' }] } }))) ?? {};
+  expect(Object.fromEntries(flags)).toMatchObject({
+    'initial-cluster': members,
+    'initial-cluster-state': 'existing',
+    edited: '1',
+  });
 });

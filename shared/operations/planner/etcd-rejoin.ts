@@ -3,19 +3,31 @@ import type { Site, SiteNode } from '../../cluster/site.ts';
 import { type Content, deferredInitialCluster } from '../../model/content.ts';
 import type { EtcdMemberName } from '../../model/etcd-member.ts';
 import { barqueFiles } from '../../model/layout.ts';
+import { isObject } from '../../model/merge.ts';
+import { findEtcdContainer } from '../../model/text/static-pod.ts';
+import { parseFirstDocument } from '../../model/text/yaml-documents.ts';
+import { yaml } from '../../model/text/yaml.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { etcdClientPki, etcdLearnerProbe, etcdService } from './etcd.ts';
+
+const initialClusterItem = /^( *- +)["']?--initial-cluster=.*$/gm;
+
+/** Writes a manifest in JSON or flow style again with one flag in each line. Other text stays, with its comments. */
+function inBlockStyle(settings: string): string {
+  const manifest = settings.search(initialClusterItem) < 0 && findEtcdContainer(settings) && parseFirstDocument(settings);
+  return isObject(manifest) ? yaml(manifest) : settings;
+}
 
 /**
  * Rewrites a member's environment file or manifest so that it joins an existing cluster. Manual edits stay. etcd exits unless
  * `--initial-cluster` has exactly its current members, so these are read when the file is written.
  */
 export const withJoinSettings = (settings: string, member: EtcdMemberName): Content =>
-  settings
-    .replace(/^(ETCD_INITIAL_CLUSTER_STATE=|\s*- ["']?--initial-cluster-state=).*\n/gm, '')
-    .replace(/^ETCD_INITIAL_CLUSTER=.*$/m, 'ETCD_INITIAL_CLUSTER=\0\nETCD_INITIAL_CLUSTER_STATE=existing')
-    .replace(/^( *- )["']?--initial-cluster=.*$/m, '$1--initial-cluster=\0\n$1--initial-cluster-state=existing')
+  inBlockStyle(settings)
+    .replace(/^[ \t]*(ETCD_INITIAL_CLUSTER_STATE[ \t]*=|- +["']?--initial-cluster-state=).*(\r?\n|\r|$)/gm, '')
+    .replace(/^[ \t]*ETCD_INITIAL_CLUSTER[ \t]*=.*$/gm, 'ETCD_INITIAL_CLUSTER=\0\nETCD_INITIAL_CLUSTER_STATE=existing')
+    .replace(initialClusterItem, '$1--initial-cluster=\0\n$1--initial-cluster-state=existing')
     .split(/(?<=(?:ETCD_INITIAL_CLUSTER|--initial-cluster)=)\0/)
     .flatMap((text, index) => (index === 0 ? [text] : [deferredInitialCluster(member), text]));
 

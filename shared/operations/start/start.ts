@@ -56,7 +56,7 @@ const dataQueries = ({ spec }: ObservedCluster, node: SiteNode): Record<'databas
 /** A stacked member without data may bootstrap an empty cluster as soon as its kubelet runs. A query that timed out shows nothing. */
 function lacksEtcdData(cluster: ObservedCluster, node: SiteNode, resultOf: QueryResultLookup): boolean {
   const { database, settings } = dataQueries(cluster, node);
-  return resultOf(database).status === 1 && usesRecordedDirectory(node, resultOf(settings).output || undefined);
+  return resultOf(database).status === 1 && usesRecordedDirectory(cluster.spec, node, resultOf(settings).output);
 }
 
 function buildResources(cluster: ObservedCluster, node: SiteNode): Resource[] {

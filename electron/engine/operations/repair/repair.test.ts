@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { load } from 'js-yaml';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { listFaults } from '../../../../shared/cluster/health-report.ts';
 import { isHealthy, toleratedFailures } from '../../../../shared/cluster/status.ts';
@@ -291,15 +292,25 @@ describe('a repair', () => {
   });
 });
 
-it('a start skips a stacked master without etcd data, and a repair then rebuilds its member', async () => {
-  const { on, operate } = await setUpCluster({ topology: 'stacked' });
-  expect(await operate({ operation: 'shut-down' })).toMatchObject(succeeded);
-  on(m1).emptyDirectory('/var/lib/etcd');
-  const { outcome, warnings } = await operate({ operation: 'start' });
-  expect([outcome, warnings.find(({ code }) => code === 'start.no-etcd-data')?.host]).toEqual(['success', m1]);
-  expect(on(m1).readFile('/var/lib/etcd/member/snap/db')).toBeUndefined();
-  expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
-});
+it.each([
+  ['as kubeadm wrote it', (text: string) => text],
+  ['JSON', (text: string) => JSON.stringify(load(text), null, 2)],
+  ['damaged', (text: string) => text.slice(0, 60)],
+])(
+  'a start skips a stacked master without etcd data, and a repair rebuilds its member, if its manifest is %s',
+  async (_, edit) => {
+    const { on, operate } = await setUpCluster({ topology: 'stacked' });
+    expect(await operate({ operation: 'shut-down' })).toMatchObject(succeeded);
+    on(m1).emptyDirectory('/var/lib/etcd');
+    on(m1).writeFile(manifest('etcd'), edit(on(m1).readFile(manifest('etcd')) ?? ''));
+    const { outcome, warnings } = await operate({ operation: 'start' });
+    expect([outcome, warnings.find(({ code }) => code === 'start.no-etcd-data')?.host]).toEqual(['success', m1]);
+    expect(on(m1).readFile('/var/lib/etcd/member/snap/db')).toBeUndefined();
+    const repaired = await operate({ operation: 'repair' });
+    expect(repaired).toMatchObject(succeeded);
+    expect(repaired.warnings.map(({ code }) => code)).toContain('repair.keeps-etcd-data');
+  },
+);
 
 it('an etcd member whose disk is not mounted is not rebuilt, whether fstab or a mount unit names the disk', async () => {
   const { on, health, faults } = await setUpCluster();

@@ -1,0 +1,43 @@
+import { dump } from 'js-yaml';
+import { expect, test } from 'vitest';
+import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { usesRecordedDirectory } from './control-plane.ts';
+
+const [recorded, moved] = ['/var/lib/etcd', '/data/etcd'];
+const node = { storage: { etcd: recorded, containerd: '/var/lib/containerd', kubelet: '/var/lib/kubelet' } };
+
+const pod = (onHost: string, ...flags: string[]) => ({
+  spec: {
+    containers: [
+      { image: 'example.test/backup:1', command: ['backup', `--data-dir=${recorded}`] },
+      {
+        image: 'registry.k8s.io/etcd:3.6.5-0',
+        command: ['etcd', '--initial-advertise-peer-urls=https://10.0.0.11:2380', `--data-dir=${recorded}`, ...flags],
+        volumeMounts: [{ name: 'data', mountPath: recorded }],
+      },
+    ],
+    volumes: [{ name: 'data', hostPath: { path: onHost } }],
+  },
+});
+
+test.each([
+  ['block style', dump(pod(recorded)), true],
+  ['JSON', JSON.stringify(pod(recorded), null, 2), true],
+  ['a trailing slash', dump(pod(`${recorded}/`)), true],
+  ['a damaged manifest, which a repair replaces', dump(pod(recorded)).slice(0, 10), true],
+  ['another volume', dump(pod(moved)), false],
+  ['another volume, and the recorded one in a comment', `${dump(pod(moved))}# path: ${recorded}\n`, false],
+  ['a second flag', dump(pod(recorded, `--data-dir=${recorded}/new`)), false],
+])('tells whether a stacked member uses the recorded data directory: %s', (_, manifest, expected) => {
+  expect(usesRecordedDirectory(buildTestSpec({ topology: 'stacked' }), node, manifest)).toBe(expected);
+});
+
+test.each([
+  ['', true],
+  [`ETCD_DATA_DIR="${recorded}"\r\n`, true],
+  [`#ETCD_DATA_DIR=${recorded}\nETCD_DATA_DIR=${moved}\n`, false],
+  [`ETCD_DATA_DIR=${recorded}\nETCD_DATA_DIR=${moved}\n`, false],
+  ['ETCD_CONFIG_FILE=/etc/etcd/etcd.yaml\n', false],
+])('tells whether an external member uses the recorded data directory: %j', (environment, expected) => {
+  expect(usesRecordedDirectory(buildTestSpec({ topology: 'external' }), node, environment)).toBe(expected);
+});
