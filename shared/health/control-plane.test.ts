@@ -1,10 +1,11 @@
 import { dump } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { buildTestSpec } from '../../test/fixtures/site.ts';
+import { resolveStorage } from '../spec/resolve.ts';
 import { usesRecordedDirectory } from './control-plane.ts';
 
 const [recorded, moved] = ['/var/lib/etcd', '/data/etcd'];
-const node = { storage: { etcd: recorded, containerd: '/var/lib/containerd', kubelet: '/var/lib/kubelet' } };
+const node = { storage: resolveStorage(buildTestSpec()) };
 
 const pod = (onHost: string, ...flags: string[]) => ({
   spec: {

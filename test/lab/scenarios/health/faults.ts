@@ -84,6 +84,20 @@ export function faultGroups(topology: Topology): FaultGroup[] {
   const corrupt = (path: string, at: number, bytes: number): string =>
     `yes damaged | head -c ${bytes} | dd of=${path} bs=1 seek=${at} conv=notrunc`;
   const repair = (title: string, ...faults: readonly Fault[]): FaultGroup => ({ title, cure: 'repair', faults });
+  const withoutData = (on: string, what: string, rewrite: string): FaultGroup =>
+    repair(
+      what,
+      damagedMember(
+        on,
+        what,
+        `${rewrite} >/var/tmp/etcd.yaml && rm -r /var/lib/etcd/member && cp /var/tmp/etcd.yaml ${manifest('etcd')}`,
+      ),
+    );
+  const editedManifests = [
+    // the first master's manifest names no other member
+    withoutData('m1', 'no data, and a manifest in JSON', `${kubectl} annotate --local -o json -f ${manifest('etcd')} by=tool`),
+    withoutData('m2', 'no data, and a truncated manifest', `head -c 200 ${manifest('etcd')}`),
+  ];
   return [
     repair(
       'static pods',
@@ -191,6 +205,7 @@ export function faultGroups(topology: Topology): FaultGroup[] {
       },
       lostFile('w1', `${layout.units}/kubelet.service`, 'missing', 'systemctl daemon-reload'),
     ),
+    ...(isStacked ? editedManifests : []),
     repair(
       'corrupt keys and configuration',
       corruptFile('m1', `${pki}/sa.key`, 'corrupt', 'head -c 1675 /dev/zero'),
