@@ -13,7 +13,7 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import { logEvidence, isExpected } from './drift.ts';
-import { etcdDatabase, type ExaminedNode, isActive, stateMarkerFiles } from './inspection.ts';
+import { etcdDatabase, etcdWalDirectory, type ExaminedNode, isActive, stateMarkerFiles } from './inspection.ts';
 import { etcdSettingsPath, etcdUnitOrPod } from './tracked.ts';
 import { manifestPath } from '../model/host-layout.ts';
 import { etcdFilesOn } from '../spec/etcd-files.ts';
@@ -129,15 +129,19 @@ const damageByCause: Readonly<Record<string, EtcdDamage>> = {
 
 /**
  * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence of damage: that needs a missing
- * database file, a matching log line, or a member list without it.
+ * database file or write-ahead log, a matching log line, or a member list without it.
  * @param members as a member with a quorum lists them
  */
 export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly EtcdMember[] | undefined): EtcdDamage | undefined {
   const { spec, node, view, inspection } = examined;
-  if (!node.master || !usesRecordedDirectory(spec, node, findEtcdSettings(examined))) return undefined;
+  const settings = findEtcdSettings(examined);
+  if (!node.master || !usesRecordedDirectory(spec, node, settings)) return undefined;
   if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
   if (members && !isListedMember(members, node) && !isServing(view.etcd)) return 'removed';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
+  // a start without data leaves an empty database, and the kubelet deletes the log of that start with its pod
+  const hasSeparateWal = /wal[-_]dir/i.test(JSON.stringify([settings, spec.merge]));
+  if (!hasSeparateWal && !inspection.files.has(etcdWalDirectory(node))) return 'missing';
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
   return findCauses(sinceLastStart).flatMap(({ cause }) => damageByCause[cause.id] ?? [])[0];

@@ -107,6 +107,7 @@ export const stateMarkerFiles = {
 } as const;
 
 export const etcdDatabase = ({ storage }: SiteNode): string => `${storage.etcd}/member/snap/db`;
+export const etcdWalDirectory = ({ storage }: SiteNode): string => `${storage.etcd}/member/wal`;
 
 /** The directories with the cluster's data on a node. */
 export const dataDirectories = ({ storage, master }: SiteNode): string[] => [

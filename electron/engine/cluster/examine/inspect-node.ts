@@ -77,7 +77,12 @@ async function readNodeState(target: NodeToInspect, host: Node, signal: AbortSig
   const wantedSysctls = requiredSysctls(spec);
   const mountUnits = inspection.possibleMountUnits(node).map(({ file }) => file);
   // untracked files whose existence or size reveals the host's state
-  const indicatorPaths = [...Object.values(inspection.stateMarkerFiles), ...mountUnits, inspection.etcdDatabase(node)];
+  const indicatorPaths = [
+    ...Object.values(inspection.stateMarkerFiles),
+    ...mountUnits,
+    inspection.etcdDatabase(node),
+    inspection.etcdWalDirectory(node),
+  ];
   const pathsWithCertificate = (format: TrackedFile['certificate']): string[] =>
     tracked.files.flatMap(({ path, certificate }) => (certificate === format ? [path] : []));
   const [pemWithKey = ''] = pathsWithCertificate('with-key');

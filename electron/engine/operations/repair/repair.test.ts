@@ -312,6 +312,18 @@ it.each([
   },
 );
 
+it('tells a stopped member from one that has only the empty database of a start without data', async () => {
+  const { on, faults } = await setUpCluster();
+  const damaged = `${m2} health.etcd-member-damaged`;
+  on(m2).stopUnit(layout.etcdUnit);
+  expect(await faults()).not.toContain(damaged);
+  on(m2).emptyDirectory('/var/lib/etcd');
+  on(m2).writeFile('/var/lib/etcd/member/snap/db', 'an empty database');
+  expect(await faults()).toContain(damaged);
+  on(m2).writeFile('/etc/etcd/etcd.env', `${on(m2).readFile('/etc/etcd/etcd.env')}ETCD_WAL_DIR=/fast/wal\n`);
+  expect(await faults()).not.toContain(damaged);
+});
+
 it('an etcd member whose disk is not mounted is not rebuilt, whether fstab or a mount unit names the disk', async () => {
   const { on, health, faults } = await setUpCluster();
   on(m1).cutPower();

@@ -1,6 +1,6 @@
 import type { PracticeCluster } from '../cluster/cluster.ts';
 import type { Machine, EtcdProcess, MemberData } from '../machine/machine.ts';
-import { readData, writeData } from './data-directory.ts';
+import { makeWalDirectory, readData, writeData } from './data-directory.ts';
 import { type Etcd, createEtcd, computeClusterId, computeMemberId } from '../cluster/etcd.ts';
 import type { EtcdSettings } from './settings.ts';
 
@@ -19,7 +19,11 @@ export function startEtcd(cluster: PracticeCluster, machine: Machine, settings: 
   if (address !== machine.config.address) return fail(`listen tcp ${address}:2380: bind: cannot assign requested address`);
   const data = readData(machine.files, settings.dataDir);
   if (data === 'damaged') return fail('etcdserver: open wal error: wal: crc mismatch');
-  if (data !== 'none') return restartWithData(cluster, data);
+  if (data !== 'none') {
+    // hosts that an earlier release saved have none
+    makeWalDirectory(machine.files, settings.dataDir);
+    return restartWithData(cluster, data);
+  }
   const local = settings.initial.find(({ name }) => name === settings.name);
   if (!local) return fail(`couldn't find local name "${settings.name}" in the initial cluster configuration`);
   if (local.url !== settings.peerUrl)
