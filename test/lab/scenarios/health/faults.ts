@@ -84,20 +84,17 @@ export function faultGroups(topology: Topology): FaultGroup[] {
   const corrupt = (path: string, at: number, bytes: number): string =>
     `yes damaged | head -c ${bytes} | dd of=${path} bs=1 seek=${at} conv=notrunc`;
   const repair = (title: string, ...faults: readonly Fault[]): FaultGroup => ({ title, cure: 'repair', faults });
-  const withoutData = (on: string, what: string, rewrite: string): FaultGroup =>
-    repair(
-      what,
-      damagedMember(
-        on,
-        what,
-        `${rewrite} >/var/tmp/etcd.yaml && rm -r /var/lib/etcd/member && cp /var/tmp/etcd.yaml ${manifest('etcd')}`,
-      ),
-    );
+  const rewrite = (command: string): string => `${command} >/var/tmp/etcd.yaml && cp /var/tmp/etcd.yaml ${manifest('etcd')}`;
+  const asJson = rewrite(`${kubectl} annotate --local -o json -f ${manifest('etcd')} by=tool`);
   const editedManifests = [
     // the first master's manifest names no other member
-    withoutData('m1', 'no data, and a manifest in JSON', `${kubectl} annotate --local -o json -f ${manifest('etcd')} by=tool`),
-    withoutData('m2', 'no data, and a truncated manifest', `head -c 200 ${manifest('etcd')}`),
-  ];
+    damagedMember('m1', 'no data, and a manifest in JSON', `rm -r /var/lib/etcd/member && ${asJson}`),
+    {
+      ...damagedMember('m2', 'no write-ahead log, and a truncated manifest', ''),
+      // until the kubelet has removed the pod, it may restart the member, which may then get its data from the leader
+      plant: `${rewrite(`head -c 200 ${manifest('etcd')}`)} && while pgrep -x etcd; do sleep 1; done && rm -r /var/lib/etcd/member/wal`,
+    },
+  ].map((fault) => repair(fault.what, fault));
   return [
     repair(
       'static pods',
