@@ -1,15 +1,12 @@
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import { isListedMember } from '../cluster/etcd-lineage.ts';
+import { areUsableSettings, usesRecordedDirectory } from '../cluster/etcd-storage.ts';
 import type { Answer } from '../cluster/health-report.ts';
-import type { SiteNode } from '../cluster/site.ts';
 import { isServing } from '../cluster/state.ts';
 import { findCauses } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
 import type { EtcdMember } from '../model/observed.ts';
-import { findEtcdContainer, parseStaticPod, withoutSlash } from '../model/text/static-pod.ts';
-import { parseVariable } from '../model/text/unit.ts';
 import { problem } from '../problems/problem.ts';
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning, when } from './diagnosis.ts';
 import { logEvidence, isExpected } from './drift.ts';
@@ -98,28 +95,11 @@ export function componentFindings(
   });
 }
 
-/** A file that no member can start from counts as missing: a repair replaces it. */
-const isUsable = ({ etcd }: ClusterSpec, settings: string): boolean =>
-  etcd.topology === 'stacked' ? parseStaticPod(settings).length > 0 : settings !== '';
-
 /** The flags of a master's etcd member, if they were read. An interrupted repair leaves the manifest in its marker file. */
 export const findEtcdSettings = ({ spec, node, inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), stateMarkerFiles.repair]
     .map((path) => inspection.texts.get(path))
-    .find((text = '') => isUsable(spec, text));
-
-/** The member's data directory on its host. */
-function parseDataDirectory({ etcd }: ClusterSpec, settings: string): string | undefined {
-  if (etcd.topology === 'external') return parseVariable(settings, 'ETCD_DATA_DIR');
-  const container = findEtcdContainer(settings);
-  const directory = container?.flags.get('data-dir');
-  // simulated hosts have no volumes
-  return directory !== undefined && container?.mounts.length ? container.hostPath(directory) : directory;
-}
-
-/** Whether a member with these settings still uses the data directory in the spec; its data may have been moved by hand. */
-export const usesRecordedDirectory = (spec: ClusterSpec, { storage }: Pick<SiteNode, 'storage'>, settings = ''): boolean =>
-  !isUsable(spec, settings) || withoutSlash(parseDataDirectory(spec, settings) ?? '') === storage.etcd;
+    .find((text = '') => areUsableSettings(spec, text));
 
 const damageByCause: Readonly<Record<string, EtcdDamage>> = {
   'etcd-data-damaged': 'damaged',
@@ -140,8 +120,9 @@ export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly Etc
   if (members && !isListedMember(members, node) && !isServing(view.etcd)) return 'removed';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
   // a start without data leaves an empty database, and the kubelet deletes the log of that start with its pod
-  const hasSeparateWal = /wal[-_]dir/i.test(JSON.stringify([settings, spec.merge]));
-  if (!hasSeparateWal && !inspection.files.has(etcdWalDirectory(node))) return 'missing';
+  // (an external member has its journal, and may have its `wal-dir` from a drop-in)
+  const needsWal = spec.etcd.topology === 'stacked' && !/wal[-_]dir/i.test(JSON.stringify([settings, spec.merge]));
+  if (needsWal && !inspection.files.has(etcdWalDirectory(node))) return 'missing';
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
   return findCauses(sinceLastStart).flatMap(({ cause }) => damageByCause[cause.id] ?? [])[0];

@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import type { OperationRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
@@ -8,7 +8,7 @@ import type { Deployment } from './deployment.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { listBackups } from '../workspace/backups/backups.ts';
 import { queryClusterStatus } from '../cluster/status.ts';
-import { createSentinel, readClusterView } from '../simulator/cluster-view.fixture.ts';
+import { createSentinel, kubectl, readClusterView } from '../simulator/cluster-view.fixture.ts';
 import type { Practice } from '../simulator/practice.fixture.ts';
 import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 
@@ -164,6 +164,32 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     const after = await readClusterView(practice, 'master-2');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
   });
+});
+
+test('a restore is refused while the members use another data directory, and works once they have returned', async () => {
+  const spec = await setUpCluster();
+  const hasSentinel = async () => (await readClusterView(practice, 'master-2'))?.namespaces.includes('sentinel');
+  const moveData = async (from: string, to: string) => {
+    for (const host of masters.map((master) => practice.onHost(master))) {
+      host.cutPower();
+      host.writeFile(`${to}/member/snap/db`, host.readFile(`${from}/member/snap/db`) ?? '');
+      host.writeFile('/etc/etcd/etcd.env', host.readFile('/etc/etcd/etcd.env')?.replace(from, to) ?? '');
+      await host.start();
+    }
+    await vi.waitFor(async () => expect(await practice.readState(spec)).toEqual({ kind: 'standing' }), { timeout: 20_000 });
+  };
+  expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
+  await kubectl(practice, 'master-1', 'delete', 'namespace', 'sentinel');
+  await moveData('/var/lib/etcd', '/data/etcd');
+  expect(await hasSentinel()).toBe(false);
+
+  const request = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
+  await expect(practice.operate(request, { spec })).rejects.toMatchObject({
+    problems: masters.map((host) => ({ code: 'restore.data-elsewhere', host, params: { found: '/data/etcd' } })),
+  });
+  await moveData('/data/etcd', '/var/lib/etcd');
+  expect(await practice.operate(request, { spec })).toMatchObject({ outcome: 'success', problems: [] });
+  expect(await hasSentinel()).toBe(true);
 });
 
 test('re-registers a node that joined after the backup when that backup is restored', async () => {

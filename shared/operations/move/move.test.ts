@@ -137,6 +137,12 @@ describe('the plan of a move', () => {
     expect(fromEdited).toEqual(recovery({ topology: 'stacked' }));
   });
 
+  test('refuses a member with its write-ahead log elsewhere, unless the members keep their data', () => {
+    const separateLog = withEtcdManifest((manifest) => manifest.replace('command:\n', '$&    - --wal-dir=/wal\n'));
+    expect(planMove(separateLog).codes).toEqual(['m2 restore.data-elsewhere']);
+    expect(planMove({ ...separateLog, list: 'vip 10.0.0.6' }).codes).toEqual([]);
+  });
+
   test('says what is interrupted, kept and lost', () => {
     const notes = planMove().planned.notes?.(0) ?? [];
     expect(notes.flatMap(({ en }) => /^\w+(?=:)|barque-before/.exec(en) ?? [])).toEqual([

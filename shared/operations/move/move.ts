@@ -41,6 +41,7 @@ import { previousDataPath, restoreMemberCommand } from '../restore/new-member.ts
 
 import { type EtcdState, hasEtcdData, inspectEtcd, listEtcdQueries } from './etcd-state.ts';
 import {
+  checkMemberStorage,
   findEtcdImage,
   kubeletService,
   nodeFileQueries,
@@ -116,7 +117,13 @@ export const move: Planner<MoveRequest> = {
     );
     const network = checkNewNetwork(site);
     const edits = new Map(nodes.map((node) => [node, readdressFiles(site, node, answerTo)]));
-    const refused = [...network.refused, ...(etcd?.refused ?? []), ...[...edits.values()].flatMap((one) => one.refused)];
+    const withNewData = etcd?.isRebuilt ? site.masters : returning;
+    const refused = [
+      ...network.refused,
+      ...withNewData.flatMap((node) => checkMemberStorage(site, node, answerTo)),
+      ...(etcd?.refused ?? []),
+      ...[...edits.values()].flatMap((one) => one.refused),
+    ];
     if (refused.length > 0) return refusal(refused);
 
     const editedFiles = (node: SiteNode) => edits.get(node)?.files ?? [];
@@ -135,7 +142,7 @@ export const move: Planner<MoveRequest> = {
         ...record.nodes.flatMap(({ name: host, joined }) => (joined ? [] : [problem('move.not-joined', {}, { host })])),
         ...(resolveNetwork(spec.network.plugin).daemonSet === undefined ? [problem('move.custom-network', {})] : []),
       ],
-      notes: () => describeMove(request, etcd?.isRebuilt ? site.masters : returning),
+      notes: () => describeMove(request, withNewData),
       steps: [...drafts, ...healthChecksAfter(site, drafts, { onlyOnHosts: true })],
       recordAtStart: (current) => withPending(current, [...nodes, ...skipped]),
       recordOnSuccess: (current) => withPending(current, skipped),

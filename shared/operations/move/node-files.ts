@@ -2,6 +2,7 @@
 import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import { kubeletClientCertPath } from '../../cluster/certificates/leaves.ts';
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
+import { checkEtcdStorage } from '../../cluster/etcd-storage.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import {
   endpointChoices,
@@ -112,6 +113,10 @@ export function hasOldEtcdAddress({ spec }: Site, node: SiteNode, recorded: stri
 /** A member's settings with its new address; empty if `readdressFiles` refuses them. */
 export const readdressedEtcdSettings = ({ spec, masters }: Site, node: SiteNode, answerTo: QueryResultLookup): string =>
   readdressEtcd(readFile(node, etcdSettingsPath(spec, layout), answerTo).text, node, masters) ?? '';
+
+/** Refuses a master whose member would not start from its new data. */
+export const checkMemberStorage = ({ spec }: Site, node: SiteNode, answerTo: QueryResultLookup): Problem[] =>
+  checkEtcdStorage(spec, node, readFile(node, etcdSettingsPath(spec, layout), answerTo));
 
 export const findEtcdImage = (node: SiteNode, answerTo: QueryResultLookup): string | undefined =>
   findEtcdContainer(readFile(node, manifestPath(layout, 'etcd'), answerTo).text)?.image || undefined;

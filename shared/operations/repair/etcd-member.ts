@@ -1,4 +1,5 @@
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
+import { checkEtcdStorage } from '../../cluster/etcd-storage.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { findEtcdSettings } from '../../health/control-plane.ts';
 import { stateMarkerFiles } from '../../health/inspection.ts';
@@ -7,6 +8,7 @@ import { layout } from '../../model/layout.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { EtcdDamage } from '../../health/problems/cluster.ts';
+import type { Problem } from '../../problems/problem.ts';
 import { memberName } from '../../templates/etcd.ts';
 import { memberEntry, startExternalLearner, withJoinSettings } from '../planner/etcd-rejoin.ts';
 import { etcdClientPki } from '../planner/etcd.ts';
@@ -21,6 +23,13 @@ export const disableStackedMember = ({ spec }: RepairTarget): Resource[] =>
   spec.etcd.topology === 'stacked'
     ? [{ kind: 'moved-path', from: etcdSettingsPath(spec, layout), to: stateMarkerFiles.repair }]
     : [];
+
+/** Why a member's data cannot be replaced. */
+export const checkRebuild = (target: RepairTarget): Problem[] =>
+  checkEtcdStorage(target.spec, target.node, {
+    path: etcdSettingsPath(target.spec, layout),
+    text: findEtcdSettings(target) ?? '',
+  });
 
 /** Builds the member's configuration for rejoining; undefined if the file is missing and restoring it needs a bundle. */
 function buildJoinSettings({ site, restoreFile }: RepairContext, target: RepairTarget): readonly Resource[] | undefined {

@@ -18,7 +18,7 @@ import type { StepDraft } from '../planner/step.ts';
 import { previousDataPath } from '../restore/new-member.ts';
 import { planAddOnFix, restartCniPod } from './add-ons.ts';
 import type { RepairRequest } from './definition.ts';
-import { disableStackedMember, planMemberRebuild, planMemberRemoval } from './etcd-member.ts';
+import { checkRebuild, disableStackedMember, planMemberRebuild, planMemberRemoval } from './etcd-member.ts';
 import {
   findDisruption,
   planNodeFixes,
@@ -125,7 +125,11 @@ export function planRepair(fullSite: Site, health: Evidence & Assessment, option
     warnNeedsBundle(all.filter(hasNoSource).map(describeFix), host);
     if (all.some(risksQuorum))
       warnings.push(problem('repair.risks-quorum', { what: all.filter(risksQuorum).map(describeFix) }, { host }));
-    const fixes = all.filter((fix) => !hasNoSource(fix) && !risksQuorum(fix));
+    const obstacles = all.some(rebuildsEtcdMember) ? checkRebuild(target) : [];
+    warnings.push(...obstacles);
+    const fixes = all.filter(
+      (fix) => !hasNoSource(fix) && !risksQuorum(fix) && !(obstacles.length > 0 && rebuildsEtcdMember(fix)),
+    );
     return fixes.length > 0 ? [{ target, fixes }] : [];
   });
   const imageSteps = hasBundle && repairs.some(({ fixes }) => fixes.some(({ kind }) => kind === 'images')) ? images(site) : [];

@@ -1,7 +1,10 @@
 import { compareVersions, minorOf, extractVersion } from '../../catalog/upgrade-path.ts';
 import { controlPlanePods, controlPlaneQuery, parseControlPlaneVersions } from '../../cluster/control-plane-versions.ts';
+import { areUsableSettings, checkEtcdStorage } from '../../cluster/etcd-storage.ts';
 import { type ClusterRecord, identityOf, listMovingMasters } from '../../cluster/record.ts';
+import type { SiteNode } from '../../cluster/site.ts';
 import { encryptedPrefix } from '../../components/hardening/strict/encryption.ts';
+import { etcdSettingsPath } from '../../health/tracked.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import { stoppedManifestPath } from '../../model/layout.ts';
@@ -73,6 +76,24 @@ export const checkMovedFiles = (cluster: ObservedCluster, resultOf: QueryResultL
   movedFilesQueries(cluster)
     .filter((query) => resultOf(query).status === 1)
     .map(({ host }) => problem('health.move-unfinished', {}, { host }));
+
+/** An interrupted restore has moved a stacked member's manifest. */
+const settingsPaths = (spec: ClusterSpec, { layout }: SiteNode): string[] => [
+  etcdSettingsPath(spec, layout),
+  ...(spec.etcd.topology === 'stacked' ? [stoppedManifestPath('etcd')] : []),
+];
+const readQuery = ({ name }: SiteNode, path: string): HostQuery => ({ host: name, argv: ['cat', path] });
+
+export const memberSettingsQueries = (spec: ClusterSpec, node: SiteNode): HostQuery[] =>
+  settingsPaths(spec, node).map((path) => readQuery(node, path));
+
+/** Refuses a master whose member would not start from the restored data. */
+export function checkMemberSettings(spec: ClusterSpec, node: SiteNode, resultOf: QueryResultLookup): Problem[] {
+  const settings = settingsPaths(spec, node)
+    .map((path) => ({ path, text: resultOf(readQuery(node, path)).output }))
+    .find(({ text }) => areUsableSettings(spec, text));
+  return settings ? checkEtcdStorage(spec, node, settings) : [];
+}
 
 /** The specs that may be in effect: the last applied one, and those of unfinished applies. */
 const effectiveSpecs = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] => [spec, ...attempted];

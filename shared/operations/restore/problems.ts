@@ -293,6 +293,30 @@ export const restoreProblems = {
       remedies: ['将其复制到该位置：etcd 发布包中与 etcdctl 在一起，etcd 镜像中也有'],
     }),
   }),
+  // also of a move, and of a repair that would rebuild the member
+  'restore.data-elsewhere': kind<{ path: string; setting: 'data-dir' | 'wal-dir'; found: string; expected: string }>({
+    retry: true,
+    en: (p) => ({
+      what: 'Barque cannot replace this etcd member’s data, because it is not all in the recorded data directory',
+      found: `${p.path} sets ${p.setting} to ${p.found}`,
+      expected: p.expected,
+      remedies: [
+        p.setting === 'data-dir'
+          ? `On one master at a time: stop etcd, mount or move ${p.found} to ${p.expected} (move any old files there aside first), change the setting to match, and start etcd`
+          : `On one master at a time: stop etcd, move ${p.found} to ${p.expected}, remove the setting, and start etcd`,
+      ],
+    }),
+    zh: (p) => ({
+      what: '该 etcd 成员的数据不全在记录的数据目录中，Barque 无法替换',
+      found: `${p.path} 将 ${p.setting} 设为 ${p.found}`,
+      expected: p.expected,
+      remedies: [
+        p.setting === 'data-dir'
+          ? `逐台处理 master：停止 etcd，将 ${p.found} 挂载或移动到 ${p.expected}（先移走其中的旧文件），相应修改该设置，再启动 etcd`
+          : `逐台处理 master：停止 etcd，将 ${p.found} 移动到 ${p.expected}，删除该设置，再启动 etcd`,
+      ],
+    }),
+  }),
   'restore.no-key': kind<{ name: string }>({
     retry: false,
     en: (p) => ({
@@ -444,6 +468,10 @@ export const restoreSamples: SamplesOf<typeof restoreProblems> = {
   'restore.member-missing': [{ addresses: ['10.0.0.13'] }],
   'restore.no-master': [{}],
   'restore.no-etcdutl': [{ path: '/opt/barque/bin/etcdutl' }],
+  'restore.data-elsewhere': [
+    { path: '/etc/etcd/etcd.env', setting: 'data-dir', found: '/data/etcd', expected: '/var/lib/etcd' },
+    { path: '/etc/etcd/etcd.env', setting: 'wal-dir', found: '/fast/wal', expected: '/var/lib/etcd/member/wal' },
+  ],
   'restore.no-key': [{ name: '20260131-093005' }],
   'restore.goes-back': [[], ['w3']].map((nodes) => ({
     ...{ made: '2026-01-31T09:30:05.000Z', joined: nodes, gone: nodes, kept: ['/var/lib/etcd/barque-before-20260201-101500'] },

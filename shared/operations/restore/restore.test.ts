@@ -3,7 +3,7 @@ import { emptyHost, buildObservedHosts, buildTestRecord } from '../../../test/fi
 import { buildTestBundle, clusterUid, buildAllFacts, type FixtureOptions, buildTestSpec } from '../../../test/fixtures/site.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import type { HostView } from '../../model/observed.ts';
-import { barqueLayout } from '../../model/layout.ts';
+import { barqueLayout, stoppedManifestPath } from '../../model/layout.ts';
 import { findUnfinishedSpec } from '../../cluster/record.ts';
 import { problem } from '../../problems/problem.ts';
 import { buildPlan } from '../planner/plan.ts';
@@ -81,6 +81,19 @@ describe('the plan of a restore', () => {
     const starting = steps.find(({ id }) => id === 'start-control-plane/m1')?.resources.map(nameOf) ?? [];
     expect(starting[0]).toBe('file /etc/barque/keepalived/haproxy.cfg');
   });
+
+  test.each([`${barqueLayout.staticPods}/etcd.yaml`, stoppedManifestPath('etcd')])(
+    'is refused if %s puts a member’s write-ahead log elsewhere',
+    (path) => {
+      const command = ['etcd', '--initial-advertise-peer-urls=https://10.0.0.12:2380', '--wal-dir=/wal'];
+      const respond: Respond = (query) =>
+        query.host === 'm2' && query.argv.join(' ') === `cat ${path}`
+          ? { status: 0, output: JSON.stringify({ spec: { containers: [{ command }] } }) }
+          : noneRestored(query);
+      const { refused } = planWith(restore, buildCluster({ topology: 'stacked' }), request, respond);
+      expect(refused).toMatchObject([{ code: 'restore.data-elsewhere', host: 'm2', params: { path, found: '/wal' } }]);
+    },
+  );
 
   test('gives all members the same data in a new etcd cluster', () => {
     const cluster = buildCluster();

@@ -20,8 +20,10 @@ import {
   checkAddresses,
   checkBackupVersions,
   checkExcludedMasters,
+  checkMemberSettings,
   checkMovedFiles,
   checkSecretsReadable,
+  memberSettingsQueries,
   movedFilesQueries,
   versionsQuery,
 } from './guards.ts';
@@ -47,6 +49,7 @@ export const restore: Planner<RestoreRequest> = {
           argv,
         })),
       ),
+      ...cluster.masters.flatMap((node) => memberSettingsQueries(cluster.spec, node)),
       ...absentMasters(cluster).map((node) => ({
         host: cluster.first.name,
         argv: memberQuery(cluster.first.layout, cluster.spec, node),
@@ -94,6 +97,7 @@ export const restore: Planner<RestoreRequest> = {
       // a restore that has started must be able to finish
       ...(hasStarted ? [] : [...versions.refused, ...checkMovedFiles(cluster, resultOf)]),
       ...checkAddresses(cluster),
+      ...masters.flatMap((node) => checkMemberSettings(spec, node, resultOf)),
       ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
       ...findBlockers(
         cluster,

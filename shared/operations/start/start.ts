@@ -7,7 +7,7 @@ import { problem } from '../../problems/problem.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { isLeftBehind } from '../../cluster/left-behind.ts';
 import { excludeNodes, type SiteNode } from '../../cluster/site.ts';
-import { usesRecordedDirectory } from '../../health/control-plane.ts';
+import { usesRecordedDirectory } from '../../cluster/etcd-storage.ts';
 import { etcdDatabase } from '../../health/inspection.ts';
 import { etcdSettingsPath } from '../../health/tracked.ts';
 import type { HostQuery, QueryResultLookup } from '../queries.ts';

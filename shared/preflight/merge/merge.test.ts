@@ -50,6 +50,11 @@ describe('keys that Barque manages are refused, with the setting to use instead'
     ['cluster: { certificatesDir: /srv/pki }', 'refuses owned cluster.certificatesDir'],
     ['cluster: { etcd: { local: {} } }', 'refuses owned cluster.etcd.local etcd.topology storage.etcd'],
     ['cluster: { etcd: { local: { dataDir: /ssd } } }', 'refuses owned cluster.etcd.local.dataDir storage.etcd', stacked],
+    [
+      'cluster: { etcd: { local: { extraArgs: { wal-dir: /var/lib/etcd/wal } } } }',
+      'warns owned cluster.etcd.local.extraArgs.wal-dir storage.etcd',
+      stacked,
+    ],
     ['cluster: { etcd: { external: { caFile: /a } } }', 'refuses owned cluster.etcd.external etcd.topology', stacked],
     [
       'cluster: { etcd: { external: { endpoints: ["https://10.9.9.9:2379"] } } }',

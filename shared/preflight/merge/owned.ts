@@ -80,6 +80,8 @@ function etcd({ spec }: MergeInput): ManagedKey[] {
       kubeadm('cluster.etcd.external', 'etcd.topology', []),
       kubeadm('cluster.etcd.local.dataDir', 'storage.etcd', [resolveStorage(spec).etcd]),
       kubeadm('cluster.etcd.local.extraArgs.data-dir', 'storage.etcd', [resolveStorage(spec).etcd]),
+      // the cluster runs, but cannot be restored
+      kubeadm('cluster.etcd.local.extraArgs.wal-dir', 'storage.etcd', [], mayWork),
       ...memberFlags.map((flag) => kubeadm(`cluster.etcd.local.extraArgs.${flag}`, 'nodes', [], ifSingleMaster)),
       ...['server', 'peer'].map((use) => kubeadm(`cluster.etcd.local.${use}CertSANs`, 'etcd.extraSans', [], mayWork)),
       kubeadm('cluster.apiServer.extraArgs.etcd-servers', 'etcd.topology', localEtcd, allowOwnMembers(spec)),

@@ -312,16 +312,48 @@ it.each([
   },
 );
 
-it('tells a stopped member from one that has only the empty database of a start without data', async () => {
-  const { on, faults } = await setUpCluster();
+it('tells a stopped stacked member from one that has only the empty database of a start without data', async () => {
+  const { on, faults } = await setUpCluster({ topology: 'stacked' });
   const damaged = `${m2} health.etcd-member-damaged`;
-  on(m2).stopUnit(layout.etcdUnit);
+  on(m2).disableUnit(layout.kubeletUnit);
+  on(m2).cutPower();
+  await on(m2).start();
   expect(await faults()).not.toContain(damaged);
   on(m2).emptyDirectory('/var/lib/etcd');
   on(m2).writeFile('/var/lib/etcd/member/snap/db', 'an empty database');
   expect(await faults()).toContain(damaged);
-  on(m2).writeFile('/etc/etcd/etcd.env', `${on(m2).readFile('/etc/etcd/etcd.env')}ETCD_WAL_DIR=/fast/wal\n`);
+  on(m2).writeFile(
+    manifest('etcd'),
+    on(m2)
+      .readFile(manifest('etcd'))
+      ?.replace(/.*--data-dir=/, (line) => `${line.replace('data', 'wal')}/wal\n${line}`) ?? '',
+  );
   expect(await faults()).not.toContain(damaged);
+});
+
+it('does not call a stopped external member damaged if a drop-in may have moved its write-ahead log', async () => {
+  const { on, faults } = await setUpCluster();
+  on(m2).stopUnit(layout.etcdUnit);
+  const database = on(m2).readFile('/var/lib/etcd/member/snap/db') ?? '';
+  on(m2).emptyDirectory('/var/lib/etcd');
+  on(m2).writeFile('/var/lib/etcd/member/snap/db', database);
+  expect(await faults()).not.toContain(`${m2} health.etcd-member-damaged`);
+});
+
+it('does not rebuild a member while its write-ahead log is elsewhere', async () => {
+  const { practice, spec, on, operate } = await setUpCluster();
+  const settings = on(m2).readFile('/etc/etcd/etcd.env') ?? '';
+  on(m2).stopUnit(layout.etcdUnit);
+  on(m2).emptyDirectory('/var/lib/etcd');
+  on(m2).writeFile('/etc/etcd/etcd.env', `${settings}ETCD_WAL_DIR=/fast/wal\n`);
+  const stopped = new AbortController();
+  const onPlanned = vi.fn<(planned: Deployment) => void>(() => stopped.abort());
+  await practice.operate({ operation: 'repair' }, { spec, onPlanned, signal: stopped.signal });
+  const [planned = expect.unreachable()] = onPlanned.mock.lastCall ?? [];
+  expect(listChangingSteps(planned)).toEqual([]);
+  expect(planned.warnings.map(({ problem }) => `${problem.host} ${problem.code}`)).toContain(`${m2} restore.data-elsewhere`);
+  on(m2).writeFile('/etc/etcd/etcd.env', settings);
+  expect(await operate({ operation: 'repair' })).toMatchObject(succeeded);
 });
 
 it('an etcd member whose disk is not mounted is not rebuilt, whether fstab or a mount unit names the disk', async () => {

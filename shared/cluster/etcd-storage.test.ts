@@ -2,10 +2,10 @@ import { dump } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { resolveStorage } from '../spec/resolve.ts';
-import { usesRecordedDirectory } from './control-plane.ts';
+import { checkEtcdStorage, usesRecordedDirectory } from './etcd-storage.ts';
 
 const [recorded, moved] = ['/var/lib/etcd', '/data/etcd'];
-const node = { storage: resolveStorage(buildTestSpec()) };
+const node = { name: 'm1', storage: resolveStorage(buildTestSpec()) };
 
 const pod = (onHost: string, ...flags: string[]) => ({
   spec: {
@@ -42,3 +42,24 @@ test.each([
 ])('tells whether an external member uses the recorded data directory: %j', (environment, expected) => {
   expect(usesRecordedDirectory(buildTestSpec({ topology: 'external' }), node, environment)).toBe(expected);
 });
+
+test.each([
+  ['stacked', dump(pod(recorded)), []],
+  ['stacked', dump(pod(moved)).slice(0, 10), []],
+  ['stacked', dump(pod(recorded, `--wal-dir=${recorded}/member/wal/`)), []],
+  ['stacked', dump(pod(recorded, '--wal-dir=')), []],
+  ['stacked', JSON.stringify(pod(moved)), [`data-dir ${moved}`]],
+  ['stacked', dump(pod(recorded, '--wal-dir', '/wal')), ['wal-dir /wal']],
+  ['stacked', dump(pod(moved, `--wal-dir=${recorded}/wal`)), [`data-dir ${moved}`, `wal-dir ${moved}/wal`]],
+  ['external', 'damaged', []],
+  ['external', `ETCD_DATA_DIR=${recorded}/\n#ETCD_WAL_DIR=/wal\n`, []],
+  ['external', `ETCD_DATA_DIR=${recorded}\nETCD_WAL_DIR=""\n`, []],
+  ['external', `ETCD_DATA_DIR="${moved}"\n`, [`data-dir ${moved}`]],
+  ['external', `ETCD_DATA_DIR=${recorded}\nETCD_WAL_DIR=/wal\n`, ['wal-dir /wal']],
+] as const)(
+  'refuses to replace a member’s data only for other directories that its settings name: %s %#',
+  (topology, text, expected) => {
+    const problems = checkEtcdStorage(buildTestSpec({ topology }), node, { path: '/settings', text });
+    expect(problems.map(({ params }) => [params['setting'], params['found']].join(' '))).toEqual(expected);
+  },
+);
