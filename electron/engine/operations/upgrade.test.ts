@@ -220,6 +220,13 @@ it('manual edits block an upgrade, but a static pod manifest that a repair resto
   expect(await upgrade('1.35.12')).toMatchObject(success);
 });
 
+it('an edit of a stacked member’s manifest blocks an upgrade', async () => {
+  ({ practice, spec } = await savedCluster(3, 1, { topology: 'stacked' }));
+  const [host, path] = [practice.onHost('master-2'), `${layout.staticPods}/etcd.yaml`];
+  host.writeFile(path, `${host.readFile(path)}# tuned by the site\n`);
+  await expect(upgrade('1.35.12')).rejects.toMatchObject({ problems: [{ code: 'drift.edit-overwritten', params: { path } }] });
+});
+
 it('upgrades a static pod whose manifest has the new image in a comment', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const [host, path] = [practice.onHost('master-2'), `${layout.staticPods}/kube-scheduler.yaml`];
