@@ -2,11 +2,13 @@ import assert from 'node:assert/strict';
 import { onNode } from '../lab.ts';
 import { type BarqueOptions, type BarqueResult, describeExit } from './barque.ts';
 import { checkReapplyIsNoOp, changedSteps, expectSuccess } from './deploy.ts';
+import { etcdctl } from './etcd.ts';
 import { getObjects, type Kubectl, kubectlOutside } from './kubectl.ts';
 import { newestBackup } from './operator.ts';
 import { type Cluster, verifyClusterExternally } from './verify-cluster.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import type { Stage } from './stage.ts';
+import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
 const namespace = 'restore';
@@ -14,7 +16,8 @@ const namespace = 'restore';
 /** A backup while a client writes; then all data of etcd is destroyed and restored. */
 export const restore: SharingScenario = {
   name: 'restore',
-  shows: "a backup while a client writes; etcd's data is destroyed on all members; the restore is killed midway and resumed",
+  shows:
+    "a backup while a client writes; etcd's data is destroyed on all members; the restore is killed midway and resumed; it is refused while members keep data elsewhere",
   minutes: 25,
   ...onStandardCluster('external', 'healthy', testRestore),
 };
@@ -67,6 +70,7 @@ async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
   });
   await verifyClusterExternally(stage, cluster);
 
+  if (etcd === 'external') await checkDataElsewhere(stage, () => startRestore().ended);
   await kubectl(['-n', namespace, 'delete', 'configmap', 'sentinel']);
   const containersBefore = await listWatcherContainers(kubectl);
   const secondRestore = await step('a running cluster is restored too', () => expectSuccess(startRestore().ended));
@@ -84,6 +88,41 @@ async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
   });
   await verifyClusterExternally(stage, cluster);
   await checkReapplyIsNoOp(stage, operator);
+}
+
+/** What a site does to give etcd a faster disk, and how it follows Barque's advice. */
+const relocations = [
+  {
+    host: 'm2',
+    setting: 'wal-dir',
+    away: 'mv /var/lib/etcd/member/wal /srv/wal && echo ETCD_WAL_DIR=/srv/wal >>/etc/etcd/etcd.env',
+    back: 'mv /srv/wal /var/lib/etcd/member/wal && sed -i /^ETCD_WAL_DIR=/d /etc/etcd/etcd.env',
+  },
+  {
+    host: 'm3',
+    setting: 'data-dir',
+    away: 'cp -a /var/lib/etcd /srv/etcd && sed -i s,=/var/lib/etcd,=/srv/etcd, /etc/etcd/etcd.env',
+    back: 'rm -r /var/lib/etcd/* && mv /srv/etcd/* /var/lib/etcd && rmdir /srv/etcd && sed -i s,=/srv/etcd,=/var/lib/etcd, /etc/etcd/etcd.env',
+  },
+] as const;
+
+async function checkDataElsewhere({ lab, step, signal }: Stage, runRestore: () => Promise<BarqueResult>): Promise<void> {
+  const relocate = async (direction: 'away' | 'back') => {
+    for (const { host, [direction]: command } of relocations) {
+      await onNode(lab, host, `systemctl stop barque-etcd && ${command} && systemctl start barque-etcd`, { signal });
+      await until(`etcd on ${host} is healthy`, 60, () => onNode(lab, host, etcdctl('external', 'endpoint health')), signal);
+    }
+  };
+  await step("one member's write-ahead log and another's data directory are moved by hand", () => relocate('away'));
+  await step('a restore is refused', async () => {
+    const ended = await runRestore();
+    assert.deepEqual(
+      [ended.status, ended.problems.map(({ code, host, params }) => [code, host, params['setting']])],
+      [2, relocations.map(({ host, setting }) => ['restore.data-elsewhere', host, setting])],
+      describeExit(ended),
+    );
+  });
+  await step('both are moved back, as Barque advises', () => relocate('back'));
 }
 
 /** The IDs of the containers that watch the API, whose caches are stale after a restore. */
