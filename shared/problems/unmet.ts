@@ -15,6 +15,10 @@ const kinds = {
     en: (count) => `the etcd members have ${count} different versions of the data`,
     zh: (count) => `etcd 数据存在 ${count} 种不同状态`,
   },
+  'etcd-not-restored': {
+    en: () => 'etcd serves its old data: check whether a drop-in or a configuration file gives it another data directory',
+    zh: () => 'etcd 仍在使用原有数据：请检查是否有 drop-in 或配置文件为它指定了其他数据目录',
+  },
   'etcd-alarm': { en: (alarm) => `etcd has an active ${alarm} alarm`, zh: (alarm) => `etcd 存在 ${alarm} 告警` },
   'etcd-compacts': { en: (name) => `${name} is still compacting`, zh: (name) => `${name} 仍在压缩历史版本` },
   'other-data': { en: () => 'the snapshot contains the data of another cluster', zh: () => '其中是另一个集群的数据' },

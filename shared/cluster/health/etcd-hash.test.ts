@@ -12,3 +12,8 @@ test('etcd members are consistent only if their hashes and revisions are equal',
   for (const noAnswer of ['', 'context deadline exceeded', '[]', '{}'])
     expect(checkEtcdHashes(noAnswer)).toEqual(['etcd-silent: ']);
 });
+
+test('members that agree on their old data are not restored', () => {
+  expect(checkEtcdHashes(answer([7, '1100'], [7, '1100']), '1036001200')).toEqual(['etcd-not-restored: ']);
+  expect(checkEtcdHashes(answer([7, '1036001200'], [7, '1036001200']), '1036001200')).toEqual([]);
+});

@@ -12,10 +12,14 @@ const hashes = z
   .min(1)
   .max(50);
 
-/** Checks that all members have the same hash and revision. Returns the unmet conditions; empty if the check passes. */
-export function checkEtcdHashes(output: string): string[] {
+/**
+ * Checks that all members have the same hash and revision, of at least `minRevision`.
+ * Returns the unmet conditions; empty if the check passes.
+ */
+export function checkEtcdHashes(output: string, minRevision = '0'): string[] {
   const found = hashes.safeParse(parseEtcdctlJson(output)).data;
   if (found === undefined) return [unmet('etcd-silent')]; // etcd did not answer
+  if (found.some(({ HashKV }) => BigInt(HashKV.header.revision) < BigInt(minRevision))) return [unmet('etcd-not-restored')];
   const distinct = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
   // the number of distinct hash and revision pairs
   return distinct.size === 1 ? [] : [unmet('etcd-differs', distinct.size)];

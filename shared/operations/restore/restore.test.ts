@@ -95,6 +95,16 @@ describe('the plan of a restore', () => {
     },
   );
 
+  test.each([
+    ['of the snapshot', { keys: 500 }, '1036001200'],
+    ['of a member, which may be later', {}, '1036000100'],
+  ])('starts no API server until etcd has the raised revision; the backup has that %s', (_, status, expected) => {
+    const cluster = buildCluster({}, { backup: { etcd: { version: '3.6.5', revision: '1100', ...status } } });
+    const { steps } = planWith(restore, cluster, request, noneRestored);
+    const checks = steps.find(({ kind }) => kind.title === 'etcd-agrees')?.resources;
+    expect(JSON.stringify(checks)).toContain(`"minRevision":"${expected}"`);
+  });
+
   test('gives all members the same data in a new etcd cluster', () => {
     const cluster = buildCluster();
     const commands = planWith(restore, cluster, request, noneRestored)

@@ -68,6 +68,9 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
   const coordinator = masters.includes(respondingMaster) ? respondingMaster : (masters[0] ?? respondingMaster);
   const snapshot = `${barqueFiles.snapshots}/${backup.name}.db`;
   const { digest, size } = backup.snapshot;
+  const revisionBump = context.revision - BigInt(backup.etcd.revision);
+  // a backup that etcdutl has not read has its member's revision, which may be later than the snapshot's
+  const minRevision = String(backup.etcd.keys === undefined ? revisionBump : context.revision);
   const pki = etcdClientPki(spec, coordinator.layout);
   const network = resolveNetwork(spec.network.plugin);
   const { podCidrState: podCidrCleanup = [] } = network;
@@ -141,7 +144,7 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
           snapshot,
           size,
           requestedAt,
-          revisionBump: context.revision - BigInt(backup.etcd.revision),
+          revisionBump,
         }),
       ],
     ),
@@ -151,8 +154,7 @@ export function restoreSteps(cluster: ObservedCluster, context: RestoreContext):
     ...stepsOn(steps.etcdConsistent, [coordinator], stepIds(steps.startEtcd, masters), () => [
       ...clearNospaceAlarm(coordinator.layout, pki, masters.length, size),
       healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, snapshotTimeoutSeconds(size, 120)),
-      // all members have the same data hash
-      healthCheck({ name: 'etcd-hashes-match', pki }, snapshotTimeoutSeconds(size, 60)),
+      healthCheck({ name: 'etcd-hashes-match', pki, minRevision }, snapshotTimeoutSeconds(size, 60)),
     ]),
     ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
       // masters that were off still have the old data when they come back

@@ -119,8 +119,8 @@ export type HealthCheck =
     }
   /** An earlier controller manager of this Kubernetes node does not hold the leader's lease. `server` is its API server's URL. */
   | { readonly name: 'stale-lease-released'; readonly node: string; readonly server: string }
-  /** All etcd members have the same data. */
-  | { readonly name: 'etcd-hashes-match'; readonly pki: EtcdClientPki }
+  /** All etcd members have the same data. Restored data is told from the old by its raised revision. */
+  | { readonly name: 'etcd-hashes-match'; readonly pki: EtcdClientPki; readonly minRevision?: string }
   /**
    * A temporary etcd member, started on this host with these options at port 22379 for the duration of the check, serves the
    * kube-system namespace with the expected uid.

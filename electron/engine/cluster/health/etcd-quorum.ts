@@ -39,8 +39,8 @@ export const etcdAcceptsMember =
 
 /** Checks that all etcd members have the same data. */
 export const etcdHashesMatch =
-  (node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-hashes-match' }>): HealthProbe =>
+  (node: Node, { pki, minRevision }: Extract<HealthCheck, { name: 'etcd-hashes-match' }>): HealthProbe =>
   async (signal) => {
     const [answer] = await node.request([run(30, [node.layout.etcdctl, ...etcdHashQuery(pki)])], signal);
-    return checkEtcdHashes(answer.output);
+    return checkEtcdHashes(answer.output, minRevision);
   };
