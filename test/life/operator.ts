@@ -72,7 +72,7 @@ export class Operator {
       if (code !== 'leave.local-images') continue;
       const others = [...site.workers, site.spare].filter((worker) => worker !== host);
       this.note(`advice ${code}`);
-      await Promise.all(others.map((worker) => site.importImages(worker, names.parse(params['images']))));
+      await Promise.all(others.map((worker) => site.importImages(worker, names.parse(params['images']), { pinned: true })));
     }
   }
 
@@ -176,7 +176,7 @@ export class Operator {
     if (codes.includes('restore.not-named')) return [...current, '--confirm', (await this.spec()).name];
     const unmanaged = problems.find(({ code }) => code === 'upgrade.unmanaged-nodes');
     if (unmanaged) {
-      await site.importImages(site.spare, names.parse(unmanaged.params['images']));
+      await site.importImages(site.spare, names.parse(unmanaged.params['images']), { pinned: true });
       return [...current, '--allow-unmanaged'];
     }
     if (codes.includes('drift.edit-overwritten')) {

@@ -49,7 +49,7 @@ export interface Site extends Hosts {
   readonly systemctl: (host: string, verb: 'stop' | 'restart' | 'disable', unit: string) => Promise<void>;
   readonly images: (host: string) => Promise<readonly string[]>;
   /** The site's own images, or those of the next bundle. */
-  readonly importImages: (host: string, names: readonly string[]) => Promise<void>;
+  readonly importImages: (host: string, names: readonly string[], options?: { readonly pinned: boolean }) => Promise<void>;
   /** Prepares the spare host with the programs of a bundle, and joins it as a worker without Barque. */
   readonly joinByHand: (bundle: string) => Promise<void>;
   /** Deletes the spare host's Node, if there is one, and resets the host. */

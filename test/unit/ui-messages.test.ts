@@ -138,3 +138,10 @@ test('messages use standard terms such as VIP and NIC, and never call the bundle
   ]);
   expect(texts.filter((text) => avoided.test(text))).toEqual([]);
 });
+
+test.each(['en', 'zh'] as const)('advice to import an image by hand also pins it against garbage collection (%s)', (language) => {
+  const advice = (['leave.local-images', 'upgrade.unmanaged-nodes', 'health.image-missing'] as const).flatMap((code) =>
+    problemSamples[code].map((params) => explainForUi({ code, params }, language).remedies.join('\n')),
+  );
+  expect(advice.filter((text) => !text.includes('io.cri-containerd.pinned=pinned'))).toEqual([]);
+});

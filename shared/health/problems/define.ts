@@ -27,9 +27,12 @@ export const repairRemedy = {
 } as const;
 
 const ctrImages = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
-const [exportImage, importImage] = [
+/** The kubelet deletes unused images without this label once the disk is 85 % full. */
+export const pinnedLabel = 'io.cri-containerd.pinned=pinned';
+/** The commands that copy an image between nodes. */
+export const [exportImage, importImage] = [
   `${ctrImages} export image.tar IMAGE`,
-  `${ctrImages} import --label io.cri-containerd.pinned=pinned image.tar`,
+  `${ctrImages} import --label ${pinnedLabel} image.tar`,
 ];
 
 /** A repair needs the bundle, valid certificates, and a host at its recorded address. A manual copy needs none of them. */

@@ -20,7 +20,7 @@ export async function deploySiteWorkloads(stage: Stage, deployed: Cluster) {
   const site: Site = {
     ...whole,
     joinByHand: () => Promise.resolve(),
-    importImages: (host, names) => (host === whole.spare ? Promise.resolve() : whole.importImages(host, names)),
+    importImages: (host, ...rest) => (host === whole.spare ? Promise.resolve() : whole.importImages(host, ...rest)),
   };
   const expected = { nodes: deployed.nodes.map(({ name }) => name), cordoned: [cordonedBySite(site)], isDrained: false };
   const settle = () => site.eventually('all workloads are Ready', 240, () => checkNodesAndPods(site, expected));

@@ -1,7 +1,5 @@
-import { layout } from '../../../model/layout.ts';
+import { exportImage, importImage } from '../../../health/problems/define.ts';
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
-
-const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
 
 type Pods = { pods: readonly string[] };
 const truncatedList = (names: readonly string[], separator: string): string =>
@@ -65,14 +63,14 @@ export const drainProblems = {
       found: truncatedList(p.images, ', '),
       expected: 'images that are in a registry, or on every worker',
       remedies: [
-        `Without a registry, copy the images to the other workers first: \`${ctr} export\` on this node, \`${ctr} import\` on the others`,
+        `Without a registry, copy the images to the other workers first: \`${exportImage}\` on this node, \`${importImage}\` on the others`,
       ],
     }),
     zh: (p) => ({
       what: '其他节点上没有这些镜像，被驱逐的 Pod 只有在能拉取镜像时才能启动',
       found: truncatedList(p.images, '、'),
       expected: '镜像位于镜像仓库中，或每个 worker 上都有',
-      remedies: [`如无镜像仓库，请先复制到其他 worker：在此节点执行 \`${ctr} export\`，再到其他节点执行 \`${ctr} import\``],
+      remedies: [`如无镜像仓库，请先复制到其他 worker：在此节点执行 \`${exportImage}\`，再到其他节点执行 \`${importImage}\``],
     }),
   }),
   // a PodDisruptionBudget blocks the eviction

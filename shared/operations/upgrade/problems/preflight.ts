@@ -1,3 +1,4 @@
+import { pinnedLabel } from '../../../health/problems/define.ts';
 import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 import { truncatedList } from './truncated-list.ts';
 
@@ -16,6 +17,7 @@ export const upgradePreflightProblems = {
           cli: 'Import the images on those nodes and add --allow-unmanaged. Upgrade their kubelets yourself afterwards',
           ui: 'Import the images on those nodes and acknowledge this problem. Upgrade their kubelets yourself afterwards',
         },
+        `Pin each image, or the kubelet deletes it from a nearly full disk: \`ctr -n k8s.io images label IMAGE ${pinnedLabel}\``,
         'Or drain and delete these Nodes, and join them again after the upgrade',
       ],
     }),
@@ -28,6 +30,7 @@ export const upgradePreflightProblems = {
           cli: '请在这些节点上导入镜像，并加上 --allow-unmanaged；之后自行升级其 kubelet',
           ui: '请在这些节点上导入镜像，并确认继续；之后自行升级其 kubelet',
         },
+        `请固定每个镜像，否则磁盘将满时 kubelet 会将其删除：\`ctr -n k8s.io images label IMAGE ${pinnedLabel}\``,
         '或排空并删除这些节点，升级后再重新加入',
       ],
     }),

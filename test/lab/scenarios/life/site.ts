@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { copyFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pinnedLabel } from '../../../../shared/health/problems/define.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 import { bundleManifest, type ImagePart } from '../../../../shared/model/bundle.ts';
 import { siteImages } from '../../../life/workloads.ts';
@@ -104,7 +105,7 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       await shell(host, `systemctl ${verb} ${unit}`);
     },
     images: async (host) => (await shell(host, `${ctr(host)} ls -q`)).split('\n'),
-    importImages: async (host, names) => {
+    importImages: async (host, names, options) => {
       const isCustom = customImages.some(({ name }) => names.includes(name));
       const images = (isCustom ? customImages : parts).filter(
         (part): part is ImagePart => part.kind === 'image' && names.includes(part.name),
@@ -114,6 +115,7 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
       await writeImageArchive(directory, isCustom ? blobs : next, images);
       const stdinFromFile = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
       await inLab(lab, [...stdinFromFile, ...sshArgv(lab, await findNode(host)), `${ctr(host)} import -`], { signal });
+      if (options?.pinned) for (const name of names) await shell(host, `${ctr(host)} label ${name} ${pinnedLabel}`);
     },
     joinByHand: async (bundle) => {
       const access = ['-w', operator.workspace, '--secrets', operator.secrets];
