@@ -95,7 +95,7 @@ recover() {
     ip address add "$address/32" dev lo || return
   done
   # without a log, etcd would bootstrap an empty member
-  ls "$data"/wal/*.wal >/dev/null && cp -R "$data" copy/member || return
+  ls "$data"/wal/*.wal >/dev/null && cp -RL "$data" copy/member || return
   address=$own
   start copy
   deadline=$(($(date +%s) + seconds)) position=
