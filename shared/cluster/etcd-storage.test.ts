@@ -2,6 +2,7 @@ import { dump } from 'js-yaml';
 import { expect, test } from 'vitest';
 import { buildTestSpec } from '../../test/fixtures/site.ts';
 import { resolveStorage } from '../spec/resolve.ts';
+import { withClusterSettings } from '../templates/kubeadm.ts';
 import { checkEtcdStorage, usesRecordedDirectory } from './etcd-storage.ts';
 
 const [recorded, moved] = ['/var/lib/etcd', '/data/etcd'];
@@ -63,3 +64,13 @@ test.each([
     expect(problems.map(({ params }) => [params['setting'], params['found']].join(' '))).toEqual(expected);
   },
 );
+
+test.each([
+  [{ 'snapshot-count': '5000' }, 'host'],
+  [{ 'wal-dir': `${recorded}/wal` }, 'merge'],
+  [[{ name: 'wal-dir', value: `${recorded}/wal` }], 'merge'],
+])('tells whether an upgrade would write a separate wal-dir again: %j', (extraArgs, source) => {
+  const spec = withClusterSettings(buildTestSpec({ topology: 'stacked' }), { etcd: { local: { extraArgs } } });
+  const text = dump(pod(recorded, `--wal-dir=${recorded}/wal`));
+  expect(checkEtcdStorage(spec, node, { path: '/settings', text })).toMatchObject([{ params: { source, topology: 'stacked' } }]);
+});

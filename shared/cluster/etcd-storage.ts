@@ -10,6 +10,10 @@ import type { SiteNode } from './site.ts';
 export const areUsableSettings = ({ etcd }: ClusterSpec, settings: string): boolean =>
   etcd.topology === 'stacked' ? parseStaticPod(settings).length > 0 : settings !== '';
 
+/** Whether the spec gives stacked members a separate directory for their write-ahead log. */
+const mergesWalDirectory = ({ etcd, merge }: ClusterSpec): boolean =>
+  etcd.topology === 'stacked' && /wal[-_]dir/i.test(JSON.stringify(merge.kubeadm.cluster['etcd'] ?? {}));
+
 /** A member's directories on its host; undefined if its settings do not name one. */
 interface Directories {
   readonly data: string | undefined;
@@ -42,12 +46,17 @@ export function checkEtcdStorage(
 ): Problem[] {
   const { data, wal } = parseDirectories(spec, text);
   const directories = [
-    { setting: 'data-dir', found: data, expected: storage.etcd },
-    { setting: 'wal-dir', found: wal, expected: `${storage.etcd}/member/wal` },
+    { setting: 'data-dir', found: data, expected: storage.etcd, source: 'host' },
+    {
+      setting: 'wal-dir',
+      found: wal,
+      expected: `${storage.etcd}/member/wal`,
+      source: mergesWalDirectory(spec) ? 'merge' : 'host',
+    },
   ] as const;
-  return directories.flatMap(({ setting, found, expected }) =>
+  return directories.flatMap(({ setting, found, expected, source }) =>
     found === undefined || found === expected
       ? []
-      : [problem('restore.data-elsewhere', { path, setting, found, expected }, { host })],
+      : [problem('restore.data-elsewhere', { path, setting, found, expected, topology: spec.etcd.topology, source }, { host })],
   );
 }

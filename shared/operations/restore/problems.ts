@@ -294,16 +294,36 @@ export const restoreProblems = {
     }),
   }),
   // also of a move, and of a repair that would rebuild the member
-  'restore.data-elsewhere': kind<{ path: string; setting: 'data-dir' | 'wal-dir'; found: string; expected: string }>({
+  'restore.data-elsewhere': kind<{
+    path: string;
+    setting: 'data-dir' | 'wal-dir';
+    found: string;
+    expected: string;
+    topology: 'external' | 'stacked';
+    /** Where the setting comes from. The part of `merge` that configures etcd cannot be changed. */
+    source: 'host' | 'merge';
+  }>({
     retry: true,
     en: (p) => ({
       what: 'Barque cannot replace this etcd member’s data, because it is not all in the recorded data directory',
       found: `${p.path} sets ${p.setting} to ${p.found}`,
       expected: p.expected,
       remedies: [
-        p.setting === 'data-dir'
-          ? `On one master at a time: stop etcd, mount or move ${p.found} to ${p.expected} (move any old files there aside first), change the setting to match, and start etcd`
-          : `On one master at a time: stop etcd, move ${p.found} to ${p.expected}, remove the setting, and start etcd`,
+        [
+          p.topology === 'stacked'
+            ? 'On one master at a time, move etcd’s manifest out of the static pod directory, and wait until `crictl ps` no longer lists etcd.'
+            : 'On one master at a time, run `systemctl stop barque-etcd`.',
+          `Unless both paths already lead to the same directory, move any old ${p.expected} aside, and mount or move ${p.found} there.`,
+          p.source === 'merge'
+            ? `Leave a symbolic link to it at ${p.found}, because an upgrade writes the setting from \`merge\` again.`
+            : [],
+          p.setting === 'data-dir'
+            ? `Set the data directory${p.topology === 'stacked' ? ' and its volume' : ''} to ${p.expected},`
+            : 'Remove the setting,',
+          p.topology === 'stacked' ? 'and move the manifest back' : 'and start the unit',
+        ]
+          .flat()
+          .join(' '),
       ],
     }),
     zh: (p) => ({
@@ -311,9 +331,15 @@ export const restoreProblems = {
       found: `${p.path} 将 ${p.setting} 设为 ${p.found}`,
       expected: p.expected,
       remedies: [
-        p.setting === 'data-dir'
-          ? `逐台处理 master：停止 etcd，将 ${p.found} 挂载或移动到 ${p.expected}（先移走其中的旧文件），相应修改该设置，再启动 etcd`
-          : `逐台处理 master：停止 etcd，将 ${p.found} 移动到 ${p.expected}，删除该设置，再启动 etcd`,
+        [
+          p.topology === 'stacked'
+            ? '逐台处理 master：将 etcd 的清单移出静态 Pod 目录，等到 `crictl ps` 不再列出 etcd。'
+            : '逐台处理 master：运行 `systemctl stop barque-etcd`。',
+          `如果两个路径尚未指向同一目录，先移走旧的 ${p.expected}（如有），再将 ${p.found} 挂载或移动到该位置。`,
+          p.source === 'merge' ? `在 ${p.found} 留下指向它的符号链接，因为升级会按 \`merge\` 重新写入该设置。` : '',
+          p.setting === 'data-dir' ? `将数据目录${p.topology === 'stacked' ? '及其卷' : ''}设为 ${p.expected}，` : '删除该设置，',
+          p.topology === 'stacked' ? '再移回清单' : '再启动该服务',
+        ].join(''),
       ],
     }),
   }),
@@ -469,8 +495,14 @@ export const restoreSamples: SamplesOf<typeof restoreProblems> = {
   'restore.no-master': [{}],
   'restore.no-etcdutl': [{ path: '/opt/barque/bin/etcdutl' }],
   'restore.data-elsewhere': [
-    { path: '/etc/etcd/etcd.env', setting: 'data-dir', found: '/data/etcd', expected: '/var/lib/etcd' },
-    { path: '/etc/etcd/etcd.env', setting: 'wal-dir', found: '/fast/wal', expected: '/var/lib/etcd/member/wal' },
+    {
+      ...{ path: '/etc/etcd/etcd.env', topology: 'external', source: 'host' },
+      ...{ setting: 'data-dir', found: '/data/etcd', expected: '/var/lib/etcd' },
+    },
+    {
+      ...{ path: '/etc/kubernetes/manifests/etcd.yaml', topology: 'stacked', source: 'merge' },
+      ...{ setting: 'wal-dir', found: '/var/lib/etcd/wal', expected: '/var/lib/etcd/member/wal' },
+    },
   ],
   'restore.no-key': [{ name: '20260131-093005' }],
   'restore.goes-back': [[], ['w3']].map((nodes) => ({
