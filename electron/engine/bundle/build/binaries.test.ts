@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { pinnedDigest } from '../../../../shared/catalog/digests.ts';
 import { binaryDownloads } from '../../../../shared/catalog/downloads.ts';
@@ -74,4 +76,12 @@ it('reports the source URL of a binary that the catalogue does not pin', async (
 
 it('trusts the checksums of a loopback mirror', async () => {
   expect((await fromMirror('1.34.4', 'dl.k8s.io=http://127.0.0.1:8080')).result.status).toBe('fulfilled');
+});
+
+it('never bundles a binary that is damaged in the cache', async () => {
+  await mkdir(join(dir, 'sha256'));
+  await writeFile(join(dir, 'sha256', createHash('sha256').update('trojan').digest('hex')), 'trotrojanjan');
+  const { result } = await fromMirror('1.34.999', 'dl.k8s.io=mirror.corp');
+  const digest = (result.status === 'fulfilled' && result.value.parts[0]?.digest) || expect.unreachable();
+  expect(gunzipSync(await buffer(openCache(dir).read(digest))).toString()).toBe('trojan');
 });

@@ -49,8 +49,8 @@ export async function provideBinaries(request: BinaryRequest, deps: Dependencies
   const download = await cache.provide({ url, digest: expected }, client, onBytes);
   // `itself` means that the download is the binary, not an archive
   const binaries = await (component.programs === 'itself'
-    ? compressBinary(cache, [[component.name, download]])
-    : extractBinaries(cache, download, component.programs, redactUrl(url)));
+    ? compressCached(deps, download, [component.name], () => Promise.resolve([[component.name, download]]))
+    : extractBinaries(deps, download, component.programs, redactUrl(url)));
   const parts = binaries.map(({ name, raw, blob }): BinaryPart => ({
     kind: 'binary',
     name,
@@ -123,12 +123,13 @@ const packedRecord = z.record(z.string(), z.strictObject({ raw: blobSchema, blob
 
 /** Extracts binaries from an archive by their file names, in any directory. The result is recorded beside the download. */
 async function extractBinaries(
-  cache: Cache,
+  deps: Dependencies,
   download: CachedBlob,
   fileNames: Readonly<Record<string, string>>,
   sourceUrl: string,
 ): Promise<PackedBinary[]> {
-  return await compressCached(cache, download, Object.keys(fileNames), async () => {
+  const { cache } = deps;
+  return await compressCached(deps, download, Object.keys(fileNames), async () => {
     const names = new Map(Object.entries(fileNames).map(([name, file]) => [file, name]));
     const found: [string, CachedBlob][] = [];
     const archive = gunzipped(cache.read(download.digest), sourceUrl);
@@ -146,20 +147,18 @@ async function extractBinaries(
   });
 }
 
-const compressBinary = (cache: Cache, [binary]: readonly [readonly [string, CachedBlob]]): Promise<PackedBinary[]> =>
-  compressCached(cache, binary[1], [binary[0]], () => Promise.resolve([binary]));
-
 /** Compresses binaries, unless the cache still has all results of an earlier build. */
 async function compressCached(
-  cache: Cache,
+  { cache, client }: Dependencies,
   { digest: downloadDigest }: CachedBlob,
   names: readonly string[],
   extract: () => Promise<readonly (readonly [string, CachedBlob])[]>,
 ): Promise<PackedBinary[]> {
-  const path = join(cache.directory, `${downloadDigest.slice('sha256:'.length)}.programs.json`);
+  // not `.programs.json`: releases up to 0.4.0 may have made those from a damaged download
+  const path = join(cache.directory, `${downloadDigest.slice('sha256:'.length)}.binaries.json`);
   const recorded = packedRecord.safeParse(tryParseJson(await readFile(path, 'utf8').catch(() => ''))).data;
   const recordedBinaries = names.flatMap((name) => (recorded?.[name] ? [{ name, ...recorded[name] }] : []));
-  const cached = await Promise.all(recordedBinaries.map(({ blob }) => cache.find(blob.digest)));
+  const cached = await Promise.all(recordedBinaries.map(({ blob }) => cache.find(blob.digest, client.signal)));
   if (recordedBinaries.length === names.length && cached.every((found, i) => found?.size === recordedBinaries[i]?.blob.size))
     return recordedBinaries;
 

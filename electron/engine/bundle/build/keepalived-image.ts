@@ -74,7 +74,7 @@ async function provideLayer(arch: Arch, deps: Dependencies): Promise<CachedBlob>
   const { layer: expectedDigest } = keepalivedImage.contents[arch];
   const path = join(cache.directory, `${expectedDigest.slice('sha256:'.length)}.layer.json`);
   const recorded = layerRecord.safeParse(tryParseJson(await readFile(path, 'utf8').catch(() => ''))).data;
-  const cached = recorded?.layer === expectedDigest ? await cache.find(recorded.blob.digest) : undefined;
+  const cached = recorded?.layer === expectedDigest ? await cache.find(recorded.blob.digest, deps.client.signal) : undefined;
   if (cached?.size === recorded?.blob.size && cached) {
     onBytes(cached.size, 'present');
     return cached;

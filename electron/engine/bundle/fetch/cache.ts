@@ -1,9 +1,10 @@
 import { createHash, type Hash, randomUUID } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { type FileHandle, mkdir, open, rm, stat, truncate } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { errnoCode, fsErrorReason, renameWithRetry } from '../../util/durable-file.ts';
+import { tryLock } from '../../util/lock-file.ts';
 import { type Client, redactUrl, unreachable } from './client.ts';
 
 /** A download: its address and its expected digest. */
@@ -21,14 +22,14 @@ export interface DownloadRequest {
  */
 export type OnBytes = (bytes: number, kind: 'fetched' | 'present' | 'expected') => void;
 
-/** A cache of downloads by digest. Finished downloads are reused, interrupted ones resumed. */
+/** A cache of downloads by digest. Finished downloads are reused, interrupted ones resumed. Several builds may share it. */
 export interface Cache {
   /** Downloads a file unless the cache has it. @throws {ProblemError} `build.*`, `bundle.unwritable` */
   readonly provide: (request: DownloadRequest, client: Client, onBytes?: OnBytes) => Promise<CachedBlob>;
   /** Stores locally produced content, such as a binary extracted from an archive. */
   readonly store: (content: AsyncIterable<Buffer> | Iterable<Buffer>) => Promise<CachedBlob>;
-  /** The digest and size of a cached file; undefined if there is none. */
-  readonly find: (digest: string) => Promise<CachedBlob | undefined>;
+  /** The digest and size of a cached file; undefined if there is none, or if it is damaged. */
+  readonly find: (digest: string, signal: AbortSignal) => Promise<CachedBlob | undefined>;
   readonly read: (digest: string) => AsyncIterable<Buffer>;
   readonly directory: string;
 }
@@ -60,24 +61,34 @@ export function openCache(directory: string): Cache {
   // the error surfaces where this promise is awaited
   directoriesReady.catch(() => undefined);
 
-  const find: Cache['find'] = async (digest) => {
-    const found = await stat(pathOf(digest)).catch(() => undefined);
-    return found?.isFile() ? { digest, size: found.size } : undefined;
+  const find: Cache['find'] = async (digest, signal) => {
+    let file: FileHandle | undefined;
+    try {
+      file = await open(pathOf(digest));
+      const { hash, size } = await hashFile(file, signal);
+      return `sha256:${hash.digest('hex')}` === digest ? { digest, size } : undefined;
+    } catch {
+      signal.throwIfAborted();
+      return undefined;
+    } finally {
+      await file?.close();
+    }
   };
 
   async function download(request: DownloadRequest, client: Client, onBytes: OnBytes): Promise<CachedBlob> {
     await directoriesReady;
     const { digest } = request;
-    const cached = await find(digest);
+    const cached = await find(digest, client.signal);
     if (cached) {
       onBytes(cached.size, 'present');
       return cached;
     }
-    const partialPath = join(partial, digest.slice('sha256:'.length));
     // a partial file with the wrong content is deleted, and the download restarted once
-    const blob =
-      (await downloadWithRetry(partialPath, request, client, onBytes)) ??
-      (await downloadWithRetry(partialPath, request, client, onBytes));
+    const blob = await withPartialFile(
+      join(partial, digest.slice('sha256:'.length)),
+      async (path) =>
+        (await downloadWithRetry(path, request, client, onBytes)) ?? (await downloadWithRetry(path, request, client, onBytes)),
+    );
     if (blob) return blob;
     throw new ProblemError(problem('build.corrupt', { url: redactUrl(request.url), expected: digest }));
   }
@@ -217,6 +228,17 @@ export function openCache(directory: string): Cache {
         if (Buffer.isBuffer(chunk)) yield chunk;
     },
   };
+}
+
+/**
+ * Gives a download a file that no other process appends to: the resumable one at `path` if its lock can be taken, or else a
+ * temporary one. It does not wait, because the lock of a dead process in another container is never released.
+ */
+async function withPartialFile<T>(path: string, work: (path: string) => Promise<T>): Promise<T> {
+  const attempt = await tryLock(`${path}.lock`, 'download').catch(() => undefined);
+  if (attempt && 'lock' in attempt) return await work(path).finally(() => attempt.lock.release());
+  const tempPath = `${path}-${randomUUID()}`;
+  return await work(tempPath).finally(() => rm(tempPath, { force: true }).catch(() => undefined));
 }
 
 async function hashFile(file: FileHandle, signal: AbortSignal): Promise<{ hash: Hash; size: number }> {

@@ -53,6 +53,27 @@ describe('the download cache', () => {
     expect((await readFile(join(dir, 'sha256', digest.slice(7)))).equals(content)).toBe(true);
   });
 
+  it('keeps two builds that download the same file at once from mixing their bytes', async () => {
+    const responses: ServerResponse[] = [];
+    server.handler = answering((response) => {
+      if (responses.push(response) === 2) for (const one of responses) one.end(content);
+    });
+    const blobs = await Promise.all([1, 2].map(() => openCache(dir).provide({ url: url('/a'), digest }, client())));
+    expect(blobs).toEqual(Array(2).fill({ digest, size: content.length }));
+    expect(digestOf(await readFile(join(dir, 'sha256', digest.slice(7))))).toBe(digest);
+    expect(await readdir(join(dir, 'partial'))).toEqual([]);
+  });
+
+  it('downloads a file again that is damaged in the cache', async () => {
+    serve();
+    const path = join(dir, 'sha256', digest.slice(7));
+    await openCache(dir).provide({ url: url('/a'), digest }, client());
+    await writeFile(path, Buffer.alloc(content.length));
+    expect(await openCache(dir).find(digest, signal)).toBeUndefined();
+    await openCache(dir).provide({ url: url('/a'), digest }, client());
+    expect(digestOf(await readFile(path))).toBe(digest);
+  });
+
   it('continues a download after the connection broke or the process was killed', async () => {
     serve();
     server.cutAfter.set('/a', 100_000);
