@@ -49,6 +49,7 @@ const chineseReasons: Readonly<Record<string, string>> = {
   'the checksum does not match': '校验和不符',
   'more than * bytes': '超过 * 字节',
   'locked by process * on *': '被进程 *（位于 *）锁定',
+  'another process has replaced or deleted the unfinished file': '未写完的文件已被另一个进程替换或删除',
   'the name is reserved for cluster keys': '该名称保留给集群的密钥',
   'not a Word document (.docx)': '不是 Word 文档（.docx）',
   'not an Excel workbook (.xlsx)': '不是 Excel 工作簿（.xlsx）',

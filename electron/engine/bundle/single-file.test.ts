@@ -59,7 +59,7 @@ describe('a bundle in one file', () => {
     await smallDirectory(join(dir, 'layout'));
     expect(await readBundle(file)).toEqual(await readBundle(join(dir, 'layout')));
     expect((await readBundle(file)).read).toEqual(intactDigests);
-    expect(await readdir(dir)).toEqual(expect.not.arrayContaining(['site.barque.partial']));
+    expect((await readdir(dir)).filter((name) => name.endsWith('.partial'))).toEqual([]);
   });
 
   it('is a tar archive that any tar can read', async () => {

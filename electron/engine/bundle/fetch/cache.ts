@@ -236,7 +236,8 @@ export function openCache(directory: string): Cache {
  */
 async function withPartialFile<T>(path: string, work: (path: string) => Promise<T>): Promise<T> {
   const attempt = await tryLock(`${path}.lock`, 'download').catch(() => undefined);
-  if (attempt && 'lock' in attempt) return await work(path).finally(() => attempt.lock.release());
+  // `release` would refuse to read the lock on a file system without modes
+  if (attempt && 'lock' in attempt) return await work(path).finally(() => attempt.lock.releaseNow());
   const tempPath = `${path}-${randomUUID()}`;
   return await work(tempPath).finally(() => rm(tempPath, { force: true }).catch(() => undefined));
 }

@@ -1,7 +1,7 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { volumeWriter } from './volume-writer.ts';
 
 test('removes leftover volumes of an earlier, larger bundle', async () => {
@@ -18,4 +18,21 @@ test('removes leftover volumes of an earlier, larger bundle', async () => {
   } finally {
     await rm(dir, { recursive: true });
   }
+});
+
+test('of two writers of one path, the earlier fails and the later writes an intact file', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'barque-volumes-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const path = join(dir, 'site.barque');
+  const [earlier, later] = [volumeWriter(path, undefined), volumeWriter(path, undefined)];
+  await earlier.write(Buffer.from('aa'));
+  await later.write(Buffer.from('bbbb'));
+  await earlier.write(Buffer.from('aa'));
+  await expect(earlier.finish()).rejects.toMatchObject({
+    problems: [{ code: 'bundle.unwritable', params: { reason: 'another process has replaced or deleted the unfinished file' } }],
+  });
+  await earlier.abandon();
+  await later.finish();
+  expect(await readFile(path, 'utf8')).toBe('bbbb');
+  expect(await readdir(dir)).toEqual(['site.barque']);
 });

@@ -1,7 +1,8 @@
-import { type FileHandle, open, rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { randomBytes } from 'node:crypto';
+import { type FileHandle, open, readdir, rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { fsErrorReason, renameWithRetry, syncDirectory } from '../../util/durable-file.ts';
+import { errnoCode, fsErrorReason, renameWithRetry, syncDirectory } from '../../util/durable-file.ts';
 import { volumeName } from '../store/volumes.ts';
 
 /** Writes a bundle as one file or as numbered parts (volumes), under temporary names until everything is on the disk. */
@@ -21,9 +22,9 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
     const last = written.at(-1);
     if (last && (split === undefined || last.size < split)) return last;
     const name = split === undefined ? path : volumeName(path, written.length + 1);
-    const tempPath = `${name}.partial`;
-    await last?.file.sync();
-    const next = { tempPath, path: name, file: await open(tempPath, 'w', 0o644), size: 0 };
+    const tempPath = `${path}.${randomBytes(6).toString('hex')}.partial`;
+    await (last ? last.file.sync() : removeUnfinishedFiles(path));
+    const next = { tempPath, path: name, file: await open(tempPath, 'wx', 0o644), size: 0 };
     written.push(next);
     return next;
   }
@@ -57,7 +58,8 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
         await syncDirectory(dirname(path));
         return written.map((volume) => volume.path);
       } catch (error) {
-        throw failed(error);
+        const reason = 'another process has replaced or deleted the unfinished file';
+        throw errnoCode(error) === 'ENOENT' ? new ProblemError(problem('bundle.unwritable', { path, reason })) : failed(error);
       }
     },
     abandon: async () => {
@@ -67,6 +69,13 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
       }
     },
   };
+}
+
+/** Removes what a killed writer has left. One that is still running then fails; a shared file would mix their bytes. */
+async function removeUnfinishedFiles(path: string): Promise<void> {
+  for (const name of await readdir(dirname(path)).catch(() => []))
+    if (/^(.*)\.[0-9a-f]{12}\.partial$/.exec(name)?.[1] === basename(path))
+      await rm(join(dirname(path), name)).catch(() => undefined);
 }
 
 /** Removes the stale parts of an earlier, longer bundle, which would be read as the end of this one. */
