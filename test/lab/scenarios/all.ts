@@ -27,7 +27,7 @@ import { joinInterrupted } from './join-interrupted.ts';
 import { killed } from './killed.ts';
 import { kubeletFails } from './kubelet-fails.ts';
 import { largeBackup } from './large-backup.ts';
-import { lifeScenarios } from './life/life.ts';
+import { lifeExternal, lifeStacked } from './life/life.ts';
 import { pairs } from './life/pairs.ts';
 import { manifests } from './manifests/manifests.ts';
 import { matrix } from './matrix.ts';
@@ -102,11 +102,11 @@ export const areas: Areas<SharingScenario> = {
   'health and repair': [healthFaults, ...each(diagnostics, healthPredictions, healthApply, healthReleased)],
   security: each(firewall, secrets, hostile, hardening),
   'adding and removing nodes': [members, ...each(addWorkers, removeWorker, reset, neighbours)],
-  'changing a cluster': [reconfigure, applyGuards],
+  // a year of operation is no area: in every round, it would leave no time for other long scenarios
+  'changing a cluster': [reconfigure, applyGuards, [lifeStacked]],
   'power and shutdown': [power, [shutdown]],
   'new addresses': [moves, [moveEndpoint]],
   upgrade: each(patch, upgrade, upgradeStacked, upgradeFirstRelease, upgradeOldEtcd, upgradeEqualsNew, oldRelease),
-  'a year of operation': [lifeScenarios],
 };
 
 /** Every scenario that comes up in rounds, `smoke` first. */
@@ -125,6 +125,7 @@ export const forRelease: readonly SharingScenario[] = [
   siteAddOns,
   dualStackOperations,
   conformanceUpgraded,
+  lifeExternal,
   pairs,
   classic,
 ];

@@ -27,17 +27,19 @@ function chosenStory(seed: number): Episode[] | undefined {
   return text === undefined ? undefined : parseStory(text, seed);
 }
 
-export const lifeScenarios: readonly Scenario[] = lifeVariants.map(({ name, etcd, masters, seed: defaultSeed }) => {
+function lifeScenario({ name, etcd, masters, seed: defaultSeed }: (typeof lifeVariants)[number]): Scenario {
   const seed = Number(process.env['BARQUE_SEED'] ?? defaultSeed);
   return {
     name: `life-${name}`,
     shows: `a year in the life of a cluster in use: each kind of operation once, with kills, power cuts and faults; three masters, ${etcd} etcd, ${from} to ${to}`,
     minutes: 150,
-    expectedSeconds: 3400,
+    expectedSeconds: 4800,
     isCached: hasKits(from),
     run: (stage) => runLife(stage, { etcd, masters, seed }, chosenStory(seed) ?? labStory(seed, masters)),
   };
-});
+}
+
+export const [lifeStacked, lifeExternal] = [lifeScenario(lifeVariants[0]), lifeScenario(lifeVariants[1])];
 
 async function runLife(
   stage: Stage,
