@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -35,4 +35,16 @@ test('of two writers of one path, the earlier fails and the later writes an inta
   await later.finish();
   expect(await readFile(path, 'utf8')).toBe('bbbb');
   expect(await readdir(dir)).toEqual(['site.barque']);
+});
+
+test('removes the unfinished files of its own path only, also those of earlier releases', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'barque-volumes-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const own = ['site.barque.partial', 'site.barque.002.partial', 'site.barque.0123456789ab.partial'];
+  const others = ['other.barque.partial', 'site.barque.notes.partial'];
+  for (const name of [...own, ...others]) await writeFile(join(dir, name), '');
+  const writer = volumeWriter(join(dir, 'site.barque'), undefined);
+  await writer.write(Buffer.from('a'));
+  await writer.finish();
+  expect((await readdir(dir)).sort()).toEqual([...others, 'site.barque'].sort());
 });

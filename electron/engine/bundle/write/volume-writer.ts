@@ -73,9 +73,11 @@ export function volumeWriter(path: string, split: number | undefined): VolumeWri
 
 /** Removes what a killed writer has left. One that is still running then fails; a shared file would mix their bytes. */
 async function removeUnfinishedFiles(path: string): Promise<void> {
+  // releases up to 0.4.0 put nothing, or the volume's number, before `.partial`
+  const suffix = /^(\.[0-9a-f]{12}|\.\d{3})?\.partial$/;
+  const file = basename(path);
   for (const name of await readdir(dirname(path)).catch(() => []))
-    if (/^(.*)\.[0-9a-f]{12}\.partial$/.exec(name)?.[1] === basename(path))
-      await rm(join(dirname(path), name)).catch(() => undefined);
+    if (name.startsWith(file) && suffix.test(name.slice(file.length))) await rm(join(dirname(path), name)).catch(() => undefined);
 }
 
 /** Removes the stale parts of an earlier, longer bundle, which would be read as the end of this one. */
