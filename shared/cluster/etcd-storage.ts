@@ -10,9 +10,12 @@ import type { SiteNode } from './site.ts';
 export const areUsableSettings = ({ etcd }: ClusterSpec, settings: string): boolean =>
   etcd.topology === 'stacked' ? parseStaticPod(settings).length > 0 : settings !== '';
 
+/** Whether a text may name a directory for the write-ahead log, as a flag or as a variable. */
+export const mentionsWalDirectory = (text = ''): boolean => /wal[-_]dir/i.test(text);
+
 /** Whether the spec gives stacked members a separate directory for their write-ahead log. */
-const mergesWalDirectory = ({ etcd, merge }: ClusterSpec): boolean =>
-  etcd.topology === 'stacked' && /wal[-_]dir/i.test(JSON.stringify(merge.kubeadm.cluster['etcd'] ?? {}));
+export const mergesWalDirectory = ({ etcd, merge }: ClusterSpec): boolean =>
+  etcd.topology === 'stacked' && mentionsWalDirectory(JSON.stringify(merge.kubeadm.cluster['etcd']));
 
 /** A member's directories on its host; undefined if its settings do not name one. */
 interface Directories {

@@ -1,6 +1,6 @@
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import { isListedMember } from '../cluster/etcd-lineage.ts';
-import { areUsableSettings, usesRecordedDirectory } from '../cluster/etcd-storage.ts';
+import { areUsableSettings, mentionsWalDirectory, mergesWalDirectory, usesRecordedDirectory } from '../cluster/etcd-storage.ts';
 import type { Answer } from '../cluster/health-report.ts';
 import { isServing } from '../cluster/state.ts';
 import { findCauses } from '../causes/recognise.ts';
@@ -121,7 +121,7 @@ export function diagnoseEtcdDamage(examined: ExaminedNode, members: readonly Etc
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
   // a start without data leaves an empty database, and the kubelet deletes the log of that start with its pod
   // (an external member has its journal, and may have its `wal-dir` from a drop-in)
-  const needsWal = spec.etcd.topology === 'stacked' && !/wal[-_]dir/i.test(JSON.stringify([settings, spec.merge]));
+  const needsWal = spec.etcd.topology === 'stacked' && !mentionsWalDirectory(settings) && !mergesWalDirectory(spec);
   if (needsWal && !inspection.files.has(etcdWalDirectory(node))) return 'missing';
   const log = inspection.logs.get(etcdUnitOrPod(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);

@@ -11,6 +11,7 @@ test.each([
   [{}, true],
   [{ extraArgs: { 'snapshot-count': '5000' } }, true],
   [{ extraArgs: { 'wal-dir': '/wal' } }, false],
+  [{ extraEnvs: [{ name: 'ETCD_WAL_DIR', value: '/wal' }] }, false],
   [{ imageTag: '3.5.9-0' }, false],
 ])('with the etcd settings %j, Barque bootstraps the first member: %s', (local, expected) => {
   expect(bootstrapsEtcd(withClusterSettings(buildTestSpec({ topology: 'stacked' }), { etcd: { local } }))).toBe(expected);

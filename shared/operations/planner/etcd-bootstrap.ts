@@ -2,6 +2,7 @@
 // before `kubeadm init`, and the manifest gets the flag that the members of joined masters have.
 import { archOf, requireImage } from '../../bundle/resources.ts';
 import { repositories } from '../../catalog/repositories.ts';
+import { mergesWalDirectory } from '../../cluster/etcd-storage.ts';
 import type { Site } from '../../cluster/site.ts';
 import { etcdPeerUrl } from '../../model/etcd-member.ts';
 import { layout } from '../../model/layout.ts';
@@ -11,8 +12,10 @@ import type { FileResource } from '../../plan/resources/file.ts';
 import { patchDirectory } from '../../templates/kubeadm.ts';
 
 /** Whether Barque bootstraps the first stacked member. It does not if the spec gives kubeadm other data, peers or another image. */
-export const bootstrapsEtcd = ({ etcd, merge }: Site['spec']): boolean =>
-  etcd.topology === 'stacked' && !/wal-dir|data-?dir|initial-|image/i.test(JSON.stringify(merge.kubeadm.cluster['etcd'] ?? {}));
+export const bootstrapsEtcd = (spec: Site['spec']): boolean =>
+  spec.etcd.topology === 'stacked' &&
+  !mergesWalDirectory(spec) &&
+  !/data-?dir|initial-|image/i.test(JSON.stringify(spec.merge.kubeadm.cluster['etcd'] ?? {}));
 
 export const existingClusterPatch: FileResource = {
   kind: 'file',
