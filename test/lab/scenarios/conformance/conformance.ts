@@ -33,7 +33,14 @@ async function runConformance(stage: Stage): Promise<void> {
   const { step, say } = stage;
   const version = defaultVersion;
   const { programs, sources, images } = await buildSuite(stage, version);
-  const { operator, nodes } = await prepareLab(stage, { version: previousVersion, masters: 1, workers: 2, etcd: 'stacked' });
+  const { operator, nodes } = await prepareLab(stage, {
+    version: previousVersion,
+    masters: 1,
+    workers: 2,
+    etcd: 'stacked',
+    // as `check.silent-nameserver` advises: the DNS tests look up full names, which go through the node's search domain first
+    without: ['silent-nameserver'],
+  });
   const baseSpec = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
   await operator.writeSpec({
     ...baseSpec,
