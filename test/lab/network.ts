@@ -19,6 +19,8 @@ export async function createNetwork(lab: Lab): Promise<void> {
     await ip(lab, ['link', 'set', `br${nic}`, 'up']);
   }
   await ip(lab, ['route', 'add', 'blackhole', silentAddress]);
+  // the gateway refuses DNS queries by ICMP; with the kernel's limit of one a second, it would be a silent nameserver under load
+  await run('ip', ['netns', 'exec', lab.net, 'sh', '-c', 'echo 0 >/proc/sys/net/ipv4/icmp_ratemask']);
 }
 
 /** Gives the operator's machine the IPv6 address of host 1 in a network, instead of any other. */
