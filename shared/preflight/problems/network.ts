@@ -37,7 +37,7 @@ export const networkProblems = {
   }>({
     retry: true,
     en: ({ servers, others, hosts, search }) => ({
-      what: `A nameserver does not respond: ${others.length === 0 ? 'applications will wait seconds for DNS lookups' : 'some DNS lookups may take seconds'}`,
+      what: `A nameserver does not respond: ${others.length === 0 ? 'DNS lookups in applications will take seconds or fail' : 'some DNS lookups may take seconds'}`,
       found: `${list(servers)} neither answered nor refused a query from ${firstHosts(hosts, ', ')} within 1 s`,
       expected: 'nameservers that respond, or none: the cluster itself needs none',
       remedies: [
@@ -45,12 +45,12 @@ export const networkProblems = {
         ...(search.length === 0
           ? []
           : [
-              `Or at least remove the search domains (${list(search)}): pods try them first, so even a Service name such as db.shop.svc.cluster.local waits for this nameserver`,
+              `Or at least remove the search domains (${list(search)}): pods try them first, so even a Service name such as db.shop.svc.cluster.local waits for this nameserver, and some programs then fail to resolve it`,
             ]),
       ],
     }),
     zh: ({ servers, others, hosts, search }) => ({
-      what: `DNS 服务器无应答：${others.length === 0 ? '应用解析域名时将等待数秒' : '部分域名解析可能耗时数秒'}`,
+      what: `DNS 服务器无应答：${others.length === 0 ? '应用解析域名将耗时数秒或失败' : '部分域名解析可能耗时数秒'}`,
       found: `${list(servers, '、')} 在 1 秒内既未应答也未拒绝来自 ${firstHosts(hosts, '、')} 的查询`,
       expected: 'DNS 服务器有应答，或不配置：集群本身不需要它',
       remedies: [
@@ -58,7 +58,7 @@ export const networkProblems = {
         ...(search.length === 0
           ? []
           : [
-              `或至少删除搜索域（${list(search, '、')}）：Pod 会先尝试搜索域，因此解析 db.shop.svc.cluster.local 这样的 Service 域名也要等待该服务器`,
+              `或至少删除搜索域（${list(search, '、')}）：Pod 会先尝试搜索域，因此解析 db.shop.svc.cluster.local 这样的 Service 域名也要等待该服务器，部分程序随后会解析失败`,
             ]),
       ],
     }),
