@@ -38,3 +38,25 @@ onLinux('claiming a lab removes the nodes and processes of a killed run, and no 
   expect(await exit).toEqual([null, 'SIGKILL']);
   expect([clear.mock.calls.length, other.signalCode]).toEqual([1, null]);
 });
+
+onLinux('releasing a lab kills what the run has left, so that it cannot write into the logs of the next run', async () => {
+  const { lab, clear } = await emptyLab();
+  const earlier = spawn('sleep', ['60']);
+  const release = await claimLab(lab, clear);
+  const left = spawn('sleep', ['60']);
+  onTestFinished(() => void (earlier.kill(), left.kill()));
+  const exit = once(left, 'exit');
+  await release();
+  left.kill('SIGTERM');
+  expect([await exit, earlier.signalCode]).toEqual([[null, 'SIGKILL'], null]);
+});
+
+onLinux('releasing a lab with `keep` leaves its processes running', async () => {
+  const { lab, clear } = await emptyLab();
+  const release = await claimLab(lab, clear);
+  const node = spawn('sleep', ['60']);
+  const exit = once(node, 'exit');
+  await release({ keep: true });
+  node.kill('SIGTERM');
+  expect(await exit).toEqual([null, 'SIGTERM']);
+});

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import type { Lab } from './settings.ts';
 
-/** Every process that a run starts inherits this variable, so that the next run finds those that outlived a kill. */
+/** Every process that a run starts inherits this variable, so that those that outlive it can be found. */
 const runIdVariable = 'BARQUE_LAB_RUN';
 
 const claim = z.object({ pid: z.number(), started: z.string(), id: z.string() });
@@ -28,12 +28,15 @@ async function killProcessesOf(id: string): Promise<void> {
   }
 }
 
+/** Kills the processes that the run has left, such as Ginkgo's workers after a SIGTERM. With `keep` they stay, and so do the nodes. */
+type Release = (options?: { readonly keep: boolean }) => Promise<void>;
+
 /**
  * Marks the lab as used by this process, and returns the function that releases it. First removes the leftovers of a killed run.
  * @param clear removes the nodes
  * @throws TypeError while another run uses the lab
  */
-export async function claimLab({ root }: Pick<Lab, 'root'>, clear: () => Promise<void>): Promise<() => Promise<void>> {
+export async function claimLab({ root }: Pick<Lab, 'root'>, clear: () => Promise<void>): Promise<Release> {
   const file = join(root, 'run.json');
   const previous = await readFile(file, 'utf8')
     .then((text) => claim.parse(JSON.parse(text)))
@@ -48,5 +51,8 @@ export async function claimLab({ root }: Pick<Lab, 'root'>, clear: () => Promise
   process.env[runIdVariable] = id;
   await mkdir(root, { recursive: true });
   await writeFile(file, JSON.stringify({ pid: process.pid, started: await startTime(process.pid), id }));
-  return () => rm(file, { force: true });
+  return async (options) => {
+    if (!options?.keep) await killProcessesOf(id);
+    await rm(file, { force: true });
+  };
 }

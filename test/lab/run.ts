@@ -212,7 +212,7 @@ async function main(args: readonly string[]): Promise<number> {
         if (commit !== undefined && !signal.aborted) record(scenario.name, resultOf(commit, played, reusedCluster));
       },
     });
-    await release();
+    await release({ keep });
   }
 
   printTable(wanted, outcomes, within === undefined ? 'not played' : 'did not fit, or could not run');
