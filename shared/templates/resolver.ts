@@ -11,7 +11,7 @@ export const hasUsableNameservers = ({ resolver }: Facts): boolean =>
  * The resolv.conf for a node's pods. CoreDNS does not start without a nameserver, and exits on a forwarding loop: inside a pod, a
  * loopback address (such as that of the host's dnsmasq) is the pod itself. Such hosts get a separate file (`content`) with
  * the other nameservers. If there are none (as in many air-gapped networks), it has the node's address: the node refuses
- * external queries at once, and cluster names still resolve.
+ * external queries (as fast as its ICMP rate limit allows), and cluster names still resolve.
  */
 export const podResolvConf = ({ facts, nodeAddress }: { readonly facts: Facts; readonly nodeAddress: string }) =>
   hasUsableNameservers(facts)
