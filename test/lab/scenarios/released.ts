@@ -10,7 +10,7 @@ import { expectSuccess } from './deploy.ts';
 import type { Topology } from './etcd.ts';
 import { checkHealthy, readHealth } from './health/status.ts';
 import { readStartTimes } from './in-use/cluster-state.ts';
-import { kubectlOutside } from './kubectl.ts';
+import { type Kubectl, kubectlOutside } from './kubectl.ts';
 import { checkNothingToApply } from './move-checks.ts';
 import { relocate, toNewNetwork } from './move.ts';
 import { findMissingCommit, releases } from './releases.ts';
@@ -64,6 +64,14 @@ const operations = {
   },
 } as const satisfies Record<string, Operation>;
 
+/** Without the objects of the pod network's test: a run does not wait until their namespace is deleted. */
+async function readIdentities(kubectl: Kubectl): Promise<string[]> {
+  const columns = 'custom-columns=NAMESPACE:.metadata.namespace,KIND:.kind,NAME:.metadata.name,UID:.metadata.uid';
+  const table = await kubectl(['get', 'nodes,deployments,services', '-A', '--no-headers', '-o', columns]);
+  const rows = table.trim().split('\n');
+  return rows.filter((row) => !row.startsWith('barque-proof')).map((row) => row.replaceAll(/ +/g, ' '));
+}
+
 const scenario = (release: string, commit: string, etcd: Topology, order: readonly (keyof typeof operations)[]): Scenario => ({
   name: `released/${release}`,
   shows: `a cluster and a workspace of ${release}, with ${etcd} etcd, are operated without an apply first: status, ${order.join(', ')}`,
@@ -74,15 +82,14 @@ const scenario = (release: string, commit: string, etcd: Topology, order: readon
   run: async (stage) => {
     let cluster = await deployForUpgrade(stage, from, to, { workers: 2, etcd }, commit, timers);
     const kubectl = await kubectlOutside(stage, cluster.operator, from);
-    const readIdentities = () => kubectl(['get', 'nodes,deployments,services', '-A', '-o', 'jsonpath={.items[*].metadata.uid}']);
-    const before = await readIdentities();
+    const before = await readIdentities(kubectl);
     await checkHealthy(stage, cluster, `made by ${release}`, 60);
     for (const name of order) {
       cluster = await operations[name](stage, cluster);
       await checkHealthy(stage, cluster, `after the ${name}`, 120);
     }
     await stage.check('it is the same cluster, and its service runs', async () => {
-      assert.equal(await readIdentities(), before);
+      assert.deepEqual(await readIdentities(kubectl), before);
       await until('the service', 60, () => kubectl(['rollout', 'status', 'deployment/shop', '--timeout=5s']), stage.signal);
     });
     await stage.check('the services of both timers succeed, and their snapshot is fetched', async () => {
