@@ -110,6 +110,8 @@ async function continueCare(site: AdoptedSite, earlier: AdoptedSite): Promise<vo
     earlier.barque(['adopt', '--schedule-backup', '1h']);
     await onEach(masters, 'systemctl start barque-backup.service');
     await onFirst(`${kubectl} create configmap after`);
+    // the renewal has waited for the scheduler's process, not for its pod to be Ready
+    await awaitReady(stage, nodes);
   });
   const listBackups = async () => (await readdir(join(directory, 'shop.barque/backups'))).sort();
   const made = await listBackups();
