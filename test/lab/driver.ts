@@ -68,7 +68,7 @@ export function labDriver(
   };
 }
 
-/** The end of the output of Barque's latest commands, `barque status`, and the journals of the running nodes. */
+/** The end of the output of Barque's latest commands, `barque status`, and the running nodes' journals and etcd logs. */
 async function collectEvidence(lab: Lab): Promise<string> {
   const signal = AbortSignal.timeout(45_000);
   const section = async (title: string, text: Promise<string>) => `\n==== ${title}\n${await text.catch(String)}`;
@@ -80,10 +80,14 @@ async function collectEvidence(lab: Lab): Promise<string> {
   const status = ['sh', '-c', '"$@" 2>&1; echo "exit status $?"', 'sh', process.execPath, program, 'status', ...access, '--yes'];
   const nodes = (await list(lab).catch(() => [])).filter(({ running }) => running);
   const journal = 'systemctl --failed --no-legend; journalctl --no-pager -n 60 -u kubelet -u "barque-*"';
+  // the journal lacks a stacked member's log; these lines say when and why it lost a peer
+  const peers = `cat /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null |
+    grep -E 'peer became|on peer endpoint|switched to configuration|saved snapshot|(elected|lost) leader|received signal' | sort | tail -n 80`;
   const sections = await Promise.all([
     ...latest.map((one) => section(`barque ${one.args.join(' ')}`, Promise.resolve(one.output))),
     ...(access.length === 0 ? [] : [section('barque status', inLab(lab, [...status, '--details'], { signal }))]),
     ...nodes.map(({ name }) => section(`journal of ${name}`, onNode(lab, name, journal, { signal }))),
+    ...nodes.map(({ name }) => section(`etcd's peers on ${name}`, onNode(lab, name, peers, { signal }))),
   ]);
   return sections.join('\n');
 }
