@@ -47,6 +47,17 @@ describe('etcd', () => {
     expect(etcdEnvironment(cluster, cluster.first, 'v3.5.21')).toContain('ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=true\n');
     expect(etcdEnvironment(cluster, cluster.first, 'v3.5.21')).not.toContain('ETCD_FEATURE_GATES');
   });
+  test.each([
+    ['3.5.21', undefined],
+    ['v3.6.5', '100'],
+    ['3.6.16', '100'],
+    ['3.7.0', undefined],
+  ])('only etcd 3.6, which can lose a voter in a long replay, takes frequent snapshots: %s', (version, count) => {
+    for (const joins of [false, true])
+      expect(
+        /^ETCD_SNAPSHOT_COUNT=(.*)$/m.exec(formatContent(etcdEnvironment(cluster, cluster.first, version, joins)))?.[1],
+      ).toBe(count);
+  });
 });
 
 describe('the host', () => {

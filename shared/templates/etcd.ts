@@ -20,6 +20,12 @@ export interface EtcdCluster {
 }
 
 /**
+ * Keeps the part of the log that a member replays at its start short. etcd 3.6 can lose a voter if that part has an earlier
+ * cluster version and a later change of members (docs/operations/upgrade.md, "Raft snapshots").
+ */
+export const frequentSnapshots = { 'snapshot-count': '100' } as const;
+
+/**
  * The settings of one member, for this version of etcd (such as 3.6.5). Heartbeat and election timeout keep etcd's defaults of
  * 100 ms and 1000 ms: an election takes 1 to 2 s, and with shorter times a slow disk would cause elections.
  * @param joins whether the member joins an existing cluster; ETCD_INITIAL_CLUSTER is then filled in with the current members when
@@ -50,6 +56,8 @@ export function etcdEnvironment(etcd: EtcdCluster, node: NamedNode, version: str
     ETCD_PEER_CERT_FILE: peer.certificate,
     ETCD_PEER_KEY_FILE: peer.key,
     ...kubeadmDefaults(version),
+    // members that start together often begin with cluster version 3.0, and every later member replays that entry too
+    ...(/^v?3\.6\./.test(version) && flagsToEnvironment(frequentSnapshots)),
     ...flagsToEnvironment({ ...resolveHardening(etcd.spec.hardening)?.etcd, ...quotaFlags(etcd.spec) }),
   };
   return document`${Object.entries(settings).flatMap(([name, value]) => [`${name}=`, value, '\n'])}`;

@@ -8,6 +8,7 @@ import { manifestPath } from '../../model/host-layout.ts';
 import { etcdImage } from '../../needs/intermediate-versions.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnToService } from '../../plan/steps/node-lifecycle.ts';
+import { frequentSnapshots } from '../../templates/etcd.ts';
 import { withClusterSettings } from '../../templates/kubeadm.ts';
 import { etcdService, etcdSettings } from '../planner/etcd.ts';
 import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
@@ -120,7 +121,9 @@ const upgradeExternalMember = (site: Site, node: SiteNode, version: string): Res
 function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRetry: boolean): Resource[] {
   const imageTag = etcdImageTag(site, node, version);
   const kubeadm = kubeadmForEtcd(site, version);
-  const spec = withClusterSettings(withVersion(site.spec, kubeadm), { etcd: { local: { imageTag } } });
+  // 3.5 writes the snapshot that 3.6 starts from, so the flag needs no restart of its own, and the next manifest drops it
+  const local = { imageTag, ...(isIntermediate(site, version) && minorOf(version) === 5 && { extraArgs: frequentSnapshots }) };
+  const spec = withClusterSettings(withVersion(site.spec, kubeadm), { etcd: { local } });
   const documents = stackedEtcdDocuments({ ...site, spec }, node);
   const argv = [kubeadmPath(kubeadm), 'init', 'phase', 'etcd', 'local', '--config', documents.path];
   return [

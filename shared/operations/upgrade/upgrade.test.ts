@@ -369,6 +369,27 @@ describe('upgrading a customised cluster', () => {
   });
 });
 
+describe('a stacked etcd member', () => {
+  const snapshotCounts = (version: string, extraArgs: object[] = []) => {
+    const spec = buildTestSpec({ topology: 'stacked' });
+    const kubeadm = { ...spec.merge.kubeadm, cluster: { etcd: { local: { extraArgs } } } };
+    const site = buildTargetSite('1.34', { spec: clusterSpec.parse({ ...spec, merge: { ...spec.merge, kubeadm } }) });
+    const { steps } = etcdStage(site, installed(site, '1.37.3', '3.5.24').slice(0, 3), version);
+    return [...JSON.stringify(steps).matchAll(/name: snapshot-count\\n +value: \W*(\d+)/g)].map(([, count]) => count);
+  };
+  const own = [{ name: 'snapshot-count', value: '50000' }];
+
+  test('takes frequent snapshots in its last 3.5 version, so that 3.6 does not replay the joins', () => {
+    expect(snapshotCounts('3.5.35')).toEqual(['100', '100', '100']);
+    expect(snapshotCounts('3.5.35', own)).toEqual(['100', '100', '100']);
+  });
+
+  test("has the spec's snapshot count in later versions", () => {
+    expect(snapshotCounts('3.6.16')).toEqual([]);
+    expect(snapshotCounts('3.6.16', own)).toEqual(['50000', '50000', '50000']);
+  });
+});
+
 describe('after a failure', () => {
   const stacked = buildTargetSite('1.36', { spec: buildTestSpec({ topology: 'stacked' }) });
   const masters = (change: Record<string, Partial<InstalledVersions>> = {}) =>

@@ -196,11 +196,17 @@ export const upgradeOldEtcd: Scenario = {
   lacks: findMissingConda,
   run: async (stage) => {
     const options = { workers: 2, etcd: 'stacked' } as const;
-    await checkEqualsNewCluster(
-      stage,
-      await upgradeUnderLoad(stage, await deployForUpgrade(stage, v131, v134, options)),
-      options,
-    );
+    const cluster = await upgradeUnderLoad(stage, await deployForUpgrade(stage, v131, v134, options));
+    // the new kubelet has restarted each member; a snapshot that a replayed version forces can drop a voter at the next start
+    await stage.check('no etcd member has replayed the entry for version 3.5', async () => {
+      for (const name of ['m1', 'm2', 'm3']) {
+        const pattern = 'set cluster version from store.*|downgrade detected';
+        const lines = await onNode(stage.lab, name, `grep -hoE '${pattern}' /var/log/pods/kube-system_etcd-*/etcd/*.log`);
+        assert.match(lines, /"cluster-version":"3\.6"/, name);
+        assert.doesNotMatch(lines, /downgrade/, name);
+      }
+    });
+    await checkEqualsNewCluster(stage, cluster, options);
   },
 };
 
