@@ -58,6 +58,16 @@ export async function deployForUpgrade(
   return { ...cluster, to, path, options };
 }
 
+/** The steps that were running at this time. */
+function stepsAt(events: readonly RunEvent[], time: number): string[] {
+  const running = new Set<string>();
+  for (const event of events.filter(({ at }) => at <= time)) {
+    if (event.type === 'step-started') running.add(event.step);
+    if (event.type === 'step-finished') running.delete(event.step);
+  }
+  return [...running];
+}
+
 /** Runs an operation under the writing client and a client of the service, and reports what Barque itself has measured. */
 async function underLoad(
   stage: Stage,
@@ -71,6 +81,9 @@ async function underLoad(
   const end = events.at(-1);
   const measured = (end?.type === 'run-finished' && end.availability) || [];
   for (const line of availabilityLines(measured, 'en')) stage.say(`        by Barque: ${line}`);
+  for (const { probe, outages } of measured)
+    for (const { from, to } of outages.filter((one) => one.to - one.from > budgetMs))
+      stage.say(`        ${probe}: no answer for ${to - from} ms, during ${stepsAt(events, from).join(' ')}`);
   await stage.check('Barque has measured the API, DNS and the service', () => {
     assert.deepEqual(
       measured.map(({ sent, failed }) => sent > 10 * failed),

@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { text } from 'node:stream/consumers';
+import { promisify } from 'node:util';
 import { z } from 'zod';
 import { tags } from '../../../../shared/catalog/releases.ts';
 import { repositories } from '../../../../shared/catalog/repositories.ts';
 import { argvInLab } from '../../lab.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { Stage } from '../stage.ts';
+import { until } from '../until.ts';
 
 export const image = `${repositories.busybox}:${tags.busybox}`;
 const nodePort = 30080;
@@ -57,6 +59,9 @@ export async function deployService(kubectl: Kubectl): Promise<void> {
   await kubectl(['rollout', 'status', 'deployment/shop', '--timeout=120s']);
 }
 
+/** Ends with status 0 if a URL answers. */
+const singleRequest = `require('node:http').get(process.argv[1], ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1));`;
+
 /** Calls a URL every 100 ms on a new connection until its input ends, and then prints the counts. */
 const client = `
 const failed = [];
@@ -74,8 +79,13 @@ process.stdin.on('end', () => clearInterval(timer)).resume();
 process.on('exit', () => console.log(JSON.stringify({ sent, failed })));`;
 
 /** Runs `work` while a client calls the service at a node's address. No request may fail. */
-export async function whileCallingService<T>({ lab, say, check }: Stage, address: string, work: () => Promise<T>): Promise<T> {
-  const [file, ...args] = argvInLab(lab, [process.execPath, '-e', client, `http://${address}:${nodePort}/`]);
+export async function whileCallingService<T>(stage: Stage, address: string, work: () => Promise<T>): Promise<T> {
+  const { lab, say, check, signal } = stage;
+  const url = `http://${address}:${nodePort}/`;
+  // kube-proxy rejects connections for up to a second after the first pods have become Ready
+  const [node, ...once] = argvInLab(lab, [process.execPath, '-e', singleRequest, url]);
+  await until('the service answers', 30, () => promisify(execFile)(node, once, { signal, timeout: 5000 }), signal);
+  const [file, ...args] = argvInLab(lab, [process.execPath, '-e', client, url]);
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   const output = text(child.stdout);
   const result = await work().finally(() => child.stdin.end());
