@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -71,6 +72,7 @@ export function labDriver(
 /** The end of the output of Barque's latest commands, `barque status`, and the running nodes' journals and etcd logs. */
 async function collectEvidence(lab: Lab): Promise<string> {
   const signal = AbortSignal.timeout(45_000);
+  setMaxListeners(0, signal);
   const section = async (title: string, text: Promise<string>) => `\n==== ${title}\n${await text.catch(String)}`;
   const latest = takeRecentInvocations();
   const args = latest.at(-1)?.args ?? [];
