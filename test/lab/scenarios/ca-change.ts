@@ -38,7 +38,9 @@ async function testExtension(stage: Stage, cluster: Cluster): Promise<void> {
   const nodes = cluster.nodes.map(({ name }) => name);
   const masters = cluster.nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
-  const identity = () => kubectl(['get', 'namespaces,nodes', '-o', 'jsonpath={.items[*].metadata.uid}']);
+  // a deployment's test namespace may still be terminating
+  const lasting = '--field-selector=metadata.name!=barque-proof';
+  const identity = () => kubectl(['get', 'namespaces,nodes', lasting, '-o', 'jsonpath={.items[*].metadata.uid}']);
   const before = await identity();
   await step('the CAs expire while the hosts are off', async () => {
     await expireAuthorities(lab, masters, nodes, operator.workspace);
