@@ -1,3 +1,9 @@
+/** With both `--since` and `--lines`, journalctl 252 prints the oldest lines of that time, not the newest. */
+const recentLogScript = 'journalctl --unit "$0" --since -10min --no-pager --output cat | tail -n 200';
+
+/** The command that prints the newest lines that a unit has logged in the last ten minutes. */
+export const recentLogQuery = (unit: string): string[] => ['sh', '-c', recentLogScript, unit];
+
 /** kubectl arguments that print one row for each node: its name, and the kubelet's reason why it is Ready or not. */
 export const nodeReasonsQuery = [
   'get',

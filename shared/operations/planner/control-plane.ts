@@ -21,6 +21,7 @@ import {
   kubeadmJoin,
   minor,
 } from '../../templates/kubeadm.ts';
+import { recentLogQuery } from '../../cluster/health/reasons.ts';
 import { memberName } from '../../templates/etcd.ts';
 import { kubeProxyPatches } from '../../templates/kube-proxy-patch.ts';
 import { withKubeadmTimeouts } from '../../templates/kubeadm-timeouts.ts';
@@ -43,7 +44,7 @@ const kubeletConf = '/etc/kubernetes/kubelet.conf';
  * reason is in the kubelet's log and in the exit status of containers.
  */
 export const diagnostics: NonNullable<CommandResource['diagnostics']> = [
-  ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
+  recentLogQuery(layout.kubeletUnit),
   [`${layout.bin}/crictl`, '--config', `${layout.config}/crictl.yaml`, 'ps', '--all'],
   // the tail of every control plane container log written in the last ten minutes
   ['find', '/var/log/pods', '-path', '*/kube-system_*', '-name', '*.log', '-mmin', '-10', '-exec', 'tail', '-n', '5', '{}', '+'],

@@ -29,7 +29,7 @@ describe('a failed health check', () => {
   test("reports a node's conditions and the known causes in its kubelet's log", async () => {
     host.node.run = ([binary, ...args]) => {
       const command = args.join(' ');
-      if (binary === 'journalctl') return { status: 0, output: 'noise\nrunning with swap on is not supported\n' };
+      if (binary === 'sh') return { status: 0, output: 'noise\nrunning with swap on is not supported\n' };
       if (command.includes('.reason'))
         return { status: 0, output: 'm1: KubeletReady: fine\t\nw1: NodeStatusUnknown: silent\t\n' };
       return { status: 0, output: 'm1 True\nw1 Unknown\n' };
@@ -85,7 +85,7 @@ describe('a failed health check', () => {
 
   test('omits kubelet errors from before its latest successful start', async () => {
     host.node.run = ([binary, ...args]) => {
-      if (binary === 'journalctl') return { status: 0, output: 'running with swap on is not supported\n] "Started kubelet"\n' };
+      if (binary === 'sh') return { status: 0, output: 'running with swap on is not supported\n] "Started kubelet"\n' };
       return { status: 0, output: args.join().includes('.reason') ? 'w1: KubeletNotReady: no network\n' : 'w1 False\n' };
     };
     expect((await runToFailure({ name: 'nodes-ready', nodes: hosts('w1') })).evidence).toEqual([

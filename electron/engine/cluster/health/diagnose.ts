@@ -5,6 +5,7 @@ import {
   nodeReasonsQuery,
   podReasonsQuery,
   filterReasons,
+  recentLogQuery,
   sinceKubeletStart,
   splitReasons,
   warningsQuery,
@@ -33,23 +34,11 @@ export const diagnoseNodes =
   async (unmet, signal) => {
     const [result] = await master.request([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
     const conditions = readReasons(result.output, unmet);
-    const journalCommand = ({ layout }: Node): string[] => [
-      'journalctl',
-      '--unit',
-      layout.kubeletUnit,
-      '--since',
-      '-10min',
-      '--lines',
-      '200',
-      '--no-pager',
-      '--output',
-      'cat',
-    ];
     const logs = await Promise.all(
       unmet.slice(0, MAX_LOGS).map(async (name) => {
         // a host that is down cannot be queried; its Node condition already reports that
         const node = nodes.get(name);
-        const answers = await node?.request([run(10, journalCommand(node))], signal).catch(() => undefined);
+        const answers = await node?.request([run(10, recentLogQuery(node.layout.kubeletUnit))], signal).catch(() => undefined);
         const log = extractEvidence(answers?.[0].output ?? '', SEARCHED_LINES);
         const isKubeletReporting = conditions.some((line) => line.startsWith(`${name}: KubeletNotReady`));
         return findCauses(isKubeletReporting ? sinceKubeletStart(log) : log)

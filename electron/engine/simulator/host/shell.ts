@@ -21,7 +21,7 @@ const expansions: readonly (readonly [string, (arg0: string) => string])[] = [
 
 /**
  * The simulated `sh`. It runs the firewall script, or `sh -c SCRIPT NAME ARGUMENT...`, where SCRIPT is commands joined by `&&`.
- * A command consists of plain or double-quoted words; it may begin with `!`, and end with `| grep [-E] PATTERN`.
+ * A command consists of plain or double-quoted words; it may begin with `!`, and end with `| grep [-E] PATTERN` or `| tail -n COUNT`.
  */
 export const sh: Program = async (call) => {
   if (call.argv[1] === firewallPaths.script) return openFirewall(call);
@@ -44,10 +44,19 @@ export const sh: Program = async (call) => {
 async function runPipeline(call: Call): Promise<number> {
   const pipe = call.argv.indexOf('|');
   if (pipe < 0) return execute(call);
-  const pattern = call.argv.at(-1) ?? '';
+  const [filter, argument = ''] = [call.argv[pipe + 1], call.argv.at(-1)];
   let output = '';
   await execute({ ...call, argv: call.argv.slice(0, pipe), print: (text) => void (output += text.toString()) });
-  const lines = output.split('\n').filter((line) => new RegExp(pattern).test(line));
+  if (filter === 'tail') {
+    call.print(
+      output
+        .split(/(?<=\n)/)
+        .slice(-Number(argument))
+        .join(''),
+    );
+    return 0;
+  }
+  const lines = output.split('\n').filter((line) => new RegExp(argument).test(line));
   for (const line of lines) call.print(`${line}\n`);
   return lines.length > 0 ? 0 : 1;
 }
