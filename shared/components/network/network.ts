@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import type { HookedCni } from '../../plan/resources/health-check.ts';
 import type { NoLeftoversResource } from '../../plan/resources/no-leftovers.ts';
 import * as core from '../../plan/steps/core.ts';
 import { type StepDraft, stepId } from '../../plan/step-draft.ts';
@@ -42,6 +43,8 @@ export interface NetworkPart {
   readonly ignoresPolicies?: true;
   /** If pods are on a bridge: its name, the file with the node's subnet, and host-local's directory of reserved addresses. */
   readonly bridge?: { readonly name: string; readonly subnetFile: string; readonly reservations: string };
+  /** Set if a postStart hook installs its configuration. */
+  readonly hook?: HookedCni;
   /** Its containers in kube-system that watch the API. A restore restarts these, and all in the CNI's own namespaces. */
   readonly apiWatchers?: readonly string[];
   readonly steps: StepPlanner;

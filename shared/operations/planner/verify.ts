@@ -77,7 +77,7 @@ function balancerChecks({ spec, masters, unreachable, scope }: Site, needs: read
 export function verify(site: Site): StepDraft[] {
   const { spec, nodes, masters, first: firstMaster } = site;
   const { vip } = resolveEndpoint(spec.endpoint);
-  const { vxlanPort } = resolveNetwork(spec.network.plugin);
+  const { vxlanPort, hook } = resolveNetwork(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
   const checkStep = (kind: StepKind, check: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
@@ -89,14 +89,19 @@ export function verify(site: Site): StepDraft[] {
   });
   // only in a new cluster: nodes that join later restart nothing elsewhere
   const spreadsDns = site.scope.kind === 'create' && nodes.length > 1;
+  const restartsCni = site.scope.kind === 'create' || site.scope.joining.size > 0 ? hook : undefined;
+  const nodesReady: HealthCheck = { name: 'nodes-ready', nodes: healthCheckHosts(nodes), ...(restartsCni && { restartsCni }) };
   const ready = [stepId(healthChecks.nodesReady, firstMaster)];
   return [
-    checkStep(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
-      ...joined,
-      ...stepIds(endpoint(site).filter(({ node }) => node !== firstMaster)),
-      ...stepIds(reconcileEndpointHosts(site)),
-      ...stepIds(network(site)),
-    ]),
+    {
+      ...checkStep(healthChecks.nodesReady, nodesReady, [
+        ...joined,
+        ...stepIds(endpoint(site).filter(({ node }) => node !== firstMaster)),
+        ...stepIds(reconcileEndpointHosts(site)),
+        ...stepIds(network(site)),
+      ]),
+      ...(restartsCni && { risk: 'reversible' }),
+    },
     checkStep(healthChecks.systemPodsReady, systemPodsReady(site), ready),
     checkStep(
       healthChecks.etcdHealth,

@@ -7,7 +7,7 @@ import type { ResourceKind } from './resource-kind.ts';
  * A cluster health check. It has to pass while its step runs, and is not a persistent state. It is
  * read-only, except for `pod-network`, which runs temporary pods, and `vip-released`, `etcd-follower`,
  * `dns-spread`, `etcd-compacted`, `etcd-disarmed`, `stale-lease-released` and `static-pods-stopped`,
- * which bring about the state that they check.
+ * which bring about the state that they check. So may `nodes-ready` with `restartsCni`.
  */
 export interface HealthCheckResource {
   readonly kind: 'health-check';
@@ -42,7 +42,7 @@ export type HealthCheck =
       readonly pki: EtcdClientPki;
     }
   /** These nodes are Ready, and each one's kubelet has reported since it started. */
-  | { readonly name: 'nodes-ready'; readonly nodes: readonly HealthCheckHost[] }
+  | { readonly name: 'nodes-ready'; readonly nodes: readonly HealthCheckHost[]; readonly restartsCni?: HookedCni }
   | {
       readonly name: 'system-pods-ready';
       readonly namespaces: readonly string[];
@@ -193,6 +193,16 @@ export interface EtcdClientPki {
   /** For a member that another tool installed: its URL, and the command that runs etcdctl. */
   readonly endpoint?: string;
   readonly program?: readonly string[];
+}
+
+/** A CNI whose pod installs its configuration in a postStart hook, once the subnet file exists. */
+export interface HookedCni {
+  readonly namespace: string;
+  /** The label selector of its pods. */
+  readonly selector: string;
+  readonly subnetFile: string;
+  /** The path of the configuration. */
+  readonly configuration: string;
 }
 
 const kubectl = `kubectl --kubeconfig ${layout.adminConf}`;

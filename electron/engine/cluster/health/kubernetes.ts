@@ -14,6 +14,7 @@ import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { KubeletReports, findStalePods } from './fresh-status.ts';
+import { restartsCniWithoutConfig } from './lost-cni-config.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { parseDnsPlacement, dnsNodesQuery } from '../../../../shared/cluster/health/dns-spread.ts';
 import { type HostLayout, adminKubectl } from '../../../../shared/model/host-layout.ts';
@@ -32,7 +33,13 @@ const waitForReady = (layout: HostLayout, ...objects: readonly string[]) =>
   run(10, adminKubectl(layout, 'wait', '--for=condition=Ready', '--timeout=4s', ...objects));
 
 /** Checks that every node exists and is Ready, and that its status comes from the currently running kubelet. */
-export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: 'nodes-ready' }>, connected: Nodes): HealthProbe {
+export function nodesReady(
+  node: Node,
+  healthCheck: Extract<HealthCheck, { name: 'nodes-ready' }>,
+  connected: Nodes,
+): HealthProbe {
+  const { nodes, restartsCni } = healthCheck;
+  const restartCni = restartsCni && restartsCniWithoutConfig(node, restartsCni, connected);
   const names = nodes.map(({ hostname }) => hostname);
   // a rolling update checks each node, so it must not list all of them each time
   const selector = names.length === 1 ? [`--field-selector=metadata.name=${names.join()}`] : [];
@@ -50,6 +57,10 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
     report?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
     waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
     if (answer.status !== 0) return [apiUnresponsive()];
+    await restartCni?.(
+      nodes.filter(({ hostname }) => waiting.includes(hostname)),
+      signal,
+    );
     const unreported = reports.listUnreported(kubelets, answer.output);
     return waiting.length > 0 ? waiting : unreported;
   };

@@ -29,6 +29,7 @@ const podNetwork: StepKind = {
 };
 
 const cniConfigFile = '10-flannel.conflist';
+const subnetFile = '/run/flannel/subnet.env';
 
 const removeIptablesRules = (...args: string[]): NoLeftoversResource => ({ kind: 'no-leftovers', what: 'rules', of: args });
 
@@ -80,7 +81,8 @@ export const flannel = network({
     daemonSet: 'kube-flannel-ds',
     serviceAccount: 'flannel',
     ignoresPolicies: true,
-    bridge: { name: 'cni0', subnetFile: '/run/flannel/subnet.env', reservations: '/var/lib/cni/networks/cbr0' },
+    bridge: { name: 'cni0', subnetFile, reservations: '/var/lib/cni/networks/cbr0' },
+    hook: { namespace: 'kube-flannel', selector: 'app=flannel', subnetFile, configuration: `/etc/cni/net.d/${cniConfigFile}` },
     // removed from a host that leaves the cluster
     hostCleanup: [
       removeIptablesRules('FLANNEL-', layout.containerdSocket),
