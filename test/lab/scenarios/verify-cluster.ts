@@ -49,10 +49,15 @@ export async function verifyClusterExternally(stage: Stage, cluster: Cluster): P
       ...(await getObjects(kubectl, 'pods', '-n', 'kube-system')),
       ...(await getObjects(kubectl, 'pods', '-n', 'kube-flannel')),
     ];
+    const notReady = pods.filter((pod) => !isReady(pod));
+    // a restarted kubelet reports its static pods as not Ready for about half a second, although they keep running
+    const staticPods = notReady.filter(({ metadata, spec }) => metadata.name.endsWith(`-${spec?.nodeName ?? ''}`));
     assert.deepEqual(
-      pods.filter((pod) => !isReady(pod)).map((pod) => pod.metadata.name),
+      notReady.filter((pod) => !staticPods.includes(pod)).map((pod) => pod.metadata.name),
       [],
     );
+    for (const { metadata } of staticPods)
+      await kubectl(['-n', 'kube-system', 'wait', '--for=condition=Ready', '--timeout=3s', `pod/${metadata.name}`]);
     assert.equal(pods.filter((pod) => pod.metadata.name.startsWith('kube-apiserver')).length, masters.length);
     assert.equal(pods.filter((pod) => pod.metadata.name.startsWith('kube-flannel')).length, nodes.length);
   });
