@@ -20,8 +20,7 @@ export const readme: Scenario = {
     await step('the virtual machine boots', () => up(lab, { masters: 1, workers: 0, images: { m1: 'vm' }, signal }));
     const type = async (lines: readonly string[]): Promise<void> => {
       for (const line of lines) {
-        // the machine's clock is slow, and preflight compares it with the operator's
-        await onNode(lab, 'm1', `date -s @${Math.round(Date.now() / 1000)}`, { signal });
+        await setClock(stage, 'm1');
         await user.type(line);
       }
     };
@@ -49,11 +48,10 @@ export const readme: Scenario = {
         say(`        kernel ${output.split('\n')[0] ?? ''}`);
       },
     );
-    await checkReboot(
-      stage,
-      'm1',
-      await kubectlOutside(stage, { adminConf: join(user.directory, 'prod.barque/exports/admin.conf') }, defaultVersion),
-    );
+    const adminConf = join(user.directory, 'prod.barque/exports/admin.conf');
+    const kubectl = await kubectlOutside(stage, { adminConf }, defaultVersion);
+    await checkReboot(stage, 'm1', kubectl);
+    await awaitLeadersAndDns(stage, 'm1', kubectl);
     await type(user.commands.verify);
   },
 };
@@ -99,4 +97,31 @@ async function checkReboot({ lab, step, say, signal }: Stage, name: string, kube
     await until('every node and pod Ready', 1200, isBack, signal, 10_000);
     say(`        Ready ${((performance.now() - from) / 60_000).toFixed(1)} min after the reboot was asked for`);
   });
+}
+
+/** The machine's clock is slow, and Barque compares it with the operator's. */
+const setClock = ({ lab, signal }: Stage, name: string): Promise<string> =>
+  onNode(lab, name, `date -s @${Math.round(Date.now() / 1000)}`, { signal });
+
+/**
+ * After the only master's reboot, its pods are Ready before the cluster works: the scheduler and the controller manager wait for their
+ * old leases to expire, and until then the DNS Service has the old pods' addresses.
+ */
+async function awaitLeadersAndDns(stage: Stage, name: string, kubectl: Kubectl): Promise<void> {
+  const { lab, step, signal } = stage;
+  const field = (object: string, path: string): Promise<string> =>
+    kubectl(['-n', 'kube-system', 'get', object, '-o', `jsonpath={${path}}`]);
+  const works = async (): Promise<true> => {
+    await setClock(stage, name);
+    for (const lease of ['lease/kube-scheduler', 'lease/kube-controller-manager']) {
+      const renewed = await field(lease, '.spec.renewTime');
+      assert.ok(Date.now() - Date.parse(renewed) < 20_000, `${lease} was last renewed at ${renewed}`);
+    }
+    const address = await field('service/kube-dns', '.spec.clusterIP');
+    await onNode(lab, name, `timeout 2 bash -c ': </dev/tcp/${address}/53'`, { signal });
+    return true;
+  };
+  await step('the scheduler and the controller manager are elected, and the DNS Service accepts connections', () =>
+    until('leaders and DNS', 300, works, signal, 5000),
+  );
 }
