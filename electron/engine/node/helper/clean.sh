@@ -167,25 +167,23 @@ ip_route() { case $2 in *:*) ip -6 route "$1" root "$2" ;; *) ip -4 route "$1" r
 
 # PREFIX|PREFIX... SOCKET: iptables chains with these prefixes, and rules that jump to them or have such a comment. Other rules are not
 # touched.
-left_rules() {
-  mount_proxy_image "$2" iptables-save
+left_rules() { with_program iptables-save "$2" list_chains "$1"; }
+clear_rules() { with_program iptables-save "$2" delete_chains "$1"; }
+list_chains() {
   for save in $(list_iptables_save); do
     $chroot_prefix $save | sed -nE "s/^:(($1)[^ ]*) .*/\1/p"
   done
-  unmount_proxy_image "$2"
 }
 
 # Declaring a chain flushes it (iptables-restore(8)). A referenced chain cannot be deleted, so all are flushed first and then deleted.
-clear_rules() {
+delete_chains() {
   failed=0
-  mount_proxy_image "$2" iptables-save
   for save in $(list_iptables_save); do
     restore="$chroot_prefix ${save%save}restore --noflush"
     rules=$($chroot_prefix $save) &&
       printf '%s\n' "$rules" | sed -nE -e '/^(\*|COMMIT)/p' -e "/^:($1)/p" -e "/^-A ($1)/d" -e "s/^-A (.* (-[jg] |--comment \"?)($1))/-D \1/p" | $restore &&
       printf '%s\n' "$rules" | sed -nE -e '/^(\*|COMMIT)/p' -e "s/^:(($1)[^ ]*) .*/-X \1/p" | $restore || failed=1
   done
-  unmount_proxy_image "$2"
   return $failed
 }
 
@@ -219,25 +217,29 @@ clear_tables() { with_program nft "$2" delete_tables "$1"; }
 list_tables() { $chroot_prefix nft list tables 2>/dev/null | sed 's/^table //' | grep -E "$1" || :; }
 delete_tables() { list_tables "$1" | while read -r table; do $chroot_prefix nft delete table $table || exit; done; }
 
-# PROGRAM SOCKET FUNCTION ARGUMENT
+# PROGRAM SOCKET FUNCTION ARGUMENT: since 1.33 Kubernetes needs no iptables on the host. If the program is missing, the function runs the one
+# in kube-proxy's image, with $chroot_prefix.
 with_program() {
-  mount_proxy_image "$2" "$1"
+  chroot_prefix=
+  if command -v "$1" >/dev/null || [ ! -S "$2" ] || ! image=$(ctr -a "$2" -n k8s.io images ls -q 2>/dev/null | grep -m 1 /kube-proxy:); then
+    "$3" "$4"
+    return
+  fi
+  # an interrupted call may have left the image mounted
+  mount_proxy_image "$2" 2>/dev/null || { unmount_proxy_image "$2" 2>/dev/null; mount_proxy_image "$2"; } ||
+    { echo "$1 is not installed, and $image cannot be mounted in its place: install $1 on this host" >&2 && return 1; }
+  chroot_prefix="chroot $run/kube-proxy"
   "$3" "$4"
   failed=$?
-  unmount_proxy_image "$2"
-  return $failed
+  unmount_proxy_image "$2" && return $failed
 }
 
-# SOCKET PROGRAM: since 1.33 Kubernetes needs no iptables on the host. If the program is missing, $chroot_prefix is set to run the one in
-# kube-proxy's image.
-mount_proxy_image() {
-  chroot_prefix=
-  if command -v "$2" >/dev/null || [ ! -S "$1" ]; then return; fi
-  image=$(ctr -a "$1" -n k8s.io images ls -q 2>/dev/null | grep -m 1 /kube-proxy:) && mkdir -p "$run/kube-proxy" &&
-    ctr -a "$1" -n k8s.io images mount "$image" "$run/kube-proxy" >/dev/null && chroot_prefix="chroot $run/kube-proxy"
-}
+mount_proxy_image() { mkdir -p "$run/kube-proxy" && ctr -a "$1" -n k8s.io images mount "$image" "$run/kube-proxy" >/dev/null; }
+# containerd refuses another mount at this path until it has collected the garbage of the mount's lease. `images unmount --rm` does not wait
+# for that.
 unmount_proxy_image() {
-  [ -z "$chroot_prefix" ] || { ctr -a "$1" -n k8s.io images unmount --rm "$run/kube-proxy" >/dev/null && rmdir "$run/kube-proxy"; }
+  ctr -a "$1" -n k8s.io images unmount "$run/kube-proxy" >/dev/null && ctr -a "$1" -n k8s.io leases delete --sync "$run/kube-proxy" >/dev/null &&
+    rmdir "$run/kube-proxy"
 }
 
 # SCRIPT: the rules that Barque added to the host's firewalls. The script that added them also removes them.
