@@ -187,8 +187,8 @@ const ordering: readonly Mutant[] = [
   {
     name: 'services-restarted-in-parallel',
     file: 'shared/operations/planner/scope.ts',
-    text: 'const steps = serializeRestarts(addCrossNodeDependencies(awaitExistingNodes(selected, joining)), joining);',
-    replacement: 'const steps = addCrossNodeDependencies(awaitExistingNodes(selected, joining));',
+    text: 'const steps = serializeRestarts(awaitExistingNodes(selected, joining), joining);',
+    replacement: 'const steps = awaitExistingNodes(selected, joining);',
     killers: ['shared/operations/planner/scope.test.ts'],
   },
   {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { dependenciesOf } from '../../../test/fixtures/plan.ts';
 import { buildAllFacts, buildTestBundle, buildTestSpec, clusterUid } from '../../../test/fixtures/site.ts';
 import { assembleSite } from '../../cluster/site.ts';
 import { manifestProblems } from '../../needs/manifests.ts';
@@ -13,12 +14,6 @@ function plan(text: string, settings: object = {}): Plan {
   const spec = clusterSpec.parse({ ...buildTestSpec(), hooks, ...settings });
   const script = { kind: 'file', name: 'site.sh', arch: 'any', digest: `sha256:${'0'.repeat(64)}`, size: 1, text } as const;
   return planSite(assembleSite(spec, clusterUid, buildAllFacts(spec), buildTestBundle(spec, [script])));
-}
-
-function waitsFor({ steps }: Plan, id: string): Set<string> {
-  const found = new Set(steps.find((step) => step.id === id)?.needs);
-  for (const one of found) for (const need of steps.find((step) => step.id === one)?.needs ?? []) found.add(need);
-  return found;
 }
 
 test.each([{}, { etcd: { topology: 'stacked' }, mutualTrust: true }])('each hook runs at its place: %j', (settings) => {
@@ -38,7 +33,7 @@ test.each([{}, { etcd: { topology: 'stacked' }, mutualTrust: true }])('each hook
       'hook-after-join',
     ];
     const order = [...titles.map((title) => `${title}/${node}`), 'hand-over/m1'];
-    expect(order.slice(1).filter((id, at) => !waitsFor(planned, id).has(order[at] ?? ''))).toEqual([]);
+    expect(order.slice(1).filter((id, at) => !dependenciesOf(planned, id).has(order[at] ?? ''))).toEqual([]);
   }
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { dependenciesOf } from '../../../test/fixtures/plan.ts';
 import { buildTestSpec, type FixtureOptions, buildTestPlan } from '../../../test/fixtures/site.ts';
 import { layout } from '../../model/layout.ts';
 import type { Plan, Step } from '../../plan/plan.ts';
@@ -15,20 +16,6 @@ function stepOf({ steps }: Plan, id: string): Step {
   const step = steps.find((s) => s.id === id);
   if (!step) throw new Error(`no step ${id}`);
   return step;
-}
-
-/** Everything that a step waits for, directly or indirectly. */
-function dependenciesOf(plan: Plan, id: string): Set<string> {
-  const seen = new Set<string>();
-  const visit = (current: string) => {
-    for (const need of stepOf(plan, current).needs) {
-      if (seen.has(need)) continue;
-      seen.add(need);
-      visit(need);
-    }
-  };
-  visit(id);
-  return seen;
 }
 
 const resources = <K extends Resource['kind']>(plan: Plan, host: string, kind: K) =>

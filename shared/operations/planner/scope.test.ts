@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { buildTestRecord } from '../../../test/fixtures/cluster.ts';
+import { dependenciesOf } from '../../../test/fixtures/plan.ts';
 import { buildTestBundle, clusterUid, buildAllFacts, buildTestSpec } from '../../../test/fixtures/site.ts';
 import { buildFollowScope as follow } from '../../../test/fixtures/scope.ts';
 import type { Scope } from '../../cluster/changes.ts';
-import type { Plan } from '../../plan/plan.ts';
+import { mutableSettings } from '../../cluster/mutability.ts';
+import type { Plan, Step } from '../../plan/plan.ts';
 import { clusterSpec } from '../../spec/cluster-spec.ts';
 import { assembleSite } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
@@ -137,7 +139,7 @@ describe('a plan for an existing cluster', () => {
       expect(first?.resources.map(({ kind }) => kind).filter((kind) => kind !== 'absent')).toEqual([
         ...['images', 'file', 'file', 'directory', 'file', 'reload', 'static-pods'],
       ]);
-      expect(second?.needs).toEqual(['endpoint/m1']);
+      expect(second?.needs.filter((id) => id.startsWith('endpoint/'))).toEqual(['endpoint/m1']);
     });
 
     test('lets a new etcd member start without data only until kubeadm join', () => {
@@ -175,5 +177,61 @@ test('a plan that continues creating a cluster does not touch or wait for etcd m
   expect(ids(plan).filter((id) => /^etcd(-program)?\//.test(id))).toEqual(['etcd-program/m3', 'etcd/m3']);
   const known = new Set(plan.steps.map(({ id }) => id));
   expect(plan.steps.flatMap(({ needs }) => needs.filter((need) => !known.has(need)))).toEqual([]);
-  expect(plan.steps.find(({ id }) => id === 'etcd-quorum/m1')?.needs).toEqual(['etcd/m3']);
+  expect(plan.steps.find(({ id }) => id === 'etcd-quorum/m1')?.needs).toEqual(['etcd/m3', 'prepare/m1']);
+});
+
+describe.each([[[]], [['w2']], [['m3']]])('the order of changes to an existing cluster, with %j joining', (joining) => {
+  const rich = clusterSpec.parse({
+    ...spec,
+    packages: ['socat'],
+    time: { source: 'first-master' },
+    selinux: 'permissive',
+    hardening: 'strict',
+    backup: {},
+    certificates: { autoRenew: true },
+  });
+  const host = { firewalls: ['ufw'], selinux: 'enforcing' as const, os: { id: 'debian', version: '12', name: 'Debian' } };
+  const facts = buildAllFacts(rich, Object.fromEntries(rich.nodes.map(({ name }) => [name, host])));
+  const bundle = buildTestBundle(rich);
+  const socat = { name: 'socat', version: '1', file: 'socat.deb', digest: `sha256:${'1'.repeat(64)}`, size: 1 };
+  const parts = [...bundle.parts, { kind: 'os-package', arch: 'amd64', os: 'debian12', ...socat } as const];
+  const plan = (scope: Scope) =>
+    planSite({
+      ...assembleSite(rich, clusterUid, facts, { ...bundle, parts }, { record: buildTestRecord(rich), scope }),
+      nodeSshPublicKeys: trust,
+    });
+  const deployment = plan({ kind: 'create', initStarted: false, healthyMasters: new Set() });
+  const skippable = deployment.steps.filter((step) => step.skippable).map(({ id }) => id);
+  const plans = [
+    ...mutableSettings.map((setting) => ({ settings: new Set([setting]) })),
+    { settings: new Set(mutableSettings) },
+    { settings: new Set(mutableSettings), skippedSteps: new Set(skippable) },
+    { skippedSteps: new Set(skippable) },
+  ]
+    .map((changes) => plan(follow({ ...changes, joining: new Set(joining) })))
+    .filter((one) => ids(one).length > 0);
+  /** The pairs of steps, in any plan, in which the second does not wait for the first although it must. */
+  const unordered = (mustWait: (first: Step, second: Step) => boolean) =>
+    plans.flatMap((one) =>
+      one.steps.flatMap((second) => {
+        const awaited = dependenciesOf(one, second.id);
+        return one.steps
+          .filter((first) => !awaited.has(first.id) && mustWait(first, second))
+          .map((first) => `${first.id} ${second.id}`);
+      }),
+    );
+
+  test('deletes the uploaded files and checks the cluster only after every change, such as installing packages', () => {
+    expect(plans.flatMap(ids)).toEqual(expect.arrayContaining(['os-packages/m2', 'firewall/m2', 'selinux/m2', 'runtime/m2']));
+    const comesLast = ({ phase }: Step) => phase === 'verify' || phase === 'hand-over';
+    expect(unordered((first, second) => !comesLast(first) && first.phase !== 'add-ons' && comesLast(second))).toEqual([]);
+  });
+
+  test('keeps the order that a deployment has on each node', () => {
+    const deployed = new Map(deployment.steps.map(({ id }) => [id, dependenciesOf(deployment, id)]));
+    // only in a new cluster do add-ons wait for the check of the system pods
+    const changesFirst = (first: Step, second: Step) =>
+      first.phase !== 'verify' && deployed.get(second.id)?.has(first.id) === true;
+    expect(unordered((first, second) => first.host === second.host && changesFirst(first, second))).toEqual([]);
+  });
 });

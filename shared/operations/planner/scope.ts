@@ -28,8 +28,22 @@ export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
     scope.kind === 'create'
       ? drafts.filter((draft) => !changesHealthyEtcdMember(scope, draft))
       : stepsForExistingCluster(site, scope, drafts);
-  const ids = new Set(selected.map(idOf));
-  return selected.map((draft) => ({ ...draft, needs: (draft.needs ?? []).filter((id) => ids.has(id)) }));
+  return withoutRemovedNeeds(selected, drafts);
+}
+
+/** Replaces each dependency on a removed step with that step's own dependencies on the same node, so that a node keeps its order. */
+function withoutRemovedNeeds(selected: readonly StepDraft[], all: readonly StepDraft[]): StepDraft[] {
+  const kept = new Set(selected.map(idOf));
+  const drafts = new Map(all.map((draft) => [idOf(draft), draft]));
+  return selected.map((draft) => {
+    const isOnSameNode = (id: StepId): boolean => drafts.get(id)?.node.name === draft.node.name;
+    const needs = new Set(draft.needs);
+    // the loop also visits the ids that it adds
+    for (const id of needs)
+      if (!kept.has(id) && isOnSameNode(id))
+        for (const need of drafts.get(id)?.needs?.filter(isOnSameNode) ?? []) needs.add(need);
+    return { ...draft, needs: [...needs].filter((id) => kept.has(id)) };
+  });
 }
 
 /** The name of the node that a step acts on. */
@@ -93,18 +107,23 @@ function stepsForExistingCluster(
   const healthChecks = drafts.filter(
     ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !unreachable.some(({ master }) => master)),
   );
-  const steps = serializeRestarts(addCrossNodeDependencies(awaitExistingNodes(selected, joining)), joining);
+  const steps = serializeRestarts(awaitExistingNodes(selected, joining), joining);
   // add-ons and the handover wait for the nodes-ready check, so the reconfiguration cannot wait for them
   const before = steps.filter(({ phase }) => phase !== 'add-ons' && phase !== 'hand-over').map(idOf);
   const changes = reconfigure(site, scope, before);
   if (steps.length + changes.length === 0) return parallelizeChecks(site, healthChecks);
   const rolloutChecks = rolloutCheckSteps(site, changes);
-  const after = [...changes, ...rolloutChecks].map(idOf);
+  // The checks must see every change. After them, applications have their images, ports and runtimes on all nodes, and the
+  // handover may delete the blob stores and a registry that no node uses any more.
+  const after = [...before, ...[...changes, ...rolloutChecks].map(idOf)];
   return [
     ...joinAfterStoredSettings(steps, changes),
     ...changes,
     ...rolloutChecks,
-    ...healthChecks.map((draft) => (draft.kind === nodesReady ? { ...draft, needs: [...(draft.needs ?? []), ...after] } : draft)),
+    ...healthChecks.map((draft) => ({
+      ...draft,
+      needs: [...(draft.needs ?? []), ...(draft.kind === nodesReady ? after : [stepId(nodesReady, site.first)])],
+    })),
   ];
 }
 
@@ -158,19 +177,6 @@ function awaitExistingNodes(drafts: readonly StepDraft[], joining: ReadonlySet<s
     const others = existing.filter(({ kind }) => kind === draft.kind).map(idOf);
     return { ...draft, needs: [...(draft.needs ?? []), ...others] };
   });
-}
-
-/** Applications need their images, ports and runtimes on all nodes, and a registry is removed only once no node uses it. */
-function addCrossNodeDependencies(drafts: readonly StepDraft[]): StepDraft[] {
-  const idsOfKind = (wanted: StepKind) => drafts.filter(({ kind }) => kind === wanted).map(idOf);
-  const extraNeeds = new Map([
-    [core.applications, [...idsOfKind(core.images), ...idsOfKind(core.firewall), ...idsOfKind(core.runtime)]],
-    [core.handover, idsOfKind(core.runtime)],
-  ]);
-  return drafts.map((draft) => ({
-    ...draft,
-    needs: [...new Set([...(draft.needs ?? []), ...(extraNeeds.get(draft.kind) ?? [])])],
-  }));
 }
 
 /** Only endpoints on masters need serial restarts: a worker's load balancer serves only that worker. */
