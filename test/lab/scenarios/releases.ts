@@ -4,7 +4,13 @@ import { run, succeeds } from '../command.ts';
 import type { Stage } from './stage.ts';
 
 /** The commits that were released. */
-export const releases = { first: 'd10c1bf', second: '2dcda2f6', third: '0028d68e', fourth: 'a5548bfe' } as const;
+export const releases = {
+  first: 'd10c1bf',
+  second: '2dcda2f6',
+  third: '0028d68e',
+  fourth: 'a5548bfe',
+  fifth: 'fbd1ebe9',
+} as const;
 const repository = join(import.meta.dirname, '../../..');
 
 /** Names the commit if it is missing, as in a shallow clone. */
