@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { claimLab } from './claim.ts';
+import { claimLab, readEnvironment } from './claim.ts';
 
 const onLinux = test.runIf(process.platform === 'linux');
 
@@ -59,4 +59,19 @@ onLinux('releasing a lab with `keep` leaves its processes running', async () => 
   await release({ keep: true });
   node.kill('SIGTERM');
   expect(await exit).toEqual([null, 'SIGTERM']);
+});
+
+const stat = (fields: Record<number, number>) =>
+  `7 (a b) R ${Array.from({ length: 49 }, (_, index) => fields[index + 4] ?? 0).join(' ')}\n`;
+
+test.for([
+  ['is in the middle of execve', { 23: 4096 }, ['A=1']],
+  ['is about to get its environment', { 23: 4096, 50: 900, 51: 900 }, ['A=1']],
+  ['has finished execve meanwhile', { 23: 4096, 26: 100, 50: 900, 51: 904 }, ['A=1']],
+  ['was started without one', { 23: 4096, 26: 100, 50: 900, 51: 900 }, []],
+  ['is a kernel thread', {}, []],
+] as const)('an empty environment is read again only if it can still appear: the process %s', async ([, fields, expected]) => {
+  const environments = ['', 'A=1\0'];
+  const found = await readEnvironment(7, (_, file) => Promise.resolve(file === 'stat' ? stat(fields) : environments.shift()));
+  expect(found).toEqual(expected);
 });

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import type { Lab } from './settings.ts';
 
@@ -9,19 +10,41 @@ const runIdVariable = 'BARQUE_LAB_RUN';
 
 const claim = z.object({ pid: z.number(), started: z.string(), id: z.string() });
 
+/** Reads a file of a process in /proc. Undefined if the process has exited or is another user's. */
+type ReadProc = (pid: number, file: 'stat' | 'environ') => Promise<string | undefined>;
+const readProc: ReadProc = (pid, file) => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => undefined);
+
+/** Returns the fields by their numbers in proc_pid_stat(5), from the third on. */
+function parseStat(stat = ''): (field: number) => string | undefined {
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return (field) => fields[field - 3];
+}
+
 /** The start time of a process, which distinguishes it from a later one with the same pid. Undefined if it has exited. */
 async function startTime(pid: number): Promise<string | undefined> {
-  const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return fields[0] === 'Z' ? undefined : fields[19];
+  const field = parseStat(await readProc(pid, 'stat'));
+  return field(3) === 'Z' ? undefined : field(22);
+}
+
+/** A process shows no environment in the middle of `execve`, which may still be so after `spawn` has returned. Waits for that, up to five seconds. */
+export async function readEnvironment(pid: number, read: ReadProc = readProc): Promise<readonly string[]> {
+  for (let attempt = 0; attempt < 500; attempt++) {
+    const environment = await read(pid, 'environ');
+    if (environment !== '') return environment?.split('\0').filter(Boolean) ?? [];
+    const [memory = '0', codeStart, environmentStart, environmentEnd] = [23, 26, 50, 51].map(parseStat(await read(pid, 'stat')));
+    const isLoaded = codeStart !== '0';
+    // Kernel threads and zombies have no memory.
+    if (memory === '0' || (isLoaded && environmentStart === environmentEnd)) break;
+    await sleep(10);
+  }
+  return [];
 }
 
 async function killProcessesOf(id: string): Promise<void> {
-  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
-    const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => '');
-    if (!environment.split('\0').includes(`${runIdVariable}=${id}`)) continue;
+  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map(Number)) {
+    if (!(await readEnvironment(pid)).includes(`${runIdVariable}=${id}`)) continue;
     try {
-      process.kill(Number(pid), 'SIGKILL');
+      process.kill(pid, 'SIGKILL');
     } catch {
       // The process has already exited.
     }
