@@ -2,6 +2,7 @@ import { parseDowntimes } from './handbook-figures.ts';
 import type { Result, Results } from './result.ts';
 import { finishedAt, wholeName } from './round.ts';
 
+/** A row names a part of a scenario if the other parts show something else. */
 const faults: readonly (readonly [happens: string, mustHold: string, scenario: string])[] = [
   ['Barque is killed during images, etcd, init or a join', '`resume` finishes the same cluster', 'killed'],
   ['kubeadm is killed, or a worker loses power, during a join', '`resume` finishes the join', 'join-interrupted'],
@@ -11,7 +12,12 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ['A host has one of forty-five faults', 'it is reported before anything is changed', 'planted-faults'],
   ['A rule between two nodes drops packets', 'the pair is named before anything is changed', 'preflight-network'],
   ['The spec, the bundle or a host of a cluster in use was changed', 'an apply refuses, or changes nothing', 'apply-guards'],
-  ['Files, services, certificates, add-ons or an etcd member are lost', 'each is named; `repair` restores it', 'health-faults'],
+  [
+    'Static pods, or files of the kubelet or containerd, are lost',
+    'each is named; `repair` restores most',
+    'health-faults-stacked/files',
+  ],
+  ['An etcd member, an add-on or a kernel setting is lost', 'the same', 'health-faults/etcd-and-edits'],
   ['A master loses power after redundancy was lost', '`status` has predicted the outcome', 'health-predictions'],
   [
     'A cluster in use is operated for a year, with kills, power cuts and faults',
@@ -41,8 +47,8 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ],
   ['The CAs expire while the hosts are off', 'they are extended, and the cluster works again', 'extend-ca'],
   ['Barque is killed in each phase of a CA rotation', '`resume` finishes it; the old credentials are refused', 'rotate-ca'],
-  ['All hosts boot with other addresses', '`move` brings back the same cluster; no acknowledged write is lost', 'move'],
-  ['The same with stacked etcd', 'the same', 'move-stacked'],
+  ['All hosts boot with other addresses', '`move` brings back the same cluster; no acknowledged write is lost', 'move/power-cut'],
+  ['The same with stacked etcd', 'the same', 'move-stacked/power-cut'],
   ['Two of three masters lose their disks', 'a backup brings the data back, and both are replaced', 'scheduled-backup'],
   ['Barque is killed while it hardens a cluster', '`resume` finishes it; no acknowledged write is lost', 'hardening'],
   ["The data of all of etcd's members are destroyed", 'a backup brings every object back', 'restore'],
@@ -54,7 +60,7 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
 /** The results of a scenario or its parts, the newest first. */
 const listRuns = (name: string, results: Results): [string, Result][] =>
   Object.entries(results)
-    .filter(([one]) => wholeName(one) === name)
+    .filter(([one]) => one === name || wholeName(one) === name)
     .sort(([, a], [, b]) => finishedAt(b).localeCompare(finishedAt(a), 'en'));
 
 /** docs/reliability.md */

@@ -31,7 +31,7 @@ test('the READMEs state the recorded number of conformance tests', () => {
 
 test('the table of reliability names scenarios that exist, with their results', async () => {
   const page = reliabilityOf(readResults());
-  const named = [...page.matchAll(/\| `([\w-]+)` \|/g)].map(([, name]) => name);
+  const named = [...page.matchAll(/\| `([\w/-]+)` \|/g)].map(([, name]) => name);
   expect(names).toEqual(expect.arrayContaining(named));
   await expect(page).toMatchFileSnapshot('../../docs/reliability.md');
 });
@@ -57,6 +57,18 @@ test('the reliability table shows a failed part of a scenario, or else the newes
   expect(reliabilityOf(results)).toContain('| `members` | passed at 4567cdef (part resize) |');
   expect(reliabilityOf({ ...results, 'members/replace': { ...passed, passed: false } })).toContain(
     '| `members` | **failed** at 0123abcd (part replace) |',
+  );
+});
+
+test('a row of the reliability table that names a part ignores the other parts', () => {
+  const rolling = {
+    ...passed,
+    commit: '4567cdef',
+    date: '2026-01-03',
+    measured: ['away 344 ms at most; 0 of 463 writes failed'],
+  };
+  expect(reliabilityOf({ 'move/power-cut': passed, 'move/rolling': rolling })).toContain(
+    '| `move/power-cut` | passed at 0123abcd |  |',
   );
 });
 
