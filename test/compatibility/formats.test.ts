@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatDigests } from './formats.ts';
+import { z } from 'zod';
+import { digestOf, formatDigests } from './formats.ts';
 import released from './released-formats.json' with { type: 'json' };
 
 // a release calls a file damaged if it knows its version and not its fields
@@ -7,4 +8,10 @@ test('a stored format whose fields have changed since the last release has a new
   const current = formatDigests();
   const changed = Object.entries(released).filter(([version, digest]) => version in current && current[version] !== digest);
   expect(changed.map(([version]) => version)).toEqual([]);
+});
+
+test("a format's digest depends on the values of a field, and not on their order", () => {
+  const digest = (...kinds: string[]) => digestOf(z.object({ kind: z.enum(kinds) }));
+  expect(digest('node-local', 'lvs')).toBe(digest('lvs', 'node-local'));
+  expect(digest('node-local', 'lvs')).not.toBe(digest('lvs'));
 });
