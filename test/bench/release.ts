@@ -19,14 +19,12 @@ import { busyboxOf, withClients } from '../lab/scenarios/clients.ts';
 import { deploy, expectSuccess } from '../lab/scenarios/deploy.ts';
 import type { Operator } from '../lab/scenarios/operator.ts';
 import type { Stage } from '../lab/scenarios/stage.ts';
+import { readUsage, reportUsage } from '../lab/scenarios/usage.ts';
 import { files } from '../lab/settings.ts';
 import { formatRatio, median, row, seconds, table } from './figures.ts';
 
 const [layerBytes, largeLayerBytes] = [50e6, 500e6];
 const goals = { time: 1.2, memory: 1.25 };
-/** Not `maxRSS`: a process inherits that from the one that starts it, which has just held the layer. */
-const printPeakMemory =
-  'data:text/javascript,import{readFileSync as read}from"node:fs";process.on("exit",()=>console.error(read("/proc/self/status","utf8")))';
 
 /**
  * Compares `barque app update` with scp, `ctr import` and `helm upgrade --wait`, on four nodes. Each version changes one layer, and
@@ -69,9 +67,9 @@ export const release =
       const { size } = await stat(join(folder, 'delta'));
       assert.ok(number === 0 || size < bytes + 100_000, `a delta of ${size} bytes`);
       const command = ['app', number === 0 ? 'install' : 'update', join(folder, 'delta')];
-      const ended = await expectSuccess(operator.operate(command, { preload: printPeakMemory }).ended);
+      const ended = await expectSuccess(operator.operate(command, { preload: reportUsage }).ended);
       stage.progress(`        ${describeStages(ended)}`);
-      return { seconds: ended.seconds, megabytes: Number(/^VmHWM:\s+(\d+) kB$/m.exec(ended.stderr)?.[1]) / 1024 };
+      return { seconds: ended.seconds, megabytes: readUsage(ended.stderr).peakMiB };
     };
 
     await step('install both', async () => [await byScript(0), await byBarque(0)]);

@@ -4,40 +4,30 @@ import { readdirSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { z } from 'zod';
 import { program } from '../../lab/scenarios/barque.ts';
+import { readUsage, reportUsage, type Usage } from '../../lab/scenarios/usage.ts';
 import { row, seconds, table } from '../figures.ts';
 import { lengthenHistory, type Size, sizes, writeInputs } from './inputs.ts';
 import { invocations } from './invocations.ts';
 
-interface Cost {
+interface Cost extends Usage {
   readonly wall: number;
-  readonly processor: number;
-  readonly megabytes: number;
   /** The output, if the command failed. */
   readonly failure?: string;
 }
 
-const usage = z.object({ userCPUTime: z.number(), systemCPUTime: z.number(), maxRSS: z.number() });
-
 function time(folder: string, line: string): Cost {
-  const [preload, from] = [import.meta.resolve('./report-usage.mjs'), performance.now()];
-  const { status, stdout, stderr, output } = spawnSync(
-    process.execPath,
-    ['--import', preload, program, ...line.trim().split(' ')],
-    {
-      cwd: folder,
-      env: { PATH: process.env['PATH'], HOME: folder, LANG: 'en_US.UTF-8' },
-      stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-      encoding: 'utf8',
-      maxBuffer: Infinity,
-    },
-  );
-  const { userCPUTime, systemCPUTime, maxRSS } = usage.parse(JSON.parse(output[3] ?? ''));
+  const from = performance.now();
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', reportUsage, program, ...line.trim().split(' ')], {
+    cwd: folder,
+    env: { PATH: process.env['PATH'], HOME: folder, LANG: 'en_US.UTF-8' },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
   return {
     wall: (performance.now() - from) / 1000,
-    processor: (userCPUTime + systemCPUTime) / 1e6,
-    megabytes: maxRSS / 1000,
+    ...readUsage(stderr),
     ...(status !== 0 && { failure: (stdout + stderr).slice(-600) }),
   };
 }
@@ -59,10 +49,10 @@ export async function benchmarkCommands(only: readonly string[] | undefined): Pr
   const [small, large] = [await timeAll(sizes.small, only), await timeAll(sizes.large, only)];
   const cells = (cost: Cost | undefined): string[] =>
     cost && cost.failure === undefined
-      ? [seconds(cost.wall), seconds(cost.processor), `${Math.round(cost.megabytes)} MB`]
+      ? [seconds(cost.wall), seconds(cost.processorSeconds), `${Math.round(cost.peakMiB)} MiB`]
       : ['failed', '', ''];
   const rows = [...large]
-    .sort(([, one], [, other]) => other.processor - one.processor)
+    .sort(([, one], [, other]) => other.processorSeconds - one.processorSeconds)
     .map(([command, cost]) => row(command, ...cells(small.get(command)), ...cells(cost)));
   process.stdout.write(table([row('', 'small', 'processor', 'memory', 'large', 'processor', 'memory'), ...rows]));
   const failed = [...small, ...large].filter(([, { failure }]) => failure !== undefined);

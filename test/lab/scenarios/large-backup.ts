@@ -5,14 +5,13 @@ import type { BarqueResult } from './barque.ts';
 import { deploy, expectSuccess } from './deploy.ts';
 import { etcdctl } from './etcd.ts';
 import type { Scenario } from './stage.ts';
+import { readUsage, reportUsage } from './usage.ts';
 
 /** Values just below etcd's limit for a request, 2.03 GB in all. */
 const values = { count: 1400, bytes: 1_450_000 };
 
-/** Makes a process print its peak memory when it ends. */
-const preload = `data:text/javascript,${encodeURIComponent("process.on('exit', () => console.error(`maxRSS ${process.resourceUsage().maxRSS}`))")}`;
 const formatUsage = ({ seconds, stderr }: BarqueResult): string =>
-  `${seconds.toFixed(0)} s, peak memory ${(Number(/maxRSS (\d+)/.exec(stderr)?.[1]) / 1024).toFixed(0)} MiB`;
+  `${seconds.toFixed(0)} s, peak memory ${readUsage(stderr).peakMiB.toFixed(0)} MiB`;
 
 /** Backs up and restores a database that is too large for Barque to hold in memory. */
 export const largeBackup: Scenario = {
@@ -33,7 +32,7 @@ export const largeBackup: Scenario = {
     const digest = () => on(`${etcd('get', `/large/${values.count}`, '--print-value-only')} | sha256sum`);
     const before = await digest();
 
-    const saved = await step('barque backup', () => expectSuccess(operator.operate(['backup'], { preload }).ended));
+    const saved = await step('barque backup', () => expectSuccess(operator.operate(['backup'], { preload: reportUsage }).ended));
     const [backup] = await listBackups({ dir: operator.workspace });
     assert.ok(backup?.tested === true && backup.snapshot.size > 2e9, JSON.stringify(backup?.snapshot));
     say(
@@ -43,7 +42,7 @@ export const largeBackup: Scenario = {
     await on(etcd('del', '--prefix', '/large/'));
     const restoreArgs = ['restore', backup.name, '--confirm', 'lab', '--skip-backup'];
     const restored = await step('the values are deleted; barque restore', () =>
-      expectSuccess(operator.operate(restoreArgs, { preload }).ended),
+      expectSuccess(operator.operate(restoreArgs, { preload: reportUsage }).ended),
     );
     say(`        restore, without a backup before it: ${formatUsage(restored)}`);
     await check('all values are back, and no snapshot is left on the master', async () => {
