@@ -113,6 +113,8 @@ export const hostnameFile = '/etc/hostname';
 export const stateMarkerFiles = {
   container: '/run/systemd/container',
   restore: `${barqueFiles.stoppedManifests}/barque-restore-kube-apiserver.yaml`,
+  /** A move starts the controller manager long after the API server. */
+  move: `${barqueFiles.stoppedManifests}/barque-restore-kube-controller-manager.yaml`,
   /** Where an upgrade keeps the API server's manifest while it restarts a stacked etcd member. */
   upgrade: `${barqueFiles.state}/upgrade/stopped.yaml`,
   /** Where a repair keeps the manifest of a stacked etcd member while the member is rebuilt. */

@@ -32,7 +32,8 @@ import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
 import { memberEntry, startExternalLearner, withJoinSettings } from '../planner/etcd-rejoin.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
-import { apiServerUrl, healthCheck, staticPods } from '../planner/restart.ts';
+import { apiServerUrl, healthCheck } from '../planner/restart.ts';
+import { awaitPods, disablePods, enablePods, startPods } from '../planner/stopped-pods.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { systemAddresses } from '../planner/system-addresses.ts';
 import type { QueryResultLookup, HostQuery } from '../queries.ts';
@@ -214,9 +215,7 @@ function planSteps(context: StepContext): StepDraft[] {
     { kind: 'stopped', unit: node.layout.kubeletUnit },
     ...(node.master && !isStacked ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
     // so that a host that reboots meanwhile does not start these pods
-    ...(node.master ? pods : []).map(
-      (pod) => ({ kind: 'moved-path', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const,
-    ),
+    ...disablePods(node, node.master ? pods : []),
   ]);
   const write = afterOwn(
     stop,
@@ -271,17 +270,6 @@ function planSteps(context: StepContext): StepDraft[] {
   const finish = stepsOn('add-ons', awaitSystemPods, [first], [...kubelets, ...started], () => [addresses.finish]);
   return [...stop, ...write, ...lists, ...stopApi, ...controlPlane, ...update, ...kubelets, ...started, ...finish];
 }
-
-const enablePods = (node: SiteNode, pods: readonly string[]): Resource[] =>
-  pods.map((pod) => ({ kind: 'moved-path', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }));
-
-const awaitPods = (node: SiteNode, pods: readonly string[]): Resource =>
-  staticPods(
-    node,
-    pods.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
-  );
-
-const startPods = (node: SiteNode, pods: readonly string[]): Resource[] => [...enablePods(node, pods), awaitPods(node, pods)];
 
 const startApiServer = (site: Site, node: SiteNode): Resource[] => [
   ...startPods(node, ['kube-apiserver']),

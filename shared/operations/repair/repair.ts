@@ -244,13 +244,13 @@ export function planRepair(fullSite: Site, health: Examination & Assessment, opt
     ...[...rebuildSteps, ...rollingSteps, ...addOns].map((step) => [step]),
     cleanupSteps,
   ].filter(({ length }) => length > 0);
+  const isMoving = isStoppedByMove(health.record);
+  const markers = [stateMarkerFiles.restore, ...(isMoving ? [stateMarkerFiles.move] : [])];
   return {
-    // the marker file shows that a restore or a move has stopped this node's API server and not finished
+    // a restore or a move has stopped these pods and not finished; during a move, a controller manager would evict pods
     refused: health.nodes
-      .filter(({ node, inspection }) => inspection.files.has(stateMarkerFiles.restore) && !isLeftBehind(health.record, node))
-      .map(({ node }) =>
-        problem(isStoppedByMove(health.record) ? 'health.move-unfinished' : 'repair.restore-unfinished', {}, { host: node.name }),
-      ),
+      .filter(({ node, inspection }) => markers.some((path) => inspection.files.has(path)) && !isLeftBehind(health.record, node))
+      .map(({ node }) => problem(isMoving ? 'health.move-unfinished' : 'repair.restore-unfinished', {}, { host: node.name })),
     needsConsent: repairs.flatMap(({ target: { node, inspection }, fixes }) =>
       ['etcd', 'kube-apiserver']
         .map((pod) => manifestPath(node.layout, pod))

@@ -7,7 +7,8 @@ import { singleVip, systemPodsReady } from '../../plan/steps/health-checks.ts';
 import { stepIds as idsOf } from '../planner/components.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
-import { apiServerUrl, healthCheck, releaseStaleLease, staticPods } from '../planner/restart.ts';
+import { apiServerUrl, healthCheck, releaseStaleLease } from '../planner/restart.ts';
+import { disablePods, startPods } from '../planner/stopped-pods.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -22,10 +23,9 @@ import { deleteNodeCommand } from '../delete-node.ts';
 import type { ObservedCluster } from '../operation.ts';
 import type { Participants, RestoredData } from './origin.ts';
 import { previousDataPath, restoreMemberCommand } from './new-member.ts';
-import { barqueFiles, stoppedManifestPath } from '../../model/layout.ts';
+import { barqueFiles } from '../../model/layout.ts';
 import { awaitSystemPods, updateSystemAddresses } from '../../plan/steps/node-lifecycle.ts';
 import { systemAddresses } from '../planner/system-addresses.ts';
-import { manifestPath } from '../../model/host-layout.ts';
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const [apiServer, ...apiClients] = controlPlane;
@@ -68,19 +68,8 @@ export function restoreSteps(
   ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
 
   const stopPods = (node: SiteNode, components: readonly string[], grace: { graceSeconds: number }): Resource[] => [
-    ...components.map(
-      (pod) => ({ kind: 'moved-path', from: manifestPath(node.layout, pod), to: stoppedManifestPath(pod) }) as const,
-    ),
+    ...disablePods(node, components),
     healthCheck({ name: 'static-pods-stopped', node: node.hostname, components, ...grace }, 180),
-  ];
-  const startPods = (node: SiteNode, components: readonly string[]): Resource[] => [
-    ...components.map(
-      (pod) => ({ kind: 'moved-path', from: stoppedManifestPath(pod), to: manifestPath(node.layout, pod) }) as const,
-    ),
-    staticPods(
-      node,
-      components.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
-    ),
   ];
 
   const apiReady = [...stepIds(steps.startControlPlane, masters), ...stepIds(updateSystemAddresses, updatesAddresses)];
