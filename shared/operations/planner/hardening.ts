@@ -1,4 +1,5 @@
 import { decryptionConfig, encryptionConfig, encryptionFlag } from '../../components/hardening/encryption.ts';
+import { containsSecret } from '../../model/content.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { Site } from '../../cluster/site.ts';
@@ -43,3 +44,13 @@ export const hardeningFiles = (site: HardeningSite): Resource[] => [
   ...apiServerFiles(site.spec).resources,
   ...(switchesEncryption(site) ? [decryptionConfig] : []),
 ];
+
+/** Removes the API server's files that only an earlier spec has. An encryption key stays: older data may still need it. */
+export function removeUnusedHardeningFiles({ spec, previousSpecs }: HardeningSite): Resource[] {
+  const pathsOf = (one: ClusterSpec): string[] =>
+    apiServerFiles(one).resources.flatMap((file) => (file.kind === 'file' && !containsSecret(file.content) ? [file.path] : []));
+  const unused = new Set(previousSpecs.flatMap(pathsOf)).difference(new Set(pathsOf(spec)));
+  // the spec's `merge` may go on using one
+  const overrides = JSON.stringify(spec.merge);
+  return [...unused].filter((path) => !overrides.includes(path)).map((path) => ({ kind: 'absent', path }));
+}

@@ -10,7 +10,7 @@ import { apiServerFiles, controlPlaneDocuments, componentFlags } from '../../../
 import { startupProbePatches } from '../../../templates/startup-probes.ts';
 import { type DuePart, findDue } from '../parts/due.ts';
 import { partNames } from '../parts/kubeadm.ts';
-import { changesEncryption, changesHardening, hardeningFiles } from '../hardening.ts';
+import { changesEncryption, changesHardening, hardeningFiles, removeUnusedHardeningFiles } from '../hardening.ts';
 import { leafCertificateFiles } from '../leaf-files.ts';
 import { apiServerReady, nodeCertificates, healthCheck, staticPods, withEtcdRestart } from '../restart.ts';
 import { rollingUpdate } from '../rolling-update.ts';
@@ -79,6 +79,7 @@ export function changeControlPlane(
           nodeCertificates(reissued, node, 'apiserver').flatMap(leafCertificateFiles),
         ),
         ...(restartsApiServer ? apiServerReady(site, node, reissued) : []),
+        ...(changed.includes(apiServer) ? removeUnusedHardeningFiles(site) : []),
       ];
       return {
         releasesVip: restartsApiServer,
