@@ -100,12 +100,13 @@ export type HealthCheck =
   | { readonly name: 'static-pods-ready'; readonly kubelet: string; readonly pods: readonly string[] }
   /**
    * This master has released the VIP. Keepalived's check script fails until the time in `deadlineFile`, which is set `seconds`
-   * ahead. In a cluster created by an earlier Barque version, the script fails while the file `marker` exists.
+   * ahead. A `checkScript` of release 0.1 does not name that file, and fails while `marker` exists.
    */
   | {
       readonly name: 'vip-released';
       readonly deadlineFile: string;
       readonly seconds: number;
+      readonly checkScript: string;
       readonly marker: string;
       readonly address: string;
     }

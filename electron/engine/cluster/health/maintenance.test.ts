@@ -4,6 +4,8 @@ import {
   apiServerCertificateServed,
   kubeletCertificateServed,
 } from '../../../../shared/operations/planner/served-certificates.ts';
+import { vipReleaseCheck } from '../../../../shared/components/endpoint/keepalived/health-check.ts';
+import { put } from '../../node/verbs.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { createHealthCheckRunner } from './health-check.ts';
 import { barqueLayout } from '../../../../shared/model/layout.ts';
@@ -40,6 +42,7 @@ describe('releasing the VIP from a master', () => {
     name: 'vip-released',
     deadlineFile: '/run/barque/keepalived/aside',
     seconds: 600,
+    checkScript: '/etc/barque/keepalived/check-api',
     marker: '/etc/barque/keepalived/aside',
     address: '10.0.0.5',
   } as const;
@@ -62,9 +65,13 @@ describe('releasing the VIP from a master', () => {
     expect(node.text(healthCheck.deadlineFile)).toBe('1601\n');
   });
 
-  test("also writes the release file that earlier versions of Keepalived's check script read", async () => {
+  test.each([
+    ['[ ! -e /keepalived/aside ] || exit 1', true],
+    [vipReleaseCheck, false],
+  ])('writes the marker that never expires only for a check script that needs it: %#', async (script, isWritten) => {
+    await node.request([put(healthCheck.checkScript, 0o755, Buffer.from(script), 'own')], signal);
     await runProbe(healthCheck);
-    expect(node.text(healthCheck.marker)).toBe('');
+    expect(node.files.has(healthCheck.marker)).toBe(isWritten);
   });
 
   test("writes no release file if the host's clock cannot be read", async () => {

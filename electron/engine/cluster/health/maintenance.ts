@@ -8,7 +8,7 @@ import {
   etcdOwnStatusQuery,
 } from '../../../../shared/cluster/health/etcd-leader.ts';
 import type { Node } from '../../node/node.ts';
-import { put, run } from '../../node/verbs.ts';
+import { put, read, run } from '../../node/verbs.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
@@ -39,21 +39,22 @@ export function serversReady(
 
 const epochSeconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
 
+const maxScriptBytes = 64 * 1024;
+
 const writeWithoutBackup = (path: string, text: string) => put(path, 0o644, Buffer.from(text), 'own');
 
 /** Releases the VIP from a master: writes a marker that fails Keepalived's check script, and passes once the VIP has moved. */
 export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'vip-released' }>): HealthProbe {
-  const { deadlineFile: expiryFile, marker, address } = healthCheck;
+  const { deadlineFile: expiryFile, checkScript, marker, address } = healthCheck;
   const addressQuery = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
   return async (signal) => {
-    const [clock] = await node.request([run(5, ['date', '+%s'])], signal);
+    const [clock, script] = await node.request([run(5, ['date', '+%s']), read(checkScript, maxScriptBytes)], signal);
     const now = epochSeconds.safeParse(clock.output).data;
     if (now === undefined) return [unmet('no-clock')]; // the host's clock cannot be read
-    const writeMarkers = [
-      writeWithoutBackup(expiryFile, `${now + healthCheck.seconds}\n`),
-      writeWithoutBackup(marker, ''),
-    ] as const;
-    const [, , answer] = await node.request([...writeMarkers, addressQuery], signal);
+    // the marker neither expires nor ends with a reboot, so an interrupted run would leave it behind
+    if (!script?.includes(expiryFile)) await node.request([writeWithoutBackup(marker, '')], signal);
+    const deadline = writeWithoutBackup(expiryFile, `${now + healthCheck.seconds}\n`);
+    const [, answer] = await node.request([deadline, addressQuery], signal);
     const holdsVip = answer.output.includes(` ${address}/`);
     return holdsVip ? [unmet('still-held', address)] : [];
   };

@@ -155,6 +155,7 @@ export const keepalived = endpoint({
         name: 'vip-released',
         deadlineFile: keepalivedPaths.vipRelease,
         seconds: vipReleaseSeconds,
+        checkScript: keepalivedPaths.check,
         marker: keepalivedPaths.legacyVipRelease,
         address: settings.address,
       },
