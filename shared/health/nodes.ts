@@ -18,11 +18,12 @@ const pressures = ['DiskPressure', 'MemoryPressure', 'PIDPressure', 'NetworkUnav
 export function checkMembers({ status, members, nodeObjects, workloads }: Evidence): Diagnosis[] {
   const objects = new Map(nodeObjects?.map((object) => [object.name, object]));
   const reasons = new Map(status.problems.map((one) => [one.host, one]));
-  const check = ({ name, hostname, nodeAddress, presence }: Member): Diagnosis[] => {
+  const check = (member: Member): Diagnosis[] => {
+    const { name, hostname, presence } = member;
     if (presence === 'not-joined') return [warning('upkeep', problem('health.not-joined', {}))];
     if (presence === 'emptied') return [critical('works', problem('health.host-emptied', {}), { blocksRestart: true })];
     const object = objects.get(hostname ?? '');
-    const ofObject = object ? nodeObjectFindings(object, nodeAddress, workloads) : [];
+    const ofObject = object ? nodeObjectFindings(object, member, workloads) : [];
     if (presence === 'unusable') return [unknown('works', problem('health.not-observed', { what: name })), ...ofObject];
     if (presence === 'unreachable') {
       const finding = unreachableFinding(reasons.get(name), object);
@@ -44,13 +45,13 @@ export function checkMembers({ status, members, nodeObjects, workloads }: Eviden
 
 /**
  * Health findings from a Node object. Their categories are `works` (the cluster works now) and `upkeep` (maintenance).
- * @param joinedWith the node's recorded address, if it has one
+ * @param member undefined for a node that is not in the record
  */
-function nodeObjectFindings(object: KubeNode, joinedWith: string | undefined, workloads: Workloads | undefined): Diagnosis[] {
+function nodeObjectFindings(object: KubeNode, member: Member | undefined, workloads: Workloads | undefined): Diagnosis[] {
   const { name: node, ready, address, cordoned } = object;
   const { conditions = [], message = '' } = workloads?.nodes.get(node) ?? {};
   const activePressures = conditions.filter((one) => pressures.includes(one));
-  const expected = joinedWith ?? address;
+  const expected = member?.nodeAddress ?? address;
   return [
     ...when(!ready, () =>
       critical('works', problem('health.node-not-ready', { node, reason: message }), { mayBeTransient: true }),
@@ -61,7 +62,9 @@ function nodeObjectFindings(object: KubeNode, joinedWith: string | undefined, wo
     ...when(activePressures.length > 0, () =>
       critical('works', problem('health.node-pressure', { conditions: activePressures })),
     ),
-    ...when(cordoned === true, () => advice('works', problem('health.node-cordoned', { node }))),
+    ...when(cordoned === true, () =>
+      advice('works', problem('health.node-cordoned', { node, ...(member && { member: member.name }) })),
+    ),
     ...when(conditions.includes(autoRenewal.condition), () => advice('upkeep', problem('health.renewal-failed', {}))),
   ];
 }

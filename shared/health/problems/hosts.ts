@@ -533,18 +533,35 @@ export const hostHealthProblems = {
       '如需保留该节点，先完成移除，再重新添加',
     ],
   ),
-  'health.node-cordoned': finding<{ node: string }>(
+  // `member`: the node's name in the workspace, if it has one
+  'health.node-cordoned': finding<{ node: string; member?: string }>(
     (p) => [
       'The node is cordoned',
       `${p.node} is unschedulable.`,
       'No new pods are scheduled on the node.',
-      `When maintenance is complete, uncordon the node: \`kubectl uncordon ${p.node}\``,
+      ...(p.member === undefined
+        ? []
+        : [
+            {
+              cli: `If Barque has cordoned it, run \`barque node uncordon ${p.member}\` when maintenance is complete`,
+              ui: 'If Barque has cordoned it, uncordon it on the “Nodes” page when maintenance is complete',
+            },
+          ]),
+      `If somebody else has cordoned it, run \`kubectl uncordon ${p.node}\` when maintenance is complete`,
     ],
     (p) => [
       '节点已停止调度',
       `${p.node} 不可调度。`,
       '不会向其调度新的 Pod。',
-      `维护结束后恢复调度：\`kubectl uncordon ${p.node}\``,
+      ...(p.member === undefined
+        ? []
+        : [
+            {
+              cli: `如果是 Barque 停止调度的，维护结束后执行 \`barque node uncordon ${p.member}\``,
+              ui: '如果是 Barque 停止调度的，维护结束后在“节点”页面恢复调度',
+            },
+          ]),
+      `如果是其他人停止调度的，维护结束后执行 \`kubectl uncordon ${p.node}\``,
     ],
   ),
   'health.renewal-failed': finding(

@@ -72,7 +72,7 @@ export const healthSamples = {
   'health.node-missing': [{ node: 'w1' }],
   'health.node-address': [{ reported: '10.0.0.77', expected: '10.0.0.21' }],
   'health.node-pressure': [{ conditions: ['DiskPressure'] }],
-  'health.node-cordoned': [{ node: 'w1' }],
+  'health.node-cordoned': [{ node: 'w1', member: 'w1' }, { node: 'w1' }],
   'health.renewal-failed': [{}],
   'health.cluster-state': (['shut-down', 'locked-out', 'split', 'foreign', 'upgrade-paused'] as const).map((state) => ({
     state,

@@ -29,7 +29,7 @@ const maxRuns = 12;
 const report = z.object({ findings: z.array(z.object(healthFinding.shape)) }).optional();
 
 /** Findings that call for a command even if they are only advice. */
-const isUnfinished = ({ problem }: HealthFinding): boolean => /unfinished|rotating/.test(problem.code);
+const isUnfinished = ({ problem }: HealthFinding): boolean => /unfinished|rotating|node-cordoned/.test(problem.code);
 
 /** What keeps the cluster from being healthy, by `barque status`. */
 async function readStatus({ site, workspace }: Trial): Promise<{ isHealthy: boolean; problems: Problem[]; advice?: Advice[] }> {

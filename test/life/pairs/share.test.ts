@@ -19,7 +19,7 @@ async function expectToPass(args: readonly string[], signal: AbortSignal): Promi
   return Number(/^(\d+) cases/m.exec(output)?.[1]);
 }
 
-test('pairs that have lost data, trusted a dropped CA or had no way out end healthy', { timeout }, async ({ signal }) => {
+test('pairs that have lost data, trusted a dropped CA, left files or had no way out end healthy', { timeout }, async ({ signal }) => {
   const cases = [
     'stacked:restored-on-one-master:finished:relocate:same',
     'stacked:move-vip:kill@endpoint/update-system-addresses:rotate-ca-trust:same',
@@ -59,6 +59,10 @@ test('pairs that have lost data, trusted a dropped CA or had no way out end heal
     'stacked:rotate-ca-trust:lose@etcd:relocate:same',
     'external:roll-back:kill@packages:replace-master:copy',
     'stacked:upgrade:kill@images:repair:copy',
+    'stacked:relocate:kill@network:drain:copy',
+    'stacked:change-hardening:kill@control-plane:verify:copy',
+    'external:defrag:kill@etcd:drain:same',
+    'external:reboot:kill@maintenance:move-vip:same',
     'adopted:restore:lose@control-plane:undo-restore:same',
     'adopted:restore:kill@etcd:renew:copy',
     'adopted:renew:kill@certificates:release:same',
