@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeRelease } from '../../electron/engine/bundle/release/release.fixture.ts';
-import { findSeriousA11yViolations, openUi } from './browser.ts';
+import { captureLaptopScreen, findSeriousA11yViolations, openUi } from './browser.ts';
 import { deployPracticeCluster, openStep } from './deployed.ts';
 import { provideBrowser } from './prerequisites.ts';
 
@@ -39,4 +39,5 @@ test.skipIf(browser === undefined)('a release’s form follows its schema (needs
   expect(await page.getByRole('button', { name: 'Install…' }).isDisabled()).toBe(true);
   await page.getByRole('button', { name: 'Accept the missing signature…' }).waitFor();
   expect([await findSeriousA11yViolations(page), ui.pageErrors]).toEqual([[], []]);
+  await captureLaptopScreen(page, 'release-form', '.screen h1');
 });

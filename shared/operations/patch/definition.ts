@@ -28,7 +28,7 @@ export const patchOperation = clusterOperation(patchRequest, {
       interrupted: sentences(
         targetsOf(plan, steps.updatePackages).length > 0 && {
           en: `Packages may restart their own services on ${en}.`,
-          zh: `软件包可能会重启${zh}上各自的服务。`,
+          zh: `${zh}上的软件包可能会重启各自的服务。`,
         },
         ofReboots?.interrupted,
       ),
