@@ -2,9 +2,7 @@ import { basename } from 'node:path';
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { type AnyRequest, operationOf } from '../../../shared/operations/requests.ts';
 import { repairRequest } from '../../engine/use-cases/run-requests.ts';
-import { replacementRuns } from '../../engine/use-cases/remove-node.ts';
 import { rollbackImpact } from '../../../shared/operations/rollback-impact.ts';
-import { planRollback } from '../../engine/use-cases/restore.ts';
 import { findAdoptedWorkspace } from '../../engine/use-cases/workspaces.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { type Arguments, missingArgumentError, parseBackupName, UsageError } from '../arguments.ts';
@@ -62,6 +60,7 @@ export const nodeReplace: Command = async (invocation) => {
   if (bundle === undefined) throw missingArgumentError('-b BUNDLE', '-b 离线包');
   const session = await openSession(args, console, false, signal);
   const options = { ...session, allowUnsigned: args['allow-unsigned'] };
+  const { replacementRuns } = await import('../../engine/use-cases/remove-node.ts');
   for await (const { request, connectOptions, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
     const exitCode = await runInTerminal(invocation, { ...session, connectOptions }, request, {
       hasMoreRuns: !isLast,
@@ -101,6 +100,7 @@ export const restore: Command = async (invocation) => {
   if (bundle === undefined) return operationCommand(() => unconfirmed)(invocation);
   const session = await openSession(args, console, false, signal);
   const confirmed = { ...unconfirmed, cluster: await confirmClusterName(invocation, session, unconfirmed) };
+  const { planRollback } = await import('../../engine/use-cases/restore.ts');
   const { runs, notices, startsWithReset } = await planRollback(
     { ...session, allowUnsigned: args['allow-unsigned'] },
     confirmed,

@@ -1,15 +1,10 @@
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { cacheFolder } from '../../../runtime/cache-folder.ts';
 
 /** The default number of parallel downloads. */
 export const defaultParallelDownloads = 6;
 
 /** The default download cache of bundle builds, below the user's cache directory. */
-export function downloadsFolder(env: NodeJS.ProcessEnv): string {
-  const base =
-    process.platform === 'win32' ? (env['LOCALAPPDATA'] ?? homedir()) : (env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'));
-  return join(base, 'barque', 'downloads');
-}
+export const downloadsFolder = (env: NodeJS.ProcessEnv): string => cacheFolder('downloads', env);
 
 /**
  * The creation time in the bill of materials: SOURCE_DATE_EPOCH, or else the Unix epoch, so that the same inputs give the same
