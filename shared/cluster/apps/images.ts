@@ -42,8 +42,14 @@ export const versionRollout = (version: AppVersion): RolloutResource => ({
 });
 
 /** Leaves the images of all other versions to the kubelet's garbage collection. @param present the node's images */
-export function unpinOthers(app: string, kept: readonly Parts[], present: readonly { readonly name: string }[]): ImagesResource {
+export function unpinOthers(
+  app: string,
+  kept: readonly Parts[],
+  present: readonly { readonly name: string; readonly pinned: boolean }[],
+): ImagesResource {
   const keptNames = new Set(kept.flatMap(({ parts }) => parts.map(({ digest }) => pinnedName(app, digest))));
-  const own = present.map(({ name }) => name).filter((name) => name.startsWith(`${pinnedRepository(app)}:`));
+  const own = present
+    .filter(({ name, pinned }) => pinned && name.startsWith(`${pinnedRepository(app)}:`))
+    .map(({ name }) => name);
   return { kind: 'images', images: [], supersedes: [...new Set(own).difference(keptNames)] };
 }

@@ -16,7 +16,11 @@ const attemptAt = (target = third) => ({ action: 'update' as const, target, host
 const siteOf = (state: Partial<AppState>, history: readonly string[]): AppSite => ({
   state: appStateOf(state),
   nodes: [
-    { name: 'w1', arch: 'amd64', images: [first, second].map(({ digest }) => ({ name: pinnedName('shop', digest), digest })) },
+    {
+      name: 'w1',
+      arch: 'amd64',
+      images: [first, second].map(({ digest }) => ({ name: pinnedName('shop', digest), digest, pinned: true })),
+    },
   ],
   master: { name: 'm1' },
   helm: { binary: 'helm', layout: barqueLayout, major: 3 },
@@ -69,8 +73,10 @@ describe('an update', () => {
     ]);
   });
 
-  test('unpins all but the last two versions', () => {
+  test('unpins all but the last two versions, and does not look at those again', () => {
     expect(unpinnedBy(update(site))).toEqual([pinnedName('shop', first.digest)]);
+    const nodes = site.nodes.map((node) => ({ ...node, images: node.images.map((one) => ({ ...one, pinned: false })) }));
+    expect(unpinnedBy(update({ ...site, nodes }))).toEqual([]);
   });
 
   test('returns to the good revision after a failure, unless it may not', () => {

@@ -28,8 +28,8 @@ import type { DeclareTask } from './tasks.ts';
 export interface AppNode {
   readonly name: string;
   readonly arch: Arch;
-  /** The applications' pinned images in its containerd. */
-  readonly images: readonly { readonly name: string; readonly digest: string }[];
+  /** The applications' images in its containerd, under their pinned names. */
+  readonly images: readonly { readonly name: string; readonly digest: string; readonly pinned: boolean }[];
 }
 
 /** A cluster, as far as it concerns one application. */
@@ -58,8 +58,12 @@ export const chartFiles = (component: string, purpose = 'app') => ({
   values: `${barqueFiles.run}/${purpose}-${component}.json`,
 });
 
-/** Helm 4 would stop at a field that somebody has edited by hand. Helm 3 overwrites it. */
-const applyFlags = ({ major }: AppSite['helm']): string[] => (major >= 4 ? ['--server-side=true', '--force-conflicts'] : []);
+/**
+ * Helm 4 would stop at a field that somebody has edited by hand; Helm 3 overwrites it. At its default rate of
+ * requests, its wait ends seconds after the rollout of a Deployment with ten old ReplicaSets.
+ */
+const applyFlags = ({ major }: AppSite['helm']): string[] =>
+  major >= 4 ? ['--server-side=true', '--force-conflicts', '--qps=100'] : [];
 
 const wasDeployed = ({ status }: Revision): boolean => status === 'deployed' || status === 'superseded';
 
