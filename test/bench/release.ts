@@ -45,11 +45,15 @@ export const release =
     const inOffice = (cwd: string, ...args: readonly string[]) =>
       run(process.execPath, [program, 'app', ...args], { cwd, env, signal });
 
+    // or else a run would wait for the files that were made for it
+    const flushDisk = () => run('sync', [], { signal });
+
     const byScript = async (number: number) => {
       const folder = await writeVersion(stage, operator, 'script', number, layerBytes);
       await run('helm', ['package', 'chart'], { cwd: folder, env, signal });
       const inputs = ['image.tar', `script-1.${number}.0.tgz`].map((name) => join(folder, name));
       const addresses = nodes.map(({ addresses: [first = ''] }) => first);
+      await flushDisk();
       const from = performance.now();
       await run(join(import.meta.dirname, 'helm-update'), [...inputs, ...addresses], {
         env: { NET: lab.net, KEY: files.key(lab) },
@@ -67,6 +71,7 @@ export const release =
       const { size } = await stat(join(folder, 'delta'));
       assert.ok(number === 0 || size < bytes + 100_000, `a delta of ${size} bytes`);
       const command = ['app', number === 0 ? 'install' : 'update', join(folder, 'delta')];
+      await flushDisk();
       const ended = await expectSuccess(operator.operate(command, { preload: reportUsage }).ended);
       stage.progress(`        ${describeStages(ended)}`);
       return { seconds: ended.seconds, megabytes: readUsage(ended.stderr).peakMiB };
