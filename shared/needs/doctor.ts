@@ -67,12 +67,12 @@ function checkImageTags(manifest: BundleManifest, spec: ClusterSpec, arch: Arch)
   });
 }
 
-/** Checks that kubeadm, kubelet and kubectl have the bundle's Kubernetes version. */
+/** Checks that kubeadm, kubelet and kubectl have the bundle's Kubernetes version. Build metadata does not count, as in SemVer. */
 const checkBinaryVersions = ({ parts, kubernetes }: BundleManifest, arch: Arch): Problem[] =>
   parts
     .filter((part) => part.kind === 'binary')
     .filter(({ name, arch: partArch }) => partArch === arch && kubernetesBinaries.some((one) => one === name))
-    .filter(({ version }) => version.replace(/^v/, '') !== kubernetes)
+    .filter(({ version }) => version.replace(/^v|\+.*/g, '') !== kubernetes)
     .map(({ name, version }) => problem('doctor.program-version', { program: name, held: version, wanted: kubernetes, arch }));
 
 /** Checks that a bundle with OS packages has some for every system and architecture of the hosts. */
