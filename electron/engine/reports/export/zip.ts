@@ -23,7 +23,8 @@ export async function buildZip(
   // the library's workers and the platform's own compression could give other bytes on other systems
   configure({ useWebWorkers: false, useCompressionStream: false });
   const zip = new ZipWriter(new Uint8ArrayWriter(), {
-    level: 9,
+    // level 9 takes three times as long for journals, and saves 6 %
+    level: 6,
     lastModDate: fixedDate,
     extendedTimestamp: false,
     unixMode: ownerOnly,

@@ -7,7 +7,9 @@ export const redactPrivateKeys: Mask = (text) =>
       /-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY-----(?:(?:[^-]|-(?!-)){0,20000}-----END [A-Z0-9 ]{0,30}PRIVATE KEY-----|[^-]{0,20000})/g,
       masked,
     )
-    .replace(/[A-Za-z0-9+/]{100,}={0,2}/g, (run) => (Buffer.from(run, 'base64').includes('PRIVATE KEY-----') ? masked : run));
+    .replace(/(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{100,}={0,2}/g, (run) =>
+      Buffer.from(run, 'base64').includes('PRIVATE KEY-----') ? masked : run,
+    );
 
 /** Patterns of other secrets, whether or not they are in the vault. In JSON each quote follows a backslash. */
 const secretPatterns: readonly (readonly [pattern: RegExp, replacement: string])[] = [
