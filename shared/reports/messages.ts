@@ -31,6 +31,9 @@ interface ReportMessages {
   readonly outcome: Readonly<Record<RunState['status'], string>>;
   readonly hostExcluded: (reason: string) => string;
   readonly journalDamaged: string;
+  readonly earlierRuns: string;
+  readonly runId: string;
+  readonly operation: string;
   readonly phase: string;
   readonly step: string;
   readonly result: string;
@@ -96,6 +99,9 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     },
     hostExcluded: (reason) => `Excluded: ${reason}`,
     journalDamaged: 'The journal of this run is corrupt, so its result is unknown.',
+    earlierRuns: 'The steps of these earlier runs are in their journals.',
+    runId: 'Run',
+    operation: 'Operation',
     phase: 'Phase',
     step: 'Step',
     result: 'Result',
@@ -162,6 +168,9 @@ export const reportMessages: Readonly<Record<Language, ReportMessages>> = {
     outcome: { 'not-started': '未开始', running: '未结束', success: '成功', failed: '失败', cancelled: '已取消' },
     hostExcluded: (reason) => `未参与：${reason}`,
     journalDamaged: '此次执行的日志已损坏，无法得知其结果。',
+    earlierRuns: '以下较早运行的步骤见各自的运行日志。',
+    runId: '运行编号',
+    operation: '操作',
     phase: '阶段',
     step: '步骤',
     result: '结果',

@@ -147,6 +147,9 @@ export function formatChecksIntro(preflight: PreflightRecord | undefined, langua
     : msg.checksLead(msg.inExport(evidenceFiles(preflight.run).checks, preflight.digest));
 }
 
+export const hasTestedPodNetwork = ({ title, status, lastOutput }: StepState): boolean =>
+  title === podNetwork.title && (status === 'changed' || lastOutput !== undefined);
+
 /**
  * The health checks of a run. The pod network check is not repeated if nothing has changed, and is then taken from the run that
  * last performed it.
@@ -158,7 +161,7 @@ export function listRunTests(run: RunState | undefined, runs: readonly RunState[
   const lastPerformed = runs
     .slice(0, runs.indexOf(run) + 1)
     .flatMap(listTests)
-    .findLast(({ step }) => step.title === podNetwork.title && (step.status === 'changed' || step.lastOutput !== undefined));
+    .findLast(({ step }) => hasTestedPodNetwork(step));
   return listTests(run).map((test) =>
     test.step.title === podNetwork.title && test.step.status === 'satisfied' ? (lastPerformed ?? test) : test,
   );

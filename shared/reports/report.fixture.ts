@@ -24,6 +24,7 @@ export const events: RunEvent[] = [
   { at: 1_767_340_821_500, type: 'step-finished', step: 'init/m1', outcome: 'changed', problems: [] },
   { at: 1_767_340_822_000, type: 'run-finished', outcome: 'success', problems: [] },
 ];
+const deployment = events.reduce(reduce, initialRunState);
 export const healthy = {
   at: Date.parse('2026-01-03T20:00:00Z'),
   nodes: { ready: 1, all: 1 },
@@ -80,7 +81,8 @@ export const report: Report = {
       names: ['DNS:m1'],
     },
   ],
-  runs: [events.reduce(reduce, initialRunState)],
+  history: [deployment],
+  runs: [deployment],
   accepted: [
     {
       check: 'system',

@@ -47,6 +47,8 @@ export interface Erasure {
   readonly erased: readonly string[];
 }
 
+export type RunOutline = Pick<RunState, 'run' | 'status' | 'startedAt' | 'finishedAt'>;
+
 /** The content of a cluster's handover report. */
 export interface Report {
   readonly generatedAt: DocumentTime;
@@ -71,7 +73,9 @@ export interface Report {
   /** Programs and images by name, with their versions. */
   readonly versions: readonly { readonly name: string; readonly version: string }[];
   readonly certificates: readonly CertificateSummary[];
-  /** Oldest first. */
+  /** Every run that has started, oldest first. */
+  readonly history: readonly RunOutline[];
+  /** The latest of those, and the older ones that are quoted; oldest first. */
   readonly runs: readonly RunState[];
   /** The operation of each run, by run id. */
   readonly operations?: ReadonlyMap<string, RunName>;
@@ -162,6 +166,7 @@ export function reportText(report: Report, language: Language, frontEnd: FrontEn
     ...skippedSection(report, language, frontEnd),
     section(
       msg.runs,
+      ...earlierRunsTable(report, language),
       ...runs.flatMap((run) => runSection(run, report, language)),
       ...unreadable.flatMap((run) => [`### ${run}`, msg.journalDamaged]),
     ),
@@ -213,10 +218,12 @@ export function isRepair({ steps }: RunState): boolean {
   return tests.length > 0 && tests.every(({ title }) => title === clusterHealthy.title);
 }
 
-/** The latest successful run with all tests (backups, renewals and repairs do not run them); failing that, the latest run. */
+/** Whether a run has all tests. Backups, renewals and repairs do not. */
+export const isFullRun = ({ steps }: RunState): boolean => [...steps].some(({ title }) => title === podNetwork.title);
+
+/** The latest successful run with all tests; failing that, the latest run. */
 export const findLatestFullRun = (runs: readonly RunState[]): RunState | undefined => {
-  const fullRuns = runs.filter(({ steps }) => [...steps].some(({ title }) => title === podNetwork.title));
-  const candidates = [fullRuns, runs.filter((run) => !isRepair(run)), runs];
+  const candidates = [runs.filter(isFullRun), runs.filter((run) => !isRepair(run)), runs];
   return candidates.flatMap((group) => group.findLast(({ status }) => status === 'success') ?? [])[0] ?? runs.at(-1);
 };
 
@@ -299,9 +306,23 @@ function certificateTable({ certificates, generatedAt }: Report, language: Langu
 }
 
 /** The name of a run's operation; empty for a run of the first release. */
-export function runOperationName({ operations }: Report, { run }: RunState, language: Language): string {
+export function runOperationName({ operations }: Report, { run }: RunOutline, language: Language): string {
   const name = operations?.get(run);
   return name === undefined ? '' : runTitles(name, language).name;
+}
+
+function earlierRunsTable(report: Report, language: Language): string[] {
+  const msg = reportMessages[language];
+  const detailed = new Set(report.runs.map(({ run }) => run));
+  const rows = report.history
+    .filter(({ run }) => !detailed.has(run))
+    .map((one) => [
+      one.run,
+      runOperationName(report, one, language),
+      one.startedAt === undefined ? '' : formatLocalTime(one.startedAt, report.generatedAt),
+      msg.outcome[one.status],
+    ]);
+  return rows.length === 0 ? [] : [msg.earlierRuns, table([msg.runId, msg.operation, msg.when, msg.result], rows)];
 }
 
 function runSection(run: RunState, report: Report, language: Language): string[] {
@@ -309,10 +330,10 @@ function runSection(run: RunState, report: Report, language: Language): string[]
   const msg = reportMessages[language];
   const steps = [...run.steps];
   const startTime = run.startedAt === undefined ? '' : formatLocalTime(run.startedAt, generatedAt);
-  const executed = steps.filter((step) => step.status !== 'satisfied' && step.startedAt !== undefined);
-  const executedCount = executed.filter(({ status }) => status !== 'skipped').length;
+  const isExecuted = (step: StepState): boolean => step.status !== 'satisfied' && step.startedAt !== undefined;
+  const executedCount = steps.filter((step) => isExecuted(step) && step.status !== 'skipped').length;
   // tests change nothing, but readers want to see that they passed
-  const listed = steps.filter((step) => executed.includes(step) || (step.phase === 'verify' && step.status === 'satisfied'));
+  const listed = steps.filter((step) => isExecuted(step) || (step.phase === 'verify' && step.status === 'satisfied'));
   return [
     `### ${run.run} ${markdownCell(runOperationName(report, run, language))}`.trimEnd(),
     msg.run(startTime, formatSeconds(elapsed(run, run.at)), msg.outcome[run.status], executedCount, steps.length),

@@ -49,6 +49,7 @@ const report: Report = {
     authority: false,
     names: [],
   })),
+  history: [events.reduce(reduce, initialRunState)],
   runs: [events.reduce(reduce, initialRunState)],
   accepted: [
     { check: 'firewall', code: 'check.firewall', host: 'm1', by: '张三 <&>', reason: 'line 1\nline 2 \u0007\ud800 {cluster}' },

@@ -94,7 +94,7 @@ export function deliveryDocument(report: Report, language: Language, customTempl
     services: networks.services,
     domain: networks.dnsDomain,
     runs: [
-      ...runs.map((run) => ({
+      ...report.history.map((run) => ({
         run: run.run,
         operation: runOperationName(report, run, language),
         begun: time(run.startedAt),

@@ -6,17 +6,14 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { withFrozenDefaults } from '../../../../shared/cluster/frozen-defaults.ts';
 import { clusterSubnets } from '../../../../shared/spec/dual-stack.ts';
 import { externalApiUrl } from '../../../../shared/spec/resolve.ts';
-import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { CurrentHealth } from '../../../../shared/reports/health.ts';
 import { findLatestFullRun, isRepair, type Report } from '../../../../shared/reports/report.ts';
 import type { RunState } from '../../../../shared/operations/run/state.ts';
-import * as core from '../../../../shared/plan/steps/core.ts';
 import { openBundle } from '../../bundle/bundle.ts';
 import { summarizeCertificates } from '../../cluster/certificates/summaries.ts';
 import { readOwnedJson, readRegularFile } from '../../util/owned-file.ts';
 import { loadCertificates } from '../../cluster/material/cluster-material.ts';
-import { latestDeployRequest, readRunRequest } from '../../workspace/journal/run-request.ts';
-import { readRunState } from '../../workspace/journal/run-state.ts';
+import { latestDeployRequest } from '../../workspace/journal/run-request.ts';
 import { readKeyRecords } from '../../workspace/key-custody/records.ts';
 import { readScan } from '../../workspace/scan.ts';
 import { readConnectivityChecks } from '../../workspace/connectivity-checks.ts';
@@ -27,10 +24,10 @@ import { checksFileOf, readChecks } from '../../workspace/journal/saved-checks.t
 import { readOwner } from '../../workspace/owner.ts';
 import { findChoice, networkChoices } from '../../../../shared/components/chosen.ts';
 import { listInstalledParts } from '../../../../shared/needs/installed-parts.ts';
-import { type RunName, buildRunName } from '../../../../shared/operations/requests.ts';
 import { readProject } from '../../workspace/project.ts';
 import { endpointHostAddress, endpointHostsAsNodes } from '../../../../shared/spec/endpoint-hosts.ts';
 import { readRecord } from '../../workspace/record.ts';
+import { hasJoinedNodes, readReportRuns } from './report-runs.ts';
 
 /**
  * Gathers a cluster's report from a fresh health check and the workspace. The vault stays locked.
@@ -46,21 +43,8 @@ export async function gatherReport(
   const { network } = spec;
   const request = await latestDeployRequest(workspace);
   const { erased } = await readKeyRecords(workspace.dir);
-  const runs: RunState[] = [];
-  const unreadable: string[] = [];
-  const operations = new Map<string, RunName>();
-  for (const run of await workspace.runs()) {
-    const runRequest = await readRunRequest(workspace, run).catch(() => undefined);
-    if (runRequest) operations.set(run, buildRunName(runRequest));
-    const state = await readRunState(workspace, run, signal).catch((error: unknown) => {
-      // damaged old journals must not prevent a handover
-      if (error instanceof ProblemError && error.problems[0].code === 'run.journal-broken') return undefined;
-      throw error;
-    });
-    if (state === undefined) unreadable.push(run);
-    else if (state.startedAt !== undefined) runs.push(state);
-  }
-  const hardware = await collectHardware(workspace, spec, runs);
+  const { history, runs, operations, unreadable } = await readReportRuns(workspace, signal);
+  const hardware = await collectHardware(workspace, spec, history);
   // a damaged record must not prevent a handover
   const record = await readRecord(workspace.dir).catch(() => undefined);
   const frozen = withFrozenDefaults(spec, record);
@@ -98,6 +82,7 @@ export async function gatherReport(
     })),
     versions: await readVersions(request?.bundle, spec, signal),
     certificates: summarizeCertificates(frozen, await loadCertificates(workspace)),
+    history,
     runs,
     unreadable,
     preflight: await findPreflightResults(workspace, runs),
@@ -117,10 +102,7 @@ const hashFile = async (path: string): Promise<string> =>
 
 /** The preflight results of the last run in which nodes joined, or else the latest: many checks skip existing nodes. */
 async function findPreflightResults(workspace: Workspace, runs: readonly RunState[]): Promise<Report['preflight']> {
-  const titles = [core.init.title, core.join.title];
-  const joinRuns = runs.filter(({ steps }) =>
-    [...steps].some(({ title, status }) => titles.includes(title) && status === 'changed'),
-  );
+  const joinRuns = runs.filter(hasJoinedNodes);
   // an apply that only repaired ran no preflight checks
   for (const { run } of [...runs.filter((state) => !isRepair(state)), ...joinRuns].reverse()) {
     const saved = await readChecks(workspace, run);
@@ -131,7 +113,7 @@ async function findPreflightResults(workspace: Workspace, runs: readonly RunStat
 }
 
 /** The latest known hardware of each node; an unreachable node is missing from the latest run. */
-async function collectHardware(workspace: Workspace, { nodes }: ClusterSpec, runs: readonly RunState[]) {
+async function collectHardware(workspace: Workspace, { nodes }: ClusterSpec, runs: Report['history']) {
   const hardware = new Map<string, Report['nodes'][number]['hardware']>();
   for (const { run } of runs.toReversed()) {
     for (const { name, facts } of (await readChecks(workspace, run))?.hosts ?? [])
