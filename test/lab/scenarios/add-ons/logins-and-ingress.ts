@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { sign } from 'node:crypto';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,25 +16,17 @@ import { type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { until } from '../until.ts';
+import { type Curl, logIn } from './log-in.ts';
 import { addOnParts } from './parts.ts';
 import { writeSiteSecrets } from './site-servers.ts';
 
 const issuer = `https://${networks[0]}.1:7443`;
 const host = 'shop.example';
 
-/** An ID token. The stand-in provider signs with the key of its certificate. */
-function tokenOf(pem: string, name: string, ...groups: readonly string[]): string {
-  const claims = { iss: issuer, aud: 'lab', sub: `id-${name}`, exp: Math.floor(Date.now() / 1000) + 3600 };
-  const signed = [{ alg: 'RS256' }, { ...claims, preferred_username: name, groups }]
-    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
-    .join('.');
-  return `${signed}.${sign('sha256', Buffer.from(signed), pem).toString('base64url')}`;
-}
-
 export const loginsAndIngress: Scenario = {
   name: 'logins-and-ingress',
   shows:
-    'tokens of a stand-in provider get their groups’ rights and are audited; an Ingress for ingress-nginx is served with the site’s certificate',
+    'tokens from a login at oidc-provider get their groups’ rights and are audited; an Ingress for ingress-nginx is served with the site’s certificate',
   minutes: 20,
   expectedSeconds: 360,
   lacks: findMissingConda,
@@ -73,12 +64,15 @@ export const loginsAndIngress: Scenario = {
       const ended = await apply(withLogins(['readers']));
       assert.ok(ended.status === 2 && ended.problems.some(({ code }) => code === 'check.issuer'), describeExit(ended));
     });
-    const [file, ...args] = argvInLab(lab, [process.execPath, join(import.meta.dirname, 'issuer.mjs'), issuer, pemFile]);
+    const [script, cookies] = [join(import.meta.dirname, 'issuer.mjs'), join(await stage.directory(), 'cookies')];
+    const [file, ...args] = argvInLab(lab, [process.execPath, script, issuer, pemFile, 'readers', 'system:masters']);
+    const curl: Curl = (...more) =>
+      inLab(lab, ['curl', '-sS', '--noproxy', '*', '--cacert', company.root, '-b', cookies, '-c', cookies, ...more], { signal });
     const provider = spawn(file, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     try {
       await once(provider.stdout, 'data', { signal });
       await step('apply with the provider and the audit log', () => expectSuccess(apply(withLogins(['readers']))));
-      const token = tokenOf(pem, 'lin', 'readers', 'system:masters');
+      const token = await step('a login at the provider', () => logIn(curl, issuer, 'lin'));
       const login = [
         '--kubeconfig=/dev/null',
         `--server=https://${address}:6443`,
@@ -96,7 +90,7 @@ export const loginsAndIngress: Scenario = {
       };
       await check('the token has its group’s rights and no others, and is in the audit log', async () => {
         await expectRights('list -');
-        await onNode(lab, 'm1', `grep -q '"username":"oidc:lin","uid":"id-lin"' ${auditLog.directory}/audit.log`);
+        await onNode(lab, 'm1', `grep -q '"username":"oidc:lin","uid":"lin"' ${auditLog.directory}/audit.log`);
       });
       await checkReapplyIsNoOp(stage, operator);
       await check('a group that leaves the list loses them', async () => {
