@@ -96,9 +96,14 @@ function workloadObjects() {
   ];
 }
 
+const listOf = (items: readonly object[]): string => JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+
 /** The input of `dryRunQuery`. */
 export const dryRunObjects = (agent: NetworkAgent | undefined): string =>
-  JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...listPermissions(agent).map(accessReview), ...workloadObjects()] });
+  listOf([...listPermissions(agent).map(accessReview), ...workloadObjects()]);
+
+/** The input of `reviewsQuery`. */
+export const reviewObjects = (agent: NetworkAgent | undefined): string => listOf(listPermissions(agent).map(accessReview));
 
 /** Runs its arguments with its `$0` as their input. */
 export const pipeScript = 'printf %s "$0" | "$@"';
@@ -108,6 +113,13 @@ type DryRun = AnswerOf<typeof dryRunFields>;
 
 /** kubectl's arguments. It prints each object that was accepted, and goes on after an error. */
 export const dryRunQuery = ['create', '--dry-run=server', '--validate=false', '-f', '-', ...dryRunFields.ofEach];
+
+/** An API server stores no access review, so this creates nothing either. */
+export const reviewsQuery = dryRunQuery.filter((word) => word !== '--dry-run=server');
+
+/** The kubectl of old clusters, such as 1.23, sends no dry run of a kind that cannot be patched. */
+export const isReviewRefused = ({ message }: ApiFailure): boolean =>
+  message.includes("SubjectAccessReview doesn't support dry-run");
 
 function permissionFindings(agent: NetworkAgent | undefined, { items }: DryRun, workloads: Workloads | undefined): Diagnosis[] {
   const permissions = listPermissions(agent);

@@ -92,12 +92,15 @@ export async function probeApi(
 
 /** A request may take longer than a webhook's usual 10 s, because one that fails open admits the object after that. */
 async function tryObjects({ host, ownServer }: ApiMaster, agent: dryRun.NetworkAgent | undefined, signal: AbortSignal) {
-  const command = adminKubectl(host.layout, '--request-timeout=13s', ...ownServer, ...dryRun.dryRunQuery);
-  const [result] = await host.request(
-    [run(45, ['sh', '-c', dryRun.pipeScript, dryRun.dryRunObjects(agent), ...command])],
-    signal,
-  );
-  return dryRun.dryRunFields.parse(result);
+  const create = async (query: readonly string[], objects: string) => {
+    const command = adminKubectl(host.layout, '--request-timeout=13s', ...ownServer, ...query);
+    const [result] = await host.request([run(45, ['sh', '-c', dryRun.pipeScript, objects, ...command])], signal);
+    return dryRun.dryRunFields.parse(result);
+  };
+  const tried = await create(dryRun.dryRunQuery, dryRun.dryRunObjects(agent));
+  if (!tried.failures.some(dryRun.isReviewRefused)) return tried;
+  const { items } = await create(dryRun.reviewsQuery, dryRun.reviewObjects(agent));
+  return { items: [...items, ...tried.items], failures: tried.failures.filter((one) => !dryRun.isReviewRefused(one)) };
 }
 
 async function queryVolumes(master: ApiMaster, signal: AbortSignal): Promise<volumes.VolumeAnswers> {
