@@ -142,6 +142,19 @@ the certificates no longer fit into the cache of parsed ones. On real nodes, eac
 On 15 nodes of the lab (\`growth-nodes\`), a status takes 10.7 s and 130 MB, and a renewal 98 s and 150 MB. Both are bound by the two shared processors; their
 critical paths are 4.2 s and 66 s.
 
+## Every command
+
+\`npm run bench -- commands\` runs each command once on practice hosts. The small site has 4 nodes, one run and a bundle of 10 MB; the large one 63 nodes, 500 runs
+with 560 MB of journals, and a bundle of 500 MB. The figures include the simulated hosts. These cost most; all others take less than 6 s and 510 MiB on the large site.
+
+| processor time, on two shared cores | small | large | peak memory, large |
+|---|--:|--:|--:|
+| \`export\`, which holds all journals in memory | 2.5 s | 29 s | 1,400 MiB |
+| \`practice\`, a deployment | 5.2 s | 16 s | 370 MiB |
+| \`certs renew\`, \`extend-ca\`, a phase of \`rotate-ca\` | 3.9 to 4.5 s | 14 to 15 s | 350 MiB |
+| \`support\` | 2.3 s | 13 s | 560 MiB |
+| \`upgrade\`, \`reset\` | 3.0 s | 9 to 10 s | 450 MiB |
+
 ## When it was measured
 
 \`npm run bench -- table PART...\` measures only some parts, for example \`deploy\`, \`barque\` or \`deploy:barque\`. \`--runs N\` repeats the long ones.
