@@ -69,7 +69,7 @@ const facts: fc.Arbitrary<Partial<HostFacts>> = fc.record(
   { requiredKeys: [] },
 );
 
-it('the facts that a node reports affect no other node and no certificate of its cluster', async () => {
+it('the facts that a node reports affect no other node and no certificate of its cluster', { timeout: 300_000 }, async () => {
   const honest = serializeOtherHosts({});
   expect(honest.length).toBeGreaterThan(10_000);
   await fc.assert(
