@@ -31,7 +31,6 @@ export const noticeTexts = {
     en: 'Each fault may interrupt the API, and pods on a master are unreachable while that master is isolated. A timer on the host reverts each fault after a few seconds. Only the API is measured, not DNS or pod traffic.',
     zh: '每个故障都可能使 API 中断，被隔离的 master 上的 Pod 在此期间无法访问。主机上的定时器会在数秒后恢复故障。只测量 API，不测量 DNS 和 Pod 通信。',
   },
-  'data-lost': { en: 'Every change to Kubernetes objects since the backup.', zh: '备份之后对 Kubernetes 对象的所有更改。' },
   'api-down': { en: 'The API is down until the restore has finished.', zh: '恢复完成前 API 不可用。' },
   'snapshot-version-assumed': {
     en: 'The backup gets the CAs and keys that the hosts have now, and the Kubernetes version of the API server images that the snapshot names.',

@@ -2,6 +2,7 @@ import { checkEncryptionKeys, findKeysAt } from '../../../shared/adopt/encryptio
 import { kubeletUnit, staticPodNames } from '../../../shared/adopt/layout.ts';
 import {
   apiVersionOf,
+  etcdVersionOf,
   hasEtcdLeader,
   isMaster,
   type DiscoveredCluster,
@@ -17,13 +18,13 @@ import { concurrently } from '../util/concurrently.ts';
 import { readBackupKey, snapshotFile, listBackupEntries } from '../workspace/backups/backups.ts';
 import { readSnapshotKeys } from '../workspace/backups/save-snapshot.ts';
 import { decryptChunks } from '../workspace/backups/sealed-file.ts';
+import { etcdClient } from './etcd.ts';
 import { readEncryptionConfig } from './inspect-host.ts';
 import { readBackupKeys } from './store.ts';
 import {
   type AdoptedContext,
   type AdoptedPlan,
   type AdoptedStep,
-  inStages,
   isControlPlane,
   stepsOn,
   unreachableProblems,
@@ -36,7 +37,13 @@ import type { CleanupStep } from '../../../shared/operations/operation.ts';
 import { changeOf, requestOf, describeUnfinished } from '../../../shared/operations/unfinished/rules.ts';
 import { stepId } from '../../../shared/plan/step-draft.ts';
 import type { StepKind } from '../../../shared/plan/step-kind.ts';
-import { clearSnapshot, restartKubelet, startControlPlane, stopControlPlane } from '../../../shared/plan/steps/backup.ts';
+import { clearNospaceAlarm } from '../../../shared/operations/planner/etcd-maintenance.ts';
+import { checkEtcdVersion } from '../../../shared/operations/restore/guards.ts';
+import { restoreImpact } from '../../../shared/operations/restore/impact.ts';
+import { snapshotRestoreArgs } from '../../../shared/operations/restore/new-member.ts';
+import { orderRestore, type RestoreStages } from '../../../shared/operations/restore/order.ts';
+import * as steps from '../../../shared/plan/steps/backup.ts';
+import { disarm } from '../../../shared/plan/steps/etcd.ts';
 import { findTool, type MemberHost, type Tool, toolCommand, refuseUnrestorable } from './restore-tool.ts';
 
 /** Inside the data directory, which may be a file system of its own: the restored member is then moved by a rename. */
@@ -74,31 +81,46 @@ export async function planRestore(context: AdoptedContext, asked: RequestOf<'res
   const missing = missingMasterProblems(cluster);
   if (!onlyStarts && missing.length > 0)
     throwAll([...missing, ...(earlier ? [describeUnfinished(earlier, context.record)] : warnOfSurvivors(cluster))]);
-  const { steps: preparation = [], ...prepared } = onlyStarts ? {} : await planPreparation(context, request, pending);
+  const { steps: prepare = [], ...prepared } = onlyStarts ? {} : await planPreparation(context, request, pending);
   const keptOn = (host: MemberHost) => keptDirectory(host, earlier?.startedAt ?? context.startedAt);
   const swap = async (node: Node, host: MemberHost, signal: AbortSignal) => {
     const directory = workDirectoryOf(host);
     if (!(await isRestored(host, signal))) await swapMember(node, host, `${directory}/data/member`, keptOn(host), signal);
     await mustRun(node, 'rm', 300, ['rm', '-rf', directory], signal);
   };
-  const { steps, cleanup = [], ...common } = planSwaps(context, kinds.swapData, pending, swap, keptOn);
   const awaitHost = (node: Node, host: ObservedHost, signal: AbortSignal) => awaitReady(node, cluster, host, signal);
-  const waits = stepsOn(context, ['control-plane', kinds.awaitReady], cluster.hosts.filter(isControlPlane), awaitHost);
+  const { cleanup = [], ...common } = planSwaps(context, kinds.swapData, pending, swap, keptOn, {
+    prepare,
+    checkEtcd: clearNospace(members),
+    serveApi: stepsOn(context, ['control-plane', kinds.awaitReady], cluster.hosts.filter(isControlPlane), awaitHost),
+    restartKubelets: restartKubelets(context),
+  });
   // the copies have the cluster's Secrets, and take the disk space that may have been lacking
   const removals = removeCopies(context, pending).map((step) => whenFailed(step, kinds.prepareRestore, kinds.swapData));
   return {
     ...common,
     ...prepared,
     request,
-    steps: inStages(preparation, steps, waits, restartKubelets(context)),
     cleanup: [...cleanup, ...removals],
-    describeImpact: ({ typicalSeconds }) => ({
-      ...(!onlyStarts && { lost: noticeTexts['data-lost'], interrupted: noticeTexts['api-down'], risk: 'data-loss' }),
-      // three control planes that start at once take longer than one that restarts
+    describeImpact: (plan) => ({
+      ...(!onlyStarts && { ...restoreImpact(request, plan), interrupted: noticeTexts['api-down'] }),
       kept: keptByRestore,
-      seconds: typicalSeconds + 30,
+      // three control planes that start at once take longer than one that restarts
+      seconds: plan.typicalSeconds + 30,
     }),
   };
+}
+
+/**
+ * A snapshot keeps the NOSPACE alarm, under which no API server becomes ready. It is cleared only through a member that reports it
+ * now, whose client is known to work; otherwise a resumed run finds it.
+ */
+function clearNospace(members: readonly MemberHost[]): AdoptedStep[] {
+  const host = members.find(({ etcdStatus }) => etcdStatus?.ok && etcdStatus.alarms.includes('NOSPACE'));
+  const pki = host && etcdClient(host, host.etcd);
+  if (!pki || !host.etcdStatus?.ok) return [];
+  const resources = clearNospaceAlarm(host.layout, pki, members.length, host.etcdStatus.sizeBytes);
+  return [{ phase: 'etcd', kind: disarm, node: host.entry, resources }];
 }
 
 /** Names the members that answer without a quorum. */
@@ -126,11 +148,10 @@ export function planUndo(context: AdoptedContext): AdoptedPlan {
     const [[kept]] = await node.request([statPaths([keptOn(host)])], signal);
     if (kept?.type === 'directory') await swapMember(node, host, keptOn(host), keptDirectory(host, startedAt), signal);
   };
-  const plan = planSwaps(context, kinds.swapBack, swapped, swapBack, keptOn);
-  return {
-    ...plan,
-    steps: inStages(plan.steps, removeCopies(context, members), swapped.length > 0 ? restartKubelets(context) : []),
-  };
+  return planSwaps(context, kinds.swapBack, swapped, swapBack, keptOn, {
+    removeCopies: removeCopies(context, members),
+    restartKubelets: swapped.length > 0 ? restartKubelets(context) : [],
+  });
 }
 
 /**
@@ -143,6 +164,7 @@ function planSwaps(
   members: readonly MemberHost[],
   swap: (node: Node, host: MemberHost, signal: AbortSignal) => Promise<void>,
   keptOn: (host: MemberHost) => string,
+  otherStages: RestoreStages<AdoptedStep>,
 ): AdoptedPlan {
   const { cluster } = context;
   const controlPlane = cluster.hosts.filter(isControlPlane);
@@ -161,13 +183,15 @@ function planSwaps(
   };
   const stopped = members.length > 0 ? controlPlane : [];
   return {
-    steps: inStages(
-      stepsOn(context, ['control-plane', stopControlPlane], stopped, stop),
-      stepsOn(context, ['etcd', kind], members, swapFirst, (host) => [keptOn(host)]),
-      stepsOn(context, ['control-plane', startControlPlane], controlPlane, start),
-    ),
-    cleanup: stepsOn(context, ['control-plane', startControlPlane], stopped, revive).map((step) =>
-      whenFailed(step, stopControlPlane, startControlPlane),
+    steps: orderRestore({
+      stop: stepsOn(context, ['control-plane', steps.stopControlPlane], stopped, stop),
+      replaceData: stepsOn(context, ['etcd', kind], members, swapFirst, (host) => [keptOn(host)]),
+      // the kubelet starts the API server too
+      startEtcd: stepsOn(context, ['control-plane', steps.startControlPlane], controlPlane, start),
+      ...otherStages,
+    }),
+    cleanup: stepsOn(context, ['control-plane', steps.startControlPlane], stopped, revive).map((step) =>
+      whenFailed(step, steps.stopControlPlane, steps.startControlPlane),
     ),
     leftOut: unreachableProblems(cluster),
     extension: {
@@ -188,14 +212,14 @@ const whenFailed = (step: AdoptedStep, after: StepKind, unless: StepKind): Clean
 });
 
 const removeCopies = (context: AdoptedContext, members: readonly MemberHost[]): AdoptedStep[] =>
-  stepsOn(context, ['etcd', clearSnapshot], members, (node, host, signal) =>
+  stepsOn(context, ['etcd', steps.clearSnapshot], members, (node, host, signal) =>
     mustRun(node, 'rm', 300, ['rm', '-rf', workDirectoryOf(host)], signal),
   );
 
 const restartKubelets = (context: AdoptedContext): AdoptedStep[] =>
   stepsOn(
     context,
-    ['workers', restartKubelet],
+    ['workers', steps.restartKubelet],
     context.cluster.hosts.filter((host) => !unitsOf(host).includes(kubeletUnit) && host.probe.units.get(kubeletUnit)?.isActive),
     (node, _, signal) => systemctl(node, ['restart', kubeletUnit], signal),
   );
@@ -223,6 +247,7 @@ async function planPreparation(
   if (key === undefined) throw new ProblemError(problem('restore.no-key', { name }));
   const members = listMembers(cluster);
   refuseMismatch(cluster, members, backup);
+  throwAll(checkEtcdVersion(backup.etcd.version, members.map(etcdVersionOf)));
   const file = snapshotFile(workspace, name, key, backup.snapshot);
   const usedKeys = await readSnapshotKeys(file, signal);
   if (usedKeys === undefined)
@@ -238,21 +263,18 @@ async function planPreparation(
     ...(await findTool(nodeOf(host), host, signal)),
   }));
   const canBump = tools.every((host) => host.canBump);
-  // The same for all members, also in a resumed run. A new token gives them a new cluster ID, so that a member with the old data
-  // cannot join them.
-  const common = [
-    `--initial-cluster=${members.flatMap(({ etcd }) => etcd.peerUrls.split(',').map((url) => `${etcd.name}=${url}`)).join(',')}`,
-    `--initial-cluster-token=barque-${requestedAt}`,
-    ...(canBump ? [`--bump-revision=${revisionBump(backup, parseBackupTime(requestedAt))}`, '--mark-compacted'] : []),
-  ];
+  const etcd = {
+    peers: members.map((host) => host.etcd),
+    token: `barque-${requestedAt}`,
+    revisionBump: canBump ? revisionBump(backup, parseBackupTime(requestedAt)) : 0n,
+  };
   const prepare = async (node: Node, host: MemberHost & { readonly tool: Tool }, abort: AbortSignal) => {
     const directory = workDirectoryOf(host);
     const { digest, size } = backup.snapshot;
     await makeWorkDirectory(node, directory, 2 * size, abort);
     await node.request([uploadBlob(digest, 'none', { size, open: () => decryptChunks(file) }, directory)], abort);
-    const args = ['snapshot', 'restore', `${directory}/${digest.replace('sha256:', '')}`, `--data-dir=${directory}/data`];
-    const own = [`--name=${host.etcd.name}`, `--initial-advertise-peer-urls=${host.etcd.peerUrls}`];
-    const command = toolCommand(host, host.tool, [...args, ...common, ...own], directory);
+    const args = snapshotRestoreArgs(etcd, host.etcd, `${directory}/${digest.replace('sha256:', '')}`, `${directory}/data`);
+    const command = toolCommand(host, host.tool, args, directory);
     await mustRun(node, `${host.tool.name} snapshot restore`, snapshotTimeoutSeconds(size, 300), command, abort);
     await node.request([put(markerIn(`${directory}/data`), 0o600, Buffer.from(requestedAt), 'secret')], abort);
   };
@@ -265,7 +287,7 @@ async function planPreparation(
 }
 
 /** Raises the revision to ten for each millisecond since 1970: above any that clients have seen, also after earlier restores. */
-const revisionBump = ({ etcd }: AdoptedBackup, now: number): number => Math.max(1e9, now * 10 - Number(etcd.revision));
+const revisionBump = ({ etcd }: AdoptedBackup, now: number): bigint => BigInt(Math.max(1e9, now * 10 - Number(etcd.revision)));
 
 /**
  * A master that keeps running would serve the old data from its cache, and a host without roles may be one. An address that only

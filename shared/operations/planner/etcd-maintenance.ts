@@ -68,7 +68,7 @@ export function clearNospaceAlarm(layout: HostLayout, pki: EtcdClientPki, member
       kind: 'command',
       unit: 'etcd-disarm',
       argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...etcdctlWithLongTimeout(layout, pki)],
-      done: [layout.etcdctl, ...etcdctl(pki), 'endpoint', 'health'],
+      done: [...etcdctlProgram(layout, pki), ...etcdctl(pki), 'endpoint', 'health'],
       timeoutSeconds: members * rewriteTimeoutSeconds(size),
       undo: 'none-needed',
     },

@@ -145,6 +145,17 @@ export const versionsQuery = (layout: HostLayout): string[] => [
   ...controlPlanePods.map(stoppedManifestPath),
 ];
 
+/** Refuses a snapshot of a newer minor version of etcd than any member has: they could not start from it. */
+export function checkEtcdVersion(backup: string, members: readonly string[]): Problem[] {
+  const runs = members
+    .flatMap((version) => extractVersion(version) ?? [])
+    .sort(compareVersions)
+    .at(-1);
+  return runs !== undefined && minorOf(backup) > minorOf(runs)
+    ? [problem('restore.newer-version', { part: 'etcd', backup, runs })]
+    : [];
+}
+
 /**
  * Compares a backup's Kubernetes and etcd versions with the running ones, because a restore replaces data but no binaries.
  * @returns the problems that block the restore (`refused`), and warnings
@@ -169,15 +180,11 @@ export function checkBackupVersions(
       refused: [problem('restore.older-version', { name: backup.name, backup: backupVersion, runs: runningVersion })],
       warnings: [],
     };
-  const etcd = observed.hosts
-    .flatMap((host) => extractVersion(host.etcd?.version ?? '') ?? [])
-    .sort(compareVersions)
-    .at(-1);
-  if (etcd !== undefined && minorOf(backup.etcd.version) > minorOf(etcd))
-    return {
-      refused: [problem('restore.newer-version', { part: 'etcd', backup: backup.etcd.version, runs: etcd })],
-      warnings: [],
-    };
+  const refused = checkEtcdVersion(
+    backup.etcd.version,
+    observed.hosts.map(({ etcd }) => etcd?.version ?? ''),
+  );
+  if (refused.length > 0) return { refused, warnings: [] };
   return {
     refused: [],
     warnings:

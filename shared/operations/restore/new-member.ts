@@ -69,38 +69,50 @@ export function revisionAfterRestore(backup: Backup, requestedAt: string, knownR
   );
 }
 
+/** A member's name and peer URLs, separated by commas. */
+interface Peer {
+  readonly name: string;
+  readonly peerUrls: string;
+}
+
+/** What all members of a restore have in common, also in a resumed run. */
+interface NewEtcdCluster {
+  readonly peers: readonly Peer[];
+  /** A new token gives the members a new cluster ID, so that a member with the old data cannot join them. */
+  readonly token: string;
+  readonly revisionBump: bigint;
+}
+
+/** The arguments with which etcdutl or etcdctl creates a member's data directory from a snapshot. */
+export const snapshotRestoreArgs = (
+  { peers, token, revisionBump }: NewEtcdCluster,
+  own: Peer,
+  snapshot: string,
+  directory: string,
+): string[] => [
+  ...['snapshot', 'restore', snapshot, `--data-dir=${directory}`, `--name=${own.name}`],
+  `--initial-cluster=${peers.flatMap(({ name, peerUrls }) => peerUrls.split(',').map((url) => `${name}=${url}`)).join(',')}`,
+  `--initial-cluster-token=${token}`,
+  `--initial-advertise-peer-urls=${own.peerUrls}`,
+  // watchers learn that their revision is compacted, and list again
+  ...(revisionBump > 0n ? [`--bump-revision=${revisionBump}`, '--mark-compacted'] : []),
+];
+
 /** Creates a data directory at `$0` with the given command, and then moves its `member` directory into place at once. */
 const script = 'rm -rf "$0" && "$@" && touch "$0/member/${0##*/}" && sync && mv "$0/member" "${0%/*}" && rmdir "$0"';
 
 /** Creates a member's data from the snapshot. The member must have no data. */
-export function restoreMemberCommand({
-  node,
-  members,
-  cluster,
-  snapshot,
-  size,
-  requestedAt,
-  revisionBump,
-}: MemberRestore): CommandResource {
+export function restoreMemberCommand(restore: MemberRestore): CommandResource {
+  const { node, members, cluster, snapshot, size, requestedAt, revisionBump } = restore;
   const marker = markerName(requestedAt, members);
   const tempDirectory = `${node.storage.etcd}/${marker}`;
-  const url = ({ nodeAddress }: Member) => `https://${nodeAddress}:2380`;
-  const options = {
-    'data-dir': tempDirectory,
-    name: node.hostname,
-    'initial-cluster': members.map((one) => `${one.hostname}=${url(one)}`).join(','),
-    // a new cluster for etcd, so members with old data cannot join it
-    'initial-cluster-token': `${cluster}-${requestedAt}`,
-    'initial-advertise-peer-urls': url(node),
-    ...(revisionBump > 0n && { 'bump-revision': revisionBump }),
-  };
-  const restore = [node.layout.etcdutl, 'snapshot', 'restore', snapshot];
-  const flags = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+  const peerOf = ({ hostname, nodeAddress }: Member): Peer => ({ name: hostname, peerUrls: `https://${nodeAddress}:2380` });
+  const etcd = { peers: members.map(peerOf), token: `${cluster}-${requestedAt}`, revisionBump };
+  const args = snapshotRestoreArgs(etcd, peerOf(node), snapshot, tempDirectory);
   return {
     kind: 'command',
     unit: restoreId(requestedAt),
-    // watchers learn that their revision is compacted, and list again
-    argv: ['sh', '-c', script, tempDirectory, ...restore, ...flags, ...(revisionBump > 0n ? ['--mark-compacted'] : [])],
+    argv: ['sh', '-c', script, tempDirectory, node.layout.etcdutl, ...args],
     done: ['test', '-f', `${node.storage.etcd}/member/${marker}`],
     timeoutSeconds: snapshotTimeoutSeconds(size, 1800),
     undo: 'none-needed',

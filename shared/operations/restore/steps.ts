@@ -4,7 +4,6 @@ import type { LabelsResource } from '../../plan/resources/labels.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { singleVip, systemPodsReady } from '../../plan/steps/health-checks.ts';
-import { stepIds as idsOf } from '../planner/components.ts';
 import { etcdClientPki, etcdService } from '../planner/etcd.ts';
 import { clearNospaceAlarm } from '../planner/etcd-maintenance.ts';
 import { apiServerUrl, healthCheck, releaseStaleLease } from '../planner/restart.ts';
@@ -14,13 +13,13 @@ import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import * as steps from '../../plan/steps/backup.ts';
-import { stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { initialTaints } from '../../templates/kubeadm.ts';
 import { publishCaStep } from '../planner/publish-ca.ts';
 import { snapshotTimeoutSeconds } from '../../cluster/backups/backup.ts';
 import { deleteNodeCommand } from '../delete-node.ts';
 import type { ObservedCluster } from '../operation.ts';
+import { orderRestore } from './order.ts';
 import type { Participants, RestoredData } from './origin.ts';
 import { previousDataPath, restoreMemberCommand } from './new-member.ts';
 import { barqueFiles } from '../../model/layout.ts';
@@ -59,44 +58,28 @@ export function restoreSteps(
   const addresses = systemAddresses({ ...cluster, first: coordinator }, nodes, requestedAt);
   const isMoving = listMovingMasters(cluster.record).length > 0;
 
-  const stepIds = (kind: StepKind, targets: readonly SiteNode[]) => targets.map((node) => stepId(kind, node));
   const stepsOn = (
     kind: StepKind,
     targets: readonly SiteNode[],
-    needs: readonly string[],
     resources: (node: SiteNode) => readonly Resource[],
-  ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
-
+  ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, resources: resources(node) }));
   const stopPods = (node: SiteNode, components: readonly string[], grace: { graceSeconds: number }): Resource[] => [
     ...disablePods(node, components),
     healthCheck({ name: 'static-pods-stopped', node: node.hostname, components, ...grace }, 180),
   ];
 
-  const apiReady = [...stepIds(steps.startControlPlane, masters), ...stepIds(updateSystemAddresses, updatesAddresses)];
-  // the CAs may have changed since the backup; a record that was created anew cannot tell, so the step compares them
-  const publishCa = { ...publishCaStep(cluster, coordinator, requestedAt, { onlyIfOutdated: true }), needs: apiReady };
-  const objectsUpdated = [...apiReady, stepId(publishCa.kind, coordinator)];
-
   const stopped = pending.length > 0 ? masters : [];
   const stopExternalEtcd = ({ layout }: SiteNode): Resource[] => (isExternal ? [{ kind: 'stopped', unit: layout.etcdUnit }] : []);
-  const send =
-    digest === undefined
-      ? []
-      : stepsOn(steps.sendSnapshot, pending, [], () => [
-          { kind: 'directory', path: barqueFiles.snapshots, mode: 0o700 },
-          { kind: 'binary', path: snapshot, mode: 0o600, blob: { digest, size, compression: 'none' }, installed: digest },
-        ]);
-  const recover =
-    recovery === undefined
-      ? []
-      : stepsOn(steps.recoverEtcd, stopped, stepIds(steps.stopControlPlane, masters), (node) => [
-          ...stopExternalEtcd(node),
-          recovery.save(node),
-        ]);
 
-  const all = [
-    ...send,
-    ...stepsOn(steps.stopControlPlane, stopped, idsOf(send), (node) => [
+  const all = orderRestore<StepDraft>({
+    prepare:
+      digest === undefined
+        ? []
+        : stepsOn(steps.sendSnapshot, pending, () => [
+            { kind: 'directory', path: barqueFiles.snapshots, mode: 0o700 },
+            { kind: 'binary', path: snapshot, mode: 0o600, blob: { digest, size, compression: 'none' }, installed: digest },
+          ]),
+    stop: stepsOn(steps.stopControlPlane, stopped, (node) => [
       // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
       // without its etcd an API server takes 30 s to exit, and it has nothing to save
@@ -104,39 +87,26 @@ export function restoreSteps(
       // a kubelet that has not reached the API since it started stops no pod; etcd's log survives a kill
       ...(isExternal ? [] : stopPods(node, ['etcd'], { graceSeconds: 15 })),
     ]),
-    ...recover,
-    ...stepsOn(steps.clearPodCidr, nodesWithStalePodCidr, stepIds(steps.stopControlPlane, masters), () => podCidrCleanup),
-    ...stepsOn(
-      steps.restoreEtcd,
-      pending,
-      [...stepIds(steps.stopControlPlane, masters), ...idsOf(recover), ...stepIds(steps.clearPodCidr, nodesWithStalePodCidr)],
-      (node) => [
-        ...stopExternalEtcd(node),
-        // it may find no usable data, so nothing is renamed before it
-        ...(recovery ? [recovery.copy] : []),
-        // an unfinished move must update the restored system objects again
-        ...(isMoving ? Object.values(addresses).map(({ marker: path }) => ({ kind: 'absent', path }) as const) : []),
-        { kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
-        restoreMemberCommand({
-          node,
-          members: masters,
-          cluster: clusterUid,
-          snapshot,
-          size,
-          requestedAt,
-          revisionBump,
-        }),
-      ],
-    ),
-    ...stepsOn(steps.startEtcd, masters, stepIds(steps.restoreEtcd, pending), (node) =>
+    recover: recovery ? stepsOn(steps.recoverEtcd, stopped, (node) => [...stopExternalEtcd(node), recovery.save(node)]) : [],
+    clearPodCidrs: stepsOn(steps.clearPodCidr, nodesWithStalePodCidr, () => podCidrCleanup),
+    replaceData: stepsOn(steps.restoreEtcd, pending, (node) => [
+      ...stopExternalEtcd(node),
+      // it may find no usable data, so nothing is renamed before it
+      ...(recovery ? [recovery.copy] : []),
+      // an unfinished move must update the restored system objects again
+      ...(isMoving ? Object.values(addresses).map(({ marker: path }) => ({ kind: 'absent', path }) as const) : []),
+      { kind: 'moved-path', from: `${node.storage.etcd}/member`, to: previousDataPath(node, requestedAt) },
+      restoreMemberCommand({ node, members: masters, cluster: clusterUid, snapshot, size, requestedAt, revisionBump }),
+    ]),
+    startEtcd: stepsOn(steps.startEtcd, masters, (node) =>
       isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
     ),
-    ...stepsOn(steps.etcdConsistent, [coordinator], stepIds(steps.startEtcd, masters), () => [
+    checkEtcd: stepsOn(steps.etcdConsistent, [coordinator], () => [
       ...clearNospaceAlarm(coordinator.layout, pki, masters.length, size),
       healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, snapshotTimeoutSeconds(size, 120)),
       healthCheck({ name: 'etcd-hashes-match', pki, minRevision: String(data.minRevision) }, snapshotTimeoutSeconds(size, 60)),
     ]),
-    ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdConsistent, [coordinator]), (node) => [
+    serveApi: stepsOn(steps.startControlPlane, masters, (node) => [
       // masters that were off still have the old data when they come back
       ...(resolveEndpoint(spec.endpoint).backendResources?.(masters, node) ?? []),
       // the others need the API server, and would only slow its start
@@ -145,34 +115,31 @@ export function restoreSteps(
       ...startPods(node, apiClients),
       releaseStaleLease(node, apiServerUrl(cluster, node)),
     ]),
-    ...stepsOn(updateSystemAddresses, updatesAddresses, stepIds(steps.startControlPlane, masters), () => [addresses.update]),
-    ...stepsOn(awaitSystemPods, updatesAddresses, stepIds(steps.restartKubelet, nodes), () => [addresses.finish]),
-    publishCa,
-    ...stepsOn(steps.restartKubelet, nodes, objectsUpdated, (node) => [
+    updateAddresses: stepsOn(updateSystemAddresses, updatesAddresses, () => [addresses.update]),
+    awaitAddresses: stepsOn(awaitSystemPods, updatesAddresses, () => [addresses.finish]),
+    // the CAs may have changed since the backup; a record that was created anew cannot tell, so the step compares them
+    publishCa: [publishCaStep(cluster, coordinator, requestedAt, { onlyIfOutdated: true })],
+    restartKubelets: stepsOn(steps.restartKubelet, nodes, (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },
       // after an API outage these containers back off, and use stale names and addresses for up to a minute
       { kind: 'restarted', containers: apiWatchers, watch: restoredFile },
     ]),
-    ...stepsOn(
+    labelNodes: stepsOn(
       steps.restoreNodeLabels,
       nodes.filter((node) => joinedSinceBackup.has(node)),
-      stepIds(steps.restartKubelet, nodes),
       (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), joinLabelsAndTaints(spec, node)],
     ).map((step): StepDraft => ({ ...step, node: coordinator, target: step.node })),
-    ...stepsOn(
-      steps.removeFormerNodes,
-      removedNodes.length > 0 ? [coordinator] : [],
-      stepIds(steps.startControlPlane, masters),
-      () => removedNodes.map((hostname) => deleteNodeCommand(coordinator.layout, hostname, `former-${requestedAt}-${hostname}`)),
+    removeNodes: stepsOn(steps.removeFormerNodes, removedNodes.length > 0 ? [coordinator] : [], () =>
+      removedNodes.map((hostname) => deleteNodeCommand(coordinator.layout, hostname, `former-${requestedAt}-${hostname}`)),
     ),
-    ...stepsOn(steps.clearSnapshot, masters, stepIds(steps.etcdConsistent, [coordinator]), () => [
+    removeCopies: stepsOn(steps.clearSnapshot, masters, () => [
       { kind: 'absent', path: barqueFiles.snapshots },
       ...(digest === undefined
         ? []
         : [{ kind: 'absent', path: `${barqueFiles.state}/blobs/${digest.replace('sha256:', '')}` } as const]),
     ]),
-  ];
+  });
   const checks = healthChecksAfter({ ...cluster, masters, first: coordinator }, all);
   // an unfinished move may have replaced the recorded endpoint, and can go on only after the restore
   return [...all, ...checks.filter(({ kind }) => !isMoving || (kind !== singleVip && kind !== systemPodsReady))];

@@ -12,6 +12,8 @@ export const pki = '/etc/kubernetes/pki';
 export const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 /** Stands for a member's data. It holds the uid of kube-system, and then a line for each Secret. */
 export const etcdDatabase = '/var/lib/etcd/member/snap/db';
+/** The line of that file which stands for etcd's NOSPACE alarm. */
+export const nospaceAlarm = '\nalarm NOSPACE';
 
 /** On the first master: the kubeconfig in the cluster-info ConfigMap. */
 export const clusterInfo = '/var/lib/kubelet/cluster-info';

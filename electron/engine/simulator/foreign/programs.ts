@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type PodName, staticPodNames } from '../../../../shared/adopt/layout.ts';
 import { formatBackupName } from '../../../../shared/cluster/backups/backup.ts';
+import { podsQuery } from '../../../../shared/cluster/health/pods-ready.ts';
 import { pipeScript } from '../../../../shared/health/new-pods/dry-run.ts';
 import { barqueFiles, unitPath } from '../../../../shared/model/layout.ts';
 import { scheduledBackups } from '../../../../shared/templates/scheduled-backup.ts';
@@ -8,7 +9,7 @@ import { parseCertificatePem, splitPem } from '../../secrets/pki/inspect.ts';
 import { schedulePowerCycle } from '../host/power.ts';
 import { contentStore, type Machine } from '../machine/machine.ts';
 import { type Call, type Program, type Programs, simulateDelay } from '../program/program.ts';
-import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, pki, stoppedFile } from './install.ts';
+import { etcdDatabase, foreignVersions, isForeign, kubeletCertificate, nospaceAlarm, pki, stoppedFile } from './install.ts';
 import { runKubectl, readData, cordonFile } from './kubectl.ts';
 import { printJsonPath } from '../kubernetes/json-path.ts';
 import { sh } from '../host/shell.ts';
@@ -49,8 +50,12 @@ const membersWith = (call: Call, machine: Machine): Machine[] =>
 const hasLeader = (call: Call, machine: Machine): boolean =>
   etcdWorks(machine) && membersWith(call, machine).length > peersOf(call).filter(isMaster).length / 2;
 
+/** The alarm is part of the data, so a snapshot keeps it. */
+const isFull = ({ files }: Machine): boolean => files.text(etcdDatabase)?.includes(nospaceAlarm) === true;
+
 const apiWorks = (call: Call, machine: Machine): boolean =>
   hasLeader(call, machine) &&
+  !isFull(machine) &&
   isRunning(machine, 'kube-apiserver') &&
   ['apiserver', 'ca'].every((name) => isValid(machine, `${pki}/${name}.crt`));
 
@@ -171,14 +176,20 @@ function etcdctl(call: Call, args: readonly string[]): number {
   const asked = args.includes('--cluster') ? members : [machine];
   const urlOf = ({ config }: Machine) => `https://${config.address}:2379`;
   const isHealthy = (one: Machine) => hasLeader(call, one) && lineageOf(one) === lineageOf(machine);
-  if (args.includes('health'))
-    return printLines(call, [JSON.stringify(asked.map((one) => ({ endpoint: urlOf(one), health: isHealthy(one) })))]);
+  if (args.includes('disarm'))
+    for (const { files } of members) files.write(etcdDatabase, 0o600, files.text(etcdDatabase)?.replace(nospaceAlarm, '') ?? '');
+  const errors = isFull(machine) ? ['alarm:NOSPACE'] : [];
+  if (args.includes('health')) {
+    const [error] = errors;
+    printLines(call, [JSON.stringify(asked.map((one) => ({ endpoint: urlOf(one), health: isHealthy(one) && !error, error })))]);
+    return errors.length;
+  }
   const statuses = asked
     .filter((one) => one === machine || etcdWorks(one))
     .map((one) => {
       const header = { member_id: members.indexOf(one) + 1, revision: 48_213_907 };
       const leader = hasLeader(call, one) ? members.findIndex((member) => member === membersWith(call, one)[0]) + 1 : 0;
-      return { Endpoint: urlOf(one), Status: { header, version: foreignVersions.etcd, dbSize: 31_457_280, leader } };
+      return { Endpoint: urlOf(one), Status: { header, version: foreignVersions.etcd, dbSize: 31_457_280, leader, errors } };
     });
   return printLines(call, [JSON.stringify(statuses)]);
 }
@@ -258,7 +269,8 @@ const programs: Readonly<Record<string, Program>> = {
   kubectl: (call) => {
     const server = peersOf(call).find(({ config }) => call.argv.includes(`https://${config.address}:6443`)) ?? call.machine;
     if (!apiWorks(call, server)) return fail(call, 'The connection to the server was refused');
-    if (call.argv.at(-1)?.startsWith('jsonpath-as-json=')) return listObjects(call);
+    const output = call.argv.at(-1);
+    if (output === podsQuery('').at(-1) || output?.startsWith('jsonpath-as-json=')) return listObjects(call);
     call.print(
       runKubectl(call, server === call.machine && call.argv.includes('namespace') ? [server] : membersWith(call, server)),
     );
