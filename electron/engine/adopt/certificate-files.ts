@@ -46,8 +46,27 @@ export function withCertificate(
   );
 }
 
+/** A certificate in a file, and what it is to become. */
+export interface Replacement {
+  readonly certificate: HostCertificate;
+  readonly pem: (signal: AbortSignal) => Promise<string>;
+}
+
+/** Keeps the first certificate that is signed, so that a repeated step recognises it in the file. */
+export function signedOnce(sign: Replacement['pem']): Replacement['pem'] {
+  let signed: string | undefined;
+  return async (signal) => {
+    const pem = signed ?? (await sign(signal));
+    return (signed ??= pem);
+  };
+}
+
+export async function replaceCertificates(node: Node, all: readonly Replacement[], signal: AbortSignal): Promise<void> {
+  for (const { certificate, pem } of all) await replaceCertificate(node, certificate, await pem(signal), signal);
+}
+
 /** Replaces one certificate in a file on a host, atomically. The file keeps its owner and mode. */
-export async function replaceCertificate(
+async function replaceCertificate(
   node: Node,
   certificate: HostCertificate,
   replacement: string,

@@ -6,14 +6,13 @@ import { type Problem, problem, ProblemError, throwAll } from '../../../shared/p
 import { extendAuthority } from '../secrets/pki/authority.ts';
 import { DAY } from '../secrets/pki/certificate.ts';
 import { splitPem } from '../secrets/pki/inspect.ts';
-import { readAuthorityKey, replaceCertificate, withCertificate } from './certificate-files.ts';
+import { readAuthorityKey, signedOnce, withCertificate } from './certificate-files.ts';
 import { isIssuedBy, ownServerFlag, tryDescribe } from './inspect-host.ts';
-import { type HostFilter, planRenewal } from './renew.ts';
-import { type AdoptedContext, type AdoptedPlan, type AdoptedStep, inStages, stepsOn } from './planning.ts';
+import { planRenewal } from './renew.ts';
+import { type AdoptedContext, type AdoptedPlan, type AdoptedStep, stepsOn } from './planning.ts';
+import { inStages } from '../../../shared/operations/planner/sequence.ts';
 import { mustRun } from './host-commands.ts';
-import * as kinds from '../../../shared/adopt/steps.ts';
 import { publishCa } from '../../../shared/plan/steps/renewal.ts';
-import type { Node } from '../node/node.ts';
 
 const lifetime = 3650 * DAY;
 /** A CA with more time left than this is not extended, so that a second run has nothing to do. */
@@ -21,8 +20,6 @@ const sufficientLifetime = lifetime - 365 * DAY;
 
 /** The certificate that all copies of a CA are to become. */
 interface Target extends Pick<HostCertificate, 'pin' | 'subject' | 'notAfter'> {
-  /** The path of the CA that `pem` signs again; undefined if a host already has the extended certificate. */
-  readonly signs: string | undefined;
   readonly pem: (signal: AbortSignal) => Promise<string>;
 }
 
@@ -43,7 +40,7 @@ function findTargets({ cluster, nodeOf }: AdoptedContext, now: number): (Target 
       );
       const latest = selfSigned[0]?.certificate;
       if (latest && latest.notAfter > now + sufficientLifetime)
-        return [{ pin, subject, notAfter: latest.notAfter, signs: undefined, pem: () => Promise.resolve(latest.pem) }];
+        return [{ pin, subject, notAfter: latest.notAfter, pem: () => Promise.resolve(latest.pem) }];
       if (certificate.notAfter > now + sufficientLifetime) return [];
       const refusal = problem(
         'adopt.cannot-extend',
@@ -61,8 +58,7 @@ function findTargets({ cluster, nodeOf }: AdoptedContext, now: number): (Target 
           validity,
         );
       };
-      let signed: string | undefined;
-      return [{ pin, subject, notAfter: now + lifetime, signs: path, pem: async (signal) => (signed ??= await sign(signal)) }];
+      return [{ pin, subject, notAfter: now + lifetime, pem: signedOnce(sign) }];
     },
   );
 }
@@ -89,64 +85,35 @@ function findUnrestarted(host: ObservedHost): Component[] {
  * at once. A renewal then restarts the components, and renews the certificates that expire within a year.
  * @throws {ProblemError} `adopt.cannot-extend` if no CA can be extended; those of `planRenewal`
  */
-export async function planExtension(context: AdoptedContext, only: HostFilter = () => true): Promise<AdoptedPlan> {
+export async function planExtension(context: AdoptedContext): Promise<AdoptedPlan> {
   const { cluster, isResumed } = context;
   const found = findTargets(context, Date.now());
   const [targets, refusals] = [found.filter((one) => 'pem' in one), found.filter((one) => 'code' in one)];
   const targetOf: TargetOf = ({ pin, subject, notAfter }) =>
     targets.find((target) => target.pin === pin && target.subject === subject && target.notAfter > notAfter);
   // the CA files come last, because their time tells a later run which components have restarted since
-  const outdatedOn = (host: ObservedHost) => [...host.embeddedAuthorities, ...host.certificates].filter(targetOf);
-  const outdated = cluster.hosts.filter((host) => only(host) && outdatedOn(host).length > 0);
-  const publication = await planPublication(context, targetOf, outdated.length > 0);
-  if (outdated.length + publication.length === 0 && !isResumed) throwAll(refusals);
-
-  const withExtendedCas = (host: ObservedHost): ObservedHost => ({
-    ...host,
-    certificates: host.certificates.map((one) => ({ ...one, notAfter: targetOf(one)?.notAfter ?? one.notAfter })),
+  const outdatedOn = (host: ObservedHost) =>
+    [...host.embeddedAuthorities, ...host.certificates].flatMap((certificate) =>
+      [targetOf(certificate) ?? []].flat().map(({ pem }) => ({ certificate, pem })),
+    );
+  const isCaChanging = cluster.hosts.some((host) => outdatedOn(host).length > 0);
+  const publication = await planPublication(context, targetOf);
+  const hasApi = cluster.hosts.some(({ apiServer }) => apiServer?.ok);
+  if (!isCaChanging && !(hasApi && publication.length > 0) && !isResumed) throwAll(refusals);
+  const renewal = planRenewal(context, {
+    expiryOf: (authority) => targetOf(authority)?.notAfter ?? authority.notAfter,
+    outdatedOn,
+    restartsOn: (host) => (outdatedOn(host).length > 0 ? componentsOf(host) : findUnrestarted(host)),
   });
-  const renewal = planRenewal(
-    { ...context, cluster: { ...cluster, hosts: cluster.hosts.map(withExtendedCas) } },
-    {
-      only,
-      alsoRestart: (host) => (outdated.some(({ entry }) => entry === host.entry) ? componentsOf(host) : findUnrestarted(host)),
-      alsoReplaced: ({ entry }) =>
-        outdated.flatMap((host) => (host.entry === entry ? outdatedOn(host).map(({ path }) => path) : [])),
-      planOthers: planExtension,
-    },
-  );
-  const toSign = targets.flatMap(({ signs }) => signs ?? []);
-  const signAll = async (_: Node, __: ObservedHost, signal: AbortSignal) => {
-    for (const { pem } of targets) await pem(signal);
-  };
-  const replaceOn = async (node: Node, host: ObservedHost, signal: AbortSignal) => {
-    for (const copy of outdatedOn(host)) await replaceCertificate(node, copy, (await targetOf(copy)?.pem(signal)) ?? '', signal);
-  };
-  const pathsOn = (host: ObservedHost) => [...new Set(outdatedOn(host).map(({ path }) => path))];
-  return {
-    ...renewal,
-    steps: inStages(
-      stepsOn(
-        context,
-        ['certificates', kinds.signCa],
-        toSign.length === 0 ? [] : cluster.hosts.slice(0, 1),
-        signAll,
-        () => toSign,
-      ),
-      stepsOn(context, ['certificates', kinds.replaceCa], outdated, replaceOn, pathsOn),
-      renewal.steps,
-      publication,
-    ),
-    notices: [...(renewal.notices ?? []), ...(outdated.length > 0 ? (['ca-copies'] as const) : [])],
-    leftOut: [...refusals, ...(renewal.leftOut ?? [])],
-  };
+  const steps = hasApi || renewal.steps.length > 0 ? inStages(renewal.steps, publication) : [];
+  return { ...renewal, steps, leftOut: [...refusals, ...(renewal.leftOut ?? [])] };
 }
 
 /** Finds the newer certificate for a copy of a CA. */
 type TargetOf = (copy: Pick<HostCertificate, 'pin' | 'subject' | 'notAfter'>) => Target | undefined;
 
-/** `kubeadm join` takes the CA from the cluster-info ConfigMap. While the API is down, `isCaChanging` decides whether to update it. */
-async function planPublication(context: AdoptedContext, targetOf: TargetOf, isCaChanging: boolean): Promise<AdoptedStep[]> {
+/** `kubeadm join` takes the CA from the cluster-info ConfigMap. While the API is down, it counts as outdated. */
+async function planPublication(context: AdoptedContext, targetOf: TargetOf): Promise<AdoptedStep[]> {
   const { cluster, nodeOf } = context;
   const master = cluster.hosts.find(({ apiServer }) => apiServer?.ok) ?? cluster.hosts.find(isMaster);
   if (master === undefined) return [];
@@ -162,7 +129,7 @@ async function planPublication(context: AdoptedContext, targetOf: TargetOf, isCa
     const target = fields && targetOf(fields);
     return target && { text, target, copy: { pem, embedded } };
   };
-  const isNeeded = master.apiServer?.ok ? (await findOutdated(context.signal)) !== undefined : isCaChanging;
+  const isNeeded = !master.apiServer?.ok || (await findOutdated(context.signal)) !== undefined;
   return stepsOn(context, ['certificates', publishCa], isNeeded ? [master] : [], async (_, __, signal) => {
     const outdated = await findOutdated(signal);
     if (outdated === undefined) return;

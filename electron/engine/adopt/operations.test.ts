@@ -51,8 +51,7 @@ test('a renewal that ended before it had restarted kube-vip does so, one master 
     if (command.includes('barque-probe')) return `${container}\nend`;
     if (command.includes('barque-manifests')) return '/m/vip';
     if (command.startsWith('/m/vip')) return 'spec: { containers: [{ name: kube-vip, image: vip }] }';
-    // the endpoint answers the third request
-    return command.endsWith(adminConf) && commands.length < 3 ? undefined : '';
+    return '';
   });
   const tasks: { line: string; run: () => Promise<unknown> }[] = [];
   const context: Pick<AdoptedContext, 'cluster' | 'nodeOf' | 'task'> = {
@@ -69,9 +68,8 @@ test('a renewal that ended before it had restarted kube-vip does so, one master 
     ...['await-ready/m2 after restart/m2', 'await-endpoint/m1 after await-ready/m2', 'await-endpoint/m2 after await-ready/m2'],
   ]);
   await tasks.find(({ line }) => line === 'restart kube-vip')?.run();
-  expect(commands.splice(0).filter((command) => command.includes('barque-stop'))).toEqual([expect.stringMatching(/ 50 100$/)]);
-  await tasks.at(-1)?.run();
-  expect(commands).toHaveLength(3);
+  expect(commands.filter((command) => command.includes('barque-stop'))).toEqual([expect.stringMatching(/ 50 100$/)]);
+  expect(steps.at(-1)?.resources).toMatchObject([{ check: { name: 'api-servers-ready', servers: [hosts[1]?.endpoint?.url] } }]);
 });
 
 function member(host: ObservedHost) {

@@ -11,7 +11,6 @@ import {
 import type { AdoptedRecord } from '../../../shared/adopt/stored.ts';
 import type { UnfinishedRun } from '../../../shared/cluster/record.ts';
 import type { ClusterHost, ClusterHosts } from '../../../shared/operations/planner/cluster-hosts.ts';
-import { inSequence } from '../../../shared/operations/planner/sequence.ts';
 import type { HostQuery, QueryResultLookup } from '../../../shared/operations/queries.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { Phase } from '../../../shared/plan/phases.ts';
@@ -46,8 +45,8 @@ export interface AdoptedContext extends Pick<AdoptedConnection, 'nodeOf' | 'obse
   readonly query: (queries: readonly HostQuery[]) => Promise<QueryResultLookup>;
   /** A resource for work that may be repeated. A clean-up outlasts a cancellation, so the work must use the signal that it gets. */
   readonly task: (name: string, details: readonly string[], work: (signal: AbortSignal) => Promise<unknown>) => TaskResource;
-  /** Runs, within a task, the steps that could not be planned before it. */
-  readonly runLater: (plan: AdoptedPlan, signal: AbortSignal) => Promise<void>;
+  /** Adds to the plan's `leftOut`, from within a task. */
+  readonly leaveOut: (problems: readonly Problem[]) => void;
   /** Cancels the planning. */
   readonly signal: AbortSignal;
 }
@@ -82,10 +81,6 @@ export const stepsOn = <H extends ObservedHost>(
     node: host.entry,
     resources: [task(kind.title, detailsOf(host), (signal) => work(nodeOf(host), host, signal))],
   }));
-
-/** Joins stages, each of which begins when the one before has ended. */
-export const inStages = (...stages: readonly (readonly AdoptedStep[])[]): AdoptedStep[] =>
-  inSequence(stages.map((steps) => ({ steps }))).steps;
 
 /** Why hosts are left out. */
 export const unreachableProblems = ({ unreachable }: DiscoveredCluster): Problem[] =>

@@ -16,8 +16,6 @@ import { createContextFactory, diffPlan, listChangingSteps, type RunWithoutSpec 
 import type { PreparedRun, RunContext } from '../operations/prepared-run.ts';
 import { listRefusals, RunEntry } from '../operations/unfinished.ts';
 import type { ResourceHandlers } from '../resources/context.ts';
-import { reconcile } from '../resources/reconcile.ts';
-import { runSteps } from '../util/scheduler/scheduler.ts';
 import { maskProblem } from '../workspace/journal/mask.ts';
 import { planBackup } from './backup.ts';
 import { connectAdopted } from './discover.ts';
@@ -125,17 +123,7 @@ export async function prepareAdopted(
       tasks.set(resource, work);
       return resource;
     },
-    runLater: async ({ steps, leftOut = [] }, abort) => {
-      const perform = ({ host, resources }: Step) =>
-        reconcile(
-          resources,
-          contextOf(host, () => undefined, abort),
-        );
-      const result = await runSteps(toSteps(steps), perform, { perHost: 1, overall: 16, uploads: 1 }, () => undefined, abort);
-      abort.throwIfAborted();
-      throwAll(result.problems);
-      foundLater.push(...leftOut);
-    },
+    leaveOut: (problems) => foundLater.push(...problems),
   };
   const planned = await planner(context, request);
   const { refused = [], warnings = [], leftOut = [], notices = [], extension, saveBackup, afterRelease } = planned;

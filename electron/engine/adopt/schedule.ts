@@ -9,7 +9,8 @@ import { scheduledBackups } from '../../../shared/templates/scheduled-backup.ts'
 import type { Node } from '../node/node.ts';
 import { etcdctl } from './etcd.ts';
 import { mustRun } from './host-commands.ts';
-import { type AdoptedContext, type AdoptedPlan, inStages, stepsOn, unreachableProblems, type AdoptedStep } from './planning.ts';
+import { inStages } from '../../../shared/operations/planner/sequence.ts';
+import { type AdoptedContext, type AdoptedPlan, stepsOn, unreachableProblems, type AdoptedStep } from './planning.ts';
 
 const { script } = scheduledBackups;
 

@@ -46,3 +46,7 @@ export function inSequence<N extends Named = SiteNode>(
   });
   return { steps: joined.flatMap(({ drafts }) => drafts), cleanup: joined.flatMap(({ cleanup }) => cleanup) };
 }
+
+/** `inSequence` for stages that have only steps. */
+export const inStages = <N extends Named>(...stages: readonly (readonly StepDraft<N>[])[]): StepDraft<N>[] =>
+  inSequence(stages.map((steps) => ({ steps }))).steps;

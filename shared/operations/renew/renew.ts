@@ -2,8 +2,9 @@ import * as renewalKinds from '../../plan/steps/renewal.ts';
 import { type Leaf, type LeafCluster, type LeafGroup, listLeafCertificates } from '../../cluster/certificates/leaves.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { step, stepId } from '../../plan/step-draft.ts';
+import { step } from '../../plan/step-draft.ts';
 import { rollingUpdate } from '../planner/rolling-update.ts';
+import { inStages } from '../planner/sequence.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { controlPlaneLeaves, kubeletStep, masterChanges } from './resources.ts';
 import { affectsApiServer, type RestartSite } from '../planner/restart.ts';
@@ -61,18 +62,11 @@ export function planRenewal(site: RestartSite, renewal: Renewal, strategy: Renew
             ...masterChanges(site, node, leaves),
           }),
         );
-  const last = affectedMasters.at(-1);
-  const controlPlaneIds =
-    strategy === 'together'
-      ? controlPlane.map(({ node }) => stepId(renewalKinds.renew, node))
-      : last
-        ? [stepId(renewalKinds.returnMasterToService, last)]
-        : [];
   const hasKubelet = (node: SiteNode) => leaves.some((leaf) => leaf.group === 'kubelet' && leaf.on?.host === node.name);
   const kubelets = nodes
     .filter((node) => hasKubelet(node) && !(strategy === 'together' && affectedMasters.includes(node)))
-    .map((node) => kubeletStep(site, node, leaves, controlPlaneIds));
-  const steps = [...controlPlane, ...kubelets];
+    .map((node) => kubeletStep(site, node, leaves));
+  const steps = inStages(controlPlane, kubelets);
   const drafts = steps.length === 0 ? [] : [...steps, ...healthChecksAfter(site, steps)];
   return {
     cluster: spec.name,

@@ -1,7 +1,6 @@
 import * as renewal from '../../plan/steps/renewal.ts';
 import { kubeletClientCertPath, type Leaf } from '../../cluster/certificates/leaves.ts';
 import { resolveRegistry } from '../../components/chosen.ts';
-import type { StepId } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { SiteNode } from '../../cluster/site.ts';
@@ -107,12 +106,11 @@ export function kubeletResources({ spec }: RestartSite, node: SiteNode, leaves: 
 const servesDefaultCertificate = ({ merge: { kubeadm } }: RestartSite['spec']): boolean =>
   kubeadm.kubelet['serverTLSBootstrap'] !== true && kubeadm.kubelet['tlsCertFile'] === undefined;
 
-export function kubeletStep(site: RestartSite, node: SiteNode, leaves: readonly Leaf[], needs: readonly StepId[]): StepDraft {
+export function kubeletStep(site: RestartSite, node: SiteNode, leaves: readonly Leaf[]): StepDraft {
   return {
     phase: 'certificates',
     kind: renewal.renewKubelet,
     node,
-    needs,
     resources: [
       ...kubeletResources(site, node, leaves),
       ...(site.masters.includes(node)
