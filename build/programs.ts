@@ -1,6 +1,6 @@
 // Bundles the programs for Node: the command line, the web server and the desktop application. Files that they read are copied
 // beside them.
-import { cp, readdir, rm } from 'node:fs/promises';
+import { cp, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 
@@ -33,28 +33,29 @@ export const nodeBuildOptions = {
 const commonJs =
   "import { createRequire as requireFrom } from 'node:module';\nconst require = requireFrom(import.meta.url), __dirname = import.meta.dirname;";
 
-const chunkNames = 'part-[hash]';
-
-/** Builds `barque` (a small file, and parts that a command loads when it is called) and `barque-desktop`. Returns the paths of their sources. */
+/** Builds `barque` (an entry, and the program as one script for its code cache) and `barque-desktop`. Returns the paths of their sources. */
 export async function buildPrograms(outdir = 'dist'): Promise<readonly string[]> {
   const { metafile } = await build({
     ...nodeBuildOptions,
-    entryPoints: { barque: 'electron/cli/barque.ts' },
-    outdir,
-    outExtension: { '.js': '.mjs' },
-    format: 'esm',
-    splitting: true,
-    chunkNames,
+    entryPoints: ['electron/cli/start.ts'],
+    outfile: join(outdir, 'program.js'),
+    format: 'iife',
+    globalName: 'program',
+    banner: { js: '(function (require, __dirname, moduleUrl) {' },
+    footer: { js: 'return program; })' },
+    define: { 'import.meta.url': 'moduleUrl' },
+    // a script cannot import
+    supported: { 'dynamic-import': false },
+    // every start reads all of it
+    minifyWhitespace: true,
+    lineLimit: 200,
     metafile: true,
-    banner: { js: `#!/usr/bin/env node\n${commonJs}` },
   });
-  const built = new Set(Object.keys(metafile.outputs).map((path) => basename(path)));
-  const staleChunks = (await readdir(outdir)).filter((name) => name.startsWith('part-') && !built.has(name));
-  await Promise.all(staleChunks.map((name) => rm(join(outdir, name), { force: true })));
   await build({
     ...nodeBuildOptions,
-    entryPoints: ['electron/desktop/launcher.ts'],
-    outfile: join(outdir, 'barque-desktop.mjs'),
+    entryPoints: { barque: 'electron/cli/barque.ts', 'barque-desktop': 'electron/desktop/launcher.ts' },
+    outdir,
+    outExtension: { '.js': '.mjs' },
     format: 'esm',
     banner: { js: '#!/usr/bin/env node' },
   });
@@ -81,7 +82,7 @@ export async function buildDesktop(outdir = 'dist/desktop'): Promise<readonly st
       // the entry has to be loaded before the application is ready; the rest may follow later
       splitting: true,
       metafile: true,
-      chunkNames,
+      chunkNames: 'part-[hash]',
       banner: { js: commonJs },
     }),
     // a sandboxed preload script has to be CommonJS

@@ -8,8 +8,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { listPastRuns } from '../engine/workspace/journal/run-request.ts';
 import { openWorkspace } from '../engine/workspace/workspace.ts';
 
+const start = `await (await import(${JSON.stringify(new URL('start.ts', import.meta.url))})).start()`;
 const barque = (args: readonly string[], stdout: 'pipe' | number = 'pipe') =>
-  spawn(process.execPath, ['--import', 'tsx', join(import.meta.dirname, 'barque.ts'), ...args, '--lang=en'], {
+  spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', start, 'barque', ...args, '--lang=en'], {
     stdio: ['ignore', stdout, 'pipe'],
   });
 

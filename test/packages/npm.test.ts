@@ -41,7 +41,7 @@ afterAll(() => rm(scratch, { recursive: true, force: true }), timeout);
 
 test('npm pack in a fresh clone builds, and packs only the executables and their licences', async () => {
   const files = (await run(scratch, 'tar', '-tzf', tarball)).trim().replaceAll('package/', '').split('\n');
-  expect(files.filter((file) => !/^dist\/(part-\w+\.mjs|(face|desktop|helper)\/.*)$/.test(file)).sort()).toEqual([
+  expect(files.filter((file) => !/^dist\/(face|desktop|helper)\//.test(file)).sort()).toEqual([
     'LICENSE',
     'README.md',
     'README.zh-CN.md',
@@ -49,6 +49,7 @@ test('npm pack in a fresh clone builds, and packs only the executables and their
     'dist/barque-desktop.mjs',
     'dist/barque.mjs',
     'dist/hash-thread.mjs',
+    'dist/program.js',
     'dist/sbom.json',
     'package.json',
   ]);
