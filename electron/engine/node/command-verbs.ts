@@ -55,6 +55,7 @@ export const waitForCommand = (unit: string, offset: number, seconds: number): N
   args: [unitPart.parse(unit), String(offset), String(seconds)],
   seconds: seconds + 60,
   long: seconds > 0,
+  isQuery: seconds === 0,
   read: (answer) => {
     const all = requireSuccess(answer);
     const end = all.indexOf('\n');

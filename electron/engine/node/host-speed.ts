@@ -68,8 +68,9 @@ export class HostSpeed {
   }
 }
 
+/** Whether it runs kubectl, perhaps in a script. In a list of files, another path follows kubectl's. */
 export const isKubectl = ({ verb, args }: NodeRequest<unknown>): boolean =>
-  verb === 'run' && args.some((arg) => arg.endsWith('/kubectl'));
+  verb === 'run' && args.some((arg, at) => arg.endsWith('/kubectl') && args[at + 1]?.startsWith('/') === false);
 
 /** Whether kubectl timed out without an error message, although it would have reported an unresponsive API server by then. */
 function timedOutOnSlowHost(request: NodeRequest<unknown>, answer: Answer | undefined): boolean {
