@@ -17,20 +17,22 @@ export interface UploadVolume {
   readonly chained: number;
 }
 
+const savesEnoughAt = ({ direct, chained }: UploadVolume, rate: number): boolean =>
+  (direct - chained) / rate >= MIN_SAVED_SECONDS;
+
+/** Whether a chain could save enough time, on a slow uplink. */
+export const mayChainPayOff = (volume: UploadVolume): boolean => savesEnoughAt(volume, SLOW_UPLINK_RATE);
+
 /**
  * Whether a chain saves enough time. A sample gives a lower bound of the bandwidth, so any sample can rule a chain out. To choose
  * a chain, the sample must be the largest one or take long enough.
  * @param send uploads this many bytes from the operator's machine, and returns the seconds taken
  */
-export async function isChainWorthwhile(
-  { direct, chained }: UploadVolume,
-  send: (bytes: number) => Promise<number>,
-): Promise<boolean> {
-  const savesEnoughAt = (rate: number) => (direct - chained) / rate >= MIN_SAVED_SECONDS;
-  if (!savesEnoughAt(SLOW_UPLINK_RATE)) return false;
+export async function isChainWorthwhile(volume: UploadVolume, send: (bytes: number) => Promise<number>): Promise<boolean> {
+  if (!mayChainPayOff(volume)) return false;
   for (const bytes of SAMPLE_SIZES) {
     const seconds = await send(bytes);
-    if (!savesEnoughAt(bytes / seconds)) return false;
+    if (!savesEnoughAt(volume, bytes / seconds)) return false;
     if (seconds >= MIN_SAMPLE_SECONDS) break;
   }
   return true;

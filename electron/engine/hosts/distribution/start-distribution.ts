@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { isChainWorthwhile, type UploadVolume } from '../../../../shared/bundle/distribution/break-even.ts';
+import { isChainWorthwhile, mayChainPayOff, type UploadVolume } from '../../../../shared/bundle/distribution/break-even.ts';
 import type { SiteNode } from '../../../../shared/cluster/site.ts';
 import type { Fleet } from '../fleet.ts';
 import { queryContentStore } from '../../node/image-verbs.ts';
@@ -33,6 +33,12 @@ export async function startBlobDistribution(
 ): Promise<BlobDistributor | undefined> {
   const [senders, receivers, missingByHost] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
   const members = new Map(nodes.flatMap((host) => toMemberEntry(host, fleet.nodes.get(host.name))));
+  // what the hosts have already can only make a chain save less
+  const mayRelay = distribution === 'auto' ? mayChainPayOff(estimateLoad(requiredByHost, blobs)) : distribution === 'chain';
+  if (!mayRelay) {
+    await Promise.allSettled([...members.values()].map(({ node, user }) => node.request([resetRelays(user)], signal)));
+    return undefined;
+  }
   await Promise.all(
     [...members].map(async ([name, { node, user }]) => {
       const requests = [resetRelays(user), queryBlobStore(), queryContentStore(node.layout.containerdSocket)] as const;
