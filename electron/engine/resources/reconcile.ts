@@ -11,6 +11,7 @@ import type { DiffInput } from './kind.ts';
 import { uploadInParallel } from './parallel-upload.ts';
 import { observeBatch } from './observe-batch.ts';
 import { withResourceName } from './with-resource-name.ts';
+import { task } from './task.ts';
 import { Progress } from './progress.ts';
 
 /**
@@ -19,6 +20,13 @@ import { Progress } from './progress.ts';
  * @throws {ProblemError} `resource.*`, `service.*`, `command.*`, `manifest.*`, `node.*`, `ssh.*`, `root.*`, `bundle.*`, `proof.*`
  */
 export async function reconcile(resources: readonly Resource[], context: ResourceContext): Promise<'satisfied' | 'changed'> {
+  const [head, ...rest] = resources;
+  // what follows a task would have to be observed again after it
+  if (head?.kind === 'task') {
+    await task.runCheck(head, context);
+    await reconcile(rest, context);
+    return 'changed';
+  }
   const contents = await renderAll(resources, context);
   const progress = new Progress(context.emit);
   const current = await observeBatch(collectProbes(resources, context.node.layout), contents, context);
