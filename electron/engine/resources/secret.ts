@@ -3,6 +3,7 @@ import { barqueFiles } from '../../../shared/model/layout.ts';
 import { digestAnnotation } from '../../../shared/plan/resources/manifest.ts';
 import { secretKey, type SecretResource } from '../../../shared/plan/resources/secret.ts';
 import { put, remove } from '../node/verbs.ts';
+import type { ResourceContext } from './context.ts';
 import { sha256 } from './documents.ts';
 import type { DiffInput, SequentialHandler } from './kind.ts';
 import { applyManifestFile, digestTemplate } from './manifest.ts';
@@ -30,18 +31,22 @@ export const secret: SequentialHandler<SecretResource> = {
     if (result?.status === 0 && result.output.trim() === sha256(valueOf(resource, current))) return [];
     return [{ aspect: 'content', found: result?.status === 0 ? 'another secret' : 'not found', wanted: 'the secret' }];
   },
-  reconcile: async (resource, context, { current }) => {
-    const { node, signal } = context;
-    const { namespace, name, key = secretKey, labels } = resource;
-    const value = valueOf(resource, current);
-    const metadata = { namespace, name, labels, annotations: { [digestAnnotation]: sha256(value) } };
-    const object = { apiVersion: 'v1', kind: 'Secret', metadata, data: { [key]: value.toString('base64') } };
-    await node.request([put(path, 0o600, Buffer.from(JSON.stringify(object)), 'own')], signal);
-    try {
-      await applyManifestFile(path, context);
-    } finally {
-      await node.request([remove(path, 'own')], signal);
-    }
-    return undefined;
-  },
+  reconcile: (resource, context, { current }) => writeSecret(resource, valueOf(resource, current), context),
 };
+
+/** @throws {ProblemError} `manifest.refused` */
+export async function writeSecret(
+  { namespace, name, key = secretKey, labels }: Omit<SecretResource, 'kind' | 'content'>,
+  value: Buffer,
+  context: ResourceContext,
+): Promise<undefined> {
+  const { node, signal } = context;
+  const metadata = { namespace, name, labels, annotations: { [digestAnnotation]: sha256(value) } };
+  const object = { apiVersion: 'v1', kind: 'Secret', metadata, data: { [key]: value.toString('base64') } };
+  await node.request([put(path, 0o600, Buffer.from(JSON.stringify(object)), 'own')], signal);
+  try {
+    await applyManifestFile(path, context);
+  } finally {
+    await node.request([remove(path, 'own')], signal);
+  }
+}

@@ -2,15 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { pinnedName } from '../../cluster/apps/images.ts';
 import { appStateOf, appVersion } from '../../cluster/apps/objects.fixture.ts';
 import { appState, type AppState } from '../../cluster/apps/state.ts';
-import { formatContent } from '../../model/content.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { AppRequest } from './definition.ts';
 import { type AppPlan, type AppSite, planRemoval, planRollback, planStaging, planUpdate, type Update } from './plan.ts';
+import type { AppTask } from './tasks.ts';
 import { allowsRollback, chooseRollbackTarget, findVersionProblems, mayReturn } from './versions.ts';
 
 const [first, second, third] = [appVersion('1.0', 1), appVersion('1.1', 3), appVersion('1.2', 5)];
 const attemptAt = (target = third) => ({ action: 'update' as const, target, host: 'm1', changedSecrets: [] });
+
+const tasks = new WeakMap<Resource, AppTask>();
 
 /** @param history `label status` of each revision, the same for every release */
 const siteOf = (state: Partial<AppState>, history: readonly string[]): AppSite => ({
@@ -29,7 +31,11 @@ const siteOf = (state: Partial<AppState>, history: readonly string[]): AppSite =
       const [label = '', status = ''] = line.split(' ');
       return { secret: '', label, status, number: index + 1, createdAt: 0 };
     }),
-  task: (task) => ({ kind: 'task', name: task.do, details: [] }),
+  task: (task) => {
+    const resource = { kind: 'task', name: task.do, details: [] } as const;
+    tasks.set(resource, task);
+    return resource;
+  },
 });
 
 const update = (site: AppSite, fields: Partial<Update> = {}): AppPlan =>
@@ -49,8 +55,8 @@ const commandsOf = (steps: AppPlan['steps'] | undefined) =>
   resourcesOf(steps).flatMap((one) => (one.kind === 'command' ? [one.argv.slice(1, 4).join(' ')] : []));
 const statesOf = (steps: AppPlan['steps'] | undefined): AppState[] =>
   resourcesOf(steps)
-    .flatMap((one) => (one.kind === 'secret' && typeof one.content !== 'string' ? one.content : []))
-    .flatMap((part) => (typeof part !== 'string' && 'inline' in part ? [appState.parse(JSON.parse(part.text))] : []));
+    .map((one) => tasks.get(one))
+    .flatMap((task) => (task?.do === 'save-state' ? [appState.parse(JSON.parse(JSON.stringify(task.state)))] : []));
 const unpinnedBy = ({ steps }: AppPlan) =>
   resourcesOf(steps).flatMap((one) => (one.kind === 'images' ? (one.supersedes ?? []) : []));
 
@@ -64,7 +70,7 @@ describe('an update', () => {
         .slice(2)
         .map(({ kind }) => kind.title.replace('app-', ''))
         .join(' '),
-    ).toBe('begin tags component pods test record unpin');
+    ).toBe('begin prepare tags component pods test record unpin');
     expect(
       statesOf(steps).map(({ attempt, current, previous }) => [attempt?.target.version, current?.version, previous?.version]),
     ).toEqual([
@@ -111,8 +117,7 @@ describe('an update', () => {
 
   test('shows none of the site’s settings, and its staging moves no tag', () => {
     const { steps } = update(site, { target: { ...third, settings: { host: 'intranet' } } });
-    const shown = resourcesOf(steps).map((one) => (one.kind === 'secret' ? formatContent(one.content) : JSON.stringify(one)));
-    expect(shown.join()).not.toContain('intranet');
+    expect(JSON.stringify(steps)).not.toContain('intranet');
     expect(JSON.stringify(planStaging(site, third).steps)).not.toContain('example.com');
   });
 });

@@ -1,14 +1,6 @@
 // The steps that take an application from one version to another.
 import { imageTags, pinnedImages, unpinOthers } from '../../cluster/apps/images.ts';
-import {
-  type AppState,
-  type AppVersion,
-  type InstalledComponent,
-  qualified,
-  stateLabel,
-  stateNamespace,
-  stateSecretName,
-} from '../../cluster/apps/state.ts';
+import { type AppState, type AppVersion, type InstalledComponent, qualified } from '../../cluster/apps/state.ts';
 import { type Helm, helmCommand } from '../../components/application/chart/helm.ts';
 import { releaseLabel, type Revision } from '../../components/application/chart/ownership.ts';
 import { barqueFiles } from '../../model/layout.ts';
@@ -21,6 +13,7 @@ import { type StepDraft, stepId } from '../../plan/step-draft.ts';
 import type { StepKind } from '../../plan/step-kind.ts';
 import { emptyBlobStores } from '../../plan/steps/core.ts';
 import type { CleanupStep } from '../operation.ts';
+import { inStages } from '../planner/sequence.ts';
 import { listReplacedTags } from './review.ts';
 import * as kinds from './steps.ts';
 import type { DeclareTask } from './tasks.ts';
@@ -65,6 +58,9 @@ export const chartFiles = (component: string, purpose = 'app') => ({
 const applyFlags = ({ major }: AppSite['helm']): string[] =>
   major >= 4 ? ['--server-side=true', '--force-conflicts', '--qps=100'] : [];
 
+/** A server-side apply refuses unknown fields itself, so Helm 4 need not fetch the OpenAPI documents. */
+export const validationFlags = ({ major }: AppSite['helm']): string[] => (major >= 4 ? ['--disable-openapi-validation'] : []);
+
 const wasDeployed = ({ status }: Revision): boolean => status === 'deployed' || status === 'superseded';
 
 /** Whether Helm's next change is an installation, with its hooks. */
@@ -89,15 +85,6 @@ export const listDropped = (site: AppSite, version: AppVersion | undefined): Hel
     .filter((one) => site.revisionsOf(one).length > 0 && (!version || site.revisionsOf(one).at(-1)?.status !== 'uninstalled'))
     .toReversed();
 
-const saveState = (state: AppState): Resource => ({
-  kind: 'secret',
-  namespace: stateNamespace,
-  name: stateSecretName(state.name),
-  labels: { [stateLabel]: state.name },
-  // it has the site's settings, which no plan shows
-  content: [{ inline: `application.${state.name}`, text: JSON.stringify(state), encoding: 'utf8' }],
-});
-
 const onMaster = ({ master }: AppSite, kind: StepKind, resources: readonly Resource[], target?: HelmRelease): StepDraft[] => [
   { phase: 'application', kind, node: master, ...(target && { target }), resources },
 ];
@@ -109,16 +96,6 @@ const onNodes = ({ nodes }: AppSite, kind: StepKind, resourceOf: (node: AppNode)
     node,
     resources: [resourceOf(node)],
   }));
-
-/** Each stage begins when the one before has ended. */
-function inStages(...stages: readonly (readonly StepDraft[])[]): StepDraft[] {
-  return stages
-    .filter((steps) => steps.length > 0)
-    .flatMap((steps, index, all) => {
-      const needs = (all[index - 1] ?? []).map(({ kind, node, target = node }) => stepId(kind, target));
-      return steps.map((step) => ({ ...step, needs }));
-    });
-}
 
 /** A node keeps relayed layers until all nodes have them. */
 function sendImages({ state, nodes }: AppSite, version: AppVersion): StepDraft[][] {
@@ -154,7 +131,13 @@ function installResources(site: AppSite, component: InstalledComponent): Resourc
   const { chart, values } = chartFiles(name);
   // after a failed installation, an upgrade would run the wrong hooks
   const isNew = needsInstall(site.revisionsOf(component));
-  const flags = [...(isNew ? ['--replace'] : historyFlags), ...applyFlags(helm), '--labels', `${releaseLabel}=${revision}`];
+  const flags = [
+    ...(isNew ? ['--replace'] : historyFlags),
+    ...applyFlags(helm),
+    ...validationFlags(helm),
+    '--labels',
+    `${releaseLabel}=${revision}`,
+  ];
   return [
     task({ do: 'send-chart', component: name }),
     helmCommand(helm, component, {
@@ -214,21 +197,21 @@ export function planUpdate(site: AppSite, update: Update): AppPlan {
   const begun = withAttempt(site, { action: current ? 'update' : 'install', target, changedSecrets: [...changedSecrets] });
   const ended = { ...withoutAttempt(begun), current: target, previous: isRepair ? state.previous : current };
   const replaced = listReplacedTags(current, target);
+  const preparation = [
+    task({ do: 'protect-data', releases: begun.releases }),
+    task({ do: 'prepare', objects, namespaces }),
+    task({ do: 'write-secrets' }),
+  ];
   const steps = inStages(
     ...sendImages(site, target),
-    onMaster(site, kinds.begin, [
-      saveState(begun),
-      task({ do: 'protect-data', releases: begun.releases }),
-      task({ do: 'prepare', objects, namespaces }),
-      task({ do: 'write-secrets' }),
-    ]),
-    tagImages(site, target),
+    onMaster(site, kinds.begin, [task({ do: 'save-state', state: begun })]),
+    [...onMaster(site, kinds.prepare, preparation), ...tagImages(site, target)],
     ...target.components
       .filter((component) => !isInstalled(site, component))
       .map((component) => onMaster(site, kinds.installComponent, installResources(site, component), component)),
     onMaster(site, kinds.settle, [task({ do: 'settle', version: target, replaced, secrets: changedSecrets })]),
     hasTest ? onMaster(site, kinds.test, [task({ do: 'test' })]) : [],
-    onMaster(site, kinds.record, [saveState(ended)]),
+    onMaster(site, kinds.record, [task({ do: 'save-state', state: ended })]),
     ...uninstallAll(site, target),
     unpinImages(site, [target, ended.previous]),
   );
@@ -241,7 +224,7 @@ export function planUpdate(site: AppSite, update: Update): AppPlan {
     task({ do: 'tag-images', version: current }),
     ...current.components.toReversed().map((component) => rollBackCommand(site, component)),
     task({ do: 'settle', version: current, replaced, secrets: changedSecrets }),
-    saveState(withoutAttempt(begun)),
+    task({ do: 'save-state', state: withoutAttempt(begun) }),
   ];
   const timeoutSeconds = current.components.reduce((sum, component) => sum + 2 * component.timeoutSeconds, 300);
   return {
@@ -266,13 +249,17 @@ export function planRollback(site: AppSite, target: AppVersion, requestedAt: str
   return {
     steps: inStages(
       ...sendImages(site, target),
-      onMaster(site, kinds.stop, [saveState(begun), task({ do: 'stop-helm', releases }), task({ do: 'protect-data', releases })]),
+      onMaster(site, kinds.stop, [
+        task({ do: 'save-state', state: begun }),
+        task({ do: 'stop-helm', releases }),
+        task({ do: 'protect-data', releases }),
+      ]),
       tagImages(site, target),
       ...target.components
         .toReversed()
         .map((component) => onMaster(site, kinds.rollBackComponent, [rollBackCommand(site, component)], component)),
       onMaster(site, kinds.settle, [task({ do: 'settle', version: target, replaced, secrets: attempt?.changedSecrets ?? [] })]),
-      onMaster(site, kinds.record, [saveState(ended)]),
+      onMaster(site, kinds.record, [task({ do: 'save-state', state: ended })]),
       ...uninstallAll(site, target),
       unpinImages(site, [target, kept]),
     ),
@@ -284,7 +271,7 @@ export function planRemoval(site: AppSite, target: AppVersion): AppPlan {
   const begun = withAttempt(site, { action: 'remove', target, changedSecrets: [] });
   return {
     steps: inStages(
-      onMaster(site, kinds.stop, [saveState(begun), task({ do: 'stop-helm', releases: state.releases })]),
+      onMaster(site, kinds.stop, [task({ do: 'save-state', state: begun }), task({ do: 'stop-helm', releases: state.releases })]),
       ...uninstallAll(site, undefined),
       unpinImages(site, []),
       onMaster(site, kinds.record, [task({ do: 'delete-state' })]),

@@ -7,7 +7,8 @@ const kind = (title: string, en: string, zh: string, typicalMs: number): StepKin
 });
 
 export const sendImages = kind('images', 'import the application’s images', '导入应用镜像', 8000);
-export const begin = kind('begin', 'create the namespaces, CRDs and Secrets', '创建命名空间、CRD 和 Secret', 2000);
+export const begin = kind('begin', 'record that the change has begun', '记录变更已开始', 1000);
+export const prepare = kind('prepare', 'create the namespaces, CRDs and Secrets', '创建命名空间、CRD 和 Secret', 2000);
 export const tagImages = kind('tags', 'tag the version’s images', '为该版本的镜像打标签', 1000);
 export const installComponent: StepKind = { ...kind('component', 'install with Helm', '用 Helm 安装', 25_000), isRolling: true };
 export const rollBackComponent: StepKind = {

@@ -1,4 +1,4 @@
-import type { AppVersion } from '../../cluster/apps/state.ts';
+import type { AppState, AppVersion } from '../../cluster/apps/state.ts';
 import type { KubernetesObject } from '../../model/text/kubernetes-yaml.ts';
 import type { HelmRelease } from '../../plan/resources/command.ts';
 import type { TaskResource } from '../../plan/resources/task.ts';
@@ -23,6 +23,7 @@ export type AppTask =
     }
   | { readonly do: 'test' }
   | { readonly do: 'uninstall'; readonly release: HelmRelease; readonly keepsHistory: boolean }
+  | { readonly do: 'save-state'; readonly state: AppState }
   | { readonly do: 'delete-state' };
 
 /** Gives a plan the resource for a task, and remembers the task for the run. */

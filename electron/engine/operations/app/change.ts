@@ -57,8 +57,6 @@ export interface Planning extends Pick<AppSite, 'revisionsOf'> {
   readonly workloads: readonly Workload[];
   /** The blobs that at least one node has. */
   readonly held: ReadonlySet<string>;
-  /** Empty unless the request's release has a chart. */
-  readonly apiVersions: readonly string[];
   readonly task: DeclareTask;
   readonly context: RunContext;
   readonly signal: AbortSignal;
@@ -164,7 +162,7 @@ function toVersion(
 
 /** @throws {ProblemError} why the release cannot be installed */
 export async function planRelease(planning: Planning, release: Release): Promise<AppChange> {
-  const { request, survey, workloads, held, apiVersions, context, signal } = planning;
+  const { request, survey, workloads, held, context, signal } = planning;
   const { state, nodes, kubernetesNodes, others, master } = survey;
   const { manifest, digest } = release;
   const { current, attempt } = state;
@@ -185,7 +183,7 @@ export async function planRelease(planning: Planning, release: Release): Promise
   const components = await concurrently(manifest.components, 2, async (component) => {
     const isUpgrade = !needsInstall(site.revisionsOf(component));
     const [rendered, running] = await Promise.all([
-      renderComponent(component, { ...survey, release, settings, isUpgrade, apiVersions }, signal),
+      renderComponent(component, { ...survey, release, settings, isUpgrade }, signal),
       readRevision(survey, component, findRunning(site, component), signal, ['manifest']),
     ]);
     const changes = diffObjects(running.objects, rendered.objects, component.namespace);

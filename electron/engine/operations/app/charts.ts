@@ -14,16 +14,16 @@ import {
   parseRendered,
   wrapperChart,
 } from '../../../../shared/cluster/apps/objects.ts';
-import { chartFiles } from '../../../../shared/operations/app/plan.ts';
+import { chartFiles, validationFlags } from '../../../../shared/operations/app/plan.ts';
 import { type Settings, valuesOf } from '../../../../shared/operations/app/settings.ts';
 import type { HelmRelease } from '../../../../shared/plan/resources/command.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Release } from '../../bundle/release/release.ts';
 import { requireAnswer } from '../../cluster/apps/state.ts';
-import { put, remove, run } from '../../node/verbs.ts';
+import { type CommandResult, put, remove, run } from '../../node/verbs.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { tarStream } from '../../util/tar.ts';
-import type { AppSurvey } from './survey.ts';
+import { type AppSurvey, readApiVersions } from './survey.ts';
 
 export interface Chart {
   readonly archive: Buffer;
@@ -65,7 +65,6 @@ interface Rendering extends HelmHost, Pick<AppSurvey, 'kubernetesNodes'> {
   readonly release: Release;
   readonly settings: Settings;
   readonly isUpgrade: boolean;
-  readonly apiVersions: readonly string[];
 }
 
 /** Lets Helm check the values and render the templates. It changes nothing. @throws {ProblemError} `app.chart-refused` */
@@ -96,18 +95,24 @@ export async function renderComponent(
 async function template(
   { name, namespace }: HelmRelease,
   files: ReturnType<typeof chartFiles>,
-  { master, helm, isUpgrade, kubernetesNodes, apiVersions }: Rendering,
+  { master, helm, isUpgrade, kubernetesNodes }: Rendering,
   signal: AbortSignal,
 ): Promise<string> {
-  const argv = [
-    ...helmArgv(helm, namespace, 'template', name, files.chart),
-    ...['--values', files.values, '--include-crds', ...(isUpgrade ? ['--is-upgrade'] : [])],
+  const render = async (...flags: readonly string[]): Promise<CommandResult> => {
+    const argv = [
+      ...helmArgv(helm, namespace, 'template', name, files.chart),
+      ...['--values', files.values, '--include-crds', ...(isUpgrade ? ['--is-upgrade'] : [])],
+    ];
+    return (await master.request([run(120, [...argv, ...flags])], signal))[0];
+  };
+  const capabilities = async (): Promise<string[]> => [
     ...['--kube-version', kubernetesNodes[0]?.status.nodeInfo.kubeletVersion ?? ''],
-    ...['--api-versions', apiVersions.join(',')],
+    ...['--api-versions', (await readApiVersions(master, signal)).join(',')],
   ];
-  // Only with the server can a chart look up a password that it has generated. That fails for kinds that an earlier component defines.
-  const [withServer] = await master.request([run(120, [...argv, '--dry-run=server'])], signal);
-  const [{ status, output, errors }] = withServer.status === 0 ? [withServer] : await master.request([run(120, argv)], signal);
+  // Only with the server can a chart look up a password that it has generated. That fails for kinds that an earlier component
+  // defines. Helm 4 then asks the server for its capabilities too.
+  const withServer = await render('--dry-run=server', ...(helm.major >= 4 ? validationFlags(helm) : await capabilities()));
+  const { status, output, errors } = withServer.status === 0 ? withServer : await render(...(await capabilities()));
   if (status === 0) return output;
   throw new ProblemError(problem('app.chart-refused', { component: name }, { evidence: extractEvidence(errors, 20) }));
 }

@@ -31,7 +31,7 @@ import type { PreparedRun, RunContext } from '../prepared-run.ts';
 import { lendHelm } from './bring-helm.ts';
 import { type Planning, planRelease, planUninstall, planWayBack } from './change.ts';
 import { findLackOfSpace } from './disk-space.ts';
-import { type AppHosts, type AppSurvey, readApiVersions, readRevisions, surveyApplication } from './survey.ts';
+import { type AppHosts, type AppSurvey, readRevisions, surveyApplication } from './survey.ts';
 import { performTask } from './tasks.ts';
 
 export interface AppCluster extends AppHosts {
@@ -123,10 +123,9 @@ export async function prepareApp(
   const versions = versionsOf(state);
   const namespaces = [...new Set([...namespacesOf(...versions), ...named.map((one) => one.replace(/\/.*/, ''))])];
   const components = release?.manifest.components ?? [];
-  const [items, revisionsOf, apiVersions, held] = await Promise.all([
+  const [items, revisionsOf, held] = await Promise.all([
     queryNamespaces(master, `${workloadTypes},services`, namespaces, signal),
     readRevisions(master, [...state.releases, ...components], signal),
-    components.some(({ kind }) => kind === 'chart') ? readApiVersions(master, signal) : [],
     readHeldBlobs(
       nodes.map(({ node }) => node),
       signal,
@@ -145,7 +144,6 @@ export async function prepareApp(
     survey,
     workloads,
     revisionsOf,
-    apiVersions,
     held: heldByAny(held),
     task,
     context,

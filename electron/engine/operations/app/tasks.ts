@@ -1,7 +1,7 @@
 // Carries out the tasks of an application's plan.
 import type { ReleaseManifest } from '../../../../shared/bundle/release/manifest.ts';
 import { imageTags, versionRollout } from '../../../../shared/cluster/apps/images.ts';
-import { stateNamespace, stateSecretName } from '../../../../shared/cluster/apps/state.ts';
+import { stateLabel, stateNamespace, stateSecretName } from '../../../../shared/cluster/apps/state.ts';
 import { helmArgv, helmUnit } from '../../../../shared/components/application/chart/helm.ts';
 import type { KubernetesObject } from '../../../../shared/model/text/kubernetes-yaml.ts';
 import { annotated, asManifest, holdsData, isKept, keepAnnotation } from '../../../../shared/cluster/apps/objects.ts';
@@ -16,6 +16,7 @@ import type { ResourceContext } from '../../resources/context.ts';
 import { abandonPending, editRevision } from '../../resources/helm.ts';
 import { reconcile } from '../../resources/reconcile.ts';
 import { rollOut } from '../../resources/rollout.ts';
+import { writeSecret } from '../../resources/secret.ts';
 import { extractEvidence } from '../../ssh/evidence.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { type Chart, readRevision, removeChart, sendChart } from './charts.ts';
@@ -74,6 +75,10 @@ export async function performTask(
       return inputs.release && runTest(inputs.release, survey.helm, context);
     case 'uninstall':
       return uninstall(task, survey, context);
+    case 'save-state': {
+      const secret = { namespace: stateNamespace, name: stateSecretName(name), labels: { [stateLabel]: name } };
+      return writeSecret(secret, Buffer.from(JSON.stringify(task.state)), context);
+    }
     case 'delete-state': {
       const deletion = ask(
         node,
