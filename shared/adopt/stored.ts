@@ -4,7 +4,7 @@ import { hostText } from '../model/host-text.ts';
 import { limits } from '../model/limits.ts';
 import { address, digest, port } from '../model/scalars.ts';
 import { type Access, access } from '../spec/cluster-spec.ts';
-import { recordedOperations, type ClusterRecord, isFromPreviousCluster } from '../cluster/record.ts';
+import { recordedOperations, type ClusterRecord, isDeployed, isFromPreviousCluster } from '../cluster/record.ts';
 
 export const hostRole = z.enum(['master', 'etcd', 'worker']);
 
@@ -41,6 +41,10 @@ export type AdoptedRecord = z.infer<typeof adoptedRecord>;
 
 /** The record of any cluster. */
 export type AnyRecord = ClusterRecord | AdoptedRecord;
+
+/** Whether a cluster is in use, so that its unfinished runs are listed. A first deployment has the record's `stage` instead. */
+export const isInUse = (record: AnyRecord | undefined): boolean =>
+  record !== undefined && (!('spec' in record) || isDeployed(record));
 
 /** `operations.json`: the part of the record that the control plane's hosts have. They get no login. */
 export const adoptedOperations = recordedOperations.extend({

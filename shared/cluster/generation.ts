@@ -12,7 +12,6 @@ import {
   listMovingMasters,
   maxGenerations,
   type RecordedOperations,
-  withOperations,
 } from './record.ts';
 import { diffSpecs } from './spec-differences.ts';
 
@@ -30,9 +29,9 @@ export interface Replica {
 }
 
 /** Returns the record with the unfinished runs that it or a master knows of. */
-export function withUnitedOperations(record: ClusterRecord, replicas: readonly Replica[]): ClusterRecord {
-  const united = uniteOperations([...replicas, record].flatMap(({ operations }) => operations ?? []));
-  return united ? withOperations(record, united) : record;
+export function withUnitedOperations<R extends Pick<ClusterRecord, 'operations'>>(record: R, replicas: readonly Replica[]): R {
+  const operations = uniteOperations([...replicas, record].flatMap((one) => one.operations ?? []));
+  return operations ? { ...record, operations } : record;
 }
 
 export const generationOf = (record: ClusterRecord | undefined): Generation | undefined => record?.generations?.at(-1);

@@ -20,7 +20,7 @@ const lease: readonly Mutant[] = [
   {
     name: 'lease-taken-without-changes',
     file: 'electron/engine/operations/record-deployment.ts',
-    text: 'const needsLease = changesCluster || entry.endsEarlierRuns(recordTransition.stored);',
+    text: 'const needsLease = changesCluster || store.endsEarlierRuns;',
     replacement: 'const needsLease = true;',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
@@ -114,8 +114,8 @@ const init: readonly Mutant[] = [
   {
     name: 'bootstrap-not-recorded-before-init',
     file: 'electron/engine/operations/record-deployment.ts',
-    text: '      await store.save({ ...deployment.recordTransition.atBegin, stage: initStartedStage });\n',
-    replacement: '      await Promise.resolve();\n',
+    text: 'await store.publish({ ...recordTransition.atBegin, stage: initStartedStage }, signal);',
+    replacement: 'await Promise.resolve();',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {

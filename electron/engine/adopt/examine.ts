@@ -1,21 +1,20 @@
 import { assess } from '../../../shared/adopt/assess.ts';
 import { type AdoptedRecord, isFormerBackup } from '../../../shared/adopt/stored.ts';
-import { uniteOperations } from '../../../shared/cluster/operation-lists.ts';
+import { withUnitedOperations } from '../../../shared/cluster/generation.ts';
 import { maxListedBackups } from '../../../shared/cluster/status.ts';
 import { describeUnfinished } from '../../../shared/operations/unfinished/rules.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { withApplications } from '../cluster/apps/status.ts';
 import { listDamagedRequests } from '../cluster/local-problems.ts';
-import { readAdopted, saveAdopted } from '../workspace/adopted-record.ts';
+import { readReplicasOf } from '../cluster/replicas.ts';
+import { readAdopted, saveRecord } from '../workspace/record.ts';
 import { listLatestBackups } from '../workspace/backups/backups.ts';
 import { saveLastCheck } from '../workspace/last-check.ts';
 import { readUnfinishedRuns } from '../workspace/unfinished.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { AdoptedConnection } from './discover.ts';
 import { probeAdoptedApi } from './objects.ts';
-import { isControlPlane } from './planning.ts';
 import { saveAssessment } from './store.ts';
-import { readRunLists } from './unfinished.ts';
 
 /** @throws {ProblemError} `adopt.not-adopted` */
 export async function requireRecord(workspace: Workspace): Promise<AdoptedRecord> {
@@ -37,9 +36,10 @@ export async function examineAdopted(
   const cluster = await connection.observe(signal);
   const discovered = connection.record();
   const { authority = '' } = discovered;
-  const controlPlane = cluster.hosts.filter(isControlPlane).map(connection.nodeOf);
   const api = await probeAdoptedApi(cluster, connection.nodeOf, signal);
-  const record = { ...discovered, operations: uniteOperations(await readRunLists(workspace, discovered, controlPlane, signal)) };
+  const replicas = await readReplicasOf(workspace, discovered, connection.fleet, signal);
+  // a connection may be older than the workspace's latest run
+  const record = withUnitedOperations({ ...discovered, operations: (await readAdopted(workspace))?.operations }, replicas);
   const unfinished = await readUnfinishedRuns(workspace, record);
   const latest = await listLatestBackups(workspace, maxListedBackups);
   const backups = latest.backups.toReversed().map((one) => ({ name: one.name, at: one.at, former: isFormerBackup(one, record) }));
@@ -60,9 +60,9 @@ export async function examineAdopted(
     ...(localProblems.length > 0 && { localProblems }),
   };
   if (await maySave()) {
-    await saveAdopted(workspace, discovered);
+    await saveRecord(workspace.dir, discovered);
     await saveAssessment(workspace, { ...assessment, findings: assessment.findings.filter(({ code }) => code !== 'other') });
     await saveLastCheck(workspace, status);
   }
-  return { cluster, authority, controlPlane, record, unfinished, assessment, health, status };
+  return { cluster, authority, record, unfinished, assessment, health, status };
 }

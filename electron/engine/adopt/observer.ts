@@ -3,7 +3,7 @@ import { mayRetry, type Problem } from '../../../shared/problems/problem.ts';
 import type { HostConnections } from '../cluster/observer.ts';
 import type { ClusterObserver } from '../cluster/watch.ts';
 import type { ConnectionContext } from '../hosts/connection-context.ts';
-import { readAdopted } from '../workspace/adopted-record.ts';
+import { readAdopted } from '../workspace/record.ts';
 import { maskError, maskProblem } from '../workspace/journal/mask.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { type AdoptedConnection, connectAdopted } from './discover.ts';

@@ -14,7 +14,8 @@ import { noBundle } from '../bundle/no-bundle.ts';
 import { runQueries } from '../operations/cluster-operation.ts';
 import { createContextFactory, diffPlan, listChangingSteps, type RunWithoutSpec } from '../operations/deployment.ts';
 import type { PreparedRun, RunContext } from '../operations/prepared-run.ts';
-import { listRefusals, RunEntry } from '../operations/unfinished.ts';
+import { RecordStore } from '../operations/record-store.ts';
+import { listRefusals } from '../operations/unfinished.ts';
 import type { ResourceHandlers } from '../resources/context.ts';
 import { maskProblem } from '../workspace/journal/mask.ts';
 import { planBackup } from './backup.ts';
@@ -30,7 +31,7 @@ import { planRelease } from './release.ts';
 import { planRenewal } from './renew.ts';
 import { planRestore, planUndo } from './restore.ts';
 import { planSchedule } from './schedule.ts';
-import { recordAdopted } from './unfinished.ts';
+import { recordAdopted } from './record-run.ts';
 import { saveUntestedBackup } from '../workspace/backups/save-untested.ts';
 
 type Planner<K extends RunOperation> = (context: AdoptedContext, request: RequestOf<K>) => AdoptedPlan | Promise<AdoptedPlan>;
@@ -88,11 +89,7 @@ export async function prepareAdopted(
   }
   const planner = findPlanner(request);
   if (planner === undefined) throw new ProblemError(problem('adopt.unsupported', { path: workspace.dir }));
-  const { connection, cluster, authority, controlPlane, record, unfinished, assessment, health } = await reach(
-    request,
-    runContext,
-    signal,
-  );
+  const { connection, cluster, authority, record, unfinished, assessment, health } = await reach(request, runContext, signal);
   const { fleet, nodeOf, observe } = connection;
 
   stage('plan');
@@ -155,14 +152,10 @@ export async function prepareAdopted(
       stop: () => extension?.stop?.(),
       verdict: (result) => extension?.verdict?.(result) ?? result,
     },
-    createRecorder: (author) =>
-      recordAdopted(
-        workspace,
-        controlPlane,
-        connection.record,
-        record.operations,
-        (store) => new RunEntry(store, planned.request ?? request, author, startedAt),
-      ),
+    createRecorder: (options) => {
+      const store = new RecordStore(deployment, { ...options, request: planned.request ?? request }, record, startedAt);
+      return recordAdopted(workspace, connection, store);
+    },
     saveUntestedBackup: async (result, abort) =>
       saveBackup ? saveUntestedBackup(plan.steps, result, fleet.nodes, saveBackup, abort) : [],
     finish: () => Promise.resolve(),

@@ -4,7 +4,7 @@ import { type Assessment, assessment } from '../../../shared/adopt/assessment.ts
 import { adoptedKeys } from '../../../shared/adopt/stored.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
-import { deleteAdopted } from '../workspace/adopted-record.ts';
+import { deleteAdopted } from '../workspace/record.ts';
 import { backupFolder } from '../workspace/backups/backups.ts';
 import { healthFilePath } from '../workspace/last-check.ts';
 import type { Workspace } from '../workspace/workspace.ts';

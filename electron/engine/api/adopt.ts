@@ -6,7 +6,7 @@ import { openConnectionContext } from '../hosts/connection-context.ts';
 import { adopt, inNewWorkspace, requireAdopted } from '../use-cases/adopt.ts';
 import { createAdoptedWorkspace } from '../use-cases/drafts.ts';
 import { requireVault } from '../use-cases/vault.ts';
-import { saveAdopted } from '../workspace/adopted-record.ts';
+import { saveRecord } from '../workspace/record.ts';
 import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { createUiConnectionInputs } from './operator.ts';
@@ -46,7 +46,7 @@ export function adoptCalls(engine: EngineState): Pick<EngineApi<AbortSignal>, ke
       await hosts.installForeignCluster();
       await workspace.vault.set(hosts.credentials.secret, hosts.credentials.password);
       const first = hosts.all.slice(0, 1).map(({ name, address, port }) => ({ name, address, port, addresses: [], roles: [] }));
-      await saveAdopted(workspace, { access: hosts.spec.access, hosts: first });
+      await saveRecord(workspace.dir, { access: hosts.spec.access, hosts: first });
       clusters.add(workspace);
       await file.remember(workspace.dir);
       return { dir: workspace.dir, name: workspace.cluster.name, practice: true };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { Input } from '../../../shared/contract/engine-api.ts';
 import { createAdoptedObserver } from '../adopt/observer.ts';
-import { readAdopted } from '../workspace/adopted-record.ts';
+import { readAdopted } from '../workspace/record.ts';
 import { startSite } from './adopt.fixture.ts';
 
 const { signal } = new AbortController();

@@ -7,7 +7,7 @@ import { clusterOperationOf, isClusterRequest, type OperationRequest } from '../
 import { formatBackupName } from '../../../shared/cluster/backups/backup.ts';
 import { type RollbackPlan, planRollback } from '../use-cases/restore.ts';
 import { planRun } from '../use-cases/plans.ts';
-import { readAdopted } from '../workspace/adopted-record.ts';
+import { readAdopted } from '../workspace/record.ts';
 import { readCurrentSpec } from '../workspace/current-spec.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
 import { type DialogRequest, isAdoptedOnly } from '../../../shared/operations/adopted/requests.ts';

@@ -1,25 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { recordsDiffer, generationOf, nextGeneration, type Replica } from '../../../shared/cluster/generation.ts';
-import { withUnfinished } from '../../../shared/cluster/operation-lists.ts';
-import {
-  type ClusterRecord,
-  clusterRecord,
-  type Generation,
-  generation,
-  type RecordedOperations,
-  recordedOperations,
-  type UnfinishedRun,
-  withOperations,
-} from '../../../shared/cluster/record.ts';
+import { type AdoptedOperations, adoptedOperations, type AnyRecord } from '../../../shared/adopt/stored.ts';
+import { generationOf, type Replica } from '../../../shared/cluster/generation.ts';
+import { type ClusterRecord, clusterRecord, generation, recordedOperations } from '../../../shared/cluster/record.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { tryParseJson } from '../../../shared/model/text/json.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 import type { Fleet } from '../hosts/fleet.ts';
+import type { Node } from '../node/node.ts';
 import { put, read } from '../node/verbs.ts';
-import { saveRecord, recordText } from '../workspace/record.ts';
+import { recordText } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** Large enough for the record of thousands of nodes. */
@@ -90,93 +82,74 @@ export function findNewestReplica(replicas: readonly LoadedReplica[]): LoadedRep
   return replicas.filter((replica) => numberOf(replica) > 0).sort((a, b) => numberOf(b) - numberOf(a))[0];
 }
 
-export const recordedMasterNames = ({ nodes }: ClusterRecord): string[] =>
-  nodes.filter(({ master }) => master).map(({ name }) => name);
+/** The hosts that hold the record's replicas: the masters, and those of an adopted cluster's external etcd. */
+export const recordedMasterNames = (record: AnyRecord): string[] =>
+  ('spec' in record
+    ? record.nodes.filter(({ master }) => master)
+    : record.hosts.filter(({ roles }) => roles.some((role) => role !== 'worker'))
+  ).map(({ name }) => name);
 
-/** Stores the record during one run: in the workspace first, then on the masters. */
-export class RecordStore {
-  #current: ClusterRecord | undefined;
-  #operations: RecordedOperations | undefined;
+/** An adopted cluster's replica: only the unfinished runs, because the rest of its record is the login or can be discovered. */
+const runListFile = `${barqueFiles.state}/operations.json`;
 
-  constructor(
-    private readonly workspace: Workspace,
-    private readonly fleet: Pick<Fleet, 'nodes'>,
-    private readonly author: Omit<Generation, 'number'>,
-    initial: ClusterRecord | undefined,
-  ) {
-    this.#current = initial;
-    this.#operations = initial?.operations;
-  }
+/** Reads the replicas of any record from those of these hosts that hold one. An adopted host has no marker, so its list names the CA. */
+export async function readReplicasOf(
+  { cluster }: Workspace,
+  record: AnyRecord,
+  { nodes }: Pick<Fleet, 'nodes'>,
+  signal: AbortSignal,
+): Promise<Replica[]> {
+  const masters = recordedMasterNames(record);
+  if ('spec' in record) return readReplicas(cluster.uid, masters, { nodes }, signal);
+  const found = [...nodes]
+    .filter(([host]) => masters.includes(host))
+    .map(async ([host, node]): Promise<Replica> => {
+      const [text] = await node.request([read(runListFile, MAX_FILE_BYTES)], signal);
+      const { data: list } = adoptedOperations.safeParse(tryParseJson(text?.toString('utf8') ?? ''));
+      return { host, operations: list && list.authority === record.authority ? recordedOperations.parse(list) : undefined };
+    });
+  return Promise.all(found);
+}
 
-  get current(): ClusterRecord | undefined {
-    return this.#current;
-  }
+/** What the masters get of a record; undefined while there is nothing that other copies of the workspace must know. */
+function toReplica(record: AnyRecord): (Pick<Replica, 'generation'> & { path: string; text: string }) | undefined {
+  if ('spec' in record)
+    return record.generations && { path: barqueFiles.record, text: recordText(record), generation: generationOf(record) };
+  const { operations, authority = '' } = record;
+  const list: AdoptedOperations | undefined = operations && { ...operations, schema: 'barque-adopted-operations/v2', authority };
+  return list && { path: runListFile, text: JSON.stringify(list) };
+}
 
-  get unfinished(): readonly UnfinishedRun[] {
-    return this.#operations?.unfinished ?? [];
-  }
-
-  /** Takes over the unfinished runs of a record that was compared with the masters' under their leases. */
-  adoptOperations({ operations }: ClusterRecord): void {
-    this.#operations = operations;
-  }
-
-  /** Changes the unfinished runs of the records that are saved from now on. */
-  setUnfinished(unfinished: UnfinishedRun[]): void {
-    if (!isDeepStrictEqual(unfinished, this.unfinished)) this.#operations = withUnfinished(this.#operations, unfinished);
-  }
-
-  /** Saves a record in the workspace, as a new generation if the change must reach the other copies. */
-  async save(planned: ClusterRecord): Promise<void> {
-    const record = withOperations(planned, this.#operations);
-    const generations = this.#current?.generations;
-    // only a record with a generation is replicated
-    const next =
-      recordsDiffer(this.#current, record) || (record.operations && !generations)
-        ? nextGeneration(record, generations ?? [], this.author)
-        : { ...record, ...(generations && { generations }) };
-    await saveRecord(this.workspace.dir, next);
-    this.#current = next;
-  }
-
-  /** Saves and replicates the current record, with its unfinished runs. */
-  async publish(signal: AbortSignal): Promise<Problem[]> {
-    if (this.#current) await this.save(this.#current);
-    return this.replicate(signal);
-  }
-
-  /**
-   * Sends the record to the masters that are behind. The caller holds their leases.
-   * @param only a host, if no other is to get it
-   * @returns the masters' problems, or none if a majority now has the record: one full disk must not prevent that master's
-   * removal
-   */
-  async replicate(signal: AbortSignal, only?: string): Promise<Problem[]> {
-    const record = this.#current;
-    const latest = generationOf(record);
-    if (record === undefined || latest === undefined) return [];
-    const content = Buffer.from(recordText(record));
-    const isBehind = ({ generation: replicaGeneration, operations }: Replica): boolean =>
-      typeof replicaGeneration !== 'object' ||
-      replicaGeneration.number !== latest.number ||
-      replicaGeneration.run !== latest.run ||
-      !isDeepStrictEqual(operations, record.operations);
-    const masters = recordedMasterNames(record).filter((host) => (only ?? host) === host);
-    const results = await Promise.all(
-      masters.map(async (host): Promise<readonly Problem[] | undefined> => {
+/**
+ * Sends a record to those of these hosts whose replica is behind. The caller holds their leases.
+ * @returns the masters' problems, or none if a majority now has the record: one full disk must not prevent that master's removal
+ */
+export async function replicate(
+  workspace: Workspace,
+  record: AnyRecord,
+  nodes: Iterable<Node>,
+  signal: AbortSignal,
+): Promise<Problem[]> {
+  const latest = toReplica(record);
+  if (latest === undefined) return [];
+  // writing it as a `secret` syncs the file to disk and keeps no backup copy
+  const write = put(latest.path, 0o600, Buffer.from(latest.text), 'secret');
+  const masters = recordedMasterNames(record);
+  const results = await Promise.all(
+    [...nodes]
+      .filter(({ host }) => masters.includes(host))
+      .map(async (node): Promise<readonly Problem[] | undefined> => {
         try {
-          const [replica] = await readReplicas(this.workspace.cluster.uid, [host], this.fleet, signal);
-          // writing it as a `secret` syncs the file to disk and keeps no backup copy
-          if (replica && isBehind(replica))
-            await this.fleet.nodes.get(host)?.request([put(barqueFiles.record, 0o600, content, 'secret')], signal);
+          const [replica] = await readReplicasOf(workspace, record, { nodes: new Map([[node.host, node]]) }, signal);
+          if (replica && !isDeepStrictEqual([replica.generation, replica.operations], [latest.generation, record.operations]))
+            await node.request([write], signal);
           return replica && [];
         } catch (error) {
           if (error instanceof ProblemError) return error.problems;
           throw error;
         }
       }),
-    );
-    const tried = results.filter((result) => result !== undefined);
-    return tried.filter(({ length }) => length === 0).length > tried.length / 2 ? [] : tried.flat();
-  }
+  );
+  const tried = results.filter((result) => result !== undefined);
+  return tried.filter(({ length }) => length === 0).length > tried.length / 2 ? [] : tried.flat();
 }

@@ -9,7 +9,7 @@ import {
 import { type ClusterRecord, isDeployed, listMovingMasters } from '../../../shared/cluster/record.ts';
 import type { Observed } from '../../../shared/model/observed.ts';
 import { throwAll } from '../../../shared/problems/problem.ts';
-import { recordedMasterNames, readReplicas } from '../cluster/replicas.ts';
+import { readReplicasOf } from '../cluster/replicas.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { ClusterPki } from '../secrets/pki/cluster-pki.ts';
 import { describeCertificate } from '../secrets/pki/inspect.ts';
@@ -38,13 +38,13 @@ export const changesRecord = ({ stored, atBegin, atEnd }: RecordTransition, omit
  * @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable`
  */
 export async function refuseStaleRecord(
-  { cluster }: Workspace,
+  workspace: Workspace,
   record: ClusterRecord,
   fleet: Pick<Fleet, 'nodes'>,
   observed: Observed,
   signal: AbortSignal,
 ): Promise<ClusterRecord> {
-  const replicas = await readReplicas(cluster.uid, recordedMasterNames(record), fleet, signal);
+  const replicas = await readReplicasOf(workspace, record, fleet, signal);
   throwAll(checkRecordIsCurrent(record, replicas, observed));
   return withUnitedOperations(record, replicas);
 }
@@ -60,13 +60,13 @@ export function refuseUnsafeRecordChange(recordTransition: RecordTransition, omi
 
 /** @throws {ProblemError} `workspace.stale` if one of these hosts holds a generation of the record that `record` does not descend from */
 export async function refuseSupersededRecord(
-  { cluster }: Workspace,
+  workspace: Workspace,
   record: ClusterRecord | undefined,
   nodes: ReadonlyMap<string, Node>,
   signal: AbortSignal,
 ): Promise<void> {
   if (record === undefined) return;
-  const replicas = await readReplicas(cluster.uid, recordedMasterNames(record), { nodes }, signal);
+  const replicas = await readReplicasOf(workspace, record, { nodes }, signal);
   if (unknownGenerations(record, replicas).length > 0) throwAll(checkRecordIsCurrent(record, replicas, { at: 0, hosts: [] }));
 }
 

@@ -6,6 +6,7 @@ import type { Plan, Step, StepId } from '../../../shared/plan/plan.ts';
 import { kindOf } from '../../../shared/plan/resources/kind-of.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { CleanupStep } from '../../../shared/operations/operation.ts';
+import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { Site } from '../../../shared/cluster/site.ts';
@@ -107,16 +108,25 @@ export interface RunServices {
   readonly startMonitor: (signal: AbortSignal) => Promise<Monitor | undefined>;
 }
 
-/** A run that needs no spec, and does not change the record. */
+/** A run that needs no spec: an application's, or one on an adopted cluster. */
 export interface RunWithoutSpec extends PlannedRun {
   readonly masters: readonly string[];
   readonly services?: RunServices;
-  readonly createRecorder: (author: { readonly run: string; readonly who: string }) => RunRecorder;
+  readonly createRecorder: (options: RecordOptions) => RunRecorder;
   /** The plan's impact, where the operation's definition describes other steps. */
   readonly describeImpact?: ((plan: PlanFacts) => Impact) | undefined;
 }
 
 export type AnyRun = Deployment | RunWithoutSpec;
+
+export interface RecordOptions {
+  readonly run: string;
+  readonly request: AnyRequest;
+  /** The run without which a new deployment is not complete. It is recorded as unfinished from the deployment's start. */
+  readonly followedBy?: AnyRequest | undefined;
+  /** Who starts the run, as shown to other operators: `user@machine`. */
+  readonly who: string;
+}
 
 /** Keeps what the workspace and the masters know of a run, so that other copies of the workspace see it. */
 export interface RunRecorder {

@@ -7,7 +7,14 @@ import { unmet } from '../../../shared/problems/unmet.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { type PerformCleanup, runCleanup } from './cleanup.ts';
 import { isInterrupted } from './interruption.ts';
-import { listChangingSteps, isSatisfied, type AnyRun, type PlannedRun, type RunRecorder } from './deployment.ts';
+import {
+  listChangingSteps,
+  isSatisfied,
+  type AnyRun,
+  type PlannedRun,
+  type RecordOptions,
+  type RunRecorder,
+} from './deployment.ts';
 import type { BlobDistributor } from '../hosts/distribution/supply.ts';
 import { releaseHostLease, queryHostLease, takeLease } from '../node/lease.ts';
 import type { Node } from '../node/node.ts';
@@ -21,7 +28,7 @@ import { runSteps } from '../util/scheduler/scheduler.ts';
 import { type RunResult, summarizeSteps } from '../util/scheduler/steps.ts';
 import type { Monitor } from '../cluster/availability/monitor.ts';
 import type { ResourceContext } from '../resources/context.ts';
-import { recordDeployment, type RecordOptions } from './record-deployment.ts';
+import { recordDeployment } from './record-deployment.ts';
 import { releasesVip, serveDeployment } from './serve-deployment.ts';
 import { leavesOf } from '../../../shared/operations/unfinished/rules.ts';
 import { revokeAfterRestore } from '../cluster/access/revoke.ts';

@@ -10,7 +10,7 @@ import { parseSpecHosts } from '../../../shared/spec/hosts.ts';
 import { examineOnce } from '../adopt/inspections.ts';
 import { withVault } from '../hosts/connection-context.ts';
 import { fsErrorReason, replaceFile } from '../util/durable-file.ts';
-import { readAdopted } from '../workspace/adopted-record.ts';
+import { readAdopted } from '../workspace/record.ts';
 import { createWorkspace, isAdopted, openAnyWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { type AdoptedAccess, openAdoptedAccess, settleNewVault, type SessionOptions } from './session.ts';
 import { readSpecText } from './workspaces.ts';

@@ -2,7 +2,7 @@ import { parseSpec } from '../../../shared/spec/parse.ts';
 import { resolveNode } from '../../../shared/spec/resolve.ts';
 import * as knownHosts from '../ssh/exchange-host-keys.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
-import { readAdopted } from '../workspace/adopted-record.ts';
+import { readAdopted } from '../workspace/record.ts';
 import { isAdopted, type Workspace } from '../workspace/workspace.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 

@@ -1,7 +1,7 @@
 // Continuing an operation that the record lists as unfinished, whichever copy of the workspace began it.
-import type { AnyRecord } from '../../../shared/adopt/stored.ts';
+import { type AnyRecord, isInUse } from '../../../shared/adopt/stored.ts';
 import { withUnitedOperations } from '../../../shared/cluster/generation.ts';
-import { type ClusterRecord, findUnfinishedSpec, isDeployed, type UnfinishedRun } from '../../../shared/cluster/record.ts';
+import { type ClusterRecord, findUnfinishedSpec, type UnfinishedRun } from '../../../shared/cluster/record.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import { type BundleFields, needsBundle } from '../../../shared/operations/bundle-fields.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
@@ -14,7 +14,7 @@ import { withVault } from '../hosts/connection-context.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { loadSpecWithAccess } from '../operations/existing-cluster.ts';
 import { readTrustedKeys } from '../ssh/trusted-keys.ts';
-import { readAnyRecord } from '../workspace/adopted-record.ts';
+import { readAnyRecord } from '../workspace/record.ts';
 import type { RunRequest } from '../workspace/journal/request-schema.ts';
 import { latestDeployRequest, latestRun, readRunRequest, listPastRuns } from '../workspace/journal/run-request.ts';
 import { parseSpecOrThrow } from '../workspace/spec-text.ts';
@@ -54,7 +54,7 @@ export async function findRequestToResume(
 ): Promise<RunRequest | undefined> {
   const { workspace } = access;
   const [latest, stored] = [await latestRun(workspace), await readAnyRecord(workspace)];
-  if (stored === undefined || ('spec' in stored && !isDeployed(stored))) return latest?.request;
+  if (stored === undefined || !isInUse(stored)) return latest?.request;
   const choose = async (record: AnyRecord) => {
     const runs = await readUnfinishedRuns(workspace, record);
     const newest = runs.findLast(({ isPaused }) => !isPaused);

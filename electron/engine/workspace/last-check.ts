@@ -9,7 +9,7 @@ import { latestBackupTime, type ClusterStatus, findUpstreamSupport } from '../..
 import { type ClusterSummary, type LastCheck, lastCheck } from '../../../shared/contract/clusters.ts';
 import { writeDurably } from '../util/durable-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
-import { readAnyRecord } from './adopted-record.ts';
+import { readAnyRecord } from './record.ts';
 import { listLatestBackups } from './backups/backups.ts';
 import type { Workspace } from './workspace.ts';
 

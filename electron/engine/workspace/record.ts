@@ -1,14 +1,21 @@
-import { rename, stat } from 'node:fs/promises';
+import { rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type ClusterRecord, clusterRecord, withOperations } from '../../../shared/cluster/record.ts';
+import { adoptedOperations, type AdoptedRecord, adoptedRecord, type AnyRecord } from '../../../shared/adopt/stored.ts';
+import { uniteOperations } from '../../../shared/cluster/operation-lists.ts';
+import { type ClusterRecord, clusterRecord, recordedOperations, recordSchema } from '../../../shared/cluster/record.ts';
 import { concurrently } from '../util/concurrently.ts';
 import { errnoCode, unlessDamaged, unusablePathError, writeDurably } from '../util/durable-file.ts';
+import { withLock } from '../util/lock-file.ts';
 import { readOwnedJson } from '../util/owned-file.ts';
 import { readJournalEnds } from './journal/journal-ends.ts';
 import { timeOfRun } from './run-id.ts';
 import type { Workspace } from './workspace.ts';
 
 const fileOf = (dir: string) => join(dir, 'cluster-record.json');
+const adoptedFile = (dir: string) => join(dir, 'adopted.json');
+const adoptedSchema = 'barque-adopted/v2';
+/** Where the unfinished runs were beside an adopted cluster's record of v1. */
+const runListFile = (dir: string) => join(dir, 'operations.json');
 /** The file that earlier Barque versions wrote when the first step of a deployment began. */
 const legacyFile = (dir: string) => join(dir, 'applied.json');
 
@@ -18,11 +25,34 @@ const legacyFile = (dir: string) => join(dir, 'applied.json');
  */
 export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnedJson(fileOf(dir), clusterRecord);
 
-export const recordText = (record: ClusterRecord): string =>
-  `${JSON.stringify(withOperations(record, record.operations), undefined, 2)}\n`;
+/** The record of an adopted cluster; undefined after its release. @throws {ProblemError} `workspace.*` */
+export async function readAdopted({ dir }: Pick<Workspace, 'dir'>): Promise<AdoptedRecord | undefined> {
+  const record = await readOwnedJson(adoptedFile(dir), adoptedRecord);
+  if (record === undefined || record.schema === adoptedSchema) return record;
+  const list = await readOwnedJson(runListFile(dir), adoptedOperations);
+  const isOwn = list !== undefined && list.authority === record.authority;
+  return { ...record, schema: adoptedSchema, ...(isOwn && { operations: recordedOperations.parse(list) }) };
+}
 
-export const saveRecord = (dir: string, record: ClusterRecord): Promise<void> =>
-  writeDurably(fileOf(dir), recordText(record), 0o600);
+/** The record of any cluster. @throws {ProblemError} `workspace.*` */
+export const readAnyRecord = async (workspace: Pick<Workspace, 'dir'>): Promise<AnyRecord | undefined> =>
+  (await readRecord(workspace.dir)) ?? readAdopted(workspace);
+
+const toText = (record: AnyRecord): string => `${JSON.stringify(record, undefined, 2)}\n`;
+export const recordText = (record: ClusterRecord): string => toText({ ...record, schema: recordSchema });
+
+/** Saves the record of any cluster, in the current version of its format. */
+export function saveRecord(dir: string, record: ClusterRecord | Omit<AdoptedRecord, 'schema'>): Promise<void> {
+  if ('spec' in record) return writeDurably(fileOf(dir), recordText(record), 0o600);
+  // a health check saves the hosts that it has discovered, also while a run changes the list
+  return withLock(`${adoptedFile(dir)}.lock`, 'record', async () => {
+    const operations = uniteOperations([record, await readAdopted({ dir })].flatMap((one) => one?.operations ?? []));
+    await writeDurably(adoptedFile(dir), toText(adoptedRecord.parse({ ...record, schema: adoptedSchema, operations })), 0o600);
+    await rm(runListFile(dir), { force: true });
+  });
+}
+
+export const deleteAdopted = ({ dir }: Pick<Workspace, 'dir'>): Promise<void> => rm(adoptedFile(dir), { force: true });
 
 const previousRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
 

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { makePracticeBundle } from '../../../electron/engine/simulator/practice-bundle.ts';
 import { type Practice, startPractice } from '../../../electron/engine/simulator/practice.fixture.ts';
 import type { Transport } from '../../../electron/engine/ssh/transport.ts';
-import { saveAdopted } from '../../../electron/engine/workspace/adopted-record.ts';
+import { saveRecord } from '../../../electron/engine/workspace/record.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -99,7 +99,7 @@ export async function deploySimulatedSite(topology: Topology, say: PairSite['say
   writeFileSync(secrets, JSON.stringify({ [hosts.credentials.secret]: hosts.credentials.password }), { mode: 0o600 });
   mkdirSync(workspaces);
   const first = hosts.all.slice(0, 1).map(({ name, address, port }) => ({ name, address, port, addresses: [], roles: [] }));
-  const enter = (dir: string) => saveAdopted({ dir }, { access: spec.access, hosts: first });
+  const enter = (dir: string) => saveRecord(dir, { access: spec.access, hosts: first });
   if (topology === 'adopted') {
     // old enough for a renewal and a CA extension to have work
     await hosts.installForeignCluster(300, 1000);

@@ -18,7 +18,7 @@ import { type Problem, problem, ProblemError } from '../../../../shared/problems
 import { concurrently } from '../../util/concurrently.ts';
 import { errnoCode, unusablePathError, writeDurably } from '../../util/durable-file.ts';
 import { readOwnedJson } from '../../util/owned-file.ts';
-import { readAnyRecord } from '../adopted-record.ts';
+import { readAnyRecord } from '../record.ts';
 import type { Workspace } from '../workspace.ts';
 import { findEvidentDamage, type SealedFile } from './sealed-file.ts';
 import type { SavedBackup } from '../../../../shared/contract/clusters.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { withUnfinished } from '../../../shared/cluster/operation-lists.ts';
 import { explain } from '../../../shared/problems/problem.ts';
-import { readAdopted, readAnyRecord, saveAdopted } from './adopted-record.ts';
+import { readAdopted, readAnyRecord, saveRecord } from './record.ts';
 import { parseEvent } from './journal/read-journal.ts';
 
 const authority = `sha256:${'a'.repeat(64)}`;
@@ -34,7 +34,7 @@ test('the two files of 0.5.0 open as one record, and become one file when it is 
   const record = await read(workspace);
   expect(record).toMatchObject({ access, hosts, authority, kubeSystem: 'uid' });
   expect(record.operations).toEqual({ revision: 3, unfinished: [{ ...run, request: { ...request, requestedAt: time } }] });
-  await saveAdopted(workspace, record);
+  await saveRecord(workspace.dir, record);
   expect(await readdir(workspace.dir)).toEqual(['adopted.json']);
   expect(await readAnyRecord(workspace)).toEqual(record);
 });
@@ -48,8 +48,8 @@ test('a health check that saves an older record neither hides a run that has beg
   const older = await read(workspace);
   const renewal = { ...run, operation: 'renew', request: { operation: 'renew' }, run: `${time}-ffffffff` };
   const duringRun = { ...older, operations: withUnfinished(older.operations, [renewal]) };
-  await Promise.all([saveAdopted(workspace, duringRun), saveAdopted(workspace, older)]);
-  await saveAdopted(workspace, older);
+  await Promise.all([saveRecord(workspace.dir, duringRun), saveRecord(workspace.dir, older)]);
+  await saveRecord(workspace.dir, older);
   expect((await read(workspace)).operations?.unfinished).toEqual([renewal]);
 });
 
